@@ -27,11 +27,11 @@ pub struct Comment<'a> {
 /// ```
 pub fn comments_with<'a>(source: &'a SourceFile, word: &str) -> Vec<Comment<'a>> {
     // Most documents have none, and are not parsed again.
-    if !source.text().contains(word) {
+    if memchr::memmem::find(source.text().as_bytes(), word.as_bytes()).is_none() {
         return Vec::new();
     }
-    let mut comments = match Document::parse(source) {
-        Ok(document) => document.comments(),
+    let mut comments = match Document::comments(source) {
+        Ok(comments) => comments,
         Err(_) if Translation::reads(source) => crmsh::comments(source),
         Err(_) => Vec::new(),
     };
