@@ -32,6 +32,7 @@ mod html;
 mod json;
 mod label;
 mod places;
+mod possible;
 mod rows;
 mod scores;
 mod spot;
@@ -123,6 +124,9 @@ pub struct PlayedEvent {
     pub reason: Option<String>,
     /// What runs afterwards.
     pub placement: Vec<PlacedInstance>,
+    /// The results that were found where promotion scores decide, so that it is not known: first that of the assumed scores.
+    #[serde(skip)]
+    pub possible: Vec<Self>,
     /// What ran before.
     #[serde(skip)]
     pub before: Vec<PlacedInstance>,
@@ -268,8 +272,11 @@ impl DrillReport {
     pub fn gaps(&self) -> impl Iterator<Item = &str> {
         let start = self.start().map(std::slice::from_ref);
         let events = start.unwrap_or(&self.events).iter();
-        let stopped =
-            events.flat_map(|event| event.placement.iter().filter(|it| it.node.is_none()));
+        let stopped = events.flat_map(|event| {
+            let stopped = event.assumed().placement.iter();
+            let is_sure = |it| event.possible.iter().all(|end| end.placement.contains(it));
+            stopped.filter(move |it| it.node.is_none() && is_sure(*it))
+        });
         let names = stopped.map(|it| &*it.resource);
         names.filter(|name| {
             let mut services = self.services.iter();

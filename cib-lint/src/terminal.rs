@@ -3,7 +3,7 @@
 const RESET: &str = "\u{1b}[0m";
 
 /// How a text looks where there are colours.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[cfg_attr(
     not(feature = "fencing"),
     expect(dead_code, reason = "only the table of fencing has all of them")

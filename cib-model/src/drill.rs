@@ -6,8 +6,10 @@ mod choices;
 mod events;
 mod history;
 mod log;
+mod opinion;
 mod outcome;
 mod plan;
+mod play;
 mod recovery;
 mod scheduler;
 mod scores;
@@ -19,12 +21,13 @@ mod watched;
 mod why;
 
 pub use outcome::{
-    Alternative, Event, Instance, InstanceRole, NodeScore, NotKnown, Outcome, Placement, Restart,
-    ScorePart,
+    Alternative, Event, Instance, InstanceRole, NodeScore, NotKnown, Outcome, Placement,
+    Possibility, Restart, ScorePart,
 };
 
 use std::sync::OnceLock;
 
+use opinion::Opinions;
 use plan::Plan;
 use situation::Situation;
 
@@ -39,6 +42,7 @@ pub struct Drill<'v, 'c> {
     cluster: &'v Cluster<'c>,
     plan: Result<Plan<'v>, NotKnown<'v>>,
     started: OnceLock<Result<Situation, NotKnown<'v>>>,
+    opinions: Opinions,
 }
 
 /// What the clocks of the nodes say.
@@ -61,9 +65,11 @@ impl<'v, 'c> Drill<'v, 'c> {
     }
 
     fn with_clock(cluster: &'v Cluster<'c>, clock: Option<Clock>) -> Self {
+        let plan = Plan::new(cluster, clock);
         Self {
             cluster,
-            plan: Plan::new(cluster, clock),
+            opinions: Opinions::new(plan.as_ref().map_or(0, |it| it.nodes.len())),
+            plan,
             started: OnceLock::new(),
         }
     }

@@ -1,4 +1,4 @@
-//! What agents may decide otherwise, in words.
+//! What agents may decide otherwise at the start, in words.
 
 use super::course::MOST_NAMES;
 use super::label::any_of;
@@ -27,26 +27,14 @@ pub(super) fn choices(report: &DrillReport, event: &PlayedEvent) -> Vec<String> 
         };
         let rescued = then(event.rescued_by(resource), "runs", "run");
         let stranded = then(event.stranded_by(resource), "RUNS NOWHERE", "RUN NOWHERE");
-        let choice = choice(event, resource, nodes);
+        let nodes: Vec<_> = nodes.iter().map(String::as_str).collect();
         words.push(format!(
-            "the agent of {} may {choice}{rescued}{stranded}",
-            name(service)
+            "the agent of {} may choose {} instead{rescued}{stranded}",
+            name(service),
+            any_of(&nodes)
         ));
     }
     words
-}
-
-/// What an agent may do with other nodes: leave the promoted instance where it was, or promote another.
-fn choice(event: &PlayedEvent, resource: &str, nodes: &[String]) -> String {
-    let nodes = nodes.iter().map(String::as_str);
-    let (old, new): (Vec<_>, Vec<_>) = nodes.partition(|node| event.was_promoted(resource, node));
-    let keep = || format!("keep it on {}", any_of(&old));
-    let choose = || format!("choose {} instead", any_of(&new));
-    match (&old[..], &new[..]) {
-        ([], _) => choose(),
-        (_, []) => keep(),
-        _ => format!("{} or {}", keep(), choose()),
-    }
 }
 
 /// The services of which these are all resources, and the rest of these by themselves.

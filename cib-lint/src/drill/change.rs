@@ -6,7 +6,13 @@ use super::{EventKind, PlayedEvent, Reaction, Role};
 use crate::names::name;
 
 /// Why something moves that could stay.
-pub(super) const NOT_KEPT: &str = " (no stickiness)";
+pub(super) fn not_kept(are_many: bool) -> &'static str {
+    if are_many {
+        " although they could stay (no stickiness)"
+    } else {
+        " although it could stay (no stickiness)"
+    }
+}
 
 /// How a service comes to another node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -101,7 +107,7 @@ impl Change<'_> {
             Self::Moves(way) => {
                 let back = if way.is_back { " back" } else { "" };
                 let from = way.from.map(|node| format!(" from {}", name(node)));
-                let why = if way.is_free { NOT_KEPT } else { "" };
+                let why = if way.is_free { not_kept(are_many) } else { "" };
                 let from = from.unwrap_or_default();
                 format!("{names} move{s}{back}{from} to {}{why}", name(way.to))
             }

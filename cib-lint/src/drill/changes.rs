@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::change::{Change, NOT_KEPT, Telling, Way};
+use super::change::{Change, Telling, Way, not_kept};
 use super::course::{Course, MOST_NAMES, NOTHING};
 use super::places::Part;
 use super::spot::Spot;
@@ -141,7 +141,7 @@ impl<'r> Changes<'r> {
             let moves = self.by_kind.keys();
             let mut moves = moves.filter(|(is_elsewhere, _)| *is_elsewhere);
             let are_free = moves.all(|(_, it)| matches!(it, Change::Moves(way) if way.is_free));
-            let why = if are_free { NOT_KEPT } else { "" };
+            let why = if are_free { not_kept(true) } else { "" };
             words.push(format!("{displaced} services on other nodes move too{why}"));
         }
         Course {

@@ -3,7 +3,7 @@
 use super::change::{Change, Telling};
 use super::changes::Changes;
 use super::places::{Places, parts};
-use super::{DrillReport, EventKind, PlayedEvent, agents};
+use super::{DrillReport, EventKind, PlayedEvent};
 
 /// More names are counted.
 pub(super) const MOST_NAMES: usize = 5;
@@ -51,15 +51,5 @@ pub(super) fn of_node(report: &DrillReport, event: &PlayedEvent) -> Course {
         let mut resources = it.resources.iter();
         resources.any(|resource| before.has(resource, event.at()))
     });
-    let mut course = changes.course(event.at(), there.count());
-    course.add_choices(report, event);
-    course
-}
-
-impl Course {
-    pub(super) fn add_choices(&mut self, report: &DrillReport, event: &PlayedEvent) {
-        for choice in agents::choices(report, event) {
-            self.words = format!("{}; {choice}", self.words);
-        }
-    }
+    changes.course(event.at(), there.count())
 }

@@ -37,7 +37,6 @@ pub(super) fn of_failure(
         };
     }
     let mut course = recovery(report, event, failing, names);
-    course.add_choices(report, event);
     if let Some(unnoticed) = unnoticed {
         course.words = format!("{unnoticed}. With one: {}", course.words);
     }

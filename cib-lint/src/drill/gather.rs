@@ -15,7 +15,7 @@ use crate::threads;
 /// An event costs about as much as there are pairs of a node and a primitive. More than this many are not all played.
 const MOST_WORK: usize = 50_000_000;
 /// Less than this takes less time than threads take to start.
-const WORTH_THREADS: usize = 1_000_000;
+const WORTH_THREADS: usize = 5_000;
 const TOO_LARGE: &str = "the cluster is too large to try every event; `--event` tries one";
 
 impl DrillReport {
@@ -55,7 +55,7 @@ impl DrillReport {
             None => report.changed(),
         };
         if let (Some(event), Some(played)) = (events.first(), report.events.first()) {
-            report.scores = report.scores_of(resources, cluster, &drill, (event, played));
+            report.scores = report.scores_of(resources, cluster, &drill, (event, played.assumed()));
         }
         Ok(Some(report))
     }
@@ -181,6 +181,10 @@ impl<'s> Hidden<'s> {
         let mut text = text.to_owned();
         self.secrets.hide_in_value(&mut text);
         text
+    }
+
+    pub(super) fn names(&self, texts: &[&str]) -> Vec<String> {
+        texts.iter().map(|it| self.name(it)).collect()
     }
 
     pub(super) fn words(&self, text: &str) -> String {

@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use serde::Serialize;
 
-use super::{DrillReport, PlayedEvent};
+use super::{DrillReport, PlacedInstance, PlayedEvent, RestartedInstance};
 
 #[derive(Serialize)]
 struct Document<'r> {
@@ -18,6 +18,16 @@ struct Entry<'r> {
     event: &'r PlayedEvent,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     choices: Vec<Choice<'r>>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    possible: Vec<Possible<'r>>,
+}
+
+/// One result of an event that is not known.
+#[derive(Serialize)]
+struct Possible<'r> {
+    placement: &'r [PlacedInstance],
+    #[serde(skip_serializing_if = "<[RestartedInstance]>::is_empty")]
+    restarts: &'r [RestartedInstance],
 }
 
 /// What the agent of a promoted primitive may decide otherwise.
@@ -38,6 +48,7 @@ pub fn json(report: &DrillReport, out: &mut dyn Write) -> io::Result<()> {
     let entries = report.events.iter().map(|event| Entry {
         event,
         choices: choices(event),
+        possible: event.possible.iter().map(possible).collect(),
     });
     let document = Document {
         schema: 1,
@@ -45,6 +56,13 @@ pub fn json(report: &DrillReport, out: &mut dyn Write) -> io::Result<()> {
     };
     serde_json::to_writer_pretty(&mut *out, &document)?;
     writeln!(out)
+}
+
+fn possible(end: &PlayedEvent) -> Possible<'_> {
+    Possible {
+        placement: &end.placement,
+        restarts: &end.restarts,
+    }
 }
 
 fn choices(event: &PlayedEvent) -> Vec<Choice<'_>> {

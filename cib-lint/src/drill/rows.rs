@@ -1,8 +1,9 @@
 //! The rows of the table: events that follow the same course are one row.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 
-use super::course::{self, Course};
+use super::course;
+use super::possible::{self, Lines, not_known};
 use super::{
     DrillReport, EventKind, NotFenced, PlacedInstance, PlayedEvent, Reaction, Service, agents,
     failure, label, start,
@@ -24,23 +25,15 @@ pub(super) struct Rows {
 #[derive(Debug)]
 pub(super) struct Row {
     pub(super) what: String,
-    pub(super) follows: Vec<(String, Style)>,
+    pub(super) follows: Lines,
 }
 
 /// What will run when the cluster is done with what it has to do now.
 pub(super) const SOON: &str = "soon";
 
 impl Row {
-    fn new(what: String, course: Course) -> Self {
-        let style = if course.is_bad {
-            Style::Bad
-        } else {
-            Style::Normal
-        };
-        Self {
-            what,
-            follows: vec![(course.words, style)],
-        }
+    fn new(what: String, follows: Lines) -> Self {
+        Self { what, follows }
     }
 }
 
@@ -81,13 +74,20 @@ impl<'r> Roster<'r> {
         self.services_in(one).eq(self.services_in(other))
     }
 
+    /// What runs where in each result of an event, without fence devices.
+    fn ends<'p>(&self, event: &'p PlayedEvent) -> BTreeSet<Vec<&'p PlacedInstance>> {
+        let ends = event.ends().iter();
+        ends.map(|it| self.services_in(&it.placement).collect())
+            .collect()
+    }
+
     /// Whether the failure of the node has told already what its standby does.
     fn is_like_failure(&self, standby: &PlayedEvent) -> bool {
         let mut events = self.report.events.iter();
         let failure =
             events.find(|it| it.event == EventKind::NodeFails && it.subject == standby.subject);
         failure.is_some_and(|failure| {
-            failure.reason == standby.reason && self.is_same(&failure.placement, &standby.placement)
+            failure.reason == standby.reason && self.ends(failure) == self.ends(standby)
         })
     }
 }
@@ -111,10 +111,7 @@ pub(super) fn all(report: &DrillReport) -> Rows {
         // Every other event would say the same.
         first.push(Row {
             what: "now".to_owned(),
-            follows: vec![
-                (because(doubt), Style::Doubtful),
-                (WITHOUT_STATUS.to_owned(), Style::Normal),
-            ],
+            follows: vec![not_known(doubt), (WITHOUT_STATUS.to_owned(), Style::Normal)],
         });
         return of(report, &start.into_iter().collect::<Vec<_>>()).behind(first);
     }
@@ -138,8 +135,11 @@ pub(super) fn all(report: &DrillReport) -> Rows {
                 if matches!(event.reaction, Reaction::Nothing | Reaction::NothingInRole) {
                     return false;
                 }
-                let course = failure::of_failure(report, event, &[device], &[&device.name]);
-                course.words != course::NOTHING
+                let tell = |end| failure::of_failure(report, end, &[device], &[&device.name]);
+                event
+                    .ends()
+                    .iter()
+                    .any(|it| tell(it).words != course::NOTHING)
             })
         }
         _ => true,
@@ -164,8 +164,8 @@ pub(super) fn of(report: &DrillReport, events: &[&PlayedEvent]) -> Rows {
                 EventKind::Now if !report.found.is_empty() => SOON.to_owned(),
                 kind => label::of_nodes(kind, &[], 0),
             },
-            follows: if let Some(course) = unknown(event) {
-                vec![(course.words, Style::Doubtful)]
+            follows: if let Some(reason) = &event.reason {
+                vec![not_known(reason)]
             } else {
                 let mut lines = start::lines(report, &event.placement);
                 let choices = agents::choices(report, event).into_iter();
@@ -229,32 +229,26 @@ impl<K: Clone + Eq + std::hash::Hash, T> Merged<K, T> {
     }
 }
 
-fn unknown(event: &PlayedEvent) -> Option<Course> {
-    Some(Course {
-        words: because(event.reason.as_deref()?),
-        is_bad: false,
-    })
-}
-
-fn because(reason: &str) -> String {
-    format!("not known, because {}", crate::names::line(reason))
-}
-
-fn of_node(report: &DrillReport, event: &PlayedEvent) -> Course {
-    let mut course = unknown(event).unwrap_or_else(|| course::of_node(report, event));
-    let fenced = match (event.not_fenced, event.fenced_by.len()) {
-        (Some(NotFenced::Disabled), _) => "it is NOT FENCED; ".to_owned(),
-        (Some(NotFenced::Impossible), _) => {
-            course.words = course::after_confirmation(&course.words);
-            course.is_bad = true;
-            String::new()
-        }
-        (None, 0) => String::new(),
-        (None, 1) => format!("{} fences it; ", list(&event.fenced_by)),
-        (None, _) => format!("{} fence it; ", list(&event.fenced_by)),
+fn of_node(report: &DrillReport, event: &PlayedEvent) -> Lines {
+    let mut lines = possible::lines(event, |end| course::of_node(report, end));
+    let Some((words, style)) = lines.first_mut() else {
+        return lines;
     };
-    course.words.insert_str(0, &fenced);
-    course
+    let rest = match style {
+        Style::Doubtful => format!("the result is {words}"),
+        _ => words.clone(),
+    };
+    *words = match (event.not_fenced, event.fenced_by.len()) {
+        (Some(NotFenced::Disabled), _) => format!("it is NOT FENCED; {rest}"),
+        (Some(NotFenced::Impossible), _) => {
+            *style = Style::Bad;
+            course::after_confirmation(&rest)
+        }
+        (None, 0) => return lines,
+        (None, 1) => format!("{} fences it; {rest}", list(&event.fenced_by)),
+        (None, _) => format!("{} fence it; {rest}", list(&event.fenced_by)),
+    };
+    lines
 }
 
 /// The rows for primitives that fail. First those on one node are one that take each other along, then those to which the same happens.
@@ -266,7 +260,7 @@ fn of_failures(report: &DrillReport, events: &[&PlayedEvent]) -> Vec<Row> {
             continue;
         };
         let clone = service.is_clone.then_some(&*service.name);
-        let after: Vec<_> = roster.services_in(&event.placement).collect();
+        let after = roster.ends(event);
         let is_fenced = !event.fenced_by.is_empty();
         let fate = (
             event.reaction,
@@ -292,10 +286,11 @@ fn of_failures(report: &DrillReport, events: &[&PlayedEvent]) -> Vec<Row> {
             .iter()
             .map(|it| names(it, event, &failures))
             .collect();
-        let known = || failure::of_failure(report, event, &failing, &names.concat());
-        let course = unknown(event).unwrap_or_else(known);
+        let course = possible::lines(event, |end| {
+            failure::of_failure(report, end, &failing, &names.concat())
+        });
         // Of several that go together the words tell only of these.
-        let set = (failing.len() > 1 && event.known).then_some(event.subject.as_deref());
+        let set = (failing.len() > 1 && event.assumed().known).then_some(event.subject.as_deref());
         for names in names {
             alike.add((course.clone(), set, clone), (node, names));
         }

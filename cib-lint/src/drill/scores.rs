@@ -127,7 +127,7 @@ impl DrillReport {
     /// Each service that the first event moves, starts, stops or restarts, or the first of its primitives that it does; fence
     /// devices are of no interest.
     pub(super) fn changed(&self) -> Vec<String> {
-        let Some(event) = self.events.first() else {
+        let Some(event) = self.events.first().map(PlayedEvent::assumed) else {
             return Vec::new();
         };
         let services = self.services.iter().filter(|it| !it.is_fence_device);

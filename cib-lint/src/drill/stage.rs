@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use cib_model::drill::{Drill, Event, InstanceRole, Outcome, Placement};
+use cib_model::drill::{Drill, Event, InstanceRole, Outcome, Placement, Restart};
 use cib_model::{Cluster, Operation, Role as ModelRole, Verdict};
 
 use super::gather::Hidden;
@@ -28,75 +28,92 @@ impl<'s, 'v, 'c> Stage<'s, 'v, 'c> {
     }
 
     pub(super) fn play(&mut self, event: &Event<'v>) -> PlayedEvent {
-        let hidden = &self.hidden;
-        let Outcome {
-            before,
-            after,
-            fenced_by,
-            restarted,
-            restarts,
-            unforced,
-            alternatives,
-            is_left_alone,
-            is_standby_forced,
-            to_fence,
-            is_at_once,
-            ..
-        } = self.drill.play(event);
-        let mut played = subject(event, hidden);
-        played.is_at_once = is_at_once;
-        played.restarted = restarted.iter().map(|it| hidden.name(it)).collect();
-        let restarts = restarts.iter().map(|it| RestartedInstance {
-            resource: hidden.name(it.resource),
-            node: hidden.name(it.node),
-            reason: it.reason.as_ref().map(|it| hidden.words(it)),
-        });
-        played.restarts = restarts.collect();
-        played.unforced = unforced.iter().map(|it| hidden.name(it)).collect();
-        let names = |names: &[&str]| names.iter().map(|name| hidden.name(name)).collect();
-        for it in &alternatives {
-            let promoted = hidden.name(it.resource);
+        let outcome = self.drill.play(event);
+        let mut played = self.reaction(event, &outcome);
+        played.before = match event {
+            Event::NodeReturns(node) => {
+                let down = self.drill.placement_after(&Event::NodeFails(node));
+                self.placement(&down.unwrap_or_default())
+            }
+            _ => self.placement(&outcome.before),
+        };
+        match (&outcome.after, &outcome.doubt) {
+            (Err(why), _) => played.reason = Some(self.hidden.reason(why)),
+            (Ok(after), None) => {
+                played = self.ended(played, after, &outcome.restarts, &outcome.unforced)
+            }
+            (Ok(after), Some(why)) => {
+                let assumed =
+                    self.ended(played.clone(), after, &outcome.restarts, &outcome.unforced);
+                let others = outcome.otherwise.iter().map(|it| PlayedEvent {
+                    before: self.placement(&it.before),
+                    ..self.ended(played.clone(), &it.after, &it.restarts, &it.unforced)
+                });
+                played.possible = std::iter::once(assumed).chain(others).collect();
+                played.reason = Some(self.hidden.reason(why));
+            }
+        }
+        for it in &outcome.alternatives {
             let told = [
                 (&mut played.alternatives, &it.others),
                 (&mut played.stranded, &it.stranded),
                 (&mut played.rescued, &it.rescued),
             ];
             for (all, of_this) in told {
-                all.push((promoted.clone(), names(of_this)));
+                all.push((self.hidden.name(it.resource), self.hidden.names(of_this)));
             }
         }
+        played
+    }
+
+    /// The event with what the cluster does before it places anything.
+    fn reaction(&self, event: &Event<'v>, outcome: &Outcome<'v>) -> PlayedEvent {
+        let mut played = subject(event, &self.hidden);
+        played.is_at_once = outcome.is_at_once;
         if let Event::ResourceFails { resource, node, .. } = event {
-            let mut instances = before.instances.iter();
+            let mut instances = outcome.before.instances.iter();
             let failing = instances.find(|it| it.resource == *resource && it.node == Some(node));
             let is_promoted = failing.is_some_and(|it| it.role == InstanceRole::Promoted);
             let unnoticed = unnoticed(self.cluster, resource, is_promoted);
-            played.reaction = match (is_left_alone, is_standby_forced) {
-                (true, _) => Reaction::LeftAlone,
-                (false, true) => Reaction::Standby,
-                (false, false) => Reaction::Recovery,
+            played.reaction = match (unnoticed, outcome.is_left_alone, outcome.is_standby_forced) {
+                (Some(nothing), ..) => nothing,
+                (None, true, _) => Reaction::LeftAlone,
+                (None, false, true) => Reaction::Standby,
+                (None, false, false) => Reaction::Recovery,
             };
-            played.reaction = unnoticed.unwrap_or(played.reaction);
             played.is_unnoticed = unnoticed.is_some();
-            played.is_left_alone = is_left_alone;
+            played.is_left_alone = outcome.is_left_alone;
         }
-        played.not_fenced = to_fence.and_then(|node| not_fenced(self.cluster, node));
-        played.fenced_by = fenced_by.iter().map(|it| hidden.name(it)).collect();
-        played.before = match event {
-            Event::NodeReturns(node) => {
-                let down = self.drill.placement_after(&Event::NodeFails(node));
-                let down = down.unwrap_or_default();
-                placement(&down, hidden, &mut self.names)
-            }
-            _ => placement(&before, hidden, &mut self.names),
-        };
-        match after {
-            Ok(after) => {
-                played.known = true;
-                played.placement = placement(&after, hidden, &mut self.names);
-            }
-            Err(reason) => played.reason = Some(hidden.reason(&reason)),
-        }
+        played.not_fenced = outcome.to_fence.and_then(|it| not_fenced(self.cluster, it));
+        played.fenced_by = self.hidden.names(&outcome.fenced_by);
         played
+    }
+
+    /// The event with one result.
+    fn ended(
+        &mut self,
+        mut played: PlayedEvent,
+        after: &Placement<'v>,
+        restarts: &[Restart<'v>],
+        unforced: &[&str],
+    ) -> PlayedEvent {
+        played.known = true;
+        played.placement = self.placement(after);
+        let hidden = &self.hidden;
+        played.restarted = restarts.iter().map(|it| hidden.name(it.resource)).collect();
+        played.restarted.dedup();
+        let restarts = restarts.iter().map(|it| RestartedInstance {
+            resource: hidden.name(it.resource),
+            node: hidden.name(it.node),
+            reason: it.reason.as_ref().map(|it| hidden.words(it)),
+        });
+        played.restarts = restarts.collect();
+        played.unforced = hidden.names(unforced);
+        played
+    }
+
+    fn placement(&mut self, of: &Placement<'v>) -> Vec<PlacedInstance> {
+        placement(of, &self.hidden, &mut self.names)
     }
 }
 
@@ -127,6 +144,7 @@ pub(super) fn subject(event: &Event<'_>, hidden: &Hidden<'_>) -> PlayedEvent {
         known: false,
         reason: None,
         placement: Vec::new(),
+        possible: Vec::new(),
         before: Vec::new(),
         restarted: Vec::new(),
         restarts: Vec::new(),

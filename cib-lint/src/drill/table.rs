@@ -22,6 +22,8 @@ const MINUS_INFINITY: i32 = -INFINITY;
 /// What stands above the rows for services.
 pub(super) const FAILURES: &str = "If a service fails and cannot start again on the same node:";
 const STANDBY: &str = "A node returns after it has failed. Standby does the same, without fencing, unless a row says otherwise.";
+const ASSUMED_SCORES: &str =
+    "If the agents set the promotion scores 10 (promoted) and 5 (unpromoted):";
 const ASSUMED: &str = "the cluster keeps quorum, and replicas are in sync.";
 
 /// Writes the report as a table for a terminal of that many columns.
@@ -107,6 +109,14 @@ pub fn scores_table(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let width = width.clamp(NARROWEST, WIDEST);
+    if report
+        .events
+        .first()
+        .is_some_and(|it| !it.possible.is_empty())
+        && !report.scores.is_empty()
+    {
+        writeln!(out, "{}\n", wrap(ASSUMED_SCORES, width).join("\n"))?;
+    }
     for (at, scores) in report.scores.iter().enumerate() {
         if at > 0 {
             writeln!(out)?;

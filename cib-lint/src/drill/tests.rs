@@ -57,6 +57,7 @@ fn report(nodes: &str, services: &str, running: &str, events: &[(&str, &str)]) -
         known: true,
         reason: None,
         placement: running.clone(),
+        possible: Vec::new(),
         before: Vec::new(),
         restarted: Vec::new(),
         restarts: Vec::new(),
@@ -170,14 +171,13 @@ fn what_restarts_is_told_and_what_could_be_promoted_elsewhere() {
     let mut report = report("n1 n2 n3", "db* web=site mail", before, &events);
     report.events[0].alternatives = vec![("db".to_owned(), vec!["n2".to_owned(), "n3".to_owned()])];
     report.events[1].restarts = restarts("n1: mail site");
-    report.events[2].alternatives = vec![("db".to_owned(), vec!["n3".to_owned()])];
     let rows = rows::all(&report).of_cluster;
     let start = rows[0].follows.last().map(|(words, _)| &**words);
     assert_eq!(start, Some("the agent of db may choose n2 or n3 instead"));
     assert_eq!(
         told(&report),
         [
-            "n1 fails: db is promoted on n2; web and mail move to n2; the agent of db may choose n3 instead",
+            "n1 fails: db is promoted on n2; web and mail move to n2",
             "mail fails: it STAYS DOWN: Pacemaker tries again and again, only there; web waits for it",
         ]
     );
@@ -390,7 +390,7 @@ fn a_failure_that_is_enough_by_itself_comes_first() {
         told(&report),
         [
             "lock fails on n1: at the first failure, it STOPS ON BOTH NODES and does not start again",
-            "f fails: it moves to n2; a moves to n2 (no stickiness)",
+            "f fails: it moves to n2; a moves to n2 although it could stay (no stickiness)",
         ]
     );
     // Alone, a fence device is not worth a row.
@@ -464,10 +464,12 @@ fn what_moves_although_nothing_failed_there_is_counted_if_it_is_much() {
     }
     assert_eq!(
         told(&report)[..1],
-        ["n1 fails: all 7 services move to n2; 6 services on other nodes move too (no stickiness)"]
+        [
+            "n1 fails: all 7 services move to n2; 6 services on other nodes move too although they could stay (no stickiness)"
+        ]
     );
     assert_eq!(
         told(&report)[2..],
-        ["a1 fails: it moves to n2; b1 moves to n2 (no stickiness)"]
+        ["a1 fails: it moves to n2; b1 moves to n2 although it could stay (no stickiness)"]
     );
 }

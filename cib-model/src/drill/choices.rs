@@ -1,79 +1,152 @@
-//! Who else could be promoted: agents decide that, and none runs here.
+//! What depends on promotion scores: agents give them, and none runs here.
 
 use std::collections::BTreeSet;
 
 use super::Drill;
 use super::events::Assumed;
-use super::outcome::{Alternative, Event, InstanceRole};
-use super::plan::Plan;
-use super::situation::{Running, Situation};
+use super::opinion::Opinion;
+use super::outcome::{Alternative, Event, InstanceRole, NotKnown};
+use super::plan::{Kind, Plan};
+use super::situation::Situation;
 use super::transition::Settled;
 use super::watched::Watched;
 
 /// Of more nodes not all are tried.
 const MOST_NODES: usize = 8;
+/// More clones are counted.
+const MOST_NAMES: usize = 3;
+
+/// How an event ends with other promotion scores.
+pub(super) type Ending<'v> = (Assumed, Settled<'v>);
 
 impl<'v> Drill<'v, '_> {
-    /// Where else could be promoted what an event promotes, if the agents prefer it there. Each node costs as much as the event.
-    pub(super) fn alternatives(
+    /// The other ends that an event has with other promotion scores. Each opinion costs as much as the event.
+    pub(super) fn other_endings(
         &self,
         plan: &Plan<'v>,
         event: &Event<'v>,
-        after: &Settled<'v>,
-    ) -> Vec<Alternative<'v>> {
-        let mut found: Vec<Alternative<'v>> = Vec::new();
-        for (resource, node) in after.log.promoted(plan, &after.now) {
-            if found.iter().all(|it| it.resource != resource) {
-                found.push(Alternative {
-                    resource,
-                    node: plan.nodes[node].name,
-                    others: Vec::new(),
-                    stranded: Vec::new(),
-                    rescued: Vec::new(),
-                });
-            }
-        }
-        if found.is_empty() {
-            return found;
-        }
-        let usual = running(plan, &after.now);
-        let nodes = (0..plan.nodes.len()).filter(|node| after.now.is_up(*node));
-        for node in nodes.take(MOST_NODES) {
-            let name = plan.nodes[node].name;
-            let is_open = |it: &Alternative<'v>| {
-                !is_promoted(plan, &after.now, it.resource, node) && !self.is_said(plan, it, node)
+        usual: &Settled<'v>,
+    ) -> Vec<Ending<'v>> {
+        let mut found: Vec<Ending<'v>> = Vec::new();
+        for opinion in self.opinions_on(plan, event, usual) {
+            let assumed = Assumed {
+                opinion: Some(opinion),
+                is_sticky: false,
             };
-            if !found.iter().any(is_open) {
-                continue;
-            }
-            let Ok(other) =
-                self.after_if(plan, event, &Watched::default(), Assumed::PromotedOn(node))
-            else {
+            let Ok(other) = self.after_if(plan, event, &Watched::default(), assumed) else {
                 continue;
             };
-            let runs = running(plan, &other.now);
-            for it in &mut found {
-                if is_open(it) && is_promoted(plan, &other.now, it.resource, node) {
-                    it.others.push(name);
-                    it.stranded.extend(usual.difference(&runs));
-                    it.rescued.extend(runs.difference(&usual));
-                }
-            }
-        }
-        found.retain(|it| !it.others.is_empty());
-        for it in &mut found {
-            for names in [&mut it.stranded, &mut it.rescued] {
-                names.sort_unstable();
-                names.dedup();
+            let differs = |it: &Settled<'v>| it.now.running != other.now.running;
+            if differs(usual) && found.iter().all(|(_, it)| differs(it)) {
+                found.push((assumed, other));
             }
         }
         found
     }
 
-    /// Whether the status section has what the agent says of the instance that was promoted there: then that is no choice.
-    fn is_said(&self, plan: &Plan<'v>, of: &Alternative<'v>, node: usize) -> bool {
-        let before = self.started().as_ref();
-        before.is_ok_and(|it| !it.said.is_empty() && is_promoted(plan, it, of.resource, node))
+    /// The opinions that are worth a try.
+    fn opinions_on(&self, plan: &Plan<'v>, event: &Event<'v>, usual: &Settled<'v>) -> Vec<Opinion> {
+        let mut elected = usual.log.promoted(plan, &usual.now);
+        let started = match (event, self.started()) {
+            (Event::Start, _) => {
+                let nodes = rivals(plan, &usual.now, &elected);
+                return nodes.map(Opinion::strongly_for).collect();
+            }
+            (Event::Now, _) | (_, Err(_)) => return Vec::new(),
+            (_, Ok(started)) => started,
+        };
+        // A node returns to the instance that was promoted when it failed.
+        elected.extend(promoted(plan, &usual.now).difference(&promoted(plan, started)));
+        let nodes = rivals(plan, &usual.now, &elected);
+        let partial = nodes.filter_map(|node| self.opinions.preferring(plan, started, node));
+        let impartial = self.opinions.impartial(plan, started).iter().copied();
+        partial.chain(impartial).collect()
+    }
+}
+
+/// The nodes on which one of these primitives runs without being promoted.
+fn rivals(
+    plan: &Plan<'_>,
+    now: &Situation,
+    elected: &[(&str, usize)],
+) -> impl Iterator<Item = usize> + use<> {
+    let waiting = in_role(plan, now, InstanceRole::Unpromoted);
+    let waiting = waiting.filter(|(id, _)| elected.iter().any(|(it, _)| it == id));
+    let nodes: BTreeSet<_> = waiting.map(|(_, node)| node).collect();
+    nodes.into_iter().take(MOST_NODES)
+}
+
+/// Where else each promoted primitive can be promoted, and what then runs or stops.
+pub(super) fn alternatives<'v>(
+    plan: &Plan<'v>,
+    usual: &Situation,
+    others: &[Ending<'v>],
+) -> Vec<Alternative<'v>> {
+    if others.is_empty() {
+        return Vec::new();
+    }
+    let summary = |now| (promoted(plan, now), running(plan, now));
+    let (chosen, runs) = summary(usual);
+    let others: Vec<_> = others.iter().map(|(_, it)| summary(&it.now)).collect();
+    let mut told = BTreeSet::new();
+    let first = in_role(plan, usual, InstanceRole::Promoted).filter(|(id, _)| told.insert(*id));
+    let found = first.filter_map(|(resource, node)| {
+        let (mut nodes, mut stranded, mut rescued) =
+            (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+        for (chosen_then, runs_then) in &others {
+            let of_it = chosen_then.range((resource, 0)..=(resource, usize::MAX));
+            for (_, node) in of_it.filter(|it| !chosen.contains(it)) {
+                nodes.insert(*node);
+                stranded.extend(runs.difference(runs_then));
+                rescued.extend(runs_then.difference(&runs));
+            }
+        }
+        (!nodes.is_empty()).then(|| Alternative {
+            resource,
+            node: plan.nodes[node].name,
+            others: nodes.into_iter().map(|it| plan.nodes[it].name).collect(),
+            stranded: stranded.into_iter().collect(),
+            rescued: rescued.into_iter().collect(),
+        })
+    });
+    found.collect()
+}
+
+/// Whose agents decide between the ends of an event: those of the clones that differ, else of all promotable clones.
+pub(super) fn doubt<'v>(plan: &Plan<'v>, usual: &Situation, others: &[Ending<'v>]) -> NotKnown<'v> {
+    let (mut differing, mut all) = (Vec::new(), Vec::new());
+    for (at, unit) in plan.units.iter().enumerate() {
+        let Kind::Clone {
+            instances,
+            promoted: Some(_),
+            ..
+        } = &unit.kind
+        else {
+            continue;
+        };
+        let name = instances.first().map(|it| plan.units[*it].id);
+        let differs = |leaf: &usize| {
+            let mut others = others.iter();
+            others.any(|(_, it)| it.now.running[*leaf] != usual.running[*leaf])
+        };
+        differing.extend(name.filter(|_| plan.leaves(at).iter().any(differs)));
+        all.extend(name);
+    }
+    let blamed = if differing.is_empty() { all } else { differing };
+    let who = match &blamed[..] {
+        [one] => format!("agent of `{one}` decides with its"),
+        [first @ .., last] if blamed.len() <= MOST_NAMES => {
+            format!(
+                "agents of `{}` and `{last}` decide with their",
+                first.join("`, `")
+            )
+        }
+        many => format!("agents of {} clones decide with their", many.len()),
+    };
+    NotKnown {
+        reason: format!("the {who} promotion scores"),
+        span: None,
+        resource: blamed.first().copied(),
     }
 }
 
@@ -84,10 +157,18 @@ fn running<'v>(plan: &Plan<'v>, now: &Situation) -> BTreeSet<&'v str> {
     running.map(|(_, unit)| unit.id).collect()
 }
 
-fn is_promoted(plan: &Plan<'_>, now: &Situation, resource: &str, node: usize) -> bool {
-    let mut running = now.running.iter().zip(&plan.units);
-    running.any(|(running, unit)| {
-        let is_there = |it: &Running| it.node == node && it.role == InstanceRole::Promoted;
-        unit.id == resource && running.as_ref().is_some_and(is_there)
+fn promoted<'v>(plan: &Plan<'v>, now: &Situation) -> BTreeSet<(&'v str, usize)> {
+    in_role(plan, now, InstanceRole::Promoted).collect()
+}
+
+/// The primitives that have a role, each with its node.
+fn in_role<'v>(
+    plan: &Plan<'v>,
+    now: &Situation,
+    role: InstanceRole,
+) -> impl Iterator<Item = (&'v str, usize)> {
+    let units = now.running.iter().zip(&plan.units);
+    units.filter_map(move |(running, unit)| {
+        Some((unit.id, running.filter(|it| it.role == role)?.node))
     })
 }

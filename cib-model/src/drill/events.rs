@@ -2,14 +2,13 @@
 
 use super::Drill;
 use super::history;
-use super::outcome::{Event, Instance, InstanceRole, NotKnown, Outcome, Placement};
+use super::opinion::Opinion;
+use super::outcome::{Event, Instance, InstanceRole, NotKnown, Placement};
 use super::plan::{Kind, Plan, Unit};
 use super::recovery::{self, Recovery};
 use super::situation::{NodeState, Situation};
 use super::transition::{Settled, Unsettled, settle};
-use super::trigger::Trigger;
 use super::watched::Watched;
-use crate::view::Verdict;
 
 impl<'v> Drill<'v, '_> {
     /// All events, in the order of a table: `Start`, then those of each node, then those of each running instance.
@@ -44,7 +43,7 @@ impl<'v> Drill<'v, '_> {
         Some(placement(plan, &now))
     }
 
-    /// What runs after an event, or why that is not known: what [`play`](Self::play) says of that, for less work.
+    /// What runs after an event with the assumed promotion scores: [`Outcome::after`](super::Outcome::after), for less work.
     pub fn placement_after(&self, event: &Event<'v>) -> Result<Placement<'v>, NotKnown<'v>> {
         let plan = self.plan.as_ref().map_err(Clone::clone)?;
         Ok(placement(
@@ -53,100 +52,18 @@ impl<'v> Drill<'v, '_> {
         ))
     }
 
-    /// What follows an event.
-    pub fn play(&self, event: &Event<'v>) -> Outcome<'v> {
-        let plan = match &self.plan {
-            Ok(plan) => plan,
-            Err(why) => {
-                return Outcome {
-                    before: Placement::default(),
-                    restarted: Vec::new(),
-                    restarts: Vec::new(),
-                    unforced: Vec::new(),
-                    alternatives: Vec::new(),
-                    after: Err(why.clone()),
-                    fenced_by: Vec::new(),
-                    is_left_alone: false,
-                    is_standby_forced: false,
-                    to_fence: None,
-                    is_at_once: false,
-                };
-            }
-        };
-        let before = match self.started() {
-            Ok(started) if *event != Event::Start => placement(plan, started),
-            _ => Placement::default(),
-        };
-        let after = self.after(plan, event, &Watched::default());
-        let (mut restarts, mut alternatives) = (Vec::new(), Vec::new());
-        let mut unforced = Vec::new();
-        if let Ok(after) = &after {
-            alternatives = self.alternatives(plan, event, after);
-            unforced = self.unforced(plan, event, after);
-            let restarted = after.log.restarted(plan, &after.now).into_iter();
-            let restarted = restarted.map(|(id, node, by)| Trigger::restart(by, plan, (id, node)));
-            restarts = restarted.collect();
-        }
-        let mut restarted: Vec<_> = restarts.iter().map(|it| it.resource).collect();
-        restarted.dedup();
-        let recovery = self.recovery(event).and_then(Result::ok);
-        let to_fence = match event {
-            Event::NodeFails(name) => Some(*name),
-            Event::ResourceFails { node, .. } if recovery == Some(Recovery::Fence) => Some(*node),
-            _ => None,
-        };
-        Outcome {
-            before,
-            restarted,
-            restarts,
-            unforced,
-            alternatives,
-            after: after.map(|after| placement(plan, &after.now)),
-            fenced_by: self.fenced_by(to_fence),
-            is_left_alone: matches!(recovery, Some(Recovery::Stay | Recovery::Block(_))),
-            is_standby_forced: recovery == Some(Recovery::Standby),
-            to_fence,
-            is_at_once: self.is_at_once(event),
-        }
-    }
-
     /// The resource that fails, and its role there.
-    fn failure(&self, event: &Event<'v>) -> Option<(&Unit<'v>, InstanceRole)> {
+    pub(super) fn failure(&self, event: &Event<'v>) -> Option<(&Unit<'v>, InstanceRole)> {
         let (plan, now) = (self.plan.as_ref().ok()?, self.started().as_ref().ok()?);
         let unit = failing(plan, now, event)?;
         Some((&plan.units[unit], now.running[unit]?.role))
     }
 
     /// What follows the failure of a resource that runs.
-    fn recovery(&self, event: &Event<'v>) -> Option<Result<Recovery, NotKnown<'v>>> {
+    pub(super) fn recovery(&self, event: &Event<'v>) -> Option<Result<Recovery, NotKnown<'v>>> {
         let (unit, role) = self.failure(event)?;
         let gives_up = unit.gives_up_at_once;
         Some(recovery::of(self.cluster, unit.id, role, gives_up))
-    }
-
-    /// Whether the first failure of a resource is enough.
-    fn is_at_once(&self, event: &Event<'v>) -> bool {
-        let failure = self.failure(event);
-        failure.is_some_and(|(unit, role)| {
-            recovery::is_at_once(self.cluster, unit.id, role, unit.gives_up_at_once)
-        })
-    }
-
-    /// The devices that fence a node.
-    fn fenced_by(&self, node: Option<&'v str>) -> Vec<&'v str> {
-        let Some(node) = node.and_then(|it| self.cluster.node(it)) else {
-            return Vec::new();
-        };
-        let fencing = self.cluster.fencing_of(node);
-        let devices = match fencing.verdict {
-            Verdict::Covered => fencing.tried_first().unwrap_or_default(),
-            // Only its agent can tell whom the device fences, as of a shared disk. Fencing works, so that the only one does it.
-            Verdict::Undecided => fencing.expected_first(),
-            _ => Vec::new(),
-        };
-        let is_clear = fencing.verdict == Verdict::Covered || devices.len() == 1;
-        let devices = devices.into_iter().filter(|_| is_clear);
-        devices.map(|device| device.name).collect()
     }
 
     /// The cluster before something fails.
@@ -166,7 +83,7 @@ impl<'v> Drill<'v, '_> {
         event: &Event<'v>,
         watched: &Watched,
     ) -> Result<Settled<'v>, NotKnown<'v>> {
-        self.after_if(plan, event, watched, Assumed::Usual)
+        self.after_if(plan, event, watched, Assumed::default())
     }
 
     /// The same if something is not as it is likely to be.
@@ -177,14 +94,14 @@ impl<'v> Drill<'v, '_> {
         watched: &Watched,
         assumed: Assumed,
     ) -> Result<Settled<'v>, NotKnown<'v>> {
-        let preferred = match assumed {
-            Assumed::PromotedOn(node) => Some(node),
-            Assumed::Usual | Assumed::Sticky => None,
+        let with_opinion = |mut now: Situation| {
+            if let Some(opinion) = assumed.opinion {
+                now.adopt(plan, opinion);
+            }
+            now
         };
         if *event == Event::Start {
-            let mut nothing = Situation::empty(plan);
-            nothing.preferred = preferred;
-            return settled(plan, &nothing, watched);
+            return settled(plan, &with_opinion(Situation::empty(plan)), watched);
         }
         if *event == Event::Now {
             let now = history::situation(plan, self.cluster)?;
@@ -194,11 +111,7 @@ impl<'v> Drill<'v, '_> {
                 watched,
             );
         }
-        let mut now = self.started().clone()?;
-        if preferred.is_some() {
-            now.preferred = preferred;
-            now.settle_names(plan);
-        }
+        let mut now = with_opinion(self.started().clone()?);
         if let Some(remote) = plan.nodes.iter().find(|it| it.connection.is_some()) {
             let reason = format!(
                 "the drill does not cover failures with remote nodes, and `{}` is one",
@@ -236,20 +149,18 @@ impl<'v> Drill<'v, '_> {
                 recover(plan, &mut now, (unit, node), recovery)?;
             }
         }
-        now.is_sticky = assumed == Assumed::Sticky;
+        now.is_sticky = assumed.is_sticky;
         settled(plan, &now, watched)
     }
 }
 
 /// What is taken for granted of agents and settings.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Assumed {
-    /// What is likely.
-    Usual,
-    /// Agents have strong opinions, and want the next instance to be promoted on this node.
-    PromotedOn(usize),
-    /// Everything has at least some stickiness.
-    Sticky,
+#[derive(Debug, Clone, Copy, Default)]
+pub(super) struct Assumed {
+    /// Other promotion scores than the usual ones.
+    pub(super) opinion: Option<Opinion>,
+    /// Whether everything has at least some stickiness.
+    pub(super) is_sticky: bool,
 }
 
 /// The instance that fails.
@@ -345,7 +256,7 @@ fn settled<'v>(
 }
 
 /// What runs, in the names of the configuration.
-fn placement<'v>(plan: &Plan<'v>, now: &Situation) -> Placement<'v> {
+pub(super) fn placement<'v>(plan: &Plan<'v>, now: &Situation) -> Placement<'v> {
     let mut instances = Vec::new();
     for (at, unit) in plan.units.iter().enumerate() {
         if let (Kind::Primitive, Some(running)) = (&unit.kind, now.running[at]) {

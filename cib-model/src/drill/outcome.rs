@@ -43,8 +43,13 @@ pub struct Outcome<'v> {
     pub unforced: Vec<&'v str>,
     /// What is promoted on one node and could as well be on another: nothing in the configuration decides.
     pub alternatives: Vec<Alternative<'v>>,
-    /// What runs afterwards, or why that is not known.
+    /// What runs afterwards with the assumed promotion scores, or why that is not known. [`known`](Self::known) assumes none.
     pub after: Result<Placement<'v>, NotKnown<'v>>,
+    /// Why `after` is only one of several results: other promotion scores lead to another. Never for `Start`, which all other
+    /// events assume.
+    pub doubt: Option<NotKnown<'v>>,
+    /// The other results that were found, where there is a doubt.
+    pub otherwise: Vec<Possibility<'v>>,
     /// Who fences the node that failed, or on which a resource failed that asks for it (`on-fail="fence"`): the first devices
     /// that would be used. Empty if nobody can, or no node is fenced.
     pub fenced_by: Vec<&'v str>,
@@ -57,6 +62,27 @@ pub struct Outcome<'v> {
     pub to_fence: Option<&'v str>,
     /// Whether all this follows the first failure of a resource: Pacemaker does not try to start it there again.
     pub is_at_once: bool,
+}
+
+impl<'v> Outcome<'v> {
+    /// What runs afterwards, or why that is not known. It is not known where other promotion scores change it.
+    pub fn known(&self) -> Result<&Placement<'v>, &NotKnown<'v>> {
+        self.doubt.as_ref().map_or(self.after.as_ref(), Err)
+    }
+}
+
+/// What follows an event if agents give other promotion scores than the assumed ones.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Possibility<'v> {
+    /// What ran before. For a node that returns: while it was down.
+    pub before: Placement<'v>,
+    /// What runs afterwards.
+    pub after: Placement<'v>,
+    /// See [`Outcome::restarts`].
+    pub restarts: Vec<Restart<'v>>,
+    /// See [`Outcome::unforced`].
+    pub unforced: Vec<&'v str>,
 }
 
 /// An instance that runs where it ran before, and was stopped in between.

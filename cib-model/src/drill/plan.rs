@@ -30,6 +30,8 @@ pub(super) struct Plan<'v> {
     pub(super) nodes: Vec<PlanNode<'v>>,
     /// Every resource, instances of clones included.
     pub(super) units: Vec<Unit<'v>>,
+    /// The primitives of each.
+    leaves: Vec<Vec<usize>>,
     /// Those at the top level, in the order in which the scheduler places them.
     pub(super) top: Vec<usize>,
     /// What location constraints say, for the reasons of a score.
@@ -215,6 +217,7 @@ impl<'v> Plan<'v> {
         let mut plan = Self {
             nodes: Vec::new(),
             units: Vec::new(),
+            leaves: Vec::new(),
             top: Vec::new(),
             preferences: Vec::new(),
             moving: Vec::new(),
@@ -232,6 +235,9 @@ impl<'v> Plan<'v> {
         };
         resources::add_nodes(&mut plan, cluster);
         let places = resources::add(&mut plan, cluster)?;
+        plan.leaves = (0..plan.units.len())
+            .map(|it| plan.find_leaves(it))
+            .collect();
         constraints::add(&mut plan, cluster, &places, clock)?;
         unknown::check_ties(&plan)?;
         tickets::add(&mut plan, cluster, &places);
@@ -242,15 +248,16 @@ impl<'v> Plan<'v> {
     }
 
     /// The primitives of a resource, in order.
-    pub(super) fn leaves(&self, unit: usize) -> Vec<usize> {
-        match &self.units[unit].kind {
-            Kind::Primitive => vec![unit],
-            Kind::Group { members } => members.clone(),
-            Kind::Clone { instances, .. } => instances
-                .iter()
-                .flat_map(|instance| self.leaves(*instance))
-                .collect(),
+    pub(super) fn leaves(&self, unit: usize) -> &[usize] {
+        &self.leaves[unit]
+    }
+
+    fn find_leaves(&self, unit: usize) -> Vec<usize> {
+        if matches!(self.units[unit].kind, Kind::Primitive) {
+            return vec![unit];
         }
+        let children = self.children(unit).iter();
+        children.flat_map(|it| self.find_leaves(*it)).collect()
     }
 
     /// The clone that an instance is one of, or that it is in.
@@ -323,7 +330,7 @@ impl<'v> Plan<'v> {
 
     /// The primitives under which agents keep the promotion scores of an instance: its own where instances differ, else those
     /// of the first.
-    pub(super) fn names_of(&self, instances: &[usize], instance: usize) -> Vec<usize> {
+    pub(super) fn names_of(&self, instances: &[usize], instance: usize) -> &[usize] {
         let first = instances.first().copied().unwrap_or(instance);
         let is_unique = self.units[instance].is_unique;
         self.leaves(if is_unique { instance } else { first })

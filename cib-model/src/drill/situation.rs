@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::opinion::Opinion;
 use super::outcome::InstanceRole;
 use super::plan::{Kind, Plan, PlanNode};
 use crate::value::Score;
@@ -22,8 +23,8 @@ pub(super) struct Situation {
     pub(super) promotion: BTreeMap<(usize, usize), Score>,
     /// What agents had said of it by the status section, and whether of a promoted instance.
     pub(super) said: BTreeMap<(usize, usize), (Score, bool)>,
-    /// The node on which agents want the next instance to be promoted, where that is what is tried.
-    pub(super) preferred: Option<usize>,
+    /// Other promotion scores than the assumed ones, where those are tried.
+    opinion: Option<Opinion>,
     /// Whether everything has at least some stickiness, where that is what is tried.
     pub(super) is_sticky: bool,
 }
@@ -31,12 +32,6 @@ pub(super) struct Situation {
 /// What agents say of the promoted instance and of others, where nobody knows better.
 const PROMOTED: i64 = 10;
 const UNPROMOTED: i64 = 5;
-/// What agents say that have the strongest opinions: of the promoted instance, of the one to replace it, and of others. All are
-/// high, as those of DRBD: more than what holds other services on a node. Odd numbers, as the scheduler decides otherwise where
-/// such a score happens to equal a stickiness.
-const FIRST: i64 = 11_013;
-const SECOND: i64 = 10_503;
-const OTHERS: i64 = 10_097;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum NodeState {
@@ -75,9 +70,15 @@ impl Situation {
             stopped: Vec::new(),
             promotion: plan.promotion.clone(),
             said: BTreeMap::new(),
-            preferred: None,
+            opinion: None,
             is_sticky: false,
         }
+    }
+
+    /// The agents give other promotion scores from now on.
+    pub(super) fn adopt(&mut self, plan: &Plan<'_>, opinion: Opinion) {
+        self.opinion = Some(opinion);
+        self.settle_names(plan);
     }
 
     /// A node fails. Until it is fenced, what ran there counts as running; where nobody fences, it is stopped at once.
@@ -169,7 +170,7 @@ impl Situation {
         let mut found = found.into_values();
         for instance in instances {
             let states = found.next().unwrap_or_default();
-            for (at, leaf) in plan.leaves(*instance).into_iter().enumerate() {
+            for (at, leaf) in plan.leaves(*instance).iter().copied().enumerate() {
                 self.running[leaf] = states.get(at).copied().flatten();
             }
         }
@@ -178,7 +179,7 @@ impl Situation {
     fn promote(&mut self, plan: &Plan<'_>, instances: &[usize]) {
         for instance in instances {
             let names = plan.names_of(instances, *instance);
-            for (leaf, name) in plan.leaves(*instance).into_iter().zip(names) {
+            for (leaf, &name) in plan.leaves(*instance).iter().copied().zip(names) {
                 if let Some(running) = self.running[leaf] {
                     let score = self.wish(name, running);
                     self.promotion.insert((name, running.node), score);
@@ -190,13 +191,6 @@ impl Situation {
     /// What the agent says of an instance. One that replaces the promoted instance is wanted as much as that was, and what
     /// the status section does not tell is like the other instances.
     fn wish(&self, name: usize, running: Running) -> Score {
-        if let Some(preferred) = self.preferred {
-            return Score::new(match running.role {
-                InstanceRole::Promoted => FIRST,
-                _ if running.node == preferred => SECOND,
-                _ => OTHERS,
-            });
-        }
         let is_promoted = running.role == InstanceRole::Promoted;
         let said = self.said.get(&(name, running.node));
         if let Some((score, _)) = said.filter(|(_, was)| *was == is_promoted) {
@@ -206,6 +200,7 @@ impl Situation {
         let alike = all.filter(|(_, (_, was))| *was == is_promoted);
         let known = alike.map(|(_, (score, _))| *score).max();
         let default = if is_promoted { PROMOTED } else { UNPROMOTED };
-        known.unwrap_or(Score::new(default))
+        let tried = self.opinion.map(|it| it.of(running));
+        known.or(tried).unwrap_or(Score::new(default))
     }
 }

@@ -160,7 +160,7 @@ impl Actions<'_, '_> {
     fn drop_impossible(&mut self) -> bool {
         let mut changed = false;
         for (at, order) in self.plan.orders.iter().enumerate() {
-            for leaf in self.plan.leaves(order.then) {
+            for &leaf in self.plan.leaves(order.then) {
                 // Without the opposite order, what runs already stays.
                 if !order.is_symmetrical && self.is_done(order.then_action, leaf) {
                     continue;
@@ -195,7 +195,7 @@ impl Actions<'_, '_> {
                 continue;
             }
             if tie.dependent_role == Some(Role::Promoted) && self.is_blocked(tie.primary) {
-                for leaf in self.plan.leaves(tie.dependent) {
+                for &leaf in self.plan.leaves(tie.dependent) {
                     if std::mem::take(&mut self.promotes[leaf]) {
                         self.held.entry(leaf).or_insert(Held::Tie(at));
                         changed = true;
@@ -203,7 +203,7 @@ impl Actions<'_, '_> {
                 }
             }
             if blocked {
-                for leaf in self.plan.leaves(tie.dependent) {
+                for &leaf in self.plan.leaves(tie.dependent) {
                     if std::mem::take(&mut self.starts[leaf]) {
                         self.held.entry(leaf).or_insert(Held::Tie(at));
                         changed = true;

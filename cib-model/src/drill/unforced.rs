@@ -14,6 +14,7 @@ impl<'v> Drill<'v, '_> {
         &self,
         plan: &Plan<'v>,
         event: &Event<'v>,
+        assumed: Assumed,
         after: &Settled<'v>,
     ) -> Vec<&'v str> {
         let node = |now: &Situation, unit: usize| now.running[unit].map(|it| it.node);
@@ -28,7 +29,11 @@ impl<'v> Drill<'v, '_> {
         if moved.is_empty() || *event == Event::Now {
             return Vec::new();
         }
-        let Ok(other) = self.after_if(plan, event, &Watched::default(), Assumed::Sticky) else {
+        let sticky = Assumed {
+            is_sticky: true,
+            ..assumed
+        };
+        let Ok(other) = self.after_if(plan, event, &Watched::default(), sticky) else {
             return Vec::new();
         };
         moved.retain(|it| node(&other.now, *it) == old(*it));

@@ -7,6 +7,7 @@ mod reasons;
 mod words;
 
 use super::Drill;
+use super::choices::alternatives;
 use super::outcome::{Event, NodeScore, NotKnown, ScorePart};
 use super::plan::{Kind, Plan};
 use super::situation::NodeState;
@@ -47,7 +48,7 @@ impl<'v> Drill<'v, '_> {
             reasons: Reasons::new(plan, &after.decision, &watched),
             units: &watched.asked,
             resource,
-            choices: self.alternatives(plan, event, &after),
+            choices: alternatives(plan, &after.now, &self.other_endings(plan, event, &after)),
             restarted: after.log.restarted(plan, &after.now),
         };
         let is_connected = |node: usize| {

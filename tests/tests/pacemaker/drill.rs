@@ -10,11 +10,12 @@
 
 mod agents;
 mod clusters;
+mod opinions;
 mod prepared;
 mod scores;
 mod simulation;
 
-use cib_model::drill::{Drill, Event, NodeScore, NotKnown, Placement};
+use cib_model::drill::{Drill, Event, NodeScore, Placement};
 use cib_model::{Cluster, DateTime, SourceFile, parse};
 use cib_tests::corpus;
 use cib_tests::extent::{is_full, seed, usual_or};
@@ -25,7 +26,6 @@ use scores::Scores;
 use simulation::{Entry, Simulation};
 use std::collections::BTreeMap;
 use std::env;
-use std::fmt;
 use std::ops::RangeInclusive;
 use std::time::SystemTime;
 
@@ -43,6 +43,9 @@ struct Tally {
     events: usize,
     known: usize,
     right: usize,
+    /// Events that are not known because promotion scores decide, and in how many the assumed scores give the right result.
+    open: usize,
+    open_right: usize,
     differences: Vec<String>,
 }
 
@@ -61,17 +64,12 @@ impl Tally {
         let cluster = Cluster::new(&parsed, None);
         let drill = Drill::at(&cluster, now(), 0);
         if is_wanted(&Event::Start) {
-            self.compare(
-                name,
-                &Event::Start,
-                drill.placement_after(&Event::Start),
-                started,
-            );
+            self.compare(name, &drill, &Event::Start, started);
         }
         let events = drill.events().into_iter().skip(1);
         for event in events.filter(is_wanted) {
             if let Some(expected) = simulation.after(&event) {
-                self.compare(name, &event, drill.placement_after(&event), &expected);
+                self.compare(name, &drill, &event, &expected);
             }
         }
     }
@@ -117,13 +115,7 @@ impl Tally {
         let Ok(parsed) = parse(&source) else { return };
         let cluster = Cluster::new(&parsed, None);
         let drill = Drill::at(&cluster, now(), 0);
-        let now = Event::Now;
-        self.compare(
-            name,
-            &now,
-            drill.placement_after(&now),
-            simulation.started(),
-        );
+        self.compare(name, &drill, &Event::Now, simulation.started());
     }
 
     /// Asks why each primitive runs where it does after the start.
@@ -156,21 +148,26 @@ impl Tally {
         }
     }
 
-    fn compare(
+    fn compare<'v>(
         &mut self,
         name: &str,
-        event: &dyn fmt::Debug,
-        placement: Result<Placement<'_>, NotKnown<'_>>,
+        drill: &Drill<'v, '_>,
+        event: &Event<'v>,
         expected: &[Entry],
     ) {
         self.events += 1;
-        let Ok(placement) = placement else {
+        let outcome = drill.play(event);
+        let Ok(placement) = &outcome.after else {
             return;
         };
-        self.known += 1;
-        let found = entries(&placement);
+        let (answered, right) = match outcome.known() {
+            Ok(_) => (&mut self.known, &mut self.right),
+            Err(_) => (&mut self.open, &mut self.open_right),
+        };
+        *answered += 1;
+        let found = entries(placement);
         if found == expected {
-            self.right += 1;
+            *right += 1;
             return;
         }
         let lacks = |one: &[Entry], other: &[Entry]| -> Vec<Entry> {
@@ -201,6 +198,12 @@ impl Tally {
             self.right,
             share(self.right, self.known),
         );
+        if self.open > 0 {
+            println!(
+                "  {} depend on promotion scores, {} of them right with the assumed ones",
+                self.open, self.open_right
+            );
+        }
         let shown = if is_full() { usize::MAX } else { SHOWN };
         for difference in self.differences.iter().take(shown) {
             println!("  {difference}");
@@ -211,7 +214,8 @@ impl Tally {
             "{what}: too little is known"
         );
         assert!(
-            self.right * 100 >= self.known * right,
+            self.right * 100 >= self.known * right
+                && (self.right + self.open_right) * 100 >= (self.known + self.open) * right,
             "{what}: too much is wrong"
         );
     }

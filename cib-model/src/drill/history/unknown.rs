@@ -87,7 +87,7 @@ pub(super) fn check_running<'v>(
             continue;
         }
         let runs = |leaf: &usize| now.running[*leaf].is_some() && !only_promotion;
-        let mut leaves = plan.leaves(*unit).into_iter();
+        let mut leaves = plan.leaves(*unit).iter().copied();
         if let Some(leaf) = leaves.find(|it| runs(it) || is_promoted(it)) {
             let id = plan.units[leaf].id;
             let reason = format!(

@@ -53,7 +53,7 @@ impl Scheduler<'_, '_> {
                     continue;
                 }
                 // A group needs nothing itself, but has colocations of its own.
-                for one in self.plan.leaves(other).into_iter().chain([other]) {
+                for one in self.plan.leaves(other).iter().copied().chain([other]) {
                     if self.progress[one] == Progress::Open && !found.contains(&one) {
                         found.push(one);
                     }

@@ -108,7 +108,7 @@ impl Scheduler<'_, '_> {
 
     /// Whether something of an instance runs where it may not stay.
     fn is_banned(&self, instance: usize) -> bool {
-        self.plan.leaves(instance).into_iter().any(|leaf| {
+        self.plan.leaves(instance).iter().copied().any(|leaf| {
             let running = self.now.running[leaf];
             running.is_some_and(|it| !self.scores[leaf].allows(it.node))
         })

@@ -46,7 +46,7 @@ impl Scheduler<'_, '_> {
                 if !self.heeds(&taken, *instance, node) {
                     continue;
                 }
-                let score = self.promotion_score(&names, node);
+                let score = self.promotion_score(names, node);
                 if let Some(score) = score.filter(|it| *it > Score::ZERO) {
                     let before = self.before(*instance);
                     self.scores[*instance].add(node, score);
@@ -61,7 +61,7 @@ impl Scheduler<'_, '_> {
         let mut wanted = Vec::new();
         let taken = self.taken(instances);
         for instance in self.in_order(clone, instances) {
-            for leaf in self.plan.leaves(instance) {
+            for &leaf in self.plan.leaves(instance) {
                 if self.nodes[leaf].is_some() {
                     self.roles[leaf] = InstanceRole::Unpromoted;
                 }
@@ -74,9 +74,12 @@ impl Scheduler<'_, '_> {
             let score = match node {
                 Some(node) => {
                     self.roles[instance] = InstanceRole::Unpromoted;
-                    let mut names = self.plan.names_of(instances, instance);
-                    names.retain(|_| self.heeds(&taken, instance, node));
-                    self.own_wish(clone, instance, node, &names)
+                    let names = if self.heeds(&taken, instance, node) {
+                        self.plan.names_of(instances, instance)
+                    } else {
+                        &[]
+                    };
+                    self.own_wish(clone, instance, node, names)
                 }
                 None => Score::ZERO,
             };
@@ -102,7 +105,7 @@ impl Scheduler<'_, '_> {
             left -= 1;
             taken[node] += 1;
             self.roles[instance] = InstanceRole::Promoted;
-            for leaf in self.plan.leaves(instance) {
+            for &leaf in self.plan.leaves(instance) {
                 self.roles[leaf] = InstanceRole::Promoted;
             }
         }
@@ -225,7 +228,7 @@ impl Scheduler<'_, '_> {
         };
         let there = match any_of {
             Some(instances) => instances.iter().filter(|it| is_there(**it)).count(),
-            None => usize::from(self.plan.leaves(tie.primary).into_iter().any(is_there)),
+            None => usize::from(self.plan.leaves(tie.primary).iter().copied().any(is_there)),
         };
         match (there, tie.score) {
             // What it demands, the other's own scores say already.

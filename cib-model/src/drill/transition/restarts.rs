@@ -52,13 +52,13 @@ impl Actions<'_, '_> {
             let orders =
                 orders.filter(|(_, it)| it.then_action == OrderAction::Start && it.is_symmetrical);
             for (at, order) in orders {
-                for leaf in self.plan.leaves(order.then) {
+                for &leaf in self.plan.leaves(order.then) {
                     let stays = self.starts[leaf] && now.running[leaf].is_some() && !is_new(leaf);
                     if !stays || restarts[leaf].is_some() {
                         continue;
                     }
                     let first = order.first.iter().find_map(|(unit, action)| {
-                        let mut first = self.plan.leaves(*unit).into_iter();
+                        let mut first = self.plan.leaves(*unit).iter().copied();
                         // To what is no clone, only the instance on its own node matters.
                         let is_near_only = is_clone(*unit) && !is_clone(order.then);
                         let is_new = |it: usize| match action {
@@ -103,11 +103,11 @@ impl Actions<'_, '_> {
             let mut stopped = order.first.iter();
             let first = stopped.find_map(|(unit, action)| {
                 let is_stop = *action == OrderAction::Stop;
-                let mut leaves = self.plan.leaves(*unit).into_iter().filter(|_| is_stop);
+                let mut leaves = self.plan.leaves(*unit).iter().copied().filter(|_| is_stop);
                 leaves.find(stops)
             });
             if let Some(first) = first {
-                let then = self.plan.leaves(order.then).into_iter();
+                let then = self.plan.leaves(order.then).iter().copied();
                 let then = then.filter(|it| stays(it) && restarts[*it].is_none());
                 found.extend(then.map(|it| (it, Again::After { order: at, first })));
             }

@@ -7,7 +7,7 @@ use crate::drill::outcome::InstanceRole;
 impl<'v> Words<'_, 'v> {
     /// The nodes of a resource, or of its promoted instances.
     pub(super) fn nodes_of(&self, unit: usize, is_promoted: bool) -> Vec<&'v str> {
-        let leaves = self.plan.leaves(unit).into_iter();
+        let leaves = self.plan.leaves(unit).iter().copied();
         let leaves =
             leaves.filter(|it| !is_promoted || self.decision.roles[*it] == InstanceRole::Promoted);
         let mut nodes: Vec<_> = leaves.filter_map(|it| self.decision.nodes[it]).collect();

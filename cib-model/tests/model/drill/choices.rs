@@ -86,3 +86,20 @@ fn an_agent_may_save_what_runs_nowhere() {
     assert_eq!(fails("fs"), [["fs"]]);
     assert!(fails("ip").is_empty());
 }
+
+#[test]
+fn a_result_is_not_known_where_other_scores_change_it() {
+    for (score, is_known) in [("30", false), ("2000", true), ("INFINITY", true)] {
+        let source = SourceFile::new("cib.xml", document(score));
+        let parsed = parse(&source).unwrap();
+        let cluster = Cluster::new(&parsed, None);
+        let drill = Drill::new(&cluster);
+        let outcome = drill.play(&Event::ResourceFails {
+            resource: "ip",
+            instance: None,
+            node: drill.play(&Event::Start).alternatives[0].node,
+        });
+        assert_eq!(outcome.known().is_ok(), is_known, "{score}");
+        assert_eq!(outcome.otherwise.is_empty(), is_known, "{score}");
+    }
+}

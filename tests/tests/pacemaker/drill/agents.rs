@@ -12,6 +12,8 @@ use super::simulation::Entry;
 pub(super) struct Agents {
     /// The primitives whose agents set a promotion score.
     promotable: Vec<String>,
+    /// What they give to a promoted instance and to others.
+    pub(super) scores: (i64, i64),
     setters: Vec<Setter>,
     /// The promotion scores of the status section, by attribute and node, and whether of a promoted instance.
     said: BTreeMap<(String, String), (Score, bool)>,
@@ -31,6 +33,7 @@ impl Agents {
     pub(super) fn new(document: &Document<'_>, running: &[Entry]) -> Self {
         let mut agents = Self {
             promotable: promotable(document),
+            scores: (10, 5),
             setters: setters(document),
             said: BTreeMap::new(),
         };
@@ -100,7 +103,13 @@ impl Agents {
             .iter()
             .filter(|((name, _), (_, was))| *name == key.0 && *was == is_promoted);
         let known = alike.map(|(_, (score, _))| *score).max();
-        known.unwrap_or_else(|| Score::new(if is_promoted { 10 } else { 5 }))
+        known.unwrap_or_else(|| {
+            Score::new(if is_promoted {
+                self.scores.0
+            } else {
+                self.scores.1
+            })
+        })
     }
 }
 

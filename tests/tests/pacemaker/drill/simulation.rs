@@ -50,6 +50,12 @@ impl Simulation {
         Some(simulation)
     }
 
+    /// The same cluster after its agents have given other promotion scores. None if that alone moves something.
+    pub(super) fn with_scores(mut self, scores: (i64, i64)) -> Option<Self> {
+        self.agents.scores = scores;
+        (self.settle("started", "started", &[])? == self.started).then_some(self)
+    }
+
     /// A cluster that goes on from its status section.
     pub(super) fn go_on(cib: &str) -> Option<Self> {
         let folder = tempfile::tempdir().ok()?;

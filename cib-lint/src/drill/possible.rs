@@ -1,0 +1,67 @@
+//! What follows an event, as lines of the table: its result, or why that is not known and which results are possible.
+
+use super::PlayedEvent;
+use super::course::Course;
+use crate::names::{count, line};
+use crate::terminal::Style;
+
+/// More results are counted.
+const MOST_RESULTS: usize = 4;
+
+/// The second column of a row.
+pub(super) type Lines = Vec<(String, Style)>;
+
+impl PlayedEvent {
+    /// The event as it ends with the assumed promotion scores.
+    pub(super) fn assumed(&self) -> &Self {
+        &self.ends()[0]
+    }
+
+    /// The event with each of its possible results, or else the event itself.
+    pub(super) fn ends(&self) -> &[Self] {
+        match &self.possible[..] {
+            [] => std::slice::from_ref(self),
+            possible => possible,
+        }
+    }
+}
+
+pub(super) fn not_known(reason: &str) -> (String, Style) {
+    let words = format!("not known, because {}", line(reason));
+    (words, Style::Doubtful)
+}
+
+/// The lines for an event. `tell` puts one result into words.
+pub(super) fn lines(event: &PlayedEvent, tell: impl Fn(&PlayedEvent) -> Course) -> Lines {
+    let mut courses = Vec::new();
+    for course in event.ends().iter().filter(|it| it.known).map(tell) {
+        if !courses.contains(&course) {
+            courses.push(course);
+        }
+    }
+    let reason = event.reason.as_deref().unwrap_or_default();
+    match &mut courses[..] {
+        [] => return vec![not_known(reason)],
+        // Words that are true of all results, such as `nothing moves`, are known.
+        [only] => return vec![shown("", only)],
+        // A bad result must not be among those that are only counted.
+        [_, others @ ..] => others.sort_by_key(|it| !it.is_bad),
+    }
+    let mut lines = vec![not_known(reason)];
+    let told = courses.iter().take(MOST_RESULTS);
+    lines.extend(told.map(|it| shown("possible: ", it)));
+    if let more @ 1.. = courses.len().saturating_sub(MOST_RESULTS) {
+        let more = count(more, "more result");
+        lines.push((format!("possible: {more}"), Style::Normal));
+    }
+    lines
+}
+
+fn shown(before: &str, course: &Course) -> (String, Style) {
+    let style = if course.is_bad {
+        Style::Bad
+    } else {
+        Style::Normal
+    };
+    (format!("{before}{}", course.words), style)
+}

@@ -1,0 +1,128 @@
+//! Everything that follows one event.
+
+use super::events::{Assumed, placement};
+use super::outcome::{Event, NotKnown, Outcome, Placement, Possibility, Restart};
+use super::plan::Plan;
+use super::recovery::{self, Recovery};
+use super::transition::Settled;
+use super::trigger::Trigger;
+use super::watched::Watched;
+use super::{Drill, choices};
+use crate::view::Verdict;
+
+impl<'v> Drill<'v, '_> {
+    /// What follows an event.
+    pub fn play(&self, event: &Event<'v>) -> Outcome<'v> {
+        let mut outcome = self.reaction(event);
+        outcome.after = self.follow(event, &mut outcome);
+        outcome
+    }
+
+    /// What the cluster does about an event before it places anything.
+    fn reaction(&self, event: &Event<'v>) -> Outcome<'v> {
+        let recovery = self.recovery(event).and_then(Result::ok);
+        let to_fence = match event {
+            Event::NodeFails(name) if self.plan.is_ok() => Some(*name),
+            Event::ResourceFails { node, .. } if recovery == Some(Recovery::Fence) => Some(*node),
+            _ => None,
+        };
+        Outcome {
+            before: match (&self.plan, self.started()) {
+                (Ok(plan), Ok(started)) if *event != Event::Start => placement(plan, started),
+                _ => Placement::default(),
+            },
+            restarted: Vec::new(),
+            restarts: Vec::new(),
+            unforced: Vec::new(),
+            alternatives: Vec::new(),
+            after: Ok(Placement::default()),
+            doubt: None,
+            otherwise: Vec::new(),
+            fenced_by: self.fenced_by(to_fence),
+            is_left_alone: matches!(recovery, Some(Recovery::Stay | Recovery::Block(_))),
+            is_standby_forced: recovery == Some(Recovery::Standby),
+            to_fence,
+            is_at_once: self.is_at_once(event),
+        }
+    }
+
+    /// What runs after an event. The way there, and the other ends, go into the outcome.
+    fn follow(
+        &self,
+        event: &Event<'v>,
+        outcome: &mut Outcome<'v>,
+    ) -> Result<Placement<'v>, NotKnown<'v>> {
+        let plan = self.plan.as_ref().map_err(Clone::clone)?;
+        let after = self.after(plan, event, &Watched::default())?;
+        let others = self.other_endings(plan, event, &after);
+        outcome.alternatives = choices::alternatives(plan, &after.now, &others);
+        // The drill has to begin somewhere: the start is what all other events assume.
+        if !others.is_empty() && *event != Event::Start {
+            outcome.doubt = Some(choices::doubt(plan, &after.now, &others));
+            let others = others.iter();
+            let others = others
+                .map(|(assumed, it)| self.possibility(plan, event, *assumed, it, &outcome.before));
+            outcome.otherwise = others.collect();
+        }
+        outcome.unforced = self.unforced(plan, event, Assumed::default(), &after);
+        outcome.restarts = restarts(plan, &after);
+        outcome.restarted = outcome.restarts.iter().map(|it| it.resource).collect();
+        outcome.restarted.dedup();
+        Ok(placement(plan, &after.now))
+    }
+
+    fn possibility(
+        &self,
+        plan: &Plan<'v>,
+        event: &Event<'v>,
+        assumed: Assumed,
+        after: &Settled<'v>,
+        started: &Placement<'v>,
+    ) -> Possibility<'v> {
+        let failed = match event {
+            Event::NodeReturns(node) => {
+                let failure = Event::NodeFails(node);
+                self.after_if(plan, &failure, &Watched::default(), assumed)
+                    .ok()
+            }
+            _ => None,
+        };
+        Possibility {
+            before: failed.map_or_else(|| started.clone(), |it| placement(plan, &it.now)),
+            after: placement(plan, &after.now),
+            restarts: restarts(plan, after),
+            unforced: self.unforced(plan, event, assumed, after),
+        }
+    }
+
+    /// Whether the first failure of a resource is enough.
+    fn is_at_once(&self, event: &Event<'v>) -> bool {
+        let failure = self.failure(event);
+        failure.is_some_and(|(unit, role)| {
+            recovery::is_at_once(self.cluster, unit.id, role, unit.gives_up_at_once)
+        })
+    }
+
+    /// The devices that fence a node.
+    fn fenced_by(&self, node: Option<&'v str>) -> Vec<&'v str> {
+        let Some(node) = node.and_then(|it| self.cluster.node(it)) else {
+            return Vec::new();
+        };
+        let fencing = self.cluster.fencing_of(node);
+        let devices = match fencing.verdict {
+            Verdict::Covered => fencing.tried_first().unwrap_or_default(),
+            // Only its agent can tell whom the device fences, as of a shared disk. Fencing works, so that the only one does it.
+            Verdict::Undecided => fencing.expected_first(),
+            _ => Vec::new(),
+        };
+        let is_clear = fencing.verdict == Verdict::Covered || devices.len() == 1;
+        let devices = devices.into_iter().filter(|_| is_clear);
+        devices.map(|device| device.name).collect()
+    }
+}
+
+fn restarts<'v>(plan: &Plan<'v>, after: &Settled<'v>) -> Vec<Restart<'v>> {
+    let restarted = after.log.restarted(plan, &after.now).into_iter();
+    let restarts = restarted.map(|(id, node, by)| Trigger::restart(by, plan, (id, node)));
+    restarts.collect()
+}
