@@ -79,6 +79,8 @@ pub struct DrillReport {
     pub doubt: Option<String>,
     /// What can happen, and what follows.
     pub events: Vec<PlayedEvent>,
+    /// The scores of the first services that run nowhere after the start.
+    pub unstarted: Vec<Scores>,
     /// The scores that decide after the first event, if one was asked for. Behind a resource that follows another is that other.
     pub scores: Vec<Scores>,
 }
@@ -127,6 +129,10 @@ pub struct PlayedEvent {
     /// The results that were found where promotion scores decide, so that it is not known: first that of the assumed scores.
     #[serde(skip)]
     pub possible: Vec<Self>,
+    /// Of a possible result: the promotion scores that lead to it, in words behind `with`. None if they are the assumed ones, or
+    /// only choose between instances.
+    #[serde(skip)]
+    pub condition: Option<String>,
     /// What ran before.
     #[serde(skip)]
     pub before: Vec<PlacedInstance>,
@@ -236,6 +242,9 @@ pub struct RestartedInstance {
     pub resource: String,
     /// Where it runs.
     pub node: String,
+    /// Another node on which it ran in between.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub via: Option<String>,
     /// What makes it restart: words behind `because`. None if nothing else does, as after its own failure.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,

@@ -16,7 +16,20 @@ pub(crate) fn drill<'c>(cx: &Context<'c>) -> Option<Arc<Drill<'c, 'c>>> {
     (cx.drills_all || pairs <= MOST_PAIRS).then(|| cx.drill())
 }
 
-/// What runs after an event, if that is known.
+/// Whether what is true after an event with the assumed promotion scores is true with other scores too.
+pub(crate) fn is_certain<'c>(
+    drill: &Drill<'c, '_>,
+    event: &Event<'c>,
+    is_true: impl Fn(&Placement<'c>) -> bool,
+) -> bool {
+    drill
+        .play(event)
+        .otherwise
+        .iter()
+        .all(|it| is_true(&it.after))
+}
+
+/// What runs after an event with the assumed promotion scores, if that is known.
 pub(crate) fn after<'c>(drill: &Drill<'c, '_>, event: &Event<'c>) -> Option<Placement<'c>> {
     drill.placement_after(event).ok()
 }

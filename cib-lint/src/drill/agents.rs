@@ -29,7 +29,7 @@ pub(super) fn choices(report: &DrillReport, event: &PlayedEvent) -> Vec<String> 
         let stranded = then(event.stranded_by(resource), "RUNS NOWHERE", "RUN NOWHERE");
         let nodes: Vec<_> = nodes.iter().map(String::as_str).collect();
         words.push(format!(
-            "the agent of {} may choose {} instead{rescued}{stranded}",
+            "{} may be promoted on {} instead (its agent chooses){rescued}{stranded}",
             name(service),
             any_of(&nodes)
         ));

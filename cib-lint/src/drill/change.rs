@@ -53,6 +53,8 @@ pub(super) enum Change<'r> {
     Moves(Way<'r>),
     Starts(&'r str),
     AlsoStarts(&'r str),
+    /// It runs on this node for a moment.
+    Detours(&'r str),
     Restarts(Spot<'r>),
     Waits,
     OthersRestart(Spot<'r>),
@@ -77,10 +79,10 @@ impl Change<'_> {
             node if node == here => "there".to_owned(),
             node => format!("on {}", name(node)),
         };
-        let (s, is, does) = if are_many {
-            ("", "are", "do")
+        let (s, is, does, them) = if are_many {
+            ("", "are", "do", "them")
         } else {
-            ("s", "is", "does")
+            ("s", "is", "does", "it")
         };
         match self {
             Self::Nowhere => format!("{names} RUN{} NOWHERE", s.to_uppercase()),
@@ -98,7 +100,12 @@ impl Change<'_> {
             }
             Self::NobodyPromoted => format!("{names} {is} promoted NOWHERE"),
             Self::Unmonitored => {
-                format!("{names} {is} not monitored any more, but can still fence")
+                format!(
+                    "{names} {is} not monitored any more, but Pacemaker still tries to fence with {them}"
+                )
+            }
+            Self::Promoted(node) if names == "it" => {
+                format!("its instance {} is promoted", at(node))
             }
             Self::Promoted(node) => format!("{names} {is} promoted {}", at(node)),
             Self::RestartsPromoted(node) => {
@@ -114,6 +121,7 @@ impl Change<'_> {
             Self::Starts(node) => format!("{names} start{s} {}", at(node)),
             Self::AlsoStarts(node) => format!("{names} start{s} {} too", at(node)),
             Self::Restarts(spot) => format!("{names} restart{s}{}", spot.words()),
+            Self::Detours(node) => format!("{names} move{s} to {} and back again", name(node)),
             Self::Waits => format!("{names} wait{s} for it"),
             Self::Stops(node) => format!("{names} stop{s} {}", at(node)),
             Self::OthersRestart(spot) => {

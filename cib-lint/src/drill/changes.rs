@@ -14,7 +14,7 @@ const IT: &str = "it";
 const BOTH: &str = "both";
 const ALL: &str = "all ";
 
-pub(super) fn is_several(pronoun: &str) -> bool {
+fn is_several(pronoun: &str) -> bool {
     pronoun == BOTH || pronoun.starts_with(ALL)
 }
 
@@ -80,7 +80,15 @@ impl<'r> Changes<'r> {
                 &restarted
             };
             let spot = Spot::new(telling.event, part, &nodes, telling.nodes);
-            let known = self.by_kind.entry((false, change(spot))).or_default();
+            let via = |resource: &&str| {
+                let mut restarts = telling.event.restarts.iter();
+                restarts.find(|it| it.resource == *resource)?.via.as_deref()
+            };
+            let change = restarted
+                .iter()
+                .find_map(via)
+                .map_or(change(spot), Change::Detours);
+            let known = self.by_kind.entry((false, change)).or_default();
             known.extend(names.iter().map(|&name| name.to_owned()));
         }
     }
@@ -93,13 +101,8 @@ impl<'r> Changes<'r> {
             _ => format!("{ALL}{}", subjects.len()),
         };
         for names in self.by_kind.values_mut() {
-            if subjects
-                .iter()
-                .all(|it| names.iter().any(|name| name == it))
-                && (subjects.len() == 1 || names.len() == subjects.len())
-            {
-                names.retain(|name| !subjects.contains(&&**name));
-                names.insert(0, pronoun.clone());
+            if names.len() == subjects.len() && names.iter().all(|it| subjects.contains(&&**it)) {
+                *names = vec![pronoun.clone()];
             }
         }
     }

@@ -1,7 +1,7 @@
 //! What follows when services fail, in words.
 
 use super::change::{Change, Telling};
-use super::changes::{Changes, is_several};
+use super::changes::Changes;
 use super::course::{Course, MOST_NAMES, after_confirmation};
 use super::places::{Places, parts};
 use super::spot::Spot;
@@ -73,20 +73,20 @@ fn recovery(
         // It can fence from anywhere.
         own.by_kind.retain(|key, _| !is_move(key));
     }
-    let fate = fate(event);
-    // Behind the node, a pronoun would mean that.
-    if fate.is_empty() {
-        own.rename(names);
-    }
     // What stops with it is told in one breath.
     for (key, names) in &mut own.by_kind {
         let stops = matches!(
             key.1,
             Change::Nowhere | Change::StopsEverywhere(_) | Change::Stops(_)
         );
-        if stops && !names.iter().any(|it| is_several(it)) {
+        if stops {
             names.extend(others.by_kind.remove(key).into_iter().flatten());
         }
+    }
+    let fate = fate(event);
+    // Behind the node, a pronoun would mean that.
+    if fate.is_empty() {
+        own.rename(names);
     }
     // Only of a clone, the first column names the node.
     let is_placed = failing.iter().any(|it| it.is_clone);

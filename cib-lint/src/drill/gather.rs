@@ -24,7 +24,9 @@ impl DrillReport {
         let drill = Drill::new(cluster);
         let mut report = Self::empty(cluster)?;
         let events = report.events(cluster, &drill);
-        Some(report.play(cluster, &drill, &events))
+        let mut report = report.play(cluster, &drill, &events);
+        report.unstarted = report.scores_of_unstarted(cluster, &drill);
+        Some(report)
     }
 
     /// What follows the events that are meant, such as `node web1 fails`, with the scores that decide where a resource runs after
@@ -83,6 +85,7 @@ impl DrillReport {
             found: Vec::new(),
             doubt: None,
             events: Vec::new(),
+            unstarted: Vec::new(),
             scores: Vec::new(),
         })
     }

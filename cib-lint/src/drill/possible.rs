@@ -33,26 +33,33 @@ pub(super) fn not_known(reason: &str) -> (String, Style) {
 
 /// The lines for an event. `tell` puts one result into words.
 pub(super) fn lines(event: &PlayedEvent, tell: impl Fn(&PlayedEvent) -> Course) -> Lines {
-    let mut courses = Vec::new();
-    for course in event.ends().iter().filter(|it| it.known).map(tell) {
-        if !courses.contains(&course) {
-            courses.push(course);
+    let mut courses: Vec<(Course, Option<&str>)> = Vec::new();
+    for end in event.ends().iter().filter(|it| it.known) {
+        let course = tell(end);
+        if courses.iter().all(|(known, _)| *known != course) {
+            courses.push((course, end.condition.as_deref()));
         }
     }
-    let reason = event.reason.as_deref().unwrap_or_default();
+    let (why, style) = not_known(event.reason.as_deref().unwrap_or_default());
     match &mut courses[..] {
-        [] => return vec![not_known(reason)],
+        [] => return vec![(why, style)],
         // Words that are true of all results, such as `nothing moves`, are known.
-        [only] => return vec![shown("", only)],
+        [(only, _)] => return vec![shown("", only)],
         // A bad result must not be among those that are only counted.
-        [_, others @ ..] => others.sort_by_key(|it| !it.is_bad),
+        [_, others @ ..] => others.sort_by_key(|(it, _)| !it.is_bad),
     }
-    let mut lines = vec![not_known(reason)];
-    let told = courses.iter().take(MOST_RESULTS);
-    lines.extend(told.map(|it| shown("possible: ", it)));
+    let has_conditions = courses.iter().any(|(_, it)| it.is_some());
+    let mut lines = vec![(format!("which of these happens is {why}:"), style)];
+    for (course, condition) in courses.iter().take(MOST_RESULTS) {
+        let before = match condition {
+            Some(scores) => format!("- with {}: ", line(scores)),
+            None if has_conditions => "- with low scores (10 and 5): ".to_owned(),
+            None => "- ".to_owned(),
+        };
+        lines.push(shown(&before, course));
+    }
     if let more @ 1.. = courses.len().saturating_sub(MOST_RESULTS) {
-        let more = count(more, "more result");
-        lines.push((format!("possible: {more}"), Style::Normal));
+        lines.push((format!("- {}", count(more, "more result")), Style::Normal));
     }
     lines
 }

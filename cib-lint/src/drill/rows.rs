@@ -1,6 +1,9 @@
 //! The rows of the table: events that follow the same course are one row.
 
-use std::collections::{BTreeSet, HashMap, HashSet};
+mod failures;
+mod merged;
+
+use std::collections::{BTreeSet, HashMap};
 
 use super::course;
 use super::possible::{self, Lines, not_known};
@@ -10,6 +13,8 @@ use super::{
 };
 use crate::names::list;
 use crate::terminal::Style;
+use failures::of_failures;
+use merged::Merged;
 
 /// What helps where it is not known what runs now.
 const WITHOUT_STATUS: &str = "for the drill of a cluster without failures, save only its configuration: cibadmin --query --scope configuration >cib.xml";
@@ -168,6 +173,7 @@ pub(super) fn of(report: &DrillReport, events: &[&PlayedEvent]) -> Rows {
                 vec![not_known(reason)]
             } else {
                 let mut lines = start::lines(report, &event.placement);
+                lines.extend(report.unstarted.iter().map(start::why_not));
                 let choices = agents::choices(report, event).into_iter();
                 lines.extend(choices.map(|choice| (choice, Style::Normal)));
                 lines
@@ -204,38 +210,13 @@ impl Rows {
     }
 }
 
-/// Things that follow the same course, in the order of the first.
-struct Merged<K, T> {
-    rows: Vec<(K, Vec<T>)>,
-    at: HashMap<K, usize>,
-}
-
-impl<K, T> Default for Merged<K, T> {
-    fn default() -> Self {
-        Self {
-            rows: Vec::new(),
-            at: HashMap::new(),
-        }
-    }
-}
-
-impl<K: Clone + Eq + std::hash::Hash, T> Merged<K, T> {
-    fn add(&mut self, key: K, thing: T) {
-        let at = *self.at.entry(key.clone()).or_insert(self.rows.len());
-        match self.rows.get_mut(at) {
-            Some((_, things)) => things.push(thing),
-            None => self.rows.push((key, vec![thing])),
-        }
-    }
-}
-
 fn of_node(report: &DrillReport, event: &PlayedEvent) -> Lines {
     let mut lines = possible::lines(event, |end| course::of_node(report, end));
     let Some((words, style)) = lines.first_mut() else {
         return lines;
     };
     let rest = match style {
-        Style::Doubtful => format!("the result is {words}"),
+        Style::Doubtful if event.possible.is_empty() => format!("the result is {words}"),
         _ => words.clone(),
     };
     *words = match (event.not_fenced, event.fenced_by.len()) {
@@ -249,106 +230,4 @@ fn of_node(report: &DrillReport, event: &PlayedEvent) -> Lines {
         (None, _) => format!("{} fence it; {rest}", list(&event.fenced_by)),
     };
     lines
-}
-
-/// The rows for primitives that fail. First those on one node are one that take each other along, then those to which the same happens.
-fn of_failures(report: &DrillReport, events: &[&PlayedEvent]) -> Vec<Row> {
-    let roster = Roster::new(report);
-    let mut together = Merged::default();
-    for event in events {
-        let Some(service) = roster.service_of(event) else {
-            continue;
-        };
-        let clone = service.is_clone.then_some(&*service.name);
-        let after = roster.ends(event);
-        let is_fenced = !event.fenced_by.is_empty();
-        let fate = (
-            event.reaction,
-            is_fenced,
-            event.not_fenced,
-            event.is_at_once,
-        );
-        let key = (event.at(), clone, event.reason.as_deref(), fate, after);
-        together.add(key, (*event, service));
-    }
-    let mut alike = Merged::default();
-    for ((node, clone, ..), failures) in together.rows {
-        let Some((event, _)) = failures.first() else {
-            continue;
-        };
-        let mut failing: Vec<&Service> = Vec::new();
-        for (_, service) in &failures {
-            if !failing.iter().any(|it| std::ptr::eq(*it, *service)) {
-                failing.push(service);
-            }
-        }
-        let names: Vec<_> = failing
-            .iter()
-            .map(|it| names(it, event, &failures))
-            .collect();
-        let course = possible::lines(event, |end| {
-            failure::of_failure(report, end, &failing, &names.concat())
-        });
-        // Of several that go together the words tell only of these.
-        let set = (failing.len() > 1 && event.assumed().known).then_some(event.subject.as_deref());
-        for names in names {
-            alike.add((course.clone(), set, clone), (node, names));
-        }
-    }
-    let mut rows = Merged::default();
-    for ((course, set, clone), failures) in alike.rows {
-        let mut place = String::new();
-        if let Some(clone) = clone {
-            let nodes: Vec<_> = failures.iter().map(|(node, _)| *node).collect();
-            place = clone_place(&roster, events, clone, &nodes);
-        }
-        let names = failures.into_iter().flat_map(|(_, names)| names);
-        for name in names {
-            rows.add((course.clone(), set, place.clone()), name);
-        }
-    }
-    let rows = rows
-        .rows
-        .into_iter()
-        .map(|((course, _, place), mut names)| {
-            let mut told = HashSet::new();
-            names.retain(|name| told.insert(*name));
-            Row::new(label::of_services(&names, &place), course)
-        });
-    rows.collect()
-}
-
-/// Where instances of a clone fail.
-fn clone_place(roster: &Roster<'_>, events: &[&PlayedEvent], clone: &str, at: &[&str]) -> String {
-    let all = events.iter().filter(|event| {
-        let service = roster.service_of(event);
-        service.is_some_and(|service| service.is_clone && service.name == clone)
-    });
-    let mut all: Vec<_> = all.map(|event| event.at()).collect();
-    all.sort_unstable();
-    all.dedup();
-    if all.len() > 1 && all.iter().all(|node| at.contains(node)) {
-        return " on any node".to_owned();
-    }
-    format!(" on {}", label::any_of(at))
-}
-
-/// The service, if all of it fails that way, else its primitives that do.
-fn names<'r>(
-    service: &'r Service,
-    event: &'r PlayedEvent,
-    failures: &[(&'r PlayedEvent, &'r Service)],
-) -> Vec<&'r str> {
-    let failing = failures.iter().filter(|(_, it)| std::ptr::eq(*it, service));
-    let failing: Vec<_> = failing
-        .filter_map(|(it, _)| it.subject.as_deref())
-        .collect();
-    let running = event.before.iter();
-    let running = running.filter(|it| it.node.as_deref() == Some(event.at()));
-    let mut running = running.filter(|it| service.resources.contains(&it.resource));
-    if running.all(|it| failing.contains(&&*it.resource)) {
-        vec![&service.name]
-    } else {
-        failing
-    }
 }

@@ -7,7 +7,10 @@ use cib_model::Cluster;
 use cib_model::drill::{Drill, Event, NodeScore};
 
 use super::gather::Hidden;
-use super::{DrillReport, EventKind, PlacedInstance, PlayedEvent, Role};
+use super::{DrillReport, EventKind, PlacedInstance, PlayedEvent, Role, Service};
+
+/// Each explanation costs as much as an event.
+const MOST_UNSTARTED: usize = 3;
 
 /// How much a primitive or group is drawn to each node after an event.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -85,6 +88,28 @@ impl DrillReport {
         all
     }
 
+    /// The scores of the first services that run nowhere after the start, unless one option stops them all.
+    pub(super) fn scores_of_unstarted(
+        &self,
+        cluster: &Cluster<'_>,
+        drill: &Drill<'_, '_>,
+    ) -> Vec<Scores> {
+        let Some(start) = self
+            .start()
+            .filter(|_| !self.lacks_fencing && self.idle_by.is_none())
+        else {
+            return Vec::new();
+        };
+        let gaps: BTreeSet<_> = self.gaps().collect();
+        let services = self.services.iter();
+        let names = services.filter_map(|service| service.first_that(|it| gaps.contains(it)));
+        let names: Vec<_> = names.take(MOST_UNSTARTED).collect();
+        let count = names.len();
+        let mut scores = self.scores_of(names, cluster, drill, (&Event::Start, start));
+        scores.truncate(count);
+        scores
+    }
+
     /// Whether the resource fails with its service, and can only be started again where it failed.
     fn is_down(&self, resource: &str, played: &PlayedEvent) -> bool {
         let failing = played.subject.as_deref().and_then(|it| self.service(it));
@@ -124,12 +149,16 @@ impl DrillReport {
         }
     }
 
-    /// Each service that the first event moves, starts, stops or restarts, or the first of its primitives that it does; fence
+    /// Each service that the first event moves, starts, stops, restarts or cannot start, or the first of its primitives that it does; fence
     /// devices are of no interest.
     pub(super) fn changed(&self) -> Vec<String> {
         let Some(event) = self.events.first().map(PlayedEvent::assumed) else {
             return Vec::new();
         };
+        let unstarted: BTreeSet<_> = self
+            .gaps()
+            .filter(|_| event.event == EventKind::Start)
+            .collect();
         let services = self.services.iter().filter(|it| !it.is_fence_device);
         let changed = services.filter_map(|service| {
             // Of a clone it matters where it is promoted, and where it fails.
@@ -140,16 +169,23 @@ impl DrillReport {
                 let there = there.map(|it| (it.node.clone(), it.role));
                 there.collect::<BTreeSet<_>>()
             };
-            let mut resources = service.resources.iter();
-            let changed = resources.find(|it| {
-                event.subject.as_ref() == Some(it)
+            service.first_that(|it| {
+                event.subject.as_deref() == Some(it)
+                    || unstarted.contains(it)
                     || !event.restarted_nodes(it).is_empty()
                     || places(&event.before, it) != places(&event.placement, it)
-            });
-            let changed = changed?;
-            let is_first = service.resources.first() == Some(changed);
-            Some(if is_first { &service.name } else { changed }.clone())
+            })
         });
         changed.collect()
+    }
+}
+
+impl Service {
+    /// The first primitive of which something is true. If that is its first one, the name of the service.
+    fn first_that(&self, is: impl Fn(&str) -> bool) -> Option<String> {
+        match self.resources.iter().position(|it| is(it))? {
+            0 => Some(self.name.clone()),
+            at => Some(self.resources[at].clone()),
+        }
     }
 }

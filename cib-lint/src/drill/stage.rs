@@ -47,6 +47,7 @@ impl<'s, 'v, 'c> Stage<'s, 'v, 'c> {
                     self.ended(played.clone(), after, &outcome.restarts, &outcome.unforced);
                 let others = outcome.otherwise.iter().map(|it| PlayedEvent {
                     before: self.placement(&it.before),
+                    condition: it.scores.as_ref().map(|it| self.hidden.words(it)),
                     ..self.ended(played.clone(), &it.after, &it.restarts, &it.unforced)
                 });
                 played.possible = std::iter::once(assumed).chain(others).collect();
@@ -105,6 +106,7 @@ impl<'s, 'v, 'c> Stage<'s, 'v, 'c> {
         let restarts = restarts.iter().map(|it| RestartedInstance {
             resource: hidden.name(it.resource),
             node: hidden.name(it.node),
+            via: it.via.map(|it| hidden.name(it)),
             reason: it.reason.as_ref().map(|it| hidden.words(it)),
         });
         played.restarts = restarts.collect();
@@ -145,6 +147,7 @@ pub(super) fn subject(event: &Event<'_>, hidden: &Hidden<'_>) -> PlayedEvent {
         reason: None,
         placement: Vec::new(),
         possible: Vec::new(),
+        condition: None,
         before: Vec::new(),
         restarted: Vec::new(),
         restarts: Vec::new(),

@@ -1,7 +1,7 @@
 //! What runs where, as lines of the table: one for each node.
 
 use super::places::{Part, Places, parts};
-use super::{DrillReport, PlacedInstance, Role};
+use super::{DrillReport, PlacedInstance, Role, Scores};
 use crate::names::{count, name, row};
 use crate::terminal::Style;
 
@@ -26,6 +26,21 @@ pub(super) fn lines(report: &DrillReport, placement: &[PlacedInstance]) -> Vec<(
         }
     }
     found.lines(report)
+}
+
+/// Why a service runs nowhere after the start: the reason, if it is the same on all nodes.
+pub(super) fn why_not(scores: &Scores) -> (String, Style) {
+    let service = name(&scores.resource);
+    let mut reasons = scores.nodes.iter().map(|node| {
+        let decisive = node.parts.first().filter(|(_, score)| *score <= 0);
+        decisive.map(|(words, _)| words)
+    });
+    let first = reasons.next().flatten();
+    let words = match first.filter(|_| reasons.all(|it| it == first)) {
+        Some(reason) => format!("{service} does not start: {}", crate::names::line(reason)),
+        None => format!("`--why {service}` shows why it does not start"),
+    };
+    (words, Style::Normal)
 }
 
 /// The names of services, by where they run.

@@ -21,7 +21,8 @@ const MINUS_INFINITY: i32 = -INFINITY;
 
 /// What stands above the rows for services.
 pub(super) const FAILURES: &str = "If a service fails and cannot start again on the same node:";
-const STANDBY: &str = "A node returns after it has failed. Standby does the same, without fencing, unless a row says otherwise.";
+const STANDBY: &str = "A node that returns has failed before. Standby moves the same services as a node failure, unless it has its own row.";
+const BALANCE: &str = "Without stickiness, Pacemaker moves resources to even out their number on the nodes; fence devices count too. ";
 const ASSUMED_SCORES: &str =
     "If the agents set the promotion scores 10 (promoted) and 5 (unpromoted):";
 const ASSUMED: &str = "the cluster keeps quorum, and replicas are in sync.";
@@ -63,7 +64,7 @@ pub(super) fn assumed(report: &DrillReport) -> String {
                 "`soon`"
             };
             format!(
-                "Each event happens to the cluster as {from} shows it. {STANDBY} `--event '{} fails'` shows the reasons. ",
+                "Each failure begins with the placement of {from}. {STANDBY} `--event '{} fails'` shows the reasons. ",
                 name(node)
             )
         }
@@ -86,7 +87,14 @@ pub(super) fn assumed(report: &DrillReport) -> String {
     } else {
         ""
     };
-    format!("{begins}{why}{how}Assumed: {fencing}{ASSUMED}")
+    let is_service = |name: &String| report.service(name).is_some_and(|it| !it.is_fence_device);
+    let mut unforced = report.events.iter().flat_map(|it| &it.assumed().unforced);
+    let balance = if unforced.any(is_service) {
+        BALANCE
+    } else {
+        ""
+    };
+    format!("{begins}{balance}{why}{how}Assumed: {fencing}{ASSUMED}")
 }
 
 /// Writes only the rows of the events.
@@ -232,10 +240,13 @@ fn write(rows: &Rows, color: bool, width: usize, out: &mut dyn Write) -> io::Res
 
 fn first_column<'r>(rows: impl Iterator<Item = &'r Row>, width: usize) -> usize {
     let widths = rows.map(|row| row.what.chars().count());
-    widths.max().unwrap_or_default().min(width * 2 / 5)
+    widths
+        .filter(|it| *it <= width * 2 / 5)
+        .max()
+        .unwrap_or(GAP)
 }
 
-/// Writes rows in two columns. What is longer than a line goes on beneath.
+/// Writes rows in two columns. A first column that is too long stands above the second.
 fn write_rows(
     rows: &[Row],
     first: usize,
@@ -245,21 +256,21 @@ fn write_rows(
 ) -> io::Result<()> {
     let second = width.saturating_sub(first + GAP);
     for row in rows {
-        let what = wrap(&row.what, first);
-        let follows = row.follows.iter().flat_map(|(text, style)| {
-            let lines = wrap(text, second).into_iter();
-            lines.map(move |line| style.paint(&line, color))
-        });
-        let follows: Vec<_> = follows.collect();
-        for at in 0..what.len().max(follows.len()) {
-            let what = what.get(at).map_or("", String::as_str);
-            let missing = first + GAP - what.chars().count();
-            let what = Style::Strong.paint(what, color);
-            let line = match follows.get(at) {
-                Some(follows) => format!("{what}{:missing$}{follows}", ""),
-                None => what,
-            };
-            writeln!(out, "{}", line.trim_end())?;
+        let mut what = &*row.what;
+        if what.chars().count() > first || row.follows.is_empty() {
+            for line in wrap(std::mem::take(&mut what), width) {
+                writeln!(out, "{}", Style::Strong.paint(&line, color))?;
+            }
+        }
+        for (text, style) in &row.follows {
+            // The lines of an item of a list stand behind its dash.
+            let indent = if text.starts_with("- ") { GAP } else { 0 };
+            for (at, line) in wrap(text, second - indent).iter().enumerate() {
+                let what = std::mem::take(&mut what);
+                let missing = first + GAP - what.chars().count() + if at > 0 { indent } else { 0 };
+                let (what, line) = (Style::Strong.paint(what, color), style.paint(line, color));
+                writeln!(out, "{what}{:missing$}{line}", "")?;
+            }
         }
     }
     Ok(())

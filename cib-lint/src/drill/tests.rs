@@ -58,6 +58,7 @@ fn report(nodes: &str, services: &str, running: &str, events: &[(&str, &str)]) -
         reason: None,
         placement: running.clone(),
         possible: Vec::new(),
+        condition: None,
         before: Vec::new(),
         restarted: Vec::new(),
         restarts: Vec::new(),
@@ -107,6 +108,7 @@ fn report(nodes: &str, services: &str, running: &str, events: &[(&str, &str)]) -
         found: Vec::new(),
         idle_by: None,
         doubt: None,
+        unstarted: Vec::new(),
         scores: Vec::new(),
     }
 }
@@ -128,6 +130,7 @@ fn restarts(text: &str) -> Vec<RestartedInstance> {
     let restarts = placement(text).into_iter().map(|it| RestartedInstance {
         resource: it.resource,
         node: it.node.unwrap_or_default(),
+        via: None,
         reason: None,
     });
     restarts.collect()
@@ -173,7 +176,10 @@ fn what_restarts_is_told_and_what_could_be_promoted_elsewhere() {
     report.events[1].restarts = restarts("n1: mail site");
     let rows = rows::all(&report).of_cluster;
     let start = rows[0].follows.last().map(|(words, _)| &**words);
-    assert_eq!(start, Some("the agent of db may choose n2 or n3 instead"));
+    assert_eq!(
+        start,
+        Some("db may be promoted on n2 or n3 instead (its agent chooses)")
+    );
     assert_eq!(
         told(&report),
         [
@@ -236,7 +242,7 @@ fn a_clone_restarts_on_nodes_that_are_named() {
 }
 
 #[test]
-fn what_takes_each_other_along_is_one_row() {
+fn a_row_tells_who_takes_whom_along() {
     let after = "web1: db- f2; web2: db* vip shop f1";
     let events = [
         ("failure vip web1", after),
@@ -254,8 +260,9 @@ fn what_takes_each_other_along_is_one_row() {
     assert_eq!(
         told(&report),
         [
-            "vip or shop fails: both move to web2 and take db (promoted) along",
-            "db fails on web1: it is promoted on web2 and takes vip and shop along",
+            "vip fails: it moves to web2 and takes db (promoted) and shop along",
+            "shop fails: it moves to web2 and takes db (promoted) and vip along",
+            "db fails on web1: its instance on web2 is promoted and takes vip and shop along",
             "db fails on web2: it stops there; nothing moves",
         ]
     );
@@ -321,7 +328,7 @@ fn a_failure_that_moves_nothing_has_its_reason() {
     assert_eq!(
         told(&report),
         [
-            "a or c fails: NOT NOTICED: they have no monitor",
+            "a or c fails: NOT NOTICED: it has no monitor",
             "b fails: Pacemaker leaves it as it is (`on-fail`)",
             "d fails: nothing moves",
         ]
@@ -345,12 +352,15 @@ fn what_a_choice_of_an_agent_stops_is_told() {
             .map(|(words, _)| words.clone())
             .unwrap()
     };
-    assert_eq!(last(&report), "the agent of db may choose n2 instead");
+    assert_eq!(
+        last(&report),
+        "db may be promoted on n2 instead (its agent chooses)"
+    );
     let stranded = ["ip", "site", "app"].map(str::to_owned).to_vec();
     report.events[0].stranded = vec![("db".to_owned(), stranded)];
     assert_eq!(
         last(&report),
-        "the agent of db may choose n2 instead; then web and app RUN NOWHERE"
+        "db may be promoted on n2 instead (its agent chooses); then web and app RUN NOWHERE"
     );
     report.events[0].rescued = vec![("db".to_owned(), vec!["files".to_owned()])];
     report.events[0].stranded.clear();
@@ -361,7 +371,7 @@ fn what_a_choice_of_an_agent_stops_is_told() {
     });
     assert_eq!(
         last(&report),
-        "the agent of db may choose n2 instead; then files runs"
+        "db may be promoted on n2 instead (its agent chooses); then files runs"
     );
 }
 
@@ -408,7 +418,7 @@ fn what_runs_now_is_told_beside_what_will() {
         rows[..2],
         ["now: n1: nothing / n2: a", "soon: n1: a / n2: nothing"]
     );
-    assert!(super::table::assumed(&report).contains("as `soon` shows it"));
+    assert!(super::table::assumed(&report).contains("the placement of `soon`"));
 }
 
 #[test]
@@ -471,5 +481,16 @@ fn what_moves_although_nothing_failed_there_is_counted_if_it_is_much() {
     assert_eq!(
         told(&report)[2..],
         ["a1 fails: it moves to n2; b1 moves to n2 although it could stay (no stickiness)"]
+    );
+}
+
+#[test]
+fn many_services_that_take_each_other_along_are_one_row() {
+    let events = ["a", "b", "c", "d", "e", "f"].map(|it| format!("failure {it} n1"));
+    let events: Vec<_> = events.iter().map(|it| (&**it, "n2: a b c d e f")).collect();
+    let rows = told(&report("n1 n2", "a b c d e f", "n1: a b c d e f", &events));
+    assert!(
+        matches!(&rows[..], [row] if row.ends_with("all 6 move to n2")),
+        "{rows:?}"
     );
 }

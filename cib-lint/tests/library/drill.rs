@@ -6,6 +6,7 @@
 )]
 
 mod possible;
+mod start;
 mod why;
 
 use std::fmt::Write as _;
@@ -99,6 +100,9 @@ fn the_tables_of_whole_clusters_are_as_they_were_reviewed() {
         "nfs-drbd",
         "three-nodes-ipmi",
         "galera-haproxy",
+        "gateway-ping",
+        "postgresql-drbd",
+        "hana-azure-rhel",
     ] {
         let printed = run(&[&format!("tests/fixtures/healthy/{name}.xml")]);
         assert_eq!(printed.status.code(), Some(0), "{}", stderr(&printed));
@@ -206,7 +210,7 @@ fn a_failure_is_noticed_by_a_monitor_for_the_role() {
     );
     assert_eq!(
         follows(&[ordinary, promoted].concat(), "n1"),
-        "it is promoted on n2"
+        "its instance on n2 is promoted"
     );
 }
 
@@ -418,26 +422,11 @@ fn labels(table: &str) -> Vec<String> {
 }
 
 fn labels_of(rows: &str) -> Vec<String> {
-    let width = rows.find(|c: char| c != ' ').unwrap() + rows.find("  ").unwrap();
-    let start = rows[width..].find(|c: char| c != ' ').unwrap() + width;
-    let mut labels: Vec<String> = Vec::new();
-    let mut goes_on = false;
-    for row in rows.lines() {
-        let label = row[..start.min(row.len())].trim_end();
-        match labels.last_mut() {
-            Some(last) if goes_on && !label.is_empty() => {
-                last.push(' ');
-                last.push_str(label);
-            }
-            _ if !label.is_empty() => labels.push(label.to_owned()),
-            _ => {}
-        }
-        let verb = [" fails", " returns", " standby", "start"];
-        goes_on = labels
-            .last()
-            .is_some_and(|it| it.ends_with(" any") || !verb.iter().any(|verb| it.contains(verb)));
-    }
+    let labels = rows.lines().filter_map(|row| row.split("  ").next());
     labels
+        .filter(|it| !it.is_empty())
+        .map(str::to_owned)
+        .collect()
 }
 
 /// As `crm_simulate` does it: one more instance of `lock` is no matter to `a`, and to all instances of `b` unless they are interleaved.

@@ -50,7 +50,7 @@ impl<'v> Drill<'v, '_> {
         let started = match (event, self.started()) {
             (Event::Start, _) => {
                 let nodes = rivals(plan, &usual.now, &elected);
-                return nodes.map(Opinion::strongly_for).collect();
+                return nodes.map(Opinion::only_for).collect();
             }
             (Event::Now, _) | (_, Err(_)) => return Vec::new(),
             (_, Ok(started)) => started,
@@ -60,7 +60,7 @@ impl<'v> Drill<'v, '_> {
         let nodes = rivals(plan, &usual.now, &elected);
         let partial = nodes.filter_map(|node| self.opinions.preferring(plan, started, node));
         let impartial = self.opinions.impartial(plan, started).iter().copied();
-        partial.chain(impartial).collect()
+        impartial.chain(partial).collect()
     }
 }
 
@@ -112,6 +112,12 @@ pub(super) fn alternatives<'v>(
     found.collect()
 }
 
+/// Whether it only matters which instance agents prefer, and not how high their scores are.
+pub(super) fn is_election(others: &[Ending<'_>]) -> bool {
+    let mut opinions = others.iter().filter_map(|(assumed, _)| assumed.opinion);
+    opinions.all(Opinion::has_successor)
+}
+
 /// Whose agents decide between the ends of an event: those of the clones that differ, else of all promotable clones.
 pub(super) fn doubt<'v>(plan: &Plan<'v>, usual: &Situation, others: &[Ending<'v>]) -> NotKnown<'v> {
     let (mut differing, mut all) = (Vec::new(), Vec::new());
@@ -133,18 +139,20 @@ pub(super) fn doubt<'v>(plan: &Plan<'v>, usual: &Situation, others: &[Ending<'v>
         all.extend(name);
     }
     let blamed = if differing.is_empty() { all } else { differing };
-    let who = match &blamed[..] {
-        [one] => format!("agent of `{one}` decides with its"),
-        [first @ .., last] if blamed.len() <= MOST_NAMES => {
-            format!(
-                "agents of `{}` and `{last}` decide with their",
-                first.join("`, `")
-            )
-        }
-        many => format!("agents of {} clones decide with their", many.len()),
+    let (who, s) = match &blamed[..] {
+        [one] => (format!("agent of `{one}`"), "s"),
+        [first @ .., last] if blamed.len() <= MOST_NAMES => (
+            format!("agents of `{}` and `{last}`", first.join("`, `")),
+            "",
+        ),
+        many => (format!("agents of {} clones", many.len()), ""),
     };
     NotKnown {
-        reason: format!("the {who} promotion scores"),
+        reason: if is_election(others) {
+            format!("the {who} choose{s} the instance to promote")
+        } else {
+            format!("it depends on the promotion scores that the {who} set{s}")
+        },
         span: None,
         resource: blamed.first().copied(),
     }

@@ -19,6 +19,8 @@ pub(super) struct Log<'v> {
     /// What was stopped, and what made it restart, if anything else did.
     stopped: BTreeMap<Place<'v>, Option<Trigger>>,
     promoted: BTreeSet<Place<'v>>,
+    /// The nodes on which resources that are not cloned were stopped.
+    left: BTreeSet<(&'v str, usize)>,
 }
 
 fn place<'v>(plan: &Plan<'v>, unit: usize, node: usize) -> Place<'v> {
@@ -49,6 +51,9 @@ impl<'v> Log<'v> {
             let stays = next.running[unit].is_some_and(|it| it.node == node);
             if stays && restarts[unit].is_none() {
                 continue;
+            }
+            if plan.clone_of(unit).is_none() {
+                self.left.insert((plan.units[unit].id, node));
             }
             // Another instance may start there at once: that is a restart too.
             let trigger = || Trigger::new(plan, (now, next), restarts, unit);
@@ -91,6 +96,12 @@ impl<'v> Log<'v> {
         let again = again.filter(|(place, _)| self.was(place) && after.contains(*place));
         let again = again.map(|((id, _, node), trigger)| (*id, *node, trigger.as_ref()));
         again.collect()
+    }
+
+    /// Another node than this one on which a resource that is not cloned ran on the way.
+    pub(super) fn detour(&self, id: &'v str, node: usize) -> Option<usize> {
+        let left = self.left.range((id, 0)..=(id, usize::MAX));
+        left.map(|(_, other)| *other).find(|other| *other != node)
     }
 
     /// The promoted primitives with their nodes that may be promoted elsewhere if their agents say so: those that were promoted on

@@ -33,13 +33,31 @@ impl Opinion {
     }
 
     /// A successor on this node, with scores that outweigh the usual stickiness of other services.
-    pub(super) fn strongly_for(node: usize) -> Self {
+    fn strongly_for(node: usize) -> Self {
         Self::new(11_013, Some((node, 10_503)), 10_097)
+    }
+
+    /// For the start, when only this node may have the newest data.
+    pub(super) fn only_for(node: usize) -> Self {
+        Self::new(100_019, Some((node, 100_003)), 97)
     }
 
     /// A successor on this node, with scores close to the assumed ones.
     fn mildly_for(node: usize) -> Self {
         Self::new(10, Some((node, 7)), 5)
+    }
+
+    pub(super) fn has_successor(self) -> bool {
+        self.successor.is_some()
+    }
+
+    /// The scores in words that can follow `with`.
+    pub(super) fn words(self, plan: &Plan<'_>) -> String {
+        match self.successor {
+            Some((node, _)) => format!("scores that favor `{}`", plan.nodes[node].name),
+            None if self == Self::EQUAL => "high, equal scores (as DRBD sets them)".to_owned(),
+            None => "a much higher score for the promoted instance".to_owned(),
+        }
     }
 
     pub(super) fn of(self, instance: Running) -> Score {

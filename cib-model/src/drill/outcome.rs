@@ -75,6 +75,8 @@ impl<'v> Outcome<'v> {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Possibility<'v> {
+    /// Which scores lead to it: words behind `with`. None where it only matters which instance the agents prefer.
+    pub scores: Option<String>,
     /// What ran before. For a node that returns: while it was down.
     pub before: Placement<'v>,
     /// What runs afterwards.
@@ -95,6 +97,8 @@ pub struct Restart<'v> {
     pub node: &'v str,
     /// What makes it restart: words behind `because`. None if nothing else does, as after its own failure.
     pub reason: Option<String>,
+    /// Another node on which it ran in between. None for instances of clones.
+    pub via: Option<&'v str>,
     /// The constraint that is to blame.
     pub span: Option<Span>,
 }

@@ -2,6 +2,7 @@
 
 mod capacity;
 mod constraints;
+mod exclusive;
 mod resources;
 mod rules;
 mod setters;
@@ -104,7 +105,7 @@ pub(super) struct Unit<'v> {
     /// The location constraints alone.
     pub(super) base: Scores,
     /// The nodes that have it for themselves, where constraints say so (`resource-discovery`).
-    pub(super) exclusive: Option<Vec<usize>>,
+    pub(super) exclusive: Option<exclusive::Exclusive<'v>>,
     /// Location constraints for the promoted role.
     pub(super) promotion: Vec<(usize, Score, &'v Location<'v>)>,
     /// How much of each kind it needs.

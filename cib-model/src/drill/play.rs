@@ -59,9 +59,19 @@ impl<'v> Drill<'v, '_> {
         // The drill has to begin somewhere: the start is what all other events assume.
         if !others.is_empty() && *event != Event::Start {
             outcome.doubt = Some(choices::doubt(plan, &after.now, &others));
-            let others = others.iter();
-            let others = others
-                .map(|(assumed, it)| self.possibility(plan, event, *assumed, it, &outcome.before));
+            let is_election = choices::is_election(&others);
+            let others = others.iter().map(|(assumed, it)| Possibility {
+                scores: assumed
+                    .opinion
+                    .filter(|_| !is_election)
+                    .map(|it| it.words(plan)),
+                before: self
+                    .while_down(plan, event, *assumed)
+                    .unwrap_or_else(|| outcome.before.clone()),
+                after: placement(plan, &it.now),
+                restarts: restarts(plan, it),
+                unforced: self.unforced(plan, event, *assumed, it),
+            });
             outcome.otherwise = others.collect();
         }
         outcome.unforced = self.unforced(plan, event, Assumed::default(), &after);
@@ -71,28 +81,18 @@ impl<'v> Drill<'v, '_> {
         Ok(placement(plan, &after.now))
     }
 
-    fn possibility(
+    /// What runs before a node returns. None for other events.
+    fn while_down(
         &self,
         plan: &Plan<'v>,
         event: &Event<'v>,
         assumed: Assumed,
-        after: &Settled<'v>,
-        started: &Placement<'v>,
-    ) -> Possibility<'v> {
-        let failed = match event {
-            Event::NodeReturns(node) => {
-                let failure = Event::NodeFails(node);
-                self.after_if(plan, &failure, &Watched::default(), assumed)
-                    .ok()
-            }
-            _ => None,
+    ) -> Option<Placement<'v>> {
+        let Event::NodeReturns(node) = event else {
+            return None;
         };
-        Possibility {
-            before: failed.map_or_else(|| started.clone(), |it| placement(plan, &it.now)),
-            after: placement(plan, &after.now),
-            restarts: restarts(plan, after),
-            unforced: self.unforced(plan, event, assumed, after),
-        }
+        let failed = self.after_if(plan, &Event::NodeFails(node), &Watched::default(), assumed);
+        Some(placement(plan, &failed.ok()?.now))
     }
 
     /// Whether the first failure of a resource is enough.
@@ -123,6 +123,9 @@ impl<'v> Drill<'v, '_> {
 
 fn restarts<'v>(plan: &Plan<'v>, after: &Settled<'v>) -> Vec<Restart<'v>> {
     let restarted = after.log.restarted(plan, &after.now).into_iter();
-    let restarts = restarted.map(|(id, node, by)| Trigger::restart(by, plan, (id, node)));
+    let restarts = restarted.map(|(id, node, by)| Restart {
+        via: after.log.detour(id, node).map(|it| plan.nodes[it].name),
+        ..Trigger::restart(by, plan, (id, node))
+    });
     restarts.collect()
 }

@@ -138,7 +138,7 @@ impl<'v> Scheduler<'_, 'v> {
             }
             if let Some(exclusive) = &unit.exclusive {
                 let before = self.before(at);
-                for node in (0..plan.nodes.len()).filter(|node| !exclusive.contains(node)) {
+                for node in (0..plan.nodes.len()).filter(|node| !exclusive.nodes.contains(node)) {
                     self.scores[at].ban(node);
                 }
                 self.note(at, before, Cause::Exclusive);

@@ -159,6 +159,7 @@ impl Trigger {
             resource: place.0,
             node: plan.nodes[place.1].name,
             reason: of.map(|it| it.words(plan)),
+            via: None,
             span: of.and_then(|it| it.span(plan)),
         }
     }

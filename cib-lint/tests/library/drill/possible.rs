@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::{cluster, drill_of, stdout};
 
-const REASON: &str = "the agent of `db` decides with its promotion scores";
+const REASON: &str = "the agent of `db` chooses the instance to promote";
 
 /// A database on three nodes, its address, and a report that may run only on `n1`.
 fn three_nodes() -> String {
@@ -44,11 +44,10 @@ fn the_successor_of_a_promoted_instance_is_not_known() {
 fn the_table_has_each_possible_result() {
     let table = stdout(&drill_of(&three_nodes(), &[]));
     let words = table.split_whitespace().collect::<Vec<_>>().join(" ");
-    let result = |node| {
-        format!("possible: report RUNS NOWHERE; db is promoted on {node}; ip moves to {node}")
-    };
+    let result =
+        |node| format!("- report RUNS NOWHERE; db is promoted on {node}; ip moves to {node}");
     let row = format!(
-        "not known, because {REASON} {} {}",
+        "not known, because {REASON}: {} {}",
         result("n2"),
         result("n3")
     );

@@ -2,6 +2,7 @@
 
 use std::collections::HashSet;
 
+use super::exclusive::Exclusive;
 use super::resources::Places;
 use super::rules::Attributes;
 use super::unknown::because;
@@ -120,9 +121,7 @@ fn add_location<'v, 'c>(
                 });
             }
         }
-        let discovery = location.resource_discovery.as_ref();
-        let is_exclusive =
-            discovery.is_some_and(|it| it.as_str().eq_ignore_ascii_case("exclusive"));
+        let exclusive = Exclusive::of(cluster, location);
         for (role, scores) in said {
             for unit in places.get(&resource.at()).into_iter().flatten() {
                 match role {
@@ -131,7 +130,7 @@ fn add_location<'v, 'c>(
                         plan.units[*unit].promotion.extend(scores);
                     }
                     Some(Role::Stopped) => {}
-                    _ => apply(plan, *unit, &scores, is_exclusive, location),
+                    _ => apply(plan, *unit, &scores, exclusive.as_ref(), location),
                 }
             }
         }
@@ -157,7 +156,7 @@ fn apply<'v>(
     plan: &mut Plan<'v>,
     unit: usize,
     scores: &[(usize, Score)],
-    is_exclusive: bool,
+    exclusive: Option<&Exclusive<'v>>,
     location: &'v Location<'_>,
 ) {
     for (unit, counts) in reached(plan, unit) {
@@ -171,9 +170,11 @@ fn apply<'v>(
                 location,
             });
         }
-        if is_exclusive {
-            let exclusive = plan.units[unit].exclusive.get_or_insert_default();
-            exclusive.extend(scores.iter().map(|(node, _)| *node));
+        if let Some(first) = exclusive {
+            let exclusive = plan.units[unit]
+                .exclusive
+                .get_or_insert_with(|| first.clone());
+            exclusive.nodes.extend(scores.iter().map(|(node, _)| *node));
         }
     }
 }

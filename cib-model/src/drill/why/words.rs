@@ -163,7 +163,7 @@ impl<'v> Words<'_, 'v> {
             Cause::Stickiness => "runs there already",
             Cause::Failed => "has failed there",
             Cause::Again => "has failed there, and is started again",
-            Cause::Exclusive => "may run only on other nodes",
+            Cause::Exclusive => return self.excluded(reason),
             Cause::Unlisted => "has no constraint that allows this node",
             Cause::Remote => "cannot run on a remote node",
             Cause::Capacity => "needs more than the node has left",
@@ -178,6 +178,22 @@ impl<'v> Words<'_, 'v> {
             Cause::With(_) | Cause::Equal(..) | Cause::Loose | Cause::Promotion => "runs elsewhere",
         };
         words.to_owned()
+    }
+
+    /// Why exclusive constraints keep a resource off a node.
+    fn excluded(&self, reason: &Reason<'v>) -> String {
+        let exclusive = self.plan.units[reason.unit].exclusive.as_ref();
+        let Some(empty) = exclusive.filter(|it| it.nodes.is_empty()) else {
+            return "may run only on other nodes".to_owned();
+        };
+        let why = match empty.missing {
+            Some(name) => format!("has the attribute `{name}`"),
+            None => "does".to_owned(),
+        };
+        format!(
+            "may run only on nodes that match `{}`, and no node {why}",
+            empty.constraint
+        )
     }
 
     /// The setting that is behind it.

@@ -3,7 +3,7 @@
 use cib_model::drill::{Event, InstanceRole, Placement};
 use cib_model::{Attr, Cluster, ClusterResource, ColocatedPair, facts};
 
-use crate::drilled::{after, drill, nodes_of};
+use crate::drilled::{after, drill, is_certain, nodes_of};
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
@@ -106,7 +106,11 @@ fn check(cx: &mut Context<'_>) {
                 Some((_, InstanceRole::Unpromoted)) => "is not promoted any more",
                 Some(_) => "moves to another node with it",
             };
-            Some((accessory.id(), node, follows))
+            is_certain(&drill, &event, |it| is_moved(moved.id(), &before, it)).then_some((
+                accessory.id(),
+                node,
+                follows,
+            ))
         });
         if let Some((accessory, node, follows)) = culprit {
             cx.report(finding(&pair, accessory, node, follows));

@@ -1,9 +1,9 @@
 //! `colocation-outweighed`: two resources that a negative score should keep apart stay together after a node returned
 
-use cib_model::drill::Event;
+use cib_model::drill::{Event, Placement};
 use cib_model::{Attr, Cluster, ClusterResource, ColocatedPair, Score};
 
-use crate::drilled::{after, drill, nodes_of};
+use crate::drilled::{after, drill, is_certain, nodes_of};
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
@@ -108,13 +108,15 @@ fn check(cx: &mut Context<'_>) {
         if one == other {
             continue;
         }
+        let are_together = |after: &Placement<'_>| {
+            let nodes = ends.map(|id| nodes_of(after, id).first().map(|(node, _)| *node));
+            let shared = nodes[0].filter(|_| nodes[0] == nodes[1]);
+            shared.is_some_and(|it| may_leave(cluster, pair.dependent.resource, it))
+        };
         let event = [one, other].into_iter().find(|node| {
-            let after = after(&drill, &Event::NodeReturns(node));
-            after.is_some_and(|after| {
-                let nodes = ends.map(|id| nodes_of(&after, id).first().map(|(node, _)| *node));
-                let shared = nodes[0].filter(|_| nodes[0] == nodes[1]);
-                shared.is_some_and(|it| may_leave(cluster, pair.dependent.resource, it))
-            })
+            let event = Event::NodeReturns(node);
+            after(&drill, &event).is_some_and(|it| are_together(&it))
+                && is_certain(&drill, &event, are_together)
         });
         if let Some(node) = event {
             cx.report(finding(&pair, node));

@@ -1,9 +1,9 @@
 //! `resource-left-behind`: a resource runs nowhere, because what it must run with is on a node that it may not use
 
-use cib_model::drill::Event;
+use cib_model::drill::{Event, Placement};
 use cib_model::{Attr, Cluster, ClusterNode, ClusterResource, ColocatedPair};
 
-use crate::drilled::{after, drill, nodes_of};
+use crate::drilled::{after, drill, is_certain, nodes_of};
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
@@ -102,11 +102,12 @@ fn check(cx: &mut Context<'_>) {
         };
         let left = events.iter().find_map(|event| {
             let after = after(&drill, event)?;
-            let is_stopped = nodes_of(&after, dependent.id()).is_empty();
+            let is_stopped = |it: &Placement<'_>| nodes_of(it, dependent.id()).is_empty();
             let (node, _) = *nodes_of(&after, primary.id()).first()?;
             let node = cluster.node(node)?;
             let is_banned = cluster.placement(dependent, node).is_banned();
-            (is_stopped && is_banned).then_some((event, &*node.name))
+            (is_stopped(&after) && is_banned && is_certain(&drill, event, is_stopped))
+                .then_some((event, &*node.name))
         });
         if let Some((event, node)) = left {
             cx.report(finding(&pair, event, node));
