@@ -25,8 +25,8 @@ use cib_tests::run::Invocation;
 use nix::sys::resource::{UsageWho, getrusage};
 
 /// How often a program runs, and after how much time it runs no more.
-const RUNS: usize = 7;
-const ENOUGH: Duration = Duration::from_secs(4);
+const RUNS: usize = 25;
+const ENOUGH: Duration = Duration::from_secs(8);
 /// `crm_verify` takes the square of the size.
 const MOST_FOR_CRM_VERIFY: u64 = 2 << 20;
 /// With this alone, a file is linted.
@@ -107,27 +107,35 @@ impl fmt::Display for Cost {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let [elapsed, processor] =
             [self.elapsed, self.processor].map(|it| it.as_secs_f64() * 1000.0);
-        let megabytes = self.kilobytes / 1000;
-        write!(f, "{elapsed:9.1} {processor:9.1} {megabytes:5}")
+        let (megabytes, tenths) = (self.kilobytes / 1000, self.kilobytes % 1000 / 100);
+        write!(f, "{elapsed:9.1} {processor:9.1} {megabytes:5}.{tenths}")
     }
 }
 
-/// The least of several runs. None for a program that does not know these arguments.
-fn cost(program: &Path, arguments: &[&OsStr]) -> Option<Cost> {
-    let mut least: Option<Cost> = None;
-    let mut spent = Duration::ZERO;
+/// A program and its arguments.
+type Call<'a> = (PathBuf, Vec<&'a OsStr>);
+
+/// None for a program that does not know these arguments.
+fn cost((program, arguments): &Call<'_>) -> Option<Cost> {
+    let itself = std::env::current_exe().ok()?;
+    let ran = Invocation::new(itself).arg(MEASURE).arg(program);
+    Cost::read(&ran.args(arguments).run().ok()?.stdout)
+}
+
+/// The least of several runs of each. They take turns, so that a slow moment of the machine does not change their ratios.
+fn costs(calls: &[Option<Call<'_>>]) -> Vec<Option<Cost>> {
+    let mut runs: Vec<Vec<Cost>> = vec![Vec::new(); calls.len()];
     for _ in 0..RUNS {
-        let itself = std::env::current_exe().ok()?;
-        let ran = Invocation::new(itself).arg(MEASURE).arg(program);
-        let ran = ran.args(arguments).run().ok()?;
-        let run = Cost::read(&ran.stdout)?;
-        least = Some(least.map_or(run, |least| least.least(run)));
-        spent += run.elapsed;
-        if spent > ENOUGH {
-            break;
+        for (call, runs) in calls.iter().zip(&mut runs) {
+            if runs.iter().map(|it| it.elapsed).sum::<Duration>() < ENOUGH {
+                runs.extend(call.as_ref().and_then(cost));
+            }
         }
     }
-    least
+    let least = runs
+        .into_iter()
+        .map(|it| it.into_iter().reduce(Cost::least));
+    least.collect()
 }
 
 /// A column for each folder with programs.
@@ -140,16 +148,17 @@ impl Table {
         let size = fs::metadata(input).map_or(0, |it| it.len());
         let is_xml = input.extension().is_some_and(|it| it == "xml");
         let itself = std::env::current_exe().ok().filter(|_| is_xml);
-        let parse = itself.and_then(|it| cost(&it, &[PARSE.as_ref(), input.as_os_str()]));
+        let parse = itself.map(|it| (it, vec![PARSE.as_ref(), input.as_os_str()]));
         let is_asked = arguments == [LINT] && size < MOST_FOR_CRM_VERIFY;
-        let verify = ["-x".as_ref(), input.as_os_str()];
-        let verify = is_asked.then(|| cost("crm_verify".as_ref(), &verify));
+        let verify = vec!["-x".as_ref(), input.as_os_str()];
+        let verify = is_asked.then(|| ("crm_verify".into(), verify));
         print!("{name:27}{:6} KB", size / 1000);
         let arguments = arguments.iter().map(OsStr::new);
         let arguments: Vec<_> = arguments.chain([input.as_os_str()]).collect();
         let programs = self.folders.iter().map(|folder| folder.join(program));
-        let programs = programs.map(|program| cost(&program, &arguments));
-        for cost in [parse, verify.flatten()].into_iter().chain(programs) {
+        let programs = programs.map(|program| Some((program, arguments.clone())));
+        let calls: Vec<_> = [parse, verify].into_iter().chain(programs).collect();
+        for cost in costs(&calls) {
             let shown = cost.map_or_else(|| "-".to_owned(), |it| it.to_string());
             print!("{shown:>28}");
         }
@@ -172,7 +181,9 @@ fn compare(folders: &[&OsString]) -> Outcome<()> {
     println!("In each column: ms by the clock, ms of the processors, MB.");
     println!("{:36}{:>28}{:>28}", "", "parse alone", "crm_verify");
     let uri = "qemu+ssh://root@host/system";
-    for resources in [14, 600, 1_000, 10_000, 100_000] {
+    let small = house.join("tests/fixtures/healthy/postgresql-pgsql.xml");
+    table.row("a cluster from a guide", "cib-lint", &[LINT], &small);
+    for resources in [64, 120, 600, 1_000, 10_000, 100_000] {
         let path = file(&format!("{resources}.xml"), &grown::cib(resources))?;
         table.row(
             &format!("{resources} resources"),
@@ -180,15 +191,17 @@ fn compare(folders: &[&OsString]) -> Outcome<()> {
             &[LINT],
             &path,
         );
-        if resources == 600 {
-            let fix = [LINT, "--unsafe-fixes", "--diff"];
-            table.row("  --fix", "cib-lint", &fix, &path);
-            table.row("  fencing", "cib-lint", &["fencing"], &path);
+        if matches!(resources, 64 | 600) {
             // Its status has failures, after which nothing is known.
             let text = grown::cib(resources);
             let (healthy, _) = text.split_once("<status>").unwrap_or((&text, ""));
             let healthy = file("healthy.xml", &format!("{healthy}</cib>"))?;
             table.row("  drill", "cib-lint", &["drill"], &healthy);
+        }
+        if resources == 600 {
+            let fix = [LINT, "--unsafe-fixes", "--diff"];
+            table.row("  --fix", "cib-lint", &fix, &path);
+            table.row("  fencing", "cib-lint", &["fencing"], &path);
             let merge = ["--uri", uri, "n0", "n1", "--base"];
             table.row("  cib-gen --base", "cib-gen", &merge, &path);
         }

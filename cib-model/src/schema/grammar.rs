@@ -172,8 +172,8 @@ pub(super) fn name(tag: Tag) -> &'static str {
 /// All elements of a name, whatever the place.
 pub(super) fn elements(tag: Tag) -> &'static [Element] {
     let start = ELEMENTS.partition_point(|element| element.tag < tag);
-    let end = ELEMENTS.partition_point(|element| element.tag <= tag);
-    ELEMENTS.get(start..end).unwrap_or_default()
+    let rest = &ELEMENTS[start..];
+    &rest[..rest.iter().take_while(|it| it.tag == tag).count()]
 }
 
 /// The element of that name at that path in a version.

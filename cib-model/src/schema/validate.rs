@@ -76,7 +76,7 @@ impl<'d, 'a> Validation<'d, 'a> {
     fn new(text: &'d WellFormed<'a>, schema: u8) -> Self {
         let mut validation = Self {
             schema,
-            has_xml_ids: text.source.text().contains("xml:id"),
+            has_xml_ids: memchr::memmem::find(text.source.text().as_bytes(), b"xml:id").is_some(),
             tasks: Vec::new(),
             ids: Ids::default(),
             violations: Vec::new(),

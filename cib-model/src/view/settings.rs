@@ -180,13 +180,13 @@ impl<'c> Possible<'c> {
 
     /// Every value of a name: more than one where sets have rules.
     pub(crate) fn of(&self, name: &str) -> impl Iterator<Item = Setting<'c>> {
-        let settings = self.0.iter().copied();
-        settings.filter(move |setting| setting.name == name)
+        let settings = self.0.iter();
+        settings.filter(move |it| it.name == name).copied()
     }
 
     /// The value that is in force, or might be: the same as [`Layers::get`].
     pub(crate) fn get(&self, name: &str) -> Option<Setting<'c>> {
-        self.of(name).next()
+        self.0.iter().find(|it| it.name == name).copied()
     }
 }
 

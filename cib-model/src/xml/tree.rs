@@ -181,3 +181,35 @@ fn value_range(text: &str, attribute: &roxmltree::Attribute<'_, '_>) -> Range<us
     let start = (name_end..end).find(|at| quote(*at).is_some());
     start.map_or(end..end, |open| open + 1..end)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::Document;
+    use crate::SourceFile;
+    use crate::xml::Content;
+
+    #[test]
+    fn elements_keep_their_names_depths_positions_and_texts() {
+        let text = "<!--0--><a xmlns:p='u'><!--1--><p:b v='&lt;'> x&amp;y <c/></p:b> <?d?><é\n/></a><!--2-->";
+        let source = SourceFile::new("t", text);
+        let document = Document::parse(&source).ok().unwrap();
+        let nodes: Vec<_> = document.root().walk().collect();
+        let found = nodes
+            .iter()
+            .map(|(depth, it)| (*depth, it.tag(), it.index(), it.namespace()));
+        let expected = [
+            (0, "a", 0, None),
+            (1, "p:b", 1, Some("u")),
+            (2, "c", 0, None),
+            (1, "é", 3, None),
+        ];
+        assert_eq!(found.collect::<Vec<_>>(), expected);
+        let (_, b) = nodes[1];
+        assert_eq!(b.attributes().next().unwrap().value, "<");
+        let content: Vec<_> = b.content().collect();
+        assert!(
+            matches!(&content[..], [Content::Text(words, _), Content::Element(_)] if words == "x&y")
+        );
+        assert_eq!(b.walk().count(), 2);
+    }
+}
