@@ -197,13 +197,14 @@ impl Linter {
         if let Some(translation) = Translation::of(source) {
             return vec![self.translated(&translation, companions)];
         }
-        // Nearly every configuration has findings, and none may quote a secret.
-        let look_for_secrets = || {
+        // Nearly every configuration has findings: each needs its line, and none may quote a secret.
+        let prepare_findings = || {
             Secrets::of([source]).are_none();
+            source.position(0);
         };
         let threads = self.threads(source);
         let read = || WellFormed::read(source);
-        let (tag, salvage) = match threads::beside(threads, read, look_for_secrets) {
+        let (tag, salvage) = match threads::beside(threads, read, prepare_findings) {
             Ok(text) => match self.well_formed(&text, companions, threads) {
                 Ok(found) => return found,
                 Err(tag) => (Some(tag), Salvage::of(source)),

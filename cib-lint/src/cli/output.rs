@@ -134,7 +134,7 @@ pub(super) fn print(
     stream: Stream,
     write: impl FnOnce(&mut dyn Write) -> io::Result<()>,
 ) -> Result<(), OutputError> {
-    let mut out = BufWriter::new(stream.lock());
+    let mut out = BufWriter::with_capacity(64 << 10, stream.lock());
     let written = write(&mut out).and_then(|()| out.flush());
     match written {
         Err(error) if error.kind() != io::ErrorKind::BrokenPipe => Err(OutputError::Stream(error)),

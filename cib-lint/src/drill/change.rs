@@ -100,9 +100,7 @@ impl Change<'_> {
             }
             Self::NobodyPromoted => format!("{names} {is} promoted NOWHERE"),
             Self::Unmonitored => {
-                format!(
-                    "{names} {is} not monitored any more, but Pacemaker still tries to fence with {them}"
-                )
+                format!("{names} stay{s} stopped, but Pacemaker still tries to fence with {them}")
             }
             Self::Promoted(node) if names == "it" => {
                 format!("its instance {} is promoted", at(node))

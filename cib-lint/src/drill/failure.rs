@@ -6,7 +6,7 @@ use super::course::{Course, MOST_NAMES, after_confirmation};
 use super::places::{Places, parts};
 use super::spot::Spot;
 use super::{DrillReport, PlayedEvent, Reaction, Service};
-use crate::names::short_list;
+use crate::names::{name, short_list};
 
 /// What follows when services fail on one node, each of which takes the others along. `names` are those in the first column.
 pub(super) fn of_failure(
@@ -100,6 +100,10 @@ fn recovery(
         (false, true) if !only_stops => own_course.words,
         (false, _) => format!("{}; {}", own_course.words, others_course.words),
     };
+    let words = match left_behind(event, failing, &after) {
+        Some(node) => format!("{words}; the rest of the group stays on {}", name(node)),
+        None => words,
+    };
     let words = match event.not_fenced {
         Some(_) => after_confirmation(&words),
         None => words,
@@ -110,10 +114,22 @@ fn recovery(
     }
 }
 
+/// The node on which a group stays without its member that has failed.
+fn left_behind<'r>(
+    event: &'r PlayedEvent,
+    failing: &[&Service],
+    after: &Places<'_>,
+) -> Option<&'r str> {
+    let [group] = failing else { return None };
+    let is_stopped = after.of(event.subject.as_deref()?).is_empty();
+    let stays = after.has(group.resources.first()?, event.at());
+    (!group.is_clone && is_stopped && stays).then(|| event.at())
+}
+
 /// When that happens, if not after a start that fails too.
 fn when(event: &PlayedEvent) -> &'static str {
     if event.is_at_once {
-        "at the first failure, "
+        "no restart is tried; "
     } else {
         ""
     }

@@ -12,7 +12,7 @@ use super::{DrillReport, EventKind, PlacedInstance, PlayedEvent, Service, Unknow
 
 use crate::threads;
 
-/// An event costs about as much as there are pairs of a node and a primitive. More than this many are not all played.
+/// Events are played up to this much work, which takes a few seconds.
 const MOST_WORK: usize = 50_000_000;
 /// Less than this takes less time than threads take to start.
 const WORTH_THREADS: usize = 5_000;
@@ -112,7 +112,7 @@ impl DrillReport {
         drill: &Drill<'v, '_>,
         events: &[Event<'v>],
     ) -> Self {
-        let work = cluster.primitives().len().max(1) * self.nodes.len().max(1);
+        let work = work_of_event(cluster, self.nodes.len());
         let (possible, others) = events.split_at(events.len().min((MOST_WORK / work).max(4)));
         let threads = match possible.len() * work {
             WORTH_THREADS.. => threads::available(),
@@ -157,6 +157,15 @@ impl DrillReport {
         let failure = drill.play(&Event::NodeFails(node));
         placement(&failure.before, hidden, &mut HashMap::new())
     }
+}
+
+/// An event costs about as much as there are pairs of a node and a primitive. With promotable clones it is played again with other
+/// scores, and each decision takes as long as for many more nodes.
+fn work_of_event(cluster: &Cluster<'_>, nodes: usize) -> usize {
+    let mut resources = cluster.resources().iter();
+    let promotes = resources.any(|it| cluster.is_promotable(it) == Some(true));
+    let each = if promotes { 3 * nodes + 50 } else { nodes };
+    (cluster.primitives().len() * each).max(1)
 }
 
 /// The option that keeps the cluster from starting anything.

@@ -48,17 +48,20 @@ pub(super) fn lines(event: &PlayedEvent, tell: impl Fn(&PlayedEvent) -> Course) 
         // A bad result must not be among those that are only counted.
         [_, others @ ..] => others.sort_by_key(|(it, _)| !it.is_bad),
     }
+    let more = courses.len().saturating_sub(MOST_RESULTS);
+    courses.truncate(MOST_RESULTS);
+    courses.sort_by_key(|(it, _)| it.is_bad);
     let has_conditions = courses.iter().any(|(_, it)| it.is_some());
     let mut lines = vec![(format!("which of these happens is {why}:"), style)];
-    for (course, condition) in courses.iter().take(MOST_RESULTS) {
+    for (course, condition) in &courses {
         let before = match condition {
             Some(scores) => format!("- with {}: ", line(scores)),
-            None if has_conditions => "- with low scores (10 and 5): ".to_owned(),
+            None if has_conditions => "- with low scores: ".to_owned(),
             None => "- ".to_owned(),
         };
         lines.push(shown(&before, course));
     }
-    if let more @ 1.. = courses.len().saturating_sub(MOST_RESULTS) {
+    if more > 0 {
         lines.push((format!("- {}", count(more, "more result")), Style::Normal));
     }
     lines

@@ -40,7 +40,7 @@ impl<'s, 'v, 'c> Stage<'s, 'v, 'c> {
         match (&outcome.after, &outcome.doubt) {
             (Err(why), _) => played.reason = Some(self.hidden.reason(why)),
             (Ok(after), None) => {
-                played = self.ended(played, after, &outcome.restarts, &outcome.unforced)
+                played = self.ended(played, after, &outcome.restarts, &outcome.unforced);
             }
             (Ok(after), Some(why)) => {
                 let assumed =

@@ -292,7 +292,8 @@ fn the_members_of_a_group_fail_as_one() {
         told(&report),
         [
             "ip or site fails: web moves to n2",
-            "log or mail fails: it RUNS NOWHERE",
+            "log fails: it RUNS NOWHERE; the rest of the group stays on n1",
+            "mail fails: it RUNS NOWHERE",
             "dlm fails on any node: it stops there; nothing moves",
         ]
     );
@@ -399,7 +400,7 @@ fn a_failure_that_is_enough_by_itself_comes_first() {
     assert_eq!(
         told(&report),
         [
-            "lock fails on n1: at the first failure, it STOPS ON BOTH NODES and does not start again",
+            "lock fails on n1: no restart is tried; it STOPS ON BOTH NODES and does not start again",
             "f fails: it moves to n2; a moves to n2 although it could stay (no stickiness)",
         ]
     );
@@ -418,7 +419,7 @@ fn what_runs_now_is_told_beside_what_will() {
         rows[..2],
         ["now: n1: nothing / n2: a", "soon: n1: a / n2: nothing"]
     );
-    assert!(super::table::assumed(&report).contains("the placement of `soon`"));
+    assert!(super::table::assumed(&report).contains("from the row `soon`"));
 }
 
 #[test]

@@ -101,6 +101,7 @@ fn the_tables_of_whole_clusters_are_as_they_were_reviewed() {
         "three-nodes-ipmi",
         "galera-haproxy",
         "gateway-ping",
+        "ascs-ers-rhel",
         "postgresql-drbd",
         "hana-azure-rhel",
     ] {

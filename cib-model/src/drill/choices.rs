@@ -154,7 +154,7 @@ pub(super) fn doubt<'v>(plan: &Plan<'v>, usual: &Situation, others: &[Ending<'v>
             format!("it depends on the promotion scores that the {who} set{s}")
         },
         span: None,
-        resource: blamed.first().copied(),
+        resource: blamed.first().copied().filter(|_| blamed.len() == 1),
     }
 }
 

@@ -1,10 +1,11 @@
 //! What happens on the way until a cluster comes to rest, and what of that remains to be told.
 
+use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::outcome::InstanceRole;
 use super::plan::{Kind, Plan};
-use super::situation::Situation;
+use super::situation::{Running, Situation};
 use super::transition::Again;
 use super::trigger::Trigger;
 
@@ -15,7 +16,9 @@ type Place<'v> = (&'v str, Option<u32>, usize);
 #[derive(Debug, Default)]
 pub(super) struct Log<'v> {
     /// What ran before the first transition.
-    before: Option<BTreeSet<Place<'v>>>,
+    first: Vec<Option<Running>>,
+    /// The same by name. Most courses are only compared, and nobody asks for it.
+    before: OnceCell<BTreeSet<Place<'v>>>,
     /// What was stopped, and what made it restart, if anything else did.
     stopped: BTreeMap<Place<'v>, Option<Trigger>>,
     promoted: BTreeSet<Place<'v>>,
@@ -29,8 +32,8 @@ fn place<'v>(plan: &Plan<'v>, unit: usize, node: usize) -> Place<'v> {
 }
 
 /// What runs.
-fn places<'v>(plan: &Plan<'v>, situation: &Situation) -> BTreeSet<Place<'v>> {
-    let running = situation.running.iter().enumerate();
+fn places<'v>(plan: &Plan<'v>, running: &[Option<Running>]) -> BTreeSet<Place<'v>> {
+    let running = running.iter().enumerate();
     let places = running.filter_map(|(unit, it)| Some(place(plan, unit, (*it)?.node)));
     places.collect()
 }
@@ -43,7 +46,9 @@ impl<'v> Log<'v> {
         (now, next): (&Situation, &Situation),
         restarts: &[Option<Again>],
     ) {
-        self.before.get_or_insert_with(|| places(plan, now));
+        if self.first.is_empty() {
+            self.first.clone_from(&now.running);
+        }
         for (unit, running) in now.running.iter().enumerate() {
             let Some(node) = running.map(|it| it.node) else {
                 continue;
@@ -70,17 +75,16 @@ impl<'v> Log<'v> {
 
     /// Whether an instance ran on a node before the first transition.
     pub(super) fn ran(&self, plan: &Plan<'v>, unit: usize, node: usize) -> bool {
-        self.was(&place(plan, unit, node))
+        self.before(plan).contains(&place(plan, unit, node))
     }
 
-    fn was(&self, place: &Place<'v>) -> bool {
-        let before = self.before.as_ref();
-        before.is_some_and(|all| all.contains(place))
+    fn before(&self, plan: &Plan<'v>) -> &BTreeSet<Place<'v>> {
+        self.before.get_or_init(|| places(plan, &self.first))
     }
 
     /// Where a resource ran before the first transition, if it can have only one node.
     pub(super) fn node_before(&self, plan: &Plan<'v>, unit: usize) -> Option<usize> {
-        let mut from = self.before.as_ref()?.range(place(plan, unit, 0)..);
+        let mut from = self.before(plan).range(place(plan, unit, 0)..);
         let (id, _, node) = from.next()?;
         (*id == plan.units[unit].id).then_some(*node)
     }
@@ -91,9 +95,10 @@ impl<'v> Log<'v> {
         plan: &Plan<'v>,
         now: &Situation,
     ) -> Vec<(&'v str, usize, Option<&Trigger>)> {
-        let after = places(plan, now);
+        let after = places(plan, &now.running);
         let again = self.stopped.iter();
-        let again = again.filter(|(place, _)| self.was(place) && after.contains(*place));
+        let again =
+            again.filter(|(place, _)| self.before(plan).contains(*place) && after.contains(*place));
         let again = again.map(|((id, _, node), trigger)| (*id, *node, trigger.as_ref()));
         again.collect()
     }
@@ -107,7 +112,7 @@ impl<'v> Log<'v> {
     /// The promoted primitives with their nodes that may be promoted elsewhere if their agents say so: those that were promoted on
     /// the way. All of them, if something runs nowhere that ran before: it could run beside another instance.
     pub(super) fn promoted(&self, plan: &Plan<'v>, now: &Situation) -> Vec<(&'v str, usize)> {
-        let is_any_lost = self.has_lost(&places(plan, now));
+        let is_any_lost = self.has_lost(plan, &places(plan, &now.running));
         let running = now.running.iter().enumerate();
         let promoted = running.filter_map(|(unit, running)| {
             let there = running.filter(|it| it.role == InstanceRole::Promoted)?;
@@ -119,14 +124,14 @@ impl<'v> Log<'v> {
     }
 
     /// Whether a primitive ran before the first transition, and runs nowhere now.
-    fn has_lost(&self, after: &BTreeSet<Place<'v>>) -> bool {
+    fn has_lost(&self, plan: &Plan<'v>, after: &BTreeSet<Place<'v>>) -> bool {
         let runs = |id: &str| {
             after
                 .range((id, None, 0)..)
                 .next()
                 .is_some_and(|it| it.0 == id)
         };
-        let mut before = self.before.iter().flatten();
+        let mut before = self.before(plan).iter();
         before.any(|(id, ..)| !runs(id))
     }
 }

@@ -7,6 +7,7 @@ use super::plan::Plan;
 use super::situation::{Running, Situation};
 use super::transition::settle;
 use super::watched::Watched;
+use crate::ResolvedPrimitive;
 use crate::value::Score;
 
 /// The promotion scores of an agent. They are not round: the scheduler decides otherwise where one equals a stickiness.
@@ -51,11 +52,15 @@ impl Opinion {
         self.successor.is_some()
     }
 
-    /// The scores in words that can follow `with`.
-    pub(super) fn words(self, plan: &Plan<'_>) -> String {
+    /// The scores in words that can follow `with`, for the primitive whose agent gives them.
+    pub(super) fn words(self, plan: &Plan<'_>, of: Option<&ResolvedPrimitive<'_>>) -> String {
+        let is_drbd = of.is_some_and(|it| it.is_agent("ocf", Some("linbit"), "drbd"));
         match self.successor {
             Some((node, _)) => format!("scores that favor `{}`", plan.nodes[node].name),
-            None if self == Self::EQUAL => "high, equal scores (as DRBD sets them)".to_owned(),
+            None if self == Self::EQUAL && is_drbd => {
+                "the default scores of DRBD (the normal case)".to_owned()
+            }
+            None if self == Self::EQUAL => "high, equal scores".to_owned(),
             None => "a much higher score for the promoted instance".to_owned(),
         }
     }

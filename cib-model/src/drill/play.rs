@@ -58,13 +58,17 @@ impl<'v> Drill<'v, '_> {
         outcome.alternatives = choices::alternatives(plan, &after.now, &others);
         // The drill has to begin somewhere: the start is what all other events assume.
         if !others.is_empty() && *event != Event::Start {
-            outcome.doubt = Some(choices::doubt(plan, &after.now, &others));
+            let doubt = choices::doubt(plan, &after.now, &others);
+            let blamed = doubt
+                .resource
+                .and_then(|it| self.cluster.resolved(self.cluster.resource(it)?));
+            outcome.doubt = Some(doubt);
             let is_election = choices::is_election(&others);
             let others = others.iter().map(|(assumed, it)| Possibility {
                 scores: assumed
                     .opinion
                     .filter(|_| !is_election)
-                    .map(|it| it.words(plan)),
+                    .map(|it| it.words(plan, blamed)),
                 before: self
                     .while_down(plan, event, *assumed)
                     .unwrap_or_else(|| outcome.before.clone()),

@@ -7,6 +7,7 @@ mod draw;
 mod notes;
 mod primitive;
 mod promotion;
+mod ties;
 mod trail;
 
 pub(super) use notes::{Advantage, Cause, Note, Notes};
@@ -242,6 +243,7 @@ impl<'v> Scheduler<'_, 'v> {
     }
 
     /// Whether a node can run something: for a remote node its connection must run.
+    #[inline]
     fn is_up(&self, node: usize) -> bool {
         let is_connected = |connection: usize| match self.progress[connection] {
             Progress::Done => self.nodes[connection].is_some(),
@@ -258,7 +260,7 @@ impl<'v> Scheduler<'_, 'v> {
     /// Whether a resource could run anywhere but on these nodes.
     fn is_possible_but_for(&self, scores: &Scores, shut: &[usize]) -> bool {
         let mut nodes = 0..self.plan.nodes.len();
-        nodes.any(|node| self.is_up(node) && scores.allows(node) && !shut.contains(&node))
+        nodes.any(|node| scores.allows(node) && self.is_up(node) && !shut.contains(&node))
     }
 
     fn is_stopped(&self, unit: usize) -> bool {

@@ -2,16 +2,25 @@
 
 use std::ops::{Index, IndexMut};
 
+use smallvec::{SmallVec, smallvec};
+
 use crate::value::Score;
 
 /// A score for each node; none for a node that the resource knows nothing of.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(super) struct Scores(Vec<Option<Score>>);
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(super) struct Scores(SmallVec<[Option<Score>; 8]>);
+
+impl Clone for Scores {
+    /// All at once: the derived function copies score by score.
+    fn clone(&self) -> Self {
+        Self(SmallVec::from_slice(&self.0))
+    }
+}
 
 impl Scores {
     /// The same for all nodes.
     pub(super) fn all(nodes: usize, score: Option<Score>) -> Self {
-        Self(vec![score; nodes])
+        Self(smallvec![score; nodes])
     }
 
     /// Adds to the score of a node that is known.
@@ -65,12 +74,15 @@ impl IndexMut<usize> for Scores {
     reason = "scores are at most a million"
 )]
 pub(super) fn share(score: Score, factor: f32) -> Score {
+    if score == Score::ZERO {
+        return score;
+    }
     let exact = factor * score.number() as f32;
     let rounded = exact.round() as i64;
     match rounded {
         // Also where the score is against the node.
-        0 if score != Score::ZERO && factor > 0.0 => Score::new(1),
-        0 if score != Score::ZERO && factor < 0.0 => Score::new(-1),
+        0 if factor > 0.0 => Score::new(1),
+        0 if factor < 0.0 => Score::new(-1),
         _ => Score::new(rounded),
     }
 }

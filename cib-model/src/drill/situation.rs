@@ -149,6 +149,11 @@ impl Situation {
     }
 
     fn renumber(&mut self, plan: &Plan<'_>, instances: &[usize]) {
+        // Most transitions leave most clones as they are.
+        let nodes = instances.iter().map(|it| self.node_of(plan, *it));
+        if nodes.is_sorted_by(|one, next| next.is_none() || one.is_some() && one < next) {
+            return;
+        }
         let mut found: BTreeMap<usize, Vec<Option<Running>>> = BTreeMap::new();
         for instance in instances {
             let Some(node) = self.node_of(plan, *instance) else {

@@ -19,10 +19,12 @@ impl<'v> Drill<'v, '_> {
     ) -> Vec<&'v str> {
         let node = |now: &Situation, unit: usize| now.running[unit].map(|it| it.node);
         let old = |unit: usize| after.log.node_before(plan, unit);
-        let moved = (0..plan.units.len()).filter(|unit| {
-            let could_stay = old(*unit).is_some_and(|it| after.now.is_up(it));
+        let single = (0..plan.units.len()).filter(|unit| plan.clone_of(*unit).is_none());
+        let moved = single.filter(|unit| {
+            let could_stay = old(*unit)
+                .is_some_and(|it| after.now.is_up(it) && !after.now.failed.contains(&(*unit, it)));
             let new = node(&after.now, *unit);
-            could_stay && new.is_some() && old(*unit) != new && plan.clone_of(*unit).is_none()
+            could_stay && new.is_some() && old(*unit) != new
         });
         let mut moved: Vec<_> = moved.collect();
         // What the cluster does now, it has decided already.

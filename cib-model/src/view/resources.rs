@@ -28,6 +28,8 @@ pub struct ResolvedPrimitive<'c> {
     pub container: Option<&'c Resource<'c>>,
     /// The group that it is in, where that is in a clone.
     pub inner_group: Option<&'c Group<'c>>,
+    /// Many rules ask each primitive for it: here it is found without a way through the model and the text.
+    name: AgentName<'c>,
     known_agent: Option<Arc<Agent>>,
     parameters: Possible<'c>,
     meta: Possible<'c>,
@@ -59,7 +61,8 @@ pub(crate) fn resolve<'c>(
                 inner_group,
             };
             let mut primitive = ResolvedPrimitive::new(primitive, places, references);
-            primitive.known_agent = agents.get(&primitive);
+            primitive.name = primitive.read_name();
+            agents.complete(&mut primitive);
             resolved.push(primitive);
         }
     }
@@ -85,9 +88,13 @@ struct KnownAgents<'c, 'a> {
 type AgentName<'c> = (&'c str, Option<&'c str>, &'c str);
 
 impl<'c> KnownAgents<'c, '_> {
-    fn get(&mut self, of: &ResolvedPrimitive<'c>) -> Option<Arc<Agent>> {
-        let kind = of.agent()?.as_str();
-        let asked = self.asked.entry((of.class(), of.provider(), kind));
+    /// Gives a primitive what is known of its agent, and the name that all primitives of that agent share.
+    fn complete(&mut self, of: &mut ResolvedPrimitive<'c>) {
+        if of.agent().is_none() {
+            return;
+        }
+        let asked = self.asked.entry(of.name);
+        of.name = *asked.key();
         let own = self.own;
         let known = asked.or_insert_with(|| {
             let name = of.agent_name();
@@ -95,7 +102,7 @@ impl<'c> KnownAgents<'c, '_> {
             let agent = own.cloned().map(Agent::corrected);
             agent.or_else(|| facts::agent(&name)).map(Arc::new)
         });
-        known.clone()
+        of.known_agent.clone_from(known);
     }
 }
 
@@ -147,6 +154,7 @@ impl<'c> ResolvedPrimitive<'c> {
             template,
             container: places.container,
             inner_group: places.inner_group,
+            name: AgentName::default(),
             known_agent: None,
             parameters: places.values(
                 parameters,
@@ -163,6 +171,20 @@ impl<'c> ResolvedPrimitive<'c> {
         }
     }
 
+    fn read_name(&self) -> AgentName<'c> {
+        let own = self.primitive.class.as_ref();
+        let class = own.or_else(|| self.template?.class.as_ref());
+        let class = class.map_or("", Attr::as_str);
+        let provider = self
+            .provider_as_written()
+            .filter(|_| matches!(class, "ocf" | ""));
+        (
+            class,
+            provider.map(Attr::as_str),
+            self.agent().map_or("", Attr::as_str),
+        )
+    }
+
     /// The id, or nothing for a primitive without one.
     pub fn id(&self) -> &'c str {
         self.primitive.id.as_ref().map_or("", Attr::as_str)
@@ -170,17 +192,13 @@ impl<'c> ResolvedPrimitive<'c> {
 
     /// The agent's class.
     pub fn class(&self) -> &'c str {
-        let own = self.primitive.class.as_ref();
-        let class = own.or_else(|| self.template?.class.as_ref());
-        class.map_or("", Attr::as_str)
+        self.name.0
     }
 
     /// The agent's provider. Only the class `ocf` has providers; elsewhere Pacemaker does not read the attribute
     /// (`pcmk_get_ra_caps`, `lib/common/agents.c`).
     pub fn provider(&self) -> Option<&'c str> {
-        let has_providers = matches!(self.class(), "ocf" | "");
-        let provider = self.provider_as_written().filter(|_| has_providers);
-        provider.map(Attr::as_str)
+        self.name.1
     }
 
     /// The attribute that names the agent's provider.
@@ -197,8 +215,8 @@ impl<'c> ResolvedPrimitive<'c> {
 
     /// The agent as tools name it, `class:provider:type`; `class:type` where there is no provider.
     pub fn agent_name(&self) -> String {
-        let (class, kind) = (self.class(), self.agent().map_or("", Attr::as_str));
-        match self.provider() {
+        let (class, provider, kind) = self.name;
+        match provider {
             Some(provider) => [class, provider, kind].join(":"),
             None => [class, kind].join(":"),
         }
@@ -223,7 +241,8 @@ impl<'c> ResolvedPrimitive<'c> {
     pub fn is_agent(&self, class: &str, provider: Option<&str>, name: &str) -> bool {
         self.class() == class
             && (provider.is_none() || self.provider() == provider)
-            && self.agent().is_some_and(|agent| agent.as_str() == name)
+            && self.name.2 == name
+            && self.agent().is_some()
     }
 
     pub(crate) fn parameter(&self, name: &str) -> Option<Setting<'c>> {

@@ -43,9 +43,9 @@ impl Scheduler<'_, '_> {
         let mut at = 0;
         while let Some(one) = found.get(at).copied() {
             at += 1;
-            let placing = self.ties_placing(one).into_iter();
+            let placing = self.ties_placing(one);
             let placing = placing.map(|tie| (tie, self.plan.ties[tie].primary));
-            let placed = self.ties_placed(one).into_iter();
+            let placed = self.ties_placed(one);
             let placed = placed.map(|tie| (tie, self.plan.ties[tie].dependent));
             for (tie, other) in placing.chain(placed) {
                 let is_clone = matches!(self.plan.units[other].kind, Kind::Clone { .. });

@@ -86,7 +86,6 @@ impl Scheduler<'_, '_> {
         let mut keyed = Vec::new();
         for instance in instances {
             let node = self.now.node_of(self.plan, *instance);
-            let pull = node.map(|node| self.pull(clone, node));
             let number = self.plan.units[*instance].number;
             let leaf = self.plan.leaves(*instance).first().copied();
             let running = leaf.and_then(|leaf| self.now.running[leaf]);
@@ -97,13 +96,20 @@ impl Scheduler<'_, '_> {
                 node.is_none(),
                 node_is_gone,
                 !is_promoted,
-                Reverse(pull),
-                number,
             );
-            keyed.push((key, *instance));
+            keyed.push((key, Reverse(None), number, *instance));
         }
-        keyed.sort();
-        keyed.into_iter().map(|(_, instance)| instance).collect()
+        keyed.sort_unstable();
+        // To ask all colocations takes long, and decides only between instances that are equal so far.
+        let equals = keyed.chunk_by_mut(|one, other| one.0 == other.0);
+        for equals in equals.filter(|it| it.len() > 1) {
+            for (_, pull, _, instance) in &mut *equals {
+                let node = self.now.node_of(self.plan, *instance);
+                *pull = Reverse(node.map(|node| self.pull(clone, node)));
+            }
+            equals.sort_unstable();
+        }
+        keyed.into_iter().map(|(.., instance)| instance).collect()
     }
 
     /// Whether something of an instance runs where it may not stay.

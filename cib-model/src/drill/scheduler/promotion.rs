@@ -118,7 +118,7 @@ impl Scheduler<'_, '_> {
         let Some(node) = self.nodes[instance].filter(|_| !is_group) else {
             return false;
         };
-        self.ties_placing(instance).into_iter().any(|at| {
+        self.ties_placing(instance).any(|at| {
             let tie = &self.plan.ties[at];
             let is_demand = tie.dependent_role == Some(Role::Promoted)
                 && tie.primary_role.is_none()
@@ -253,7 +253,7 @@ impl Scheduler<'_, '_> {
         let Some(node) = self.nodes[instance] else {
             return false;
         };
-        self.ties_placing(instance).into_iter().any(|at| {
+        self.ties_placing(instance).any(|at| {
             let tie = &self.plan.ties[at];
             let is_there = |other: &usize| {
                 let is_same = |other| self.plan.are_alike(tie.attribute, other, node);

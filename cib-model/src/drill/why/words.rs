@@ -184,14 +184,15 @@ impl<'v> Words<'_, 'v> {
     fn excluded(&self, reason: &Reason<'v>) -> String {
         let exclusive = self.plan.units[reason.unit].exclusive.as_ref();
         let Some(empty) = exclusive.filter(|it| it.nodes.is_empty()) else {
-            return "may run only on other nodes".to_owned();
+            return "may run only on other nodes, because of `resource-discovery=exclusive`"
+                .to_owned();
         };
         let why = match empty.missing {
             Some(name) => format!("has the attribute `{name}`"),
             None => "does".to_owned(),
         };
         format!(
-            "may run only on nodes that match `{}`, and no node {why}",
+            "may run only on nodes that match the exclusive constraint `{}`, and no node {why}",
             empty.constraint
         )
     }
@@ -200,7 +201,6 @@ impl<'v> Words<'_, 'v> {
     fn setting(&self, reason: &Reason<'v>) -> Option<&'static str> {
         match reason.cause {
             Cause::Stickiness => Some("resource-stickiness"),
-            Cause::Exclusive => Some("resource-discovery"),
             Cause::Unlisted => Some("symmetric-cluster"),
             Cause::Capacity => Some("utilization"),
             Cause::Again => Some("migration-threshold"),
