@@ -1,6 +1,5 @@
 //! What is done with one configuration in several threads: where it is huge, or the only one.
 
-use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, OnceLock, PoisonError};
 use std::thread;
 
@@ -55,26 +54,31 @@ pub(crate) fn each<T: Sync, R: Send, W: FnMut(&T) -> R>(
     things: &[T],
     worker: impl Fn() -> W + Sync,
 ) -> Vec<R> {
-    let next = AtomicUsize::new(0);
+    let rest = Mutex::new(things.iter().enumerate());
     let results = Mutex::new(Vec::with_capacity(things.len()));
-    let take = || {
-        let at = next.fetch_add(1, Ordering::Relaxed);
-        Some((at, things.get(at)?))
+    // Neighbours often need the same answer, and one would wait while the other works it out: threads begin at both ends.
+    let take = |thread: usize| {
+        let mut rest = rest.lock().unwrap_or_else(PoisonError::into_inner);
+        if thread.is_multiple_of(2) {
+            rest.next()
+        } else {
+            rest.next_back()
+        }
     };
-    let work = || {
+    let work = |thread| {
         let mut worker = worker();
-        while let Some((at, thing)) = take() {
+        while let Some((at, thing)) = take(thread) {
             let result = worker(thing);
             let mut results = results.lock().unwrap_or_else(PoisonError::into_inner);
             results.push((at, result));
         }
     };
     thread::scope(|scope| {
-        for _ in 1..threads {
+        for number in 1..threads {
             // Where there are no threads, this one does all of it.
-            let _ = thread::Builder::new().spawn_scoped(scope, work);
+            let _ = thread::Builder::new().spawn_scoped(scope, move || work(number));
         }
-        work();
+        work(0);
     });
     let mut results = results.into_inner().unwrap_or_else(PoisonError::into_inner);
     results.sort_unstable_by_key(|(at, _)| *at);

@@ -72,9 +72,8 @@ pub(super) fn show(args: &DrillArgs, color: Color) -> u8 {
         output::complain(&error);
         return TROUBLE;
     }
-    if report.gaps().next().is_none() {
-        CLEAN
-    } else {
-        FINDINGS
-    }
+    let is_clean = report.gaps().next().is_none();
+    // The program ends, and the system frees all of it at once.
+    std::mem::forget(report);
+    if is_clean { CLEAN } else { FINDINGS }
 }

@@ -1,9 +1,8 @@
 //! The report from the drill of a cluster.
 
-use std::collections::HashMap;
-
 use cib_model::drill::{Drill, Event, NotKnown};
 use cib_model::{Boolean, Cluster, ClusterResource, ResourceElement, Scalar as _, Secrets};
+use foldhash::HashMap;
 
 use super::asked;
 use super::rows;
@@ -130,7 +129,7 @@ impl DrillReport {
         self.events = played;
         self.running = self.running(drill, events, &hidden);
         let found = drill.found().unwrap_or_default();
-        self.found = placement(&found, &hidden, &mut HashMap::new());
+        self.found = placement(&found, &hidden, &mut HashMap::default());
         let is_idle = self.found.iter().all(|it| it.node.is_none());
         if is_idle || rows::are_same(&self, &self.found, &self.running) {
             self.found.clear();
@@ -155,7 +154,7 @@ impl DrillReport {
             return Vec::new();
         };
         let failure = drill.play(&Event::NodeFails(node));
-        placement(&failure.before, hidden, &mut HashMap::new())
+        placement(&failure.before, hidden, &mut HashMap::default())
     }
 }
 

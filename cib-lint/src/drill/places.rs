@@ -1,6 +1,6 @@
 //! Where the primitives of a placement run.
 
-use std::collections::HashMap;
+use foldhash::HashMap;
 
 use super::{PlacedInstance, PlayedEvent, Role, Service};
 
@@ -26,7 +26,7 @@ pub(super) struct Part<'r> {
 
 impl<'r> Places<'r> {
     pub(super) fn new(placement: &'r [PlacedInstance]) -> Self {
-        let mut by_resource: HashMap<&str, Vec<Place<'_>>> = HashMap::new();
+        let mut by_resource: HashMap<&str, Vec<Place<'_>>> = HashMap::default();
         for instance in placement {
             if let Some(node) = &instance.node {
                 let places = by_resource.entry(&instance.resource).or_default();

@@ -3,7 +3,9 @@
 mod failures;
 mod merged;
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::BTreeSet;
+
+use foldhash::HashMap;
 
 use super::course;
 use super::possible::{self, Lines, not_known};

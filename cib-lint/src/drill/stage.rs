@@ -1,9 +1,8 @@
 //! Where the events of a report are played.
 
-use std::collections::HashMap;
-
 use cib_model::drill::{Drill, Event, InstanceRole, Outcome, Placement, Restart};
 use cib_model::{Cluster, Operation, Role as ModelRole, Verdict};
+use foldhash::HashMap;
 
 use super::gather::Hidden;
 use super::{EventKind, NotFenced, PlacedInstance, PlayedEvent, Reaction, RestartedInstance, Role};
@@ -23,13 +22,14 @@ impl<'s, 'v, 'c> Stage<'s, 'v, 'c> {
             cluster,
             drill,
             hidden: Hidden::new(cluster),
-            names: HashMap::new(),
+            names: HashMap::default(),
         }
     }
 
     pub(super) fn play(&mut self, event: &Event<'v>) -> PlayedEvent {
         let outcome = self.drill.play(event);
-        let mut played = self.reaction(event, &outcome);
+        let reaction = self.reaction(event, &outcome);
+        let mut played = reaction.clone();
         played.before = match event {
             Event::NodeReturns(node) => {
                 let down = self.drill.placement_after(&Event::NodeFails(node));
@@ -48,7 +48,7 @@ impl<'s, 'v, 'c> Stage<'s, 'v, 'c> {
                 let others = outcome.otherwise.iter().map(|it| PlayedEvent {
                     before: self.placement(&it.before),
                     condition: it.scores.as_ref().map(|it| self.hidden.words(it)),
-                    ..self.ended(played.clone(), &it.after, &it.restarts, &it.unforced)
+                    ..self.ended(reaction.clone(), &it.after, &it.restarts, &it.unforced)
                 });
                 played.possible = std::iter::once(assumed).chain(others).collect();
                 played.reason = Some(self.hidden.reason(why));

@@ -4,7 +4,7 @@ use super::Drill;
 use super::history;
 use super::opinion::Opinion;
 use super::outcome::{Event, Instance, InstanceRole, NotKnown, Placement};
-use super::plan::{Kind, Plan, Unit};
+use super::plan::{Plan, Unit};
 use super::recovery::{self, Recovery};
 use super::situation::{NodeState, Situation};
 use super::transition::{Settled, Unsettled, settle};
@@ -258,34 +258,26 @@ fn settled<'v>(
 /// What runs, in the names of the configuration.
 pub(super) fn placement<'v>(plan: &Plan<'v>, now: &Situation) -> Placement<'v> {
     let mut instances = Vec::new();
-    for (at, unit) in plan.units.iter().enumerate() {
-        if let (Kind::Primitive, Some(running)) = (&unit.kind, now.running[at]) {
-            instances.push(Instance {
-                resource: unit.id,
+    for (resource, units) in &plan.primitives {
+        let first = instances.len();
+        instances.extend(units.iter().filter_map(|at| {
+            let (unit, running) = (&plan.units[*at], now.running[*at]?);
+            Some(Instance {
+                resource,
                 instance: unit.is_unique.then_some(unit.number),
                 node: Some(plan.nodes[running.node].name),
                 role: running.role,
-            });
-        }
-    }
-    let running: std::collections::BTreeSet<&str> =
-        instances.iter().map(|it| it.resource).collect();
-    let mut stopped = std::collections::BTreeSet::new();
-    for unit in &plan.units {
-        if matches!(unit.kind, Kind::Primitive)
-            && !running.contains(unit.id)
-            && stopped.insert(unit.id)
-        {
+            })
+        }));
+        instances[first..].sort_by_key(|it| (it.instance, it.node));
+        if instances.len() == first {
             instances.push(Instance {
-                resource: unit.id,
+                resource,
                 instance: None,
                 node: None,
                 role: InstanceRole::Stopped,
             });
         }
     }
-    instances.sort_by(|one, other| {
-        (one.resource, one.instance, one.node).cmp(&(other.resource, other.instance, other.node))
-    });
     Placement { instances }
 }

@@ -1,6 +1,5 @@
 //! What happens on the way until a cluster comes to rest, and what of that remains to be told.
 
-use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::outcome::InstanceRole;
@@ -17,8 +16,6 @@ type Place<'v> = (&'v str, Option<u32>, usize);
 pub(super) struct Log<'v> {
     /// What ran before the first transition.
     first: Vec<Option<Running>>,
-    /// The same by name. Most courses are only compared, and nobody asks for it.
-    before: OnceCell<BTreeSet<Place<'v>>>,
     /// What was stopped, and what made it restart, if anything else did.
     stopped: BTreeMap<Place<'v>, Option<Trigger>>,
     promoted: BTreeSet<Place<'v>>,
@@ -31,11 +28,12 @@ fn place<'v>(plan: &Plan<'v>, unit: usize, node: usize) -> Place<'v> {
     (unit.id, unit.is_unique.then_some(unit.number), node)
 }
 
-/// What runs.
-fn places<'v>(plan: &Plan<'v>, running: &[Option<Running>]) -> BTreeSet<Place<'v>> {
-    let running = running.iter().enumerate();
-    let places = running.filter_map(|(unit, it)| Some(place(plan, unit, (*it)?.node)));
-    places.collect()
+/// Whether an instance runs at a place.
+fn runs_at<'v>(plan: &Plan<'v>, running: &[Option<Running>], at: Place<'v>) -> bool {
+    let mut units = plan.named(at.0).iter();
+    units.any(|unit| {
+        running[*unit].is_some_and(|it| it.node == at.2 && place(plan, *unit, it.node) == at)
+    })
 }
 
 impl<'v> Log<'v> {
@@ -75,18 +73,12 @@ impl<'v> Log<'v> {
 
     /// Whether an instance ran on a node before the first transition.
     pub(super) fn ran(&self, plan: &Plan<'v>, unit: usize, node: usize) -> bool {
-        self.before(plan).contains(&place(plan, unit, node))
+        runs_at(plan, &self.first, place(plan, unit, node))
     }
 
-    fn before(&self, plan: &Plan<'v>) -> &BTreeSet<Place<'v>> {
-        self.before.get_or_init(|| places(plan, &self.first))
-    }
-
-    /// Where a resource ran before the first transition, if it can have only one node.
-    pub(super) fn node_before(&self, plan: &Plan<'v>, unit: usize) -> Option<usize> {
-        let mut from = self.before(plan).range(place(plan, unit, 0)..);
-        let (id, _, node) = from.next()?;
-        (*id == plan.units[unit].id).then_some(*node)
+    /// Where a resource that is not cloned ran before the first transition.
+    pub(super) fn node_before(&self, unit: usize) -> Option<usize> {
+        Some(self.first[unit]?.node)
     }
 
     /// The primitives that run where they ran and were stopped in between, with their nodes and what made them restart.
@@ -95,10 +87,9 @@ impl<'v> Log<'v> {
         plan: &Plan<'v>,
         now: &Situation,
     ) -> Vec<(&'v str, usize, Option<&Trigger>)> {
-        let after = places(plan, &now.running);
-        let again = self.stopped.iter();
-        let again =
-            again.filter(|(place, _)| self.before(plan).contains(*place) && after.contains(*place));
+        let again = self.stopped.iter().filter(|(at, _)| {
+            runs_at(plan, &self.first, **at) && runs_at(plan, &now.running, **at)
+        });
         let again = again.map(|((id, _, node), trigger)| (*id, *node, trigger.as_ref()));
         again.collect()
     }
@@ -112,7 +103,7 @@ impl<'v> Log<'v> {
     /// The promoted primitives with their nodes that may be promoted elsewhere if their agents say so: those that were promoted on
     /// the way. All of them, if something runs nowhere that ran before: it could run beside another instance.
     pub(super) fn promoted(&self, plan: &Plan<'v>, now: &Situation) -> Vec<(&'v str, usize)> {
-        let is_any_lost = self.has_lost(plan, &places(plan, &now.running));
+        let is_any_lost = self.has_lost(plan, now);
         let running = now.running.iter().enumerate();
         let promoted = running.filter_map(|(unit, running)| {
             let there = running.filter(|it| it.role == InstanceRole::Promoted)?;
@@ -124,14 +115,10 @@ impl<'v> Log<'v> {
     }
 
     /// Whether a primitive ran before the first transition, and runs nowhere now.
-    fn has_lost(&self, plan: &Plan<'v>, after: &BTreeSet<Place<'v>>) -> bool {
-        let runs = |id: &str| {
-            after
-                .range((id, None, 0)..)
-                .next()
-                .is_some_and(|it| it.0 == id)
-        };
-        let mut before = self.before(plan).iter();
-        before.any(|(id, ..)| !runs(id))
+    fn has_lost(&self, plan: &Plan<'v>, now: &Situation) -> bool {
+        self.stopped.keys().any(|(id, ..)| {
+            let runs = |all: &[Option<Running>]| plan.named(id).iter().any(|it| all[*it].is_some());
+            runs(&self.first) && !runs(&now.running)
+        })
     }
 }

@@ -33,6 +33,8 @@ pub(super) struct Plan<'v> {
     pub(super) units: Vec<Unit<'v>>,
     /// The primitives of each.
     leaves: Vec<Vec<usize>>,
+    /// The instances of each primitive, by its id.
+    pub(super) primitives: BTreeMap<&'v str, Vec<usize>>,
     /// Those at the top level, in the order in which the scheduler places them.
     pub(super) top: Vec<usize>,
     /// What location constraints say, for the reasons of a score.
@@ -219,6 +221,7 @@ impl<'v> Plan<'v> {
             nodes: Vec::new(),
             units: Vec::new(),
             leaves: Vec::new(),
+            primitives: BTreeMap::new(),
             top: Vec::new(),
             preferences: Vec::new(),
             moving: Vec::new(),
@@ -239,6 +242,11 @@ impl<'v> Plan<'v> {
         plan.leaves = (0..plan.units.len())
             .map(|it| plan.find_leaves(it))
             .collect();
+        for (at, unit) in plan.units.iter().enumerate() {
+            if matches!(unit.kind, Kind::Primitive) {
+                plan.primitives.entry(unit.id).or_default().push(at);
+            }
+        }
         constraints::add(&mut plan, cluster, &places, clock)?;
         unknown::check_ties(&plan)?;
         tickets::add(&mut plan, cluster, &places);
@@ -251,6 +259,11 @@ impl<'v> Plan<'v> {
     /// The primitives of a resource, in order.
     pub(super) fn leaves(&self, unit: usize) -> &[usize] {
         &self.leaves[unit]
+    }
+
+    /// The instances of a primitive.
+    pub(super) fn named(&self, id: &str) -> &[usize] {
+        self.primitives.get(id).map_or(&[], Vec::as_slice)
     }
 
     fn find_leaves(&self, unit: usize) -> Vec<usize> {

@@ -18,7 +18,7 @@ impl<'v> Drill<'v, '_> {
         after: &Settled<'v>,
     ) -> Vec<&'v str> {
         let node = |now: &Situation, unit: usize| now.running[unit].map(|it| it.node);
-        let old = |unit: usize| after.log.node_before(plan, unit);
+        let old = |unit: usize| after.log.node_before(unit);
         let single = (0..plan.units.len()).filter(|unit| plan.clone_of(*unit).is_none());
         let moved = single.filter(|unit| {
             let could_stay = old(*unit)

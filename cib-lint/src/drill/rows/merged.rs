@@ -1,6 +1,6 @@
 //! Things with the same key, in the order in which they come.
 
-use std::collections::HashMap;
+use foldhash::HashMap;
 
 /// Things that follow the same course, in the order of the first.
 pub(super) struct Merged<K, T> {
@@ -12,7 +12,7 @@ impl<K, T> Default for Merged<K, T> {
     fn default() -> Self {
         Self {
             rows: Vec::new(),
-            at: HashMap::new(),
+            at: HashMap::default(),
         }
     }
 }

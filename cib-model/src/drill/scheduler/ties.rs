@@ -46,16 +46,27 @@ impl<'p> Scheduler<'p, '_> {
         Ties::new(self.ties(unit, Side::Primary))
     }
 
+    #[inline]
     fn ties(&self, unit: usize, side: Side) -> Cow<'p, [usize]> {
         let plan = self.plan;
-        let mut ties = match side {
+        let ties = match side {
             Side::Dependent => Cow::from(&plan.units[unit].placed_by),
             Side::Primary => Cow::from(&plan.units[unit].places),
         };
         let parent = plan.units[unit].parent;
-        let Some(parent) = parent.filter(|it| self.progress[*it] != Progress::Open) else {
-            return ties;
-        };
+        match parent.filter(|it| self.progress[*it] != Progress::Open) {
+            Some(parent) => self.with_inherited(ties, (unit, parent), side),
+            None => ties,
+        }
+    }
+
+    fn with_inherited(
+        &self,
+        mut ties: Cow<'p, [usize]>,
+        (unit, parent): (usize, usize),
+        side: Side,
+    ) -> Cow<'p, [usize]> {
+        let plan = self.plan;
         match &plan.units[parent].kind {
             Kind::Group { members } => {
                 let speaker = match side {
