@@ -133,6 +133,9 @@ pub struct PlayedEvent {
     /// only choose between instances.
     #[serde(skip)]
     pub condition: Option<String>,
+    /// Of a possible result: whether the agent is known to give these scores by default.
+    #[serde(skip)]
+    pub is_default: bool,
     /// What ran before.
     #[serde(skip)]
     pub before: Vec<PlacedInstance>,

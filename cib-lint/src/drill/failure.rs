@@ -101,7 +101,10 @@ fn recovery(
         (false, _) => format!("{}; {}", own_course.words, others_course.words),
     };
     let words = match left_behind(event, failing, &after) {
-        Some(node) => format!("{words}; the rest of the group stays on {}", name(node)),
+        Some(node) => format!(
+            "{words}; the rest of the group stays on {} (`--event` shows the scores that keep it there)",
+            name(node)
+        ),
         None => words,
     };
     let words = match event.not_fenced {

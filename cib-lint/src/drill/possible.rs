@@ -8,6 +8,9 @@ use crate::terminal::Style;
 /// More results are counted.
 const MOST_RESULTS: usize = 4;
 
+pub(super) const NOT_KNOWN: &str = "not known, because";
+const BELOW_DEFAULT: &str = "exception: with promotion scores far below the agent's default, ";
+
 /// The second column of a row.
 pub(super) type Lines = Vec<(String, Style)>;
 
@@ -27,34 +30,43 @@ impl PlayedEvent {
 }
 
 pub(super) fn not_known(reason: &str) -> (String, Style) {
-    let words = format!("not known, because {}", line(reason));
+    let words = format!("{NOT_KNOWN} {}", line(reason));
     (words, Style::Doubtful)
 }
 
 /// The lines for an event. `tell` puts one result into words.
 pub(super) fn lines(event: &PlayedEvent, tell: impl Fn(&PlayedEvent) -> Course) -> Lines {
-    let mut courses: Vec<(Course, Option<&str>)> = Vec::new();
+    let mut courses: Vec<(Course, &PlayedEvent)> = Vec::new();
     for end in event.ends().iter().filter(|it| it.known) {
         let course = tell(end);
         if courses.iter().all(|(known, _)| *known != course) {
-            courses.push((course, end.condition.as_deref()));
+            courses.push((course, end));
         }
     }
-    let (why, style) = not_known(event.reason.as_deref().unwrap_or_default());
+    let reason = event.reason.as_deref().unwrap_or_default();
+    let (why, style) = not_known(reason);
     match &mut courses[..] {
         [] => return vec![(why, style)],
         // Words that are true of all results, such as `nothing moves`, are known.
         [(only, _)] => return vec![shown("", only)],
+        [(assumed, _), (usual, end)] if end.is_default => {
+            return vec![
+                shown("", usual),
+                (format!("{BELOW_DEFAULT}{}", assumed.words), style),
+            ];
+        }
         // A bad result must not be among those that are only counted.
         [_, others @ ..] => others.sort_by_key(|(it, _)| !it.is_bad),
     }
     let more = courses.len().saturating_sub(MOST_RESULTS);
     courses.truncate(MOST_RESULTS);
     courses.sort_by_key(|(it, _)| it.is_bad);
-    let has_conditions = courses.iter().any(|(_, it)| it.is_some());
-    let mut lines = vec![(format!("which of these happens is {why}:"), style)];
-    for (course, condition) in &courses {
-        let before = match condition {
+    let has_conditions = courses.iter().any(|(_, it)| it.condition.is_some());
+    // Who is promoted next is an ordinary choice, and must not sound as if the failover were in doubt.
+    let why = if has_conditions { why } else { line(reason) };
+    let mut lines = vec![(format!("{why}; possible results:"), style)];
+    for (course, end) in &courses {
+        let before = match &end.condition {
             Some(scores) => format!("- with {}: ", line(scores)),
             None if has_conditions => "- with low scores: ".to_owned(),
             None => "- ".to_owned(),

@@ -217,9 +217,10 @@ fn of_node(report: &DrillReport, event: &PlayedEvent) -> Lines {
     let Some((words, style)) = lines.first_mut() else {
         return lines;
     };
-    let rest = match style {
-        Style::Doubtful if event.possible.is_empty() => format!("the result is {words}"),
-        _ => words.clone(),
+    let rest = if words.starts_with(possible::NOT_KNOWN) {
+        format!("the result is {words}")
+    } else {
+        words.clone()
     };
     *words = match (event.not_fenced, event.fenced_by.len()) {
         (Some(NotFenced::Disabled), _) => format!("it is NOT FENCED; {rest}"),

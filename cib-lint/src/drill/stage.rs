@@ -47,6 +47,7 @@ impl<'s, 'v, 'c> Stage<'s, 'v, 'c> {
                     self.ended(played.clone(), after, &outcome.restarts, &outcome.unforced);
                 let others = outcome.otherwise.iter().map(|it| PlayedEvent {
                     before: self.placement(&it.before),
+                    is_default: it.is_default,
                     condition: it.scores.as_ref().map(|it| self.hidden.words(it)),
                     ..self.ended(reaction.clone(), &it.after, &it.restarts, &it.unforced)
                 });
@@ -148,6 +149,7 @@ pub(super) fn subject(event: &Event<'_>, hidden: &Hidden<'_>) -> PlayedEvent {
         placement: Vec::new(),
         possible: Vec::new(),
         condition: None,
+        is_default: false,
         before: Vec::new(),
         restarted: Vec::new(),
         restarts: Vec::new(),

@@ -20,7 +20,11 @@ pub(super) fn lines(report: &DrillReport, placement: &[PlacedInstance]) -> Vec<(
         for part in parts(service, &places, &places) {
             if part.after.is_empty() {
                 found.add_stopped(report, &part);
-            } else if !service.is_fence_device {
+            } else if service.is_fence_device {
+                found
+                    .with_devices
+                    .extend(part.after.iter().map(|(node, _)| (*node).to_owned()));
+            } else {
                 found.add_running(report, &part);
             }
         }
@@ -50,6 +54,8 @@ struct Found {
     unmonitored: Vec<String>,
     disabled: Vec<String>,
     everywhere: Vec<String>,
+    /// The nodes on which fence devices run.
+    with_devices: Vec<String>,
     /// Those that are promoted there, and the others.
     on_nodes: Vec<(Vec<String>, Vec<String>)>,
 }
@@ -119,7 +125,12 @@ impl Found {
         for (node, (mut services, others)) in nodes {
             services.extend(others);
             if services.is_empty() && self.everywhere.is_empty() {
-                services.push("nothing".to_owned());
+                let idle = if self.with_devices.contains(node) {
+                    "only fence devices"
+                } else {
+                    "nothing"
+                };
+                services.push(idle.to_owned());
             }
             line(&name(node), &services, Style::Normal);
         }

@@ -59,6 +59,7 @@ fn report(nodes: &str, services: &str, running: &str, events: &[(&str, &str)]) -
         placement: running.clone(),
         possible: Vec::new(),
         condition: None,
+        is_default: false,
         before: Vec::new(),
         restarted: Vec::new(),
         restarts: Vec::new(),
@@ -292,7 +293,7 @@ fn the_members_of_a_group_fail_as_one() {
         told(&report),
         [
             "ip or site fails: web moves to n2",
-            "log fails: it RUNS NOWHERE; the rest of the group stays on n1",
+            "log fails: it RUNS NOWHERE; the rest of the group stays on n1 (`--event` shows the scores that keep it there)",
             "mail fails: it RUNS NOWHERE",
             "dlm fails on any node: it stops there; nothing moves",
         ]

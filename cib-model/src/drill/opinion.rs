@@ -52,14 +52,17 @@ impl Opinion {
         self.successor.is_some()
     }
 
-    /// The scores in words that can follow `with`, for the primitive whose agent gives them.
-    pub(super) fn words(self, plan: &Plan<'_>, of: Option<&ResolvedPrimitive<'_>>) -> String {
-        let is_drbd = of.is_some_and(|it| it.is_agent("ocf", Some("linbit"), "drbd"));
+    /// Whether these are the scores that the agent of a primitive gives by default (`adjust_master_score` of DRBD).
+    pub(super) fn is_default_of(self, primitive: &ResolvedPrimitive<'_>) -> bool {
+        self == Self::EQUAL
+            && primitive.is_agent("ocf", Some("linbit"), "drbd")
+            && primitive.parameter("adjust_master_score").is_none()
+    }
+
+    /// The scores in words that can follow `with`.
+    pub(super) fn words(self, plan: &Plan<'_>) -> String {
         match self.successor {
             Some((node, _)) => format!("scores that favor `{}`", plan.nodes[node].name),
-            None if self == Self::EQUAL && is_drbd => {
-                "the default scores of DRBD (the normal case)".to_owned()
-            }
             None if self == Self::EQUAL => "high, equal scores".to_owned(),
             None => "a much higher score for the promoted instance".to_owned(),
         }

@@ -77,6 +77,8 @@ impl<'v> Outcome<'v> {
 pub struct Possibility<'v> {
     /// Which scores lead to it: words behind `with`. None where it only matters which instance the agents prefer.
     pub scores: Option<String>,
+    /// Whether the agent is known to give these scores by default.
+    pub is_default: bool,
     /// What ran before. For a node that returns: while it was down.
     pub before: Placement<'v>,
     /// What runs afterwards.

@@ -68,7 +68,11 @@ impl<'v> Drill<'v, '_> {
                 scores: assumed
                     .opinion
                     .filter(|_| !is_election)
-                    .map(|it| it.words(plan, blamed)),
+                    .map(|it| it.words(plan)),
+                is_default: assumed
+                    .opinion
+                    .zip(blamed)
+                    .is_some_and(|(it, of)| it.is_default_of(of)),
                 before: self
                     .while_down(plan, event, *assumed)
                     .unwrap_or_else(|| outcome.before.clone()),

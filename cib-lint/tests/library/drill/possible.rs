@@ -47,7 +47,7 @@ fn the_table_has_each_possible_result() {
     let result =
         |node| format!("- report RUNS NOWHERE; db is promoted on {node}; ip moves to {node}");
     let row = format!(
-        "not known, because {REASON}: {} {}",
+        "{REASON}; possible results: {} {}",
         result("n2"),
         result("n3")
     );
