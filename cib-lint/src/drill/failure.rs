@@ -102,7 +102,7 @@ fn recovery(
     };
     let words = match left_behind(event, failing, &after) {
         Some(node) => format!(
-            "{words}; the rest of the group stays on {} (`--event` shows the scores that keep it there)",
+            "{words}; the rest of the group stays on {} (`--event` shows why)",
             name(node)
         ),
         None => words,

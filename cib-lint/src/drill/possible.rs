@@ -9,7 +9,7 @@ use crate::terminal::Style;
 const MOST_RESULTS: usize = 4;
 
 pub(super) const NOT_KNOWN: &str = "not known, because";
-const BELOW_DEFAULT: &str = "exception: with promotion scores far below the agent's default, ";
+const BY_DEFAULT: &str = " (with the default promotion scores of DRBD)";
 
 /// The second column of a row.
 pub(super) type Lines = Vec<(String, Style)>;
@@ -49,11 +49,10 @@ pub(super) fn lines(event: &PlayedEvent, tell: impl Fn(&PlayedEvent) -> Course) 
         [] => return vec![(why, style)],
         // Words that are true of all results, such as `nothing moves`, are known.
         [(only, _)] => return vec![shown("", only)],
-        [(assumed, _), (usual, end)] if end.is_default => {
-            return vec![
-                shown("", usual),
-                (format!("{BELOW_DEFAULT}{}", assumed.words), style),
-            ];
+        // The assumed scores are not those of this agent.
+        [_, (usual, end)] if end.is_default => {
+            usual.words.push_str(BY_DEFAULT);
+            return vec![shown("", usual)];
         }
         // A bad result must not be among those that are only counted.
         [_, others @ ..] => others.sort_by_key(|(it, _)| !it.is_bad),

@@ -21,7 +21,7 @@ const MINUS_INFINITY: i32 = -INFINITY;
 
 /// What stands above the rows for services.
 pub(super) const FAILURES: &str = "If a service fails and cannot start again on the same node:";
-const STANDBY: &str = "`X returns` continues from `X fails`. Standby moves the same services as a node failure, unless it has its own row.";
+const STANDBY: &str = "`X returns` continues from `X fails`. Standby moves the same services as a node failure, unless it has its own row. Fence devices that only move are not mentioned.";
 const BALANCE: &str = "Without stickiness, Pacemaker moves resources to even out their number on the nodes; fence devices count too. ";
 const ASSUMED_SCORES: &str =
     "If the agents set the promotion scores 10 (promoted) and 5 (unpromoted):";

@@ -293,7 +293,7 @@ fn the_members_of_a_group_fail_as_one() {
         told(&report),
         [
             "ip or site fails: web moves to n2",
-            "log fails: it RUNS NOWHERE; the rest of the group stays on n1 (`--event` shows the scores that keep it there)",
+            "log fails: it RUNS NOWHERE; the rest of the group stays on n1 (`--event` shows why)",
             "mail fails: it RUNS NOWHERE",
             "dlm fails on any node: it stops there; nothing moves",
         ]
