@@ -9,11 +9,12 @@ use crate::rule::Context;
 /// A drill of more pairs of a node and a primitive is only done where it is asked for.
 const MOST_PAIRS: usize = 600;
 
-/// The drill of a cluster, unless that would take too long for a rule.
+/// The drill of a cluster, unless that would take too long for a rule. Where nothing can start, no constraint is to blame.
 pub(crate) fn drill<'c>(cx: &Context<'c>) -> Option<Arc<Drill<'c, 'c>>> {
     let nodes = cx.cluster.members()?.len();
     let pairs = nodes.saturating_mul(cx.cluster.primitives().len());
-    (cx.drills_all || pairs <= MOST_PAIRS).then(|| cx.drill())
+    let is_affordable = cx.drills_all || pairs <= MOST_PAIRS;
+    (is_affordable && !cx.cluster.lacks_fencing()).then(|| cx.drill())
 }
 
 /// Whether what is true after an event with the assumed promotion scores is true with other scores too.

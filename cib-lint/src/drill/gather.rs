@@ -76,9 +76,7 @@ impl DrillReport {
             nodes: members.iter().map(|node| hidden.name(&node.name)).collect(),
             services: services(cluster, &hidden),
             disabled: disabled.map(|it| hidden.name(it.id())).collect(),
-            lacks_fencing: cluster.fencing_enabled() == Some(true)
-                && cluster.fence_devices().is_empty()
-                && !cluster.has_watchdog(),
+            lacks_fencing: cluster.lacks_fencing(),
             idle_by: idle_by(cluster).map(str::to_owned),
             running: Vec::new(),
             found: Vec::new(),

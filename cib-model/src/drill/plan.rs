@@ -233,9 +233,7 @@ impl<'v> Plan<'v> {
             strategy: Strategy::Default,
             leader: None,
             fences: cluster.fencing_enabled() != Some(false),
-            starts_nothing: cluster.fencing_enabled() == Some(true)
-                && cluster.fence_devices().is_empty()
-                && !cluster.has_watchdog(),
+            starts_nothing: cluster.lacks_fencing(),
         };
         resources::add_nodes(&mut plan, cluster);
         let places = resources::add(&mut plan, cluster)?;

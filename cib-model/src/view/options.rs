@@ -199,6 +199,13 @@ impl<'c> Cluster<'c> {
         }
     }
 
+    /// Whether the scheduler starts nothing, because fencing is enabled and there is neither a fence device nor a watchdog.
+    pub fn lacks_fencing(&self) -> bool {
+        self.fencing_enabled() == Some(true)
+            && self.fence_devices().is_empty()
+            && !self.has_watchdog()
+    }
+
     /// Whether nodes without a fence device are fenced by their own watchdog: SBD runs, and a timeout is set.
     pub fn has_watchdog_fencing(&self) -> bool {
         self.has_watchdog() && self.sets_watchdog_timeout()

@@ -4,6 +4,10 @@
 //! instance the scheduler asks equal resources in another order. In `promoted-11` two instances are numbered the other way round,
 //! and in `rec-rsc-8` the simulation keeps the failed monitor of a resource that has moved, and takes it to run twice.
 //!
+//! Of all events of 300 clusters of chance, 2 differ. In cluster 191, a probe on a node without an instance makes the scheduler
+//! count a stopped orphan of a clone, for which a finite colocation lowers all scores. In cluster 242, a restart passes through
+//! an interleaved clone that does not restart itself; the drill misses it, and so keeps another instance promoted.
+//!
 //! Some clusters of chance in every run, 5,000 with `CIB_FULL=1`, others with `CIB_SEED`; and real ones, where a corpus is
 //! given. A difference names its cluster: `CIB_CLUSTERS=29,100-150` plays only those, so that one can be looked at again, and
 //! the whole be split over several processes.

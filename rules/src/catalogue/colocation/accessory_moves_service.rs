@@ -83,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
     let Some(drill) = drill(cx) else { return };
-    let Some(before) = after(&drill, &Event::Start) else {
+    let Some(before) = after(&drill, &Event::Now) else {
         return;
     };
     for pair in pairs {

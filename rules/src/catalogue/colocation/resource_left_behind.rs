@@ -103,11 +103,14 @@ fn check(cx: &mut Context<'_>) {
         let left = events.iter().find_map(|event| {
             let after = after(&drill, event)?;
             let is_stopped = |it: &Placement<'_>| nodes_of(it, dependent.id()).is_empty();
-            let (node, _) = *nodes_of(&after, primary.id()).first()?;
-            let node = cluster.node(node)?;
-            let is_banned = cluster.placement(dependent, node).is_banned();
+            let places = nodes_of(&after, primary.id());
+            let (node, role) = *places.first()?;
+            // Any instance of a clone would do.
+            let alike = places.iter().filter(|(_, other)| *other == role);
+            let mut nodes = alike.filter_map(|(node, _)| cluster.node(node));
+            let is_banned = nodes.all(|it| cluster.placement(dependent, it).is_banned());
             (is_stopped(&after) && is_banned && is_certain(&drill, event, is_stopped))
-                .then_some((event, &*node.name))
+                .then_some((event, node))
         });
         if let Some((event, node)) = left {
             cx.report(finding(&pair, event, node));
