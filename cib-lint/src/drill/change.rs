@@ -250,9 +250,6 @@ impl<'r> Telling<'r> {
         };
         let stopped = before.iter().filter(|(node, _)| !is_there(after, node));
         let stopped = stopped.filter(|(node, _)| !(is_lost && *node == here));
-        // Whoever is promoted elsewhere because it failed here has stopped here, of course.
-        let is_clear = self.has_failed(part) && !changes.is_empty();
-        let stopped = stopped.filter(|(node, _)| !(is_clear && *node == here));
         let stopped: Vec<_> = stopped.map(|(node, _)| Change::Stops(node)).collect();
         changes.extend(stopped);
         let started = after.iter().filter(|(node, _)| !is_there(before, node));

@@ -19,7 +19,7 @@ fn is_several(pronoun: &str) -> bool {
 }
 
 /// What stands behind the name of a service whose promoted instance is meant.
-const PROMOTED: &str = " (promoted)";
+pub(super) const PROMOTED: &str = " (promoted)";
 
 /// What happens to which services: first to those where something fails, then to those that move although nothing failed there.
 #[derive(Debug, Default)]

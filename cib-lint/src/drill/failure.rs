@@ -1,7 +1,7 @@
 //! What follows when services fail, in words.
 
 use super::change::{Change, Telling};
-use super::changes::Changes;
+use super::changes::{Changes, PROMOTED};
 use super::course::{Course, MOST_NAMES, after_confirmation};
 use super::places::{Places, parts};
 use super::spot::Spot;
@@ -132,7 +132,7 @@ fn left_behind<'r>(
 /// When that happens, if not after a start that fails too.
 fn when(event: &PlayedEvent) -> &'static str {
     if event.is_at_once {
-        "no restart is tried; "
+        "one failure is enough, no restart is tried: "
     } else {
         ""
     }
@@ -169,6 +169,8 @@ fn of_failing<'r>(
     let mut course = own.course(here, 0);
     if !along.is_empty() {
         let takes = if are_many { "take" } else { "takes" };
+        let is_takeover = along.iter().any(|it| it.ends_with(PROMOTED));
+        let takeover = if is_takeover { ": a takeover" } else { "" };
         let along = short_list(&along, MOST_NAMES);
         // Two verbs are there already.
         let comma = if course.words.ends_with("promoted there") {
@@ -176,7 +178,10 @@ fn of_failing<'r>(
         } else {
             ""
         };
-        course.words = format!("{}{comma} and {takes} {along} along", course.words);
+        course.words = format!(
+            "{}{comma} and {takes} {along} along{takeover}",
+            course.words
+        );
     }
     if let Some((change, names)) = restart {
         let words = change.words(&short_list(&names, MOST_NAMES), false, here);

@@ -56,7 +56,7 @@ impl DrillReport {
             None => report.changed(),
         };
         if let (Some(event), Some(played)) = (events.first(), report.events.first()) {
-            report.scores = report.scores_of(resources, cluster, &drill, (event, played.assumed()));
+            report.scores = report.scores_of(resources, cluster, &drill, (event, played.likely()));
         }
         Ok(Some(report))
     }

@@ -9,7 +9,6 @@ use crate::terminal::Style;
 const MOST_RESULTS: usize = 4;
 
 pub(super) const NOT_KNOWN: &str = "not known, because";
-const BY_DEFAULT: &str = " (with the default promotion scores of DRBD)";
 
 /// The second column of a row.
 pub(super) type Lines = Vec<(String, Style)>;
@@ -18,6 +17,14 @@ impl PlayedEvent {
     /// The event as it ends with the assumed promotion scores.
     pub(super) fn assumed(&self) -> &Self {
         &self.ends()[0]
+    }
+
+    /// The event as it ends with the default scores of its agent where these are known, else with the assumed ones.
+    pub(super) fn likely(&self) -> &Self {
+        self.possible
+            .iter()
+            .find(|it| it.is_default)
+            .unwrap_or(self.assumed())
     }
 
     /// The event with each of its possible results, or else the event itself.
@@ -51,7 +58,6 @@ pub(super) fn lines(event: &PlayedEvent, tell: impl Fn(&PlayedEvent) -> Course) 
         [(only, _)] => return vec![shown("", only)],
         // The assumed scores are not those of this agent.
         [_, (usual, end)] if end.is_default => {
-            usual.words.push_str(BY_DEFAULT);
             return vec![shown("", usual)];
         }
         // A bad result must not be among those that are only counted.
@@ -62,8 +68,12 @@ pub(super) fn lines(event: &PlayedEvent, tell: impl Fn(&PlayedEvent) -> Course) 
     courses.sort_by_key(|(it, _)| it.is_bad);
     let has_conditions = courses.iter().any(|(_, it)| it.condition.is_some());
     // Who is promoted next is an ordinary choice, and must not sound as if the failover were in doubt.
-    let why = if has_conditions { why } else { line(reason) };
-    let mut lines = vec![(format!("{why}; possible results:"), style)];
+    let heading = if has_conditions {
+        format!("{why}; possible results:")
+    } else {
+        format!("possible results ({}):", line(reason))
+    };
+    let mut lines = vec![(heading, style)];
     for (course, end) in &courses {
         let before = match &end.condition {
             Some(scores) => format!("- with {}: ", line(scores)),

@@ -50,9 +50,11 @@ impl DrillReport {
         (event, played): (&Event<'v>, &PlayedEvent),
     ) -> Vec<Scores> {
         let hidden = Hidden::new(cluster);
+        let others = played.is_default.then(|| drill.play(event).otherwise);
+        let result = others.iter().flatten().find(|it| it.is_default);
         let mut all = Vec::new();
         while let Some(resource) = resources.get(all.len()).cloned() {
-            let scores = match drill.why(event, &resource) {
+            let scores = match drill.why_in(result, event, &resource) {
                 Ok(scores) => scores,
                 Err(reason) => {
                     all.push(Scores {
@@ -152,7 +154,7 @@ impl DrillReport {
     /// Each service that the first event moves, starts, stops, restarts or cannot start, or the first of its primitives that it does; fence
     /// devices are of no interest.
     pub(super) fn changed(&self) -> Vec<String> {
-        let Some(event) = self.events.first().map(PlayedEvent::assumed) else {
+        let Some(event) = self.events.first().map(PlayedEvent::likely) else {
             return Vec::new();
         };
         let unstarted: BTreeSet<_> = self

@@ -21,10 +21,11 @@ const MINUS_INFINITY: i32 = -INFINITY;
 
 /// What stands above the rows for services.
 pub(super) const FAILURES: &str = "If a service fails and cannot start again on the same node:";
-const STANDBY: &str = "`X returns` continues from `X fails`. Standby moves the same services as a node failure, unless it has its own row. Fence devices that only move are not mentioned.";
+const STANDBY: &str = "`X returns` continues from `X fails`. Standby moves the same services as a node failure, unless it has its own row. A group fails when any of its members fails. A fence device has a row only if it stays stopped or affects a service.";
 const BALANCE: &str = "Without stickiness, Pacemaker moves resources to even out their number on the nodes; fence devices count too. ";
 const ASSUMED_SCORES: &str =
     "If the agents set the promotion scores 10 (promoted) and 5 (unpromoted):";
+const DEFAULT_SCORES: &str = "With the default promotion scores of DRBD:";
 const ASSUMED: &str = "the cluster keeps quorum, and replicas are in sync.";
 
 /// Writes the report as a table for a terminal of that many columns.
@@ -117,13 +118,14 @@ pub fn scores_table(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let width = width.clamp(NARROWEST, WIDEST);
-    if report
-        .events
-        .first()
-        .is_some_and(|it| !it.possible.is_empty())
-        && !report.scores.is_empty()
-    {
-        writeln!(out, "{}\n", wrap(ASSUMED_SCORES, width).join("\n"))?;
+    let open = report.events.first().filter(|it| !it.possible.is_empty());
+    if let Some(event) = open.filter(|_| !report.scores.is_empty()) {
+        let scores = if event.likely().is_default {
+            DEFAULT_SCORES
+        } else {
+            ASSUMED_SCORES
+        };
+        writeln!(out, "{}\n", wrap(scores, width).join("\n"))?;
     }
     for (at, scores) in report.scores.iter().enumerate() {
         if at > 0 {

@@ -160,7 +160,7 @@ fn what_moves_and_what_is_promoted_is_told() {
             "web1 fails: f1 fences it; db is promoted on web2; vip and shop move to web2",
             "web2 fails: nothing moves",
             "any node returns: nothing moves",
-            "shop fails: it moves to web2 and takes db (promoted) and vip along",
+            "shop fails: it moves to web2 and takes db (promoted) and vip along: a takeover",
         ]
     );
 }
@@ -226,7 +226,7 @@ fn a_clone_restarts_on_nodes_that_are_named() {
     let failure = ("failure db n1", "n1: lock web; n2: lock db*; n3: lock db-");
     assert_eq!(
         follows(three, failure, "n2: db"),
-        "it restarts on n2 and is promoted there"
+        "it stops there; it restarts on n2 and is promoted there"
     );
     let along = ("failure db n1", "n1: lock; n2: lock web db*; n3: lock db-");
     assert_eq!(
@@ -261,9 +261,9 @@ fn a_row_tells_who_takes_whom_along() {
     assert_eq!(
         told(&report),
         [
-            "vip fails: it moves to web2 and takes db (promoted) and shop along",
-            "shop fails: it moves to web2 and takes db (promoted) and vip along",
-            "db fails on web1: its instance on web2 is promoted and takes vip and shop along",
+            "vip fails: it moves to web2 and takes db (promoted) and shop along: a takeover",
+            "shop fails: it moves to web2 and takes db (promoted) and vip along: a takeover",
+            "db fails on web1: it stops there; its instance on web2 is promoted and takes vip and shop along",
             "db fails on web2: it stops there; nothing moves",
         ]
     );
@@ -401,7 +401,7 @@ fn a_failure_that_is_enough_by_itself_comes_first() {
     assert_eq!(
         told(&report),
         [
-            "lock fails on n1: no restart is tried; it STOPS ON BOTH NODES and does not start again",
+            "lock fails on n1: one failure is enough, no restart is tried: it STOPS ON BOTH NODES and does not start again",
             "f fails: it moves to n2; a moves to n2 although it could stay (no stickiness)",
         ]
     );

@@ -211,7 +211,7 @@ fn a_failure_is_noticed_by_a_monitor_for_the_role() {
     );
     assert_eq!(
         follows(&[ordinary, promoted].concat(), "n1"),
-        "its instance on n2 is promoted"
+        "it stops there; its instance on n2 is promoted"
     );
 }
 

@@ -155,7 +155,7 @@ impl<'v> Drill<'v, '_> {
 }
 
 /// What is taken for granted of agents and settings.
-#[derive(Debug, Clone, Copy, Default)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct Assumed {
     /// Other promotion scores than the usual ones.
     pub(super) opinion: Option<Opinion>,

@@ -10,7 +10,7 @@ use super::watched::Watched;
 use crate::ResolvedPrimitive;
 use crate::value::Score;
 
-/// The promotion scores of an agent. They are not round: the scheduler decides otherwise where one equals a stickiness.
+/// The promotion scores of an agent. Most are not round: the scheduler decides otherwise where one equals a stickiness.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Opinion {
     promoted: i64,
@@ -21,7 +21,7 @@ pub(super) struct Opinion {
 
 impl Opinion {
     /// High and equal: `ocf:linbit:drbd` gives 10000 to each replica that is in sync.
-    const EQUAL: Self = Self::new(10_007, None, 10_007);
+    const EQUAL: Self = Self::new(10_000, None, 10_000);
     /// Far apart: `ocf:heartbeat:pgsql` gives 1000 to the primary and 100 to a replica.
     const FAR_APART: Self = Self::new(1_013, None, 97);
 

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use super::events::Assumed;
 use crate::Span;
 
 /// Something that happens to a cluster.
@@ -79,6 +80,7 @@ pub struct Possibility<'v> {
     pub scores: Option<String>,
     /// Whether the agent is known to give these scores by default.
     pub is_default: bool,
+    pub(super) assumed: Assumed,
     /// What ran before. For a node that returns: while it was down.
     pub before: Placement<'v>,
     /// What runs afterwards.

@@ -73,6 +73,7 @@ impl<'v> Drill<'v, '_> {
                     .opinion
                     .zip(blamed)
                     .is_some_and(|(it, of)| it.is_default_of(of)),
+                assumed: *assumed,
                 before: self
                     .while_down(plan, event, *assumed)
                     .unwrap_or_else(|| outcome.before.clone()),

@@ -8,7 +8,7 @@ mod words;
 
 use super::Drill;
 use super::choices::alternatives;
-use super::outcome::{Event, NodeScore, NotKnown, ScorePart};
+use super::outcome::{Event, NodeScore, NotKnown, Possibility, ScorePart};
 use super::plan::{Kind, Plan};
 use super::situation::NodeState;
 use super::watched::Watched;
@@ -28,6 +28,17 @@ impl<'v> Drill<'v, '_> {
         event: &Event<'v>,
         resource: &str,
     ) -> Result<Vec<NodeScore<'v>>, NotKnown<'v>> {
+        self.why_in(None, event, resource)
+    }
+
+    /// The same for one of the other results of the event; without one, for that of the assumed promotion scores.
+    pub fn why_in(
+        &self,
+        result: Option<&Possibility<'v>>,
+        event: &Event<'v>,
+        resource: &str,
+    ) -> Result<Vec<NodeScore<'v>>, NotKnown<'v>> {
+        let assumed = result.map(|it| it.assumed).unwrap_or_default();
         let plan = self.plan.as_ref().map_err(Clone::clone)?;
         let units: Vec<usize> = (0..plan.units.len())
             .filter(|at| plan.units[*at].id == resource)
@@ -41,7 +52,7 @@ impl<'v> Drill<'v, '_> {
             });
         }
         let watched = Watched::new(plan, units);
-        let after = self.after(plan, event, &watched)?;
+        let after = self.after_if(plan, event, &watched, assumed)?;
         let answer = Answer {
             plan,
             after: &after,

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{cluster, drill_of, stdout};
+use super::{cluster, drill_of, run, stdout};
 
 const REASON: &str = "the agent of `db` chooses the instance to promote";
 
@@ -47,7 +47,7 @@ fn the_table_has_each_possible_result() {
     let result =
         |node| format!("- report RUNS NOWHERE; db is promoted on {node}; ip moves to {node}");
     let row = format!(
-        "{REASON}; possible results: {} {}",
+        "possible results ({REASON}): {} {}",
         result("n2"),
         result("n3")
     );
@@ -60,4 +60,13 @@ fn the_table_has_each_possible_result() {
 fn a_service_that_stops_in_all_results_is_a_finding() {
     let printed = drill_of(&three_nodes(), &["--event", "n1 fails"]);
     assert_eq!(printed.status.code(), Some(1));
+}
+
+#[test]
+fn the_row_and_its_reasons_have_the_default_scores_of_drbd() {
+    let file = "tests/fixtures/healthy/postgresql-drbd.xml";
+    let told = stdout(&run(&["--event", "fs_pg fails", file]));
+    assert!(told.contains("fs_pg fails  it moves to birch"), "{told}");
+    assert!(told.contains("fs_pg runs on birch"), "{told}");
+    assert!(!told.to_lowercase().contains("nowhere"), "{told}");
 }

@@ -20,7 +20,7 @@ fn the_attribute_that_no_node_has_is_named() {
     };
     let status = format!("<status>{}{}</status></cib>", state(1), state(2));
     let text = cluster(SERVICE, ONLY_ON_CONTROLLERS).replace("</cib>", &status);
-    let why = "it may run only on nodes that match the exclusive constraint `l`, and no node has the attribute `role`";
+    let why = "it may run only on nodes that match `l` (resource-discovery=exclusive), and no node has the attribute `role`";
     for args in [&[][..], &["--event", "start"], &["--why", "api"]] {
         let told = words(&text, args);
         assert!(told.contains(why), "{told}");

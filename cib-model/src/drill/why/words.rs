@@ -192,7 +192,7 @@ impl<'v> Words<'_, 'v> {
             None => "does".to_owned(),
         };
         format!(
-            "may run only on nodes that match the exclusive constraint `{}`, and no node {why}",
+            "may run only on nodes that match `{}` (resource-discovery=exclusive), and no node {why}",
             empty.constraint
         )
     }
