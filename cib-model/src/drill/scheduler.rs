@@ -121,11 +121,9 @@ impl<'v> Scheduler<'_, 'v> {
             let running = self.now.running[at].filter(|_| unit.is_managed);
             if let Some(running) = running {
                 let before = self.before(at);
-                let stickiness = match unit.stickiness {
-                    Score::ZERO if self.now.is_sticky => Score::new(1),
-                    configured => configured,
-                };
-                self.scores[at].add(running.node, stickiness);
+                // `crm_simulate` 2.1.5 ignores a negative stickiness.
+                let least = Score::new(i64::from(self.now.is_sticky));
+                self.scores[at].add(running.node, unit.stickiness.max(least));
                 self.note(at, before, Cause::Stickiness);
                 if unit.stickiness == Score::ZERO {
                     self.remark(at, running.node, Cause::Loose);

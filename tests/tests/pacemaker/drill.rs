@@ -8,6 +8,10 @@
 //! count a stopped orphan of a clone, for which a finite colocation lowers all scores. In cluster 242, a restart passes through
 //! an interleaved clone that does not restart itself; the drill misses it, and so keeps another instance promoted.
 //!
+//! Of the starts of 5,000 clusters of chance, 2 differ. In cluster 4562 three instances have the same promotion score, and a
+//! negative colocation between two clones makes the scheduler sort them in another order. In cluster 4703 a resource is in a loop
+//! of colocations with a disabled one: the scheduler keeps it stopped, and the drill places it before it learns of that.
+//!
 //! Some clusters of chance in every run, 5,000 with `CIB_FULL=1`, others with `CIB_SEED`; and real ones, where a corpus is
 //! given. A difference names its cluster: `CIB_CLUSTERS=29,100-150` plays only those, so that one can be looked at again, and
 //! the whole be split over several processes.

@@ -103,3 +103,18 @@ fn a_result_is_not_known_where_other_scores_change_it() {
         assert_eq!(outcome.otherwise.is_empty(), is_known, "{score}");
     }
 }
+
+/// As `crm_simulate --show-scores` of Pacemaker 2.1.5 has it.
+#[test]
+fn a_negative_stickiness_is_ignored() {
+    let start = |stickiness| {
+        let source = SourceFile::new("cib.xml", document("0").replace("1000", stickiness));
+        let parsed = parse(&source).unwrap();
+        let cluster = Cluster::new(&parsed, None);
+        format!(
+            "{:?}",
+            Drill::new(&cluster).placement_after(&Event::Start).unwrap()
+        )
+    };
+    assert_eq!(start("-10"), start("0"));
+}
