@@ -31,6 +31,7 @@ mod gather;
 mod html;
 mod json;
 mod label;
+mod members;
 mod places;
 mod possible;
 mod rows;

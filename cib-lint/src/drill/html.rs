@@ -5,23 +5,22 @@ use std::io::{self, Write};
 use maud::{Markup, html as markup};
 
 use super::DrillReport;
-use super::rows::{self, Row, Rows};
+use super::members::legend;
+use super::rows::{self, Row};
 use super::table::{FAILURES, assumed, title};
 use crate::terminal::Style;
 
 /// Writes the table with its heading, as a part of a page. Colours only repeat what the text says.
 pub fn html(report: &DrillReport, out: &mut dyn Write) -> io::Result<()> {
-    let Rows {
-        of_cluster,
-        of_services,
-    } = rows::all(report);
+    let rows = rows::all(report);
     let part = markup! {
         h3 { (title(report)) }
-        (table(&of_cluster))
-        @if !of_services.is_empty() {
+        (table(&rows.of_cluster))
+        @if !rows.of_services.is_empty() {
             p { (FAILURES) }
-            (table(&of_services))
+            (table(&rows.of_services))
         }
+        @for sentence in legend(report, &rows) { p { (sentence) } }
         p.place { (assumed(report)) }
     };
     out.write_all(part.into_string().as_bytes())

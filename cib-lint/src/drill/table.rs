@@ -2,6 +2,7 @@
 
 use std::io::{self, Write};
 
+use super::members::legend;
 use super::rows::{self, Row, Rows};
 use super::{DrillReport, NodeScores, NotFenced, PlayedEvent, Role};
 use crate::names::{line, name, short_list};
@@ -21,7 +22,7 @@ const MINUS_INFINITY: i32 = -INFINITY;
 
 /// What stands above the rows for services.
 pub(super) const FAILURES: &str = "If a service fails and cannot start again on the same node:";
-const STANDBY: &str = "`X returns` continues from `X fails`. Standby moves the same services as a node failure, unless it has its own row. A group fails when any of its members fails. A fence device has a row only if it stays stopped or affects a service.";
+const STANDBY: &str = "`X returns` continues from `X fails`. Standby moves the same services as a node failure, unless it has its own row. The row of a group is for the failure of any member. A fence device has a row only if it stays stopped or affects a service.";
 const BALANCE: &str = "Without stickiness, Pacemaker moves resources to even out their number on the nodes; fence devices count too. ";
 const ASSUMED_SCORES: &str =
     "If the agents set the promotion scores 10 (promoted) and 5 (unpromoted):";
@@ -39,8 +40,12 @@ pub fn table(
 ) -> io::Result<()> {
     let width = width.clamp(NARROWEST, WIDEST);
     writeln!(out, "{}\n", Style::Strong.paint(&title(report), color))?;
-    write(&rows::all(report), color, width, out)?;
+    let rows = rows::all(report);
+    write(&rows, color, width, out)?;
     writeln!(out)?;
+    for line in legend(report, &rows).iter().flat_map(|it| wrap(it, width)) {
+        writeln!(out, "{line}")?;
+    }
     for line in wrap(&assumed(report), width) {
         writeln!(out, "{}", Style::Faint.paint(&line, color))?;
     }

@@ -231,7 +231,7 @@ fn a_clone_restarts_on_nodes_that_are_named() {
     let along = ("failure db n1", "n1: lock; n2: lock web db*; n3: lock db-");
     assert_eq!(
         follows(three, along, "n2: db"),
-        "it restarts on n2 and is promoted there, and takes web along"
+        "it stops there; it restarts on n2 and is promoted there, and takes web along"
     );
     let two = "n1: lock web; n2: lock";
     let mut report = report("n1 n2", "lock+ web", two, &[("returns n2", two)]);
