@@ -1,6 +1,7 @@
 //! Why there is no configuration, and where that can be seen.
 
 mod help;
+mod hidden;
 mod inventory;
 mod problem;
 

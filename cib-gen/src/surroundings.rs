@@ -1,6 +1,6 @@
 //! What a specification meets: the cluster that there is.
 
-use cib_model::{CorosyncConf, SourceFile, Version};
+use cib_model::{CorosyncConf, Secrets, SourceFile, Version};
 
 use crate::base::{Base, read_base};
 use crate::error::Error;
@@ -42,6 +42,15 @@ impl<'s> Surroundings<'s> {
 
     /// Reads the texts for as long as something is made of them.
     pub(crate) fn read<T>(
+        &self,
+        make: impl FnOnce(Option<&Base<'_>>, Option<&CorosyncConf<'_>>) -> Result<T, Error>,
+    ) -> Result<T, Error> {
+        self.read_unmasked(make).map_err(|error| {
+            error.without(&Secrets::of(self.base.into_iter().chain(self.corosync)))
+        })
+    }
+
+    fn read_unmasked<T>(
         &self,
         make: impl FnOnce(Option<&Base<'_>>, Option<&CorosyncConf<'_>>) -> Result<T, Error>,
     ) -> Result<T, Error> {

@@ -10,4 +10,5 @@ mod odd_bases;
 mod others;
 mod prune;
 mod recover;
+mod secrets;
 mod switched;
