@@ -32,7 +32,9 @@ pub fn count(
     let counts = folder.path().join("counts");
     let mut file = OsStr::new("--callgrind-out-file=").to_owned();
     file.push(&counts);
-    Invocation::new("valgrind")
+    // What several functions need counts for the first that asks, and with several threads that is chance.
+    Invocation::new("taskset")
+        .args(["--cpu-list", &one_processor(), "valgrind"])
         .args(["--quiet", "--tool=callgrind"])
         .arg(file)
         .arg(program)
@@ -44,6 +46,16 @@ pub fn count(
         .arg(&counts)
         .run()?;
     Ok(read(&annotated.stdout))
+}
+
+/// The number of a processor that this process may use.
+fn one_processor() -> String {
+    let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
+    let allowed = status
+        .lines()
+        .find_map(|it| it.strip_prefix("Cpus_allowed_list:"));
+    let first = allowed.and_then(|it| it.trim().split([',', '-']).next());
+    first.unwrap_or("0").to_owned()
 }
 
 /// Lines such as `1,234 ( 5.67%)  FILE:FUNCTION [PROGRAM]`. A function has one for each file that parts of it are from.

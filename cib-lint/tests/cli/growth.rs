@@ -35,7 +35,7 @@ fn no_rule_takes_the_square_of_its_input() {
         // What is generic is named by whom it is for, and is part of those that call it.
         let own = many.by_function.iter();
         for (name, count) in own.filter(|(name, _)| name.starts_with("cib_")) {
-            // Only the large one may be worth threads, and what those begin with the small one does not have.
+            // Some functions run only for the large one, such as those that sort long lists.
             let Some(before) = few.by_function.get(name) else {
                 continue;
             };
