@@ -31,13 +31,13 @@ impl Error {
             | Problem::ConditionalOptions(value)
             | Problem::Overridden(value) => hide(value),
             Problem::Foreign { id, adoptable, .. } => {
-                adoptable.iter_mut().chain([id]).for_each(hide)
+                adoptable.iter_mut().chain([id]).for_each(hide);
             }
             Problem::NobodyMayRun {
                 device, constraint, ..
             } => constraint.iter_mut().chain([device]).for_each(hide),
             Problem::NoSuchNode { known, .. } | Problem::NotInNodelist { known, .. } => {
-                known.iter_mut().for_each(hide)
+                known.iter_mut().for_each(hide);
             }
             _ => {}
         }
