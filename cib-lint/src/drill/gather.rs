@@ -56,7 +56,13 @@ impl DrillReport {
             None => report.changed(),
         };
         if let (Some(event), Some(played)) = (events.first(), report.events.first()) {
-            report.scores = report.scores_of(resources, cluster, &drill, (event, played.likely()));
+            report.scores = report.scores_of(
+                resources,
+                usize::MAX,
+                cluster,
+                &drill,
+                (event, played.likely()),
+            );
         }
         Ok(Some(report))
     }

@@ -41,10 +41,11 @@ pub struct NodeScores {
 }
 
 impl DrillReport {
-    /// The scores of some services or primitives after an event, and of those that they follow.
+    /// The scores of some services or primitives after an event, and of those that they follow: at most so many.
     pub(super) fn scores_of<'v>(
         &self,
         mut resources: Vec<String>,
+        most: usize,
         cluster: &Cluster<'_>,
         drill: &Drill<'v, '_>,
         (event, played): (&Event<'v>, &PlayedEvent),
@@ -53,7 +54,7 @@ impl DrillReport {
         let others = played.is_default.then(|| drill.play(event).otherwise);
         let result = others.iter().flatten().find(|it| it.is_default);
         let mut all = Vec::new();
-        while let Some(resource) = resources.get(all.len()).cloned() {
+        while let Some(resource) = resources.iter().take(most).nth(all.len()).cloned() {
             let scores = match drill.why_in(result, event, &resource) {
                 Ok(scores) => scores,
                 Err(reason) => {
@@ -107,9 +108,7 @@ impl DrillReport {
         let names = services.filter_map(|service| service.first_that(|it| gaps.contains(it)));
         let names: Vec<_> = names.take(MOST_UNSTARTED).collect();
         let count = names.len();
-        let mut scores = self.scores_of(names, cluster, drill, (&Event::Start, start));
-        scores.truncate(count);
-        scores
+        self.scores_of(names, count, cluster, drill, (&Event::Start, start))
     }
 
     /// Whether the resource fails with its service, and can only be started again where it failed.
