@@ -240,14 +240,12 @@ impl Linter {
                 return Err(parsed.root_tag);
             }
             let found = self.configured(&parsed, judge, companions, Language::Xml);
-            self.let_go(parsed);
+            self.let_go(parsed.source, &found, parsed);
             Ok(found)
         };
-        let found = threads::beside(threads, own, || {
+        threads::beside(threads, own, || {
             judge();
-        });
-        self.let_go(judgement);
-        found
+        })
     }
 
     /// What is wrong with a configuration and the files beside it, in a list for each rule.
@@ -288,14 +286,16 @@ impl Linter {
             }
         });
         found.push(findings);
-        self.let_go(context);
-        self.let_go(cluster);
+        self.let_go(parsed.source, &found, context);
+        self.let_go(parsed.source, &found, cluster);
         found
     }
 
     /// Frees what is not needed any more. When the program ends, the system does that at once: a large model has a million parts.
-    fn let_go<T>(&self, thing: T) {
-        if self.ends_soon {
+    /// Only a large report needs the memory that the model leaves.
+    fn let_go<T>(&self, source: &SourceFile, found: &[Found], thing: T) {
+        let report = found.iter().map(Vec::len).sum::<usize>() * size_of::<ReportedFinding>();
+        if self.ends_soon && report < source.text().len() / 2 {
             std::mem::forget(thing);
         }
     }

@@ -127,12 +127,15 @@ impl ReportedFinding {
             location.elsewhere = (file != home).then(|| other.name().to_owned());
             Some(location)
         });
+        // By itself a list makes room for four places, and most findings have one.
+        let mut places = Vec::with_capacity(related.size_hint().1.unwrap_or_default());
+        places.extend(related);
         Self {
             rule,
             severity: finding.severity.unwrap_or(rule.severity),
             message: finding.message,
             primary: Location::new(finding.primary.span, finding.primary.text, source),
-            related: related.collect(),
+            related: places,
             help: finding.help,
             subject: bounded(finding.subject),
             fix: finding

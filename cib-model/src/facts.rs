@@ -158,7 +158,7 @@ impl FenceAgent {
 }
 
 /// What sort of thing an agent fences through.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Through {
     /// The host that the node is a guest of.
     Hypervisor,

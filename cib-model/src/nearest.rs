@@ -16,14 +16,28 @@ pub fn nearest<'c>(word: &str, candidates: impl Iterator<Item = &'c str>) -> Opt
         return None;
     }
     let word = word.to_lowercase();
-    let length = word.chars().count();
-    // Every letter too many or too few is a change, so that most need not be looked at.
-    let close = candidates.filter(|it| it.chars().count().abs_diff(length) <= MOST_SLIPS);
-    let distances =
-        close.map(|candidate| (strsim::damerau_levenshtein(&word, candidate), candidate));
+    let distances = candidates
+        .filter_map(|candidate| Some((distance_up_to(MOST_SLIPS, &word, candidate)?, candidate)));
     let (distance, candidate) = distances.min_by_key(|(distance, _)| *distance)?;
     let slips = (candidate.chars().count() / 3).clamp(1, MOST_SLIPS);
     (distance <= slips).then_some(candidate)
+}
+
+/// How many letters are wrong, missing, too many or swapped, unless that is more than `most`.
+pub(crate) fn distance_up_to(most: usize, one: &str, other: &str) -> Option<usize> {
+    // Each letter that only one word has is a change. That rules out nearly all words, in a fraction of the time.
+    let letters = |word: &str| {
+        let bits = word.chars().map(|letter| 1 << (u32::from(letter) % 64));
+        bits.fold(0_u64, |all, bit| all | bit)
+    };
+    let (own, others) = (letters(one), letters(other));
+    let lacking = (own & !others)
+        .count_ones()
+        .max((others & !own).count_ones());
+    if lacking as usize > most || one.chars().count().abs_diff(other.chars().count()) > most {
+        return None;
+    }
+    Some(strsim::damerau_levenshtein(one, other)).filter(|distance| *distance <= most)
 }
 
 #[cfg(test)]

@@ -59,7 +59,7 @@ pub use host_list::{
 pub use locations::PatternMatch;
 pub use machines::FencedMachine;
 pub use needs::{AddressApart, MountedTwice, Need, NeedOrder, NeedPlace};
-pub use nodes::{ClusterNode, NodeKind};
+pub use nodes::{ClusterNode, NodeKind, host_name};
 pub use operations::OperationValue;
 pub use option_values::OptionValue;
 pub use options::{
@@ -70,7 +70,7 @@ pub use ordering::{
     StepBy,
 };
 pub use parameters::{GivenParameter, KnownParameter};
-pub use pattern::pattern_groups;
+pub use pattern::{pattern_groups, pattern_refusal};
 pub use placement::{LocationScore, Placement};
 pub use reach::WithoutNode;
 pub use remotes::RemoteHost;
@@ -90,6 +90,7 @@ use std::sync::OnceLock;
 
 use fencing::{Runners, Topology, Usable};
 use locations::Locations;
+use needs::SetAttributes;
 use nodes::Nodes;
 use reach::{Candidates, NodeSet};
 use references::References;
@@ -142,6 +143,7 @@ pub struct Cluster<'c> {
     configured_ids: OnceLock<BTreeSet<String>>,
     // The names of attributes that some node has until it leaves.
     transient_names: OnceLock<BTreeSet<String>>,
+    set_attributes: OnceLock<SetAttributes>,
     references: References<'c>,
     options: Layers<'c>,
     // The same by their names.
@@ -208,6 +210,7 @@ impl<'c> Cluster<'c> {
             referred_ids: OnceLock::new(),
             configured_ids: OnceLock::new(),
             transient_names: OnceLock::new(),
+            set_attributes: OnceLock::new(),
             spelt_options: options::by_spelling(&option_values, version),
             option_values,
             options,

@@ -1,12 +1,13 @@
 //! What the rules about agents share.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 
 use cib_model::{AgentMeant, Attr, Cluster, ResolvedPrimitive};
 
 use crate::finding::{Subject, shown};
 
 /// A use of an unknown agent that was probably meant to be a known one.
+#[derive(Debug)]
 pub(crate) struct Used<'v, 'c> {
     /// The first resource, if several are made from one template.
     pub(crate) primitive: &'v ResolvedPrimitive<'c>,
@@ -15,14 +16,19 @@ pub(crate) struct Used<'v, 'c> {
 
 /// The unknown agents whose names are similar to known ones. An agent of a template is listed once.
 pub(crate) fn meant<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Used<'v, 'c>> {
+    // A name is compared with all known ones, and many resources have the same.
+    let mut by_name = HashMap::new();
     let mut seen = HashSet::new();
-    let unknown = cluster.primitives().iter().filter(|primitive| {
-        let is_unknown = primitive.known_agent().is_none();
-        let kind = primitive.agent().map(std::ptr::from_ref);
-        is_unknown && kind.is_some_and(|kind| seen.insert(kind))
-    });
+    let primitives = cluster.primitives().iter();
+    let unknown = primitives.filter(|primitive| primitive.known_agent().is_none());
     let used = unknown.filter_map(|primitive| {
-        let meant = AgentMeant::by(&primitive.agent_name())?;
+        let kind = primitive.agent()?;
+        if !seen.insert(std::ptr::from_ref(kind)) {
+            return None;
+        }
+        let meant = by_name.entry(primitive.agent_name());
+        let meant = meant.or_insert_with_key(|name| AgentMeant::by(name));
+        let meant = meant.clone()?;
         Some(Used { primitive, meant })
     });
     used.collect()

@@ -3,12 +3,15 @@
 use std::collections::HashSet;
 use std::sync::{Arc, OnceLock};
 
+#[cfg(doc)]
+use cib_model::Cluster;
 use cib_model::drill::Drill;
 use cib_model::{
-    Cluster, ColocationConflict, FenceDevice, GivenParameter, KnownParameter, Need, NodeFencing,
-    OnOwnTarget, Order, Ordering, ResolvedPrimitive, Setting, Target, WithoutNode,
+    ColocationConflict, FenceDevice, GivenParameter, KnownParameter, Need, OnOwnTarget, Order,
+    Ordering, ResolvedPrimitive, Setting, Target, WithoutNode,
 };
 
+use crate::agents::{self, Used};
 use crate::rule::Context;
 
 /// A list that several rules read. For an `Arc<[T]>` it would be copied when it is made.
@@ -31,7 +34,7 @@ type WithOrderings<'c> = (&'c Order<'c>, Option<Vec<Ordering<'c, 'c>>>);
 pub(crate) struct Answers<'c> {
     conflicts: OnceLock<Vec<ColocationConflict<'c, 'c>>>,
     stranded: OnceLock<Vec<WithoutNode<'c, 'c>>>,
-    fencing: OnceLock<Shared<NodeFencing<'c, 'c>>>,
+    agents_meant: OnceLock<Shared<Used<'c, 'c>>>,
     fence_parameters: OnceLock<Shared<OfDevice<'c>>>,
     on_own_targets: OnceLock<Shared<OnTarget<'c>>>,
     needs: OnceLock<Shared<Need<'c, 'c>>>,
@@ -58,13 +61,10 @@ impl<'c> Context<'c> {
         known.get_or_init(find).clone()
     }
 
-    /// [`Cluster::fencing`]; nothing where the nodes are not known.
-    pub(crate) fn fencing(&self) -> Shared<NodeFencing<'c, 'c>> {
-        let find = |cluster: &'c Cluster<'c>| -> Vec<_> {
-            cluster.fencing().into_iter().flatten().collect()
-        };
-        let known = &self.answers.fencing;
-        Arc::clone(known.get_or_init(|| find(self.cluster).into()))
+    /// [`agents::meant`].
+    pub(crate) fn agents_meant(&self) -> Shared<Used<'c, 'c>> {
+        let known = &self.answers.agents_meant;
+        Arc::clone(known.get_or_init(|| agents::meant(self.cluster).into()))
     }
 
     /// [`Cluster::fence_parameters`].

@@ -11,10 +11,15 @@ const MOST_PAIRS: usize = 600;
 
 /// The drill of a cluster, unless that would take too long for a rule. Where nothing can start, no constraint is to blame.
 pub(crate) fn drill<'c>(cx: &Context<'c>) -> Option<Arc<Drill<'c, 'c>>> {
-    let nodes = cx.cluster.members()?.len();
-    let pairs = nodes.saturating_mul(cx.cluster.primitives().len());
-    let is_affordable = cx.drills_all || pairs <= MOST_PAIRS;
-    (is_affordable && !cx.cluster.lacks_fencing()).then(|| cx.drill())
+    (is_affordable(cx) && !cx.cluster.lacks_fencing()).then(|| cx.drill())
+}
+
+/// Whether the members are known, and the cluster is small or the drill is asked for.
+pub(crate) fn is_affordable(cx: &Context<'_>) -> bool {
+    cx.cluster.members().is_some_and(|members| {
+        let pairs = members.len().saturating_mul(cx.cluster.primitives().len());
+        cx.drills_all || pairs <= MOST_PAIRS
+    })
 }
 
 /// Whether what is true after an event with the assumed promotion scores is true with other scores too.

@@ -59,7 +59,7 @@ impl Finding {
     /// A finding at `span` of the CIB.
     pub fn new(subject: Subject, span: Span, message: impl Into<String>) -> Self {
         Self {
-            message: message.into(),
+            message: tight(message.into()),
             primary: Label {
                 file: FileId::Cib,
                 span,
@@ -182,9 +182,15 @@ impl Finding {
     /// Says what to do.
     #[must_use]
     pub fn help(mut self, help: impl Into<String>) -> Self {
-        self.help = Some(help.into());
+        self.help = Some(tight(help.into()));
         self
     }
+}
+
+/// A text without spare room: `format!` reserves twice what it needs, and a report keeps thousands of texts.
+fn tight(mut text: String) -> String {
+    text.shrink_to_fit();
+    text
 }
 
 /// Adds to a list that seldom has more than one thing: by itself it makes room for four.

@@ -21,6 +21,7 @@ mod retired;
 mod rule;
 mod schema;
 mod sources;
+mod suggestions;
 
 pub use catalogue::{ALL, find};
 pub use finding::{Finding as AdvisedFinding, Label, Subject, shown, shown_uri};

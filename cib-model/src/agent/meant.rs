@@ -1,6 +1,7 @@
 //! What an agent that is not known was probably meant to be.
 
 use crate::facts;
+use crate::nearest::distance_up_to;
 
 /// Longer than the name of any agent, so that a name of any length costs nothing.
 const LONGEST: usize = 64;
@@ -137,8 +138,8 @@ impl<'n> Name<'n> {
 /// How many letters are wrong, missing, too many or swapped, if that are so few that it is a slip. Case does not count,
 /// and neither does which dash it is.
 fn slips(written: &str, known: &str) -> Option<usize> {
-    let digits = |word: &str| -> String { word.chars().filter(char::is_ascii_digit).collect() };
-    if digits(written) != digits(known) {
+    let digits = |word| str::bytes(word).filter(u8::is_ascii_digit);
+    if !digits(written).eq(digits(known)) {
         return None;
     }
     let plain = |word: &str| word.to_lowercase().replace('_', "-");
@@ -148,8 +149,7 @@ fn slips(written: &str, known: &str) -> Option<usize> {
         4..=11 => 1,
         _ => 2,
     };
-    let slips = strsim::damerau_levenshtein(&written, &known);
-    (slips <= most).then_some(slips)
+    distance_up_to(most, &written, &known)
 }
 
 #[cfg(test)]

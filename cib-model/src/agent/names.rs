@@ -102,27 +102,25 @@ impl Agent {
         if facts::meta_attribute(name).is_some() || facts::is_option_of_operations(name) {
             return None;
         }
-        let letters = |name: &str| name.to_lowercase().replace(['-', '_'], "");
-        let written = letters(name);
+        let lower_name = name.to_lowercase();
+        let is_same = |own: &str| letters(own).eq(letters(&lower_name));
         let own = || {
             self.parameters
                 .iter()
                 .map(|parameter| parameter.name.as_ref())
         };
-        if let Some(same) = own().find(|own| letters(own) == written) {
+        if let Some(same) = own().find(|own| is_same(own)) {
             return self.present_name(same);
         }
         // Agents of cluster-glue name hosts in parameters of their own; for others Pacemaker reads them.
         let of_cluster = facts::fence_parameters().iter().copied();
         let mut of_cluster = of_cluster.filter(|_| self.class() == "stonith");
-        let is_same = |own: &&str| own.strip_prefix("pcmk").map(letters).as_ref() == Some(&written);
-        if let Some(same) = of_cluster.find(is_same) {
+        if let Some(same) = of_cluster.find(|own| own.strip_prefix("pcmk").is_some_and(is_same)) {
             return Some(same);
         }
-        let lower: Vec<_> = own().map(str::to_lowercase).collect();
+        let lower = own().map(str::to_lowercase);
         let lower: Vec<_> = lower
-            .into_iter()
-            .filter(|own| is_one_word_off(&name.to_lowercase(), own))
+            .filter(|own| is_one_word_off(&lower_name, own))
             .collect();
         let near = nearest(name, lower.iter().map(String::as_str))?;
         let same = own().find(|own| own.to_lowercase() == near)?;
@@ -140,6 +138,12 @@ impl Agent {
         // A parameter of the library: all agents have it that are made with it.
         self.class() == "stonith" && self.parameter("power_timeout").is_some()
     }
+}
+
+/// The letters of a name in lower case, without dashes.
+fn letters(name: &str) -> impl Iterator<Item = char> {
+    let letters = name.chars().filter(|letter| !matches!(letter, '-' | '_'));
+    letters.flat_map(char::to_lowercase)
 }
 
 /// Whether a slip may have made one of the other: the words that both begin with say nothing of the rest, so that

@@ -103,8 +103,7 @@ impl Cluster<'_> {
     /// What the `rsc-pattern` of a location constraint matches: the resources at the top level alone are held against
     /// it, none that is in another.
     pub fn match_pattern(&self, pattern: &str) -> PatternMatch<'_> {
-        let expression = pattern.strip_prefix('!').unwrap_or(pattern);
-        if let Some(why) = pattern::refusal(expression) {
+        if let Some(why) = pattern::pattern_refusal(pattern) {
             return PatternMatch::Refused(why);
         }
         let pattern = Pattern::of_resources(pattern);

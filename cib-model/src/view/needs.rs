@@ -11,10 +11,11 @@ mod storage;
 mod things;
 mod together;
 
+pub(super) use attributes::SetAttributes;
 pub use storage::{AddressApart, MountedTwice};
 
 use earlier::Earlier;
-use things::{Supplies, Supply, Wish};
+use things::{Supplies, Supply, Wish, given_by};
 use together::Neighbours;
 
 use super::{
@@ -22,7 +23,7 @@ use super::{
 };
 use crate::constraint::Colocation;
 use crate::facts::Thing;
-use crate::hash::HashSet;
+use crate::hash::{HashMap, HashSet};
 use crate::value::Role;
 
 /// How far a chain of constraints is followed.
@@ -105,15 +106,11 @@ impl<'c> Cluster<'c> {
         }
         let known = Supplies::new(&supplies, &wishes);
         let ties = Ties::new(self);
-        let needs = wishes.into_iter().filter_map(|wish| {
-            let givers = known.givers(&wish);
-            let needs: Vec<_> = givers.iter().map(|it| ties.need(&wish, it)).collect();
-            match needs.iter().position(Need::is_met) {
-                Some(met) => needs.into_iter().nth(met),
-                // Which of several is meant, only the nodes know.
-                None if needs.len() == 1 => needs.into_iter().next(),
-                None => None,
-            }
+        let needs = wishes.iter().filter_map(|wish| match known.givers(wish) {
+            [] => None,
+            [only] => Some(ties.need(wish, only)),
+            // Which of several is meant, only the nodes know.
+            several => ties.first_met(wish, several),
         });
         needs.collect()
     }
@@ -124,8 +121,8 @@ struct Ties<'v, 'c> {
     cluster: &'v Cluster<'c>,
     neighbours: Neighbours<'v, 'c>,
     earlier: Earlier<'v, 'c>,
-    /// Of constraints that Pacemaker reads now one way and now another: the outermost resources that each names.
-    unclear: Vec<HashSet<usize>>,
+    /// Of outermost resources, the numbers of the constraints on them that Pacemaker reads now one way and now another.
+    unclear: HashMap<usize, HashSet<usize>>,
 }
 
 impl<'v, 'c> Ties<'v, 'c> {
@@ -135,6 +132,20 @@ impl<'v, 'c> Ties<'v, 'c> {
             neighbours: Neighbours::new(cluster),
             earlier: Earlier::new(cluster),
             unclear: unclear_constraints(cluster),
+        }
+    }
+
+    /// The need for the first of several supplies that the constraints see to.
+    fn first_met(&self, wish: &Wish<'v, 'c>, supplies: &[&Supply<'v, 'c>]) -> Option<Need<'v, 'c>> {
+        let met = |supply: &&Supply<'v, 'c>| Some(self.need(wish, supply)).filter(Need::is_met);
+        let outermost = self.cluster.outermost(wish.taker);
+        match self.earlier.resources_before(wish.taker) {
+            // Only what the resource waits for can meet its need.
+            Some(givers) if !self.unclear.contains_key(&outermost.at) => {
+                let givers = givers.into_iter();
+                givers.flat_map(|at| given_by(supplies, at)).find_map(met)
+            }
+            _ => supplies.iter().find_map(met),
         }
     }
 
@@ -167,9 +178,10 @@ impl<'v, 'c> Ties<'v, 'c> {
     }
 
     fn is_unclear(&self, one: &ClusterResource<'c>, other: &ClusterResource<'c>) -> bool {
-        let ends = [one, other].map(|it| self.cluster.outermost(it).at);
-        let mut unclear = self.unclear.iter();
-        unclear.any(|named| ends.iter().all(|end| named.contains(end)))
+        match [one, other].map(|it| self.unclear.get(&self.cluster.outermost(it).at)) {
+            [Some(one), Some(other)] => !one.is_disjoint(other),
+            _ => false,
+        }
     }
 
     fn place(&self, wish: &Wish<'v, 'c>, supply: &Supply<'v, 'c>) -> NeedPlace<'c> {
@@ -207,8 +219,8 @@ impl<'v, 'c> Ties<'v, 'c> {
     }
 }
 
-/// The outermost resources in constraints that name an instance of a clone, or are not always in force.
-fn unclear_constraints(cluster: &Cluster<'_>) -> Vec<HashSet<usize>> {
+/// The constraints that name an instance of a clone, or are not always in force, by the outermost resources in them.
+fn unclear_constraints(cluster: &Cluster<'_>) -> HashMap<usize, HashSet<usize>> {
     let orders = cluster.cib.orders().map(|order| {
         let names = cluster.ordered_names(order).into_iter();
         let names: Vec<_> = names.map(|it| it.name.as_str()).collect();
@@ -224,17 +236,21 @@ fn unclear_constraints(cluster: &Cluster<'_>) -> Vec<HashSet<usize>> {
         let names: Vec<_> = names.map(crate::Attr::as_str).collect();
         (names, colocation.lifetime.is_some())
     });
-    let constraints = orders.chain(colocations);
-    let unclear = constraints.filter_map(|(names, is_limited)| {
+    let mut unclear: HashMap<usize, HashSet<usize>> = HashMap::default();
+    for (number, (names, is_limited)) in orders.chain(colocations).enumerate() {
         let meant: Vec<Meant<'_, '_>> = names
             .into_iter()
             .filter_map(|name| cluster.meaning_of(name))
             .collect();
         let resources = || meant.iter().flat_map(Meant::resources);
-        let is_unclear = is_limited || resources().any(|it| cluster.is_instance(it));
-        is_unclear.then(|| resources().map(|it| cluster.outermost(it).at).collect())
-    });
-    unclear.collect()
+        if is_limited || resources().any(|it| cluster.is_instance(it)) {
+            for resource in resources() {
+                let outermost = cluster.outermost(resource);
+                unclear.entry(outermost.at).or_default().insert(number);
+            }
+        }
+    }
+    unclear
 }
 
 /// Whether a group contains something that Pacemaker does not know: what was meant to be in it is not.

@@ -40,14 +40,18 @@ impl ClusterNode<'_> {
 
     /// Whether the name is that of the same host with or without its domain.
     pub fn is_namesake(&self, name: &str) -> bool {
-        let host = |name: &'_ str| {
-            name.split('.')
-                .next()
-                .unwrap_or_default()
-                .to_ascii_lowercase()
-        };
-        host(&self.name) == host(name)
+        host_name(&self.name) == host_name(name)
     }
+}
+
+/// The name of a node without its domain, in lower case: many users write one node both ways.
+///
+/// ```
+/// assert_eq!(cib_model::host_name("Node1.example.com"), "node1");
+/// ```
+pub fn host_name(name: &str) -> Cow<'_, str> {
+    let end = name.bytes().position(|byte| byte == b'.');
+    any_case(&name[..end.unwrap_or(name.len())])
 }
 
 /// More replicas of bundles than any cluster has; a number in a file must not cost memory.
@@ -57,7 +61,7 @@ const MOST_REPLICAS: u32 = 10_000;
 #[derive(Debug, Default)]
 pub(crate) struct Nodes<'c> {
     all: Vec<ClusterNode<'c>>,
-    by_name: HashMap<String, usize>,
+    by_name: HashMap<Cow<'c, str>, usize>,
     /// What `<nodes>` says of each.
     elements: HashMap<Cow<'c, str>, &'c Node<'c>>,
     /// The places of the members.
@@ -71,6 +75,10 @@ pub(crate) struct Nodes<'c> {
 impl<'c> Nodes<'c> {
     pub(crate) fn new(cib: &'c Cib<'c>, primitives: &[ResolvedPrimitive<'c>]) -> Self {
         let mut nodes = Self::default();
+        let listed = cib.nodes().count();
+        nodes.all.reserve_exact(listed);
+        nodes.by_name.reserve(listed);
+        nodes.elements.reserve(listed);
         let knows_resources = cib
             .configuration
             .as_ref()
@@ -123,8 +131,11 @@ impl<'c> Nodes<'c> {
         if let Some(known) = known.and_then(|at| self.all.get_mut(at)) {
             known.kind = node.kind;
         } else {
-            self.by_name
-                .insert(any_case(&node.name).into_owned(), self.all.len());
+            let name = match node.name {
+                Cow::Borrowed(name) => any_case(name),
+                Cow::Owned(ref name) => name.to_ascii_lowercase().into(),
+            };
+            self.by_name.insert(name, self.all.len());
             self.all.push(node);
         }
     }

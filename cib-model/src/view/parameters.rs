@@ -34,8 +34,14 @@ pub struct KnownParameter<'v, 'c> {
 impl<'c> Cluster<'c> {
     /// Every value of every parameter that may be in force for some primitive.
     pub fn given_parameters(&self) -> Vec<GivenParameter<'_, 'c>> {
+        let most = self
+            .primitives()
+            .iter()
+            .map(|it| it.all_parameters().len())
+            .sum();
         let mut known = HashMap::default();
-        let mut all: Vec<GivenParameter<'_, 'c>> = Vec::new();
+        known.reserve(most);
+        let mut all: Vec<GivenParameter<'_, 'c>> = Vec::with_capacity(most);
         for primitive in self.primitives() {
             for setting in primitive.all_parameters() {
                 let next = all.len();

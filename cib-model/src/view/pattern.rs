@@ -128,6 +128,16 @@ fn is_plain(expression: &str) -> bool {
     !expression.contains("(?")
 }
 
+/// Why Pacemaker refuses the `rsc-pattern` of a location constraint, if that is certain: the mistake in it, in words.
+///
+/// ```
+/// assert_eq!(cib_model::pattern_refusal("!db(1"), Some("a `(` without a `)`"));
+/// assert_eq!(cib_model::pattern_refusal("db.*"), None);
+/// ```
+pub fn pattern_refusal(pattern: &str) -> Option<&'static str> {
+    refusal(pattern.strip_prefix('!').unwrap_or(pattern))
+}
+
 /// Why POSIX refuses the expression, if that is certain: the mistake in it, in words.
 ///
 /// Each case was tried with `regcomp` and `REG_EXTENDED` of glibc.

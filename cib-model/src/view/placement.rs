@@ -1,15 +1,21 @@
 //! Who may run what: location constraints, as far as a file can decide them.
 
+use std::borrow::Cow;
+use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
+use super::nodes::any_case;
 use super::resources::ResolvedPrimitive;
 use super::{Cluster, ClusterNode, NodeKind};
 use crate::attributes::Rule;
 use crate::constraint::Location;
+use crate::hash::HashMap;
 use crate::value::{Role, Scalar as _, Score};
 
 /// How many nodes of which constraints say the same tell of one, and of several, without any one of them.
 const ALIKE: usize = 3;
+/// So many constraints on a resource are read for each node sooner than they are sorted by nodes.
+const FEW: usize = 16;
 
 /// How much a resource likes a node.
 #[derive(Debug, Clone)]
@@ -34,7 +40,33 @@ pub struct LocationScore<'c> {
 pub(super) struct ConstraintsOn<'c> {
     /// The constraints, each with whether it is certain that it is about the resource.
     locations: Vec<(&'c Location<'c>, bool)>,
+    /// Those of them that keep the resource for their nodes (`resource-discovery="exclusive"`).
+    exclusive: Vec<(&'c Location<'c>, bool)>,
+    /// Their places among `locations` by the node that they name, in lower case.
+    by_node: OnceCell<HashMap<Option<Cow<'c, str>>, Vec<usize>>>,
     needs_ticket: bool,
+}
+
+impl<'c> ConstraintsOn<'c> {
+    /// The constraints that may speak of a node, in the order of the document.
+    fn for_node(&self, node: &ClusterNode<'_>) -> Cow<'_, [(&'c Location<'c>, bool)]> {
+        if self.locations.len() <= FEW {
+            return Cow::Borrowed(&self.locations);
+        }
+        let by_node = self.by_node.get_or_init(|| {
+            let mut by_node: HashMap<_, Vec<_>> = HashMap::default();
+            for (at, (location, _)) in self.locations.iter().enumerate() {
+                let name = location.node.as_ref().map(|it| any_case(it.as_str()));
+                by_node.entry(name).or_default().push(at);
+            }
+            by_node
+        });
+        let keys = [None, Some(any_case(&node.name))];
+        let places = keys.iter().filter_map(|key| by_node.get(key)).flatten();
+        let mut places: Vec<_> = places.copied().collect();
+        places.sort_unstable();
+        places.into_iter().map(|at| self.locations[at]).collect()
+    }
 }
 
 impl Placement<'_> {
@@ -64,8 +96,15 @@ impl<'c> Cluster<'c> {
             return ConstraintsOn::default();
         }
         let names = self.names_of(of);
+        let locations = self.locations.concerning(&names, of.top_level_id());
+        let exclusive = locations.iter().filter(|(location, _)| {
+            let discovery = location.resource_discovery.as_ref();
+            discovery.is_some_and(|text| text.as_str().eq_ignore_ascii_case("exclusive"))
+        });
         ConstraintsOn {
-            locations: self.locations.concerning(&names, of.top_level_id()),
+            exclusive: exclusive.copied().collect(),
+            locations,
+            by_node: OnceCell::new(),
             needs_ticket: self.locations.needs_ticket(&names),
         }
     }
@@ -77,7 +116,7 @@ impl<'c> Cluster<'c> {
         node: &ClusterNode<'_>,
     ) -> Placement<'c> {
         let mut reasons = Vec::new();
-        for (location, certain) in &on.locations {
+        for (location, certain) in on.for_node(node).iter() {
             if let Some(score) = self.location_score(location, node) {
                 let score = score.filter(|_| *certain);
                 reasons.push(LocationScore { location, score });
@@ -88,7 +127,7 @@ impl<'c> Cluster<'c> {
             reasons,
         };
         // A ban that is certain decides, whatever else is not known.
-        let is_excluded = self.is_excluded(&on.locations, node);
+        let is_excluded = self.is_excluded(&on.exclusive, node);
         placement.score = if placement.is_banned() || is_excluded == Some(true) {
             Some(Score::MINUS_INFINITY)
         } else if is_excluded.is_none() || on.needs_ticket || self.is_health_counted(node) {
@@ -138,13 +177,9 @@ impl<'c> Cluster<'c> {
     /// on the nodes of such constraints, if there are any of those (tried with `crm_simulate` and a live fencer).
     fn is_excluded(
         &self,
-        concerning: &[(&'c Location<'c>, bool)],
+        exclusive: &[(&'c Location<'c>, bool)],
         node: &ClusterNode<'_>,
     ) -> Option<bool> {
-        let exclusive = concerning.iter().filter(|(location, _)| {
-            let discovery = location.resource_discovery.as_ref();
-            discovery.is_some_and(|text| text.as_str().eq_ignore_ascii_case("exclusive"))
-        });
         let mut for_others = Some(false);
         for (location, certain) in exclusive {
             match self.location_score(location, node) {

@@ -44,7 +44,7 @@ pub(crate) fn resolve<'c>(
         own: agents,
         asked: HashMap::default(),
     };
-    let mut resolved = Vec::new();
+    let mut resolved = Vec::with_capacity(cib.primitives().count());
     for resource in cib.resources() {
         let container = match resource {
             Resource::Primitive(_) => None,
@@ -436,10 +436,9 @@ impl<'a> Resource<'a> {
     }
 }
 
-impl Group<'_> {
-    fn holds(&self, primitive: &Primitive<'_>) -> bool {
-        self.primitives
-            .iter()
-            .any(|own| std::ptr::eq(own, primitive))
+impl<'a> Group<'a> {
+    fn holds(&self, primitive: &Primitive<'a>) -> bool {
+        let own = self.primitives.as_ptr_range();
+        own.contains(&std::ptr::from_ref(primitive))
     }
 }

@@ -144,6 +144,11 @@ impl<'c> ClusterResource<'c> {
     pub fn is(&self, other: &Self) -> bool {
         self.at == other.at
     }
+
+    /// Its place among [`Cluster::resources`], which tells resources apart even where ids are repeated.
+    pub fn number(&self) -> usize {
+        self.at
+    }
 }
 
 /// All resources, each before what is in it, in the order of the document.

@@ -1,7 +1,8 @@
 //! How every node is fenced, by whom, and what would stop that.
 
+use super::Endpoint;
 use super::step::{FencingStep, StepDevice, any, shooting};
-use super::weakness::Weakness;
+use super::weakness::{Weakness, only_board};
 use crate::view::{Cluster, ClusterNode, NodeKind};
 
 /// How one node is fenced.
@@ -95,6 +96,20 @@ impl<'c> Cluster<'c> {
         }
     }
 
+    /// The board of a node whose verdict is [`Verdict::Covered`], with [`Weakness::OnlyOnboard`]. This takes less time than
+    /// all of [`Cluster::fencing_of`].
+    pub fn only_board_of(&self, node: &ClusterNode<'c>) -> Option<Endpoint<'c>> {
+        let is_fenced = node.kind != NodeKind::Guest && self.fencing_enabled() != Some(false);
+        // Without levels, each device of unknown targets is a way for each node, and none of them covers it.
+        let has_way = self.devices_known_for(&node.name).next().is_some()
+            || !self.levels_for(node)?.is_empty();
+        if !is_fenced || !has_way {
+            return None;
+        }
+        let steps = self.fencing_steps(node)?;
+        only_board(&steps).filter(|_| self.verdict(Some(&steps), node) == Verdict::Covered)
+    }
+
     fn verdict(&self, steps: Option<&[FencingStep<'_, 'c>]>, node: &ClusterNode<'c>) -> Verdict {
         let Some(steps) = steps else {
             return Verdict::Undecided;
@@ -123,8 +138,7 @@ impl<'c> Cluster<'c> {
         if !self.has_watchdog_fencing() {
             return false;
         }
-        let mut devices = self.fence_devices().iter();
-        let limited = devices.find(|device| device.agent() == "fence_watchdog");
-        limited.is_none_or(|device| device.can_fence(&node.name) != Some(false))
+        let limited = self.watchdog_device();
+        limited.is_none_or(|device| self.can_be_fenced_by(&node.name, device) != Some(false))
     }
 }

@@ -1,5 +1,6 @@
 //! Which nodes live on one host.
 
+use crate::hash::HashSet;
 use crate::view::{Cluster, FenceDevice};
 
 impl Cluster<'_> {
@@ -7,20 +8,21 @@ impl Cluster<'_> {
     /// that host, or by one device for domains. What switches the host off stops all of them.
     pub fn are_guests_of_one_host(&self, nodes: &[&str]) -> bool {
         let mut hosts = nodes.iter().map(|node| self.hosts_of(node));
-        let Some(first) = hosts.next() else {
-            return false;
-        };
-        let others: Vec<_> = hosts.collect();
-        let mut first = first.iter();
-        first.any(|host| others.iter().all(|hosts| hosts.contains(host)))
+        let mut common = hosts.next().unwrap_or_default();
+        while !common.is_empty() {
+            match hosts.next() {
+                Some(other) => common.retain(|host| other.contains(host)),
+                None => return true,
+            }
+        }
+        false
     }
 
     /// What a node is a domain of: the hosts, or where the document does not name a device's host, the way to it. Devices
     /// that differ in nothing but their targets go the same way.
-    fn hosts_of(&self, node: &str) -> Vec<String> {
-        let devices = self.fence_devices().iter().filter(|device| {
-            device.known.is_some_and(|agent| agent.libvirt) && device.can_fence(node) == Some(true)
-        });
+    fn hosts_of(&self, node: &str) -> HashSet<String> {
+        let devices = self.devices_known_for(node);
+        let devices = devices.filter(|device| device.known.is_some_and(|agent| agent.libvirt));
         let host = devices.map(|device| {
             let endpoint = self.endpoint(device);
             endpoint.map_or_else(|| self.way_of(device), |endpoint| endpoint.host)

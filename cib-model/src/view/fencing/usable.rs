@@ -2,6 +2,8 @@
 
 use std::borrow::Cow;
 
+use smallvec::SmallVec;
+
 use super::{FenceDevice, Targets};
 use crate::hash::{HashMap, HashSet};
 use crate::view::Cluster;
@@ -11,20 +13,27 @@ use crate::view::nodes::any_case;
 #[derive(Debug, Default)]
 pub(crate) struct Usable<'c> {
     by_id: HashMap<&'c str, usize>,
-    by_target: HashMap<Cow<'c, str>, Vec<usize>>,
+    by_target: HashMap<Cow<'c, str>, SmallVec<[usize; 2]>>,
     against_any: Vec<usize>,
     /// Those of which only the agent can tell.
     unknown: Vec<usize>,
     stopped: HashSet<usize>,
+    /// The first of the agent `fence_watchdog`.
+    watchdog: Option<usize>,
 }
 
 impl<'c> Usable<'c> {
     pub(crate) fn new(cluster: &Cluster<'c>) -> Self {
         let mut usable = Self::default();
+        usable.by_id.reserve(cluster.devices.len());
+        usable.by_target.reserve(cluster.nodes.all().len());
         for (at, device) in cluster.devices.iter().enumerate() {
             usable.by_id.entry(device.id()).or_insert(at);
             if cluster.is_stopped(&device.resource).is_some() {
                 usable.stopped.insert(at);
+            }
+            if device.agent() == "fence_watchdog" {
+                usable.watchdog.get_or_insert(at);
             }
             match &device.targets {
                 Targets::Known(_) => {
@@ -66,6 +75,17 @@ impl<'c> Cluster<'c> {
     pub(super) fn devices_meant_for(&self, node: &str) -> Vec<&FenceDevice<'c>> {
         let unknown = self.usable.unknown.iter().copied();
         self.devices_at(self.usable.against(node).chain(unknown).collect())
+    }
+
+    /// The devices that can fence this node for sure, those that are told to stay stopped included.
+    pub(super) fn devices_known_for(&self, node: &str) -> impl Iterator<Item = &FenceDevice<'c>> {
+        let places = self.usable.against(node);
+        places.filter_map(|at| self.devices.get(at))
+    }
+
+    /// The device that limits watchdog fencing to its targets.
+    pub(super) fn watchdog_device(&self) -> Option<&FenceDevice<'c>> {
+        self.devices.get(self.usable.watchdog?)
     }
 
     /// The devices at these places, in the order of the document.

@@ -67,7 +67,6 @@ impl<'c> Cluster<'c> {
         });
         found.extend(failing.map(Weakness::StepFails));
         found.extend(self.only_runner(node, &working));
-        let is_onboard = |endpoint: &Endpoint<'c>| endpoint.through == Through::Board;
         found.extend(through(&is_onboard).map(Weakness::OnlyOnboard));
         found.extend(
             self.shared_endpoint(node, &working)
@@ -87,7 +86,7 @@ impl<'c> Cluster<'c> {
         if working.is_empty() || others.nth(1).is_none() {
             return None;
         }
-        let mut devices = working.iter().flatten().filter_map(|it| it.device);
+        let mut devices = working.iter().copied().flatten().filter_map(|it| it.device);
         let first = self.only_runner_beside(devices.next()?, node)?;
         devices
             .all(|device| {
@@ -157,7 +156,7 @@ impl<'c> Cluster<'c> {
 }
 
 /// Devices that together are one way: all of a level, or a single one where there is no topology.
-type Way<'s, 'v, 'c> = Vec<&'s StepDevice<'v, 'c>>;
+type Way<'s, 'v, 'c> = &'s [StepDevice<'v, 'c>];
 
 /// The ways that work or might, and stop the node; where there are none, those that only seem to.
 fn stopping<'s, 'v, 'c>(steps: &'s [FencingStep<'v, 'c>]) -> Vec<Way<'s, 'v, 'c>> {
@@ -173,12 +172,11 @@ fn stopping<'s, 'v, 'c>(steps: &'s [FencingStep<'v, 'c>]) -> Vec<Way<'s, 'v, 'c>
 fn working<'s, 'v: 's, 'c: 's>(
     steps: impl IntoIterator<Item = &'s FencingStep<'v, 'c>>,
 ) -> Vec<Way<'s, 'v, 'c>> {
-    let ways = steps.into_iter().flat_map(|step| -> Vec<Way<'s, 'v, 'c>> {
-        if step.level.is_some() {
-            vec![step.devices.iter().collect()]
-        } else {
-            step.devices.iter().map(|device| vec![device]).collect()
-        }
+    let ways = steps.into_iter().flat_map(|step| {
+        let together = step.level.map_or(1, |_| step.devices.len());
+        // A level without devices is a way too.
+        let empty = (together == 0).then_some(&step.devices[..]);
+        step.devices.chunks(together.max(1)).chain(empty)
     });
     ways.filter(|way| way.iter().all(|device| device.is_usable() != Some(false)))
         .collect()
@@ -189,7 +187,7 @@ fn only<'v, 'c>(
     working: &[Way<'_, 'v, 'c>],
     such: impl Fn(&StepDevice<'v, 'c>) -> bool,
 ) -> Option<&'v FenceDevice<'c>> {
-    let all = working.iter().flatten().all(|device| such(device));
+    let all = working.iter().copied().flatten().all(such);
     working.first()?.first()?.device.filter(|_| all)
 }
 
@@ -198,15 +196,21 @@ fn needed<'c>(
     working: &[Way<'_, '_, 'c>],
     such: &dyn Fn(&Endpoint<'c>) -> bool,
 ) -> Option<Endpoint<'c>> {
-    let of_way = |way: &Way<'_, '_, 'c>| {
+    let mut endpoints = working.iter().map(|way| {
         let mut endpoints = way.iter().filter_map(|device| device.endpoint.as_ref());
-        endpoints.find(|endpoint| such(endpoint)).cloned()
-    };
-    let first = working.first().and_then(of_way)?;
-    working
-        .iter()
-        .all(|way| of_way(way).is_some())
-        .then_some(first)
+        endpoints.find(|endpoint| such(endpoint))
+    });
+    let first = endpoints.next()??;
+    endpoints.all(|it| it.is_some()).then(|| first.clone())
+}
+
+fn is_onboard(endpoint: &Endpoint<'_>) -> bool {
+    endpoint.through == Through::Board
+}
+
+/// The board of [`Weakness::OnlyOnboard`].
+pub(super) fn only_board<'c>(steps: &[FencingStep<'_, 'c>]) -> Option<Endpoint<'c>> {
+    needed(&stopping(steps), &is_onboard)
 }
 
 /// The first device of each level that keeps it from working: one that cannot be used, else one that only pretends.

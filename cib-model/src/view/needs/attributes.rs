@@ -1,8 +1,42 @@
 //! Node attributes that no node has, and what follows for the rules that ask for them.
 
+use std::collections::BTreeSet;
+
 use crate::attributes::{Condition, Rule};
 use crate::facts;
+use crate::hash::HashSet;
 use crate::view::{Cluster, ClusterNode};
+
+/// The node attributes that resources may set.
+#[derive(Debug, Default)]
+pub(in crate::view) struct SetAttributes {
+    names: HashSet<String>,
+    beginnings: BTreeSet<String>,
+    /// The ids of all primitives.
+    ids: HashSet<String>,
+    id_lengths: BTreeSet<usize>,
+}
+
+impl SetAttributes {
+    fn new(cluster: &Cluster<'_>) -> Self {
+        let mut set = Self::default();
+        for primitive in cluster.primitives() {
+            if !primitive.id().is_empty() {
+                set.ids.insert(primitive.id().to_owned());
+                set.id_lengths.insert(primitive.id().len());
+            }
+            let needs = facts::agent_needs(&primitive.agent_name());
+            let sets = needs.into_iter().flat_map(|it| it.sets);
+            for (name, _) in sets.flat_map(|pieces| cluster.texts_of(primitive, pieces)) {
+                match name.strip_suffix('*') {
+                    Some(beginning) => set.beginnings.insert(beginning.to_owned()),
+                    None => set.names.insert(name),
+                };
+            }
+        }
+        set
+    }
+}
 
 impl<'c> Cluster<'c> {
     /// Whether a node attribute is missing for sure: nodes were online when the document was written, none had it, and no
@@ -28,17 +62,14 @@ impl<'c> Cluster<'c> {
     /// Whether a resource may set a node attribute of that name: those that agents keep for themselves have the name of the
     /// resource in theirs.
     fn sets_attribute(&self, name: &str) -> bool {
-        self.primitives().iter().any(|primitive| {
-            let needs = facts::agent_needs(&primitive.agent_name());
-            let sets = needs.into_iter().flat_map(|it| it.sets);
-            let mut names = sets.flat_map(|pieces| self.texts_of(primitive, pieces));
-            let is_own = !primitive.id().is_empty() && name.contains(primitive.id());
-            is_own
-                || names.any(|(set, _)| match set.strip_suffix('*') {
-                    Some(beginning) => name.starts_with(beginning),
-                    None => name == set,
-                })
-        })
+        let set = self.set_attributes.get_or_init(|| SetAttributes::new(self));
+        let has_id = |length: &usize| {
+            let mut parts = (0..name.len()).filter_map(|start| name.get(start..start + length));
+            parts.any(|part| set.ids.contains(part))
+        };
+        set.names.contains(name)
+            || set.beginnings.iter().any(|it| name.starts_with(it))
+            || set.id_lengths.iter().any(has_id)
     }
 
     /// Whether a rule holds on a node that does not have an attribute. None where only the running cluster can tell.

@@ -1,6 +1,6 @@
 //! What is over before a resource starts or stops: what orders, groups and clones say, through any chain.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 
 use super::MOST_STEPS;
 use crate::hash::{HashMap, HashSet};
@@ -62,6 +62,23 @@ impl<'v, 'c> Earlier<'v, 'c> {
     /// Whether an action is over before another one begins, if both are to be done; with `always`, only by orders that are
     /// mandatory. None where that is very far to see.
     pub(super) fn is_before(&self, first: Step, then: Step, always: bool) -> Option<bool> {
+        let over = self.over_before(then, Some(first), always)?;
+        Some(over.contains(&first))
+    }
+
+    /// The places of the resources of which some action is over before this one starts. None where that is very far to see.
+    pub(super) fn resources_before(&self, then: &ClusterResource<'c>) -> Option<BTreeSet<usize>> {
+        let over = self.over_before((then.at, OrderAction::Start), None, false)?;
+        Some(over.into_iter().map(|(at, _)| at).collect())
+    }
+
+    /// The actions that are over before one begins; only as far as one that is searched.
+    fn over_before(
+        &self,
+        then: Step,
+        searched: Option<Step>,
+        always: bool,
+    ) -> Option<HashSet<Step>> {
         let mut search = Search::default();
         search.look_at(then);
         while let Some((at, action)) = search.queue.pop_front() {
@@ -85,14 +102,14 @@ impl<'v, 'c> Earlier<'v, 'c> {
                 let first = first.map(|it| (it.resource.at, it.action));
                 self.add(first, &mut search);
             }
-            if search.over.contains(&first) {
-                return Some(true);
+            if searched.is_some_and(|it| search.over.contains(&it)) {
+                break;
             }
             if search.seen.len() > MOST_STEPS {
                 return None;
             }
         }
-        Some(false)
+        Some(search.over)
     }
 
     /// Keeps actions that are over, with those of all that is in their resources.

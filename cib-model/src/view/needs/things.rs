@@ -184,17 +184,20 @@ fn parts_of<'t>(piece: &Piece, value: &'t str) -> Vec<&'t str> {
 
 /// All that resources provide, by what and which it is.
 pub(super) struct Supplies<'s, 'v, 'c> {
-    by_value: HashMap<(&'static str, &'s str), Vec<&'s Supply<'v, 'c>>>,
+    by_value: HashMap<&'static str, HashMap<&'s str, Vec<&'s Supply<'v, 'c>>>>,
     /// The devices of DRBD that may be meant by a number.
     of_drbd: Vec<&'s Supply<'v, 'c>>,
 }
 
 impl<'s, 'v, 'c> Supplies<'s, 'v, 'c> {
     pub(super) fn new(supplies: &'s [Supply<'v, 'c>], wishes: &[Wish<'v, 'c>]) -> Self {
-        let mut by_value: HashMap<_, Vec<_>> = HashMap::default();
+        let mut by_value: HashMap<_, HashMap<_, Vec<_>>> = HashMap::default();
         for supply in supplies {
-            let key = (supply.thing.name, supply.value.as_str());
-            by_value.entry(key).or_default().push(supply);
+            let of_thing = by_value.entry(supply.thing.name).or_default();
+            of_thing
+                .entry(supply.value.as_str())
+                .or_default()
+                .push(supply);
         }
         Self {
             by_value,
@@ -202,26 +205,38 @@ impl<'s, 'v, 'c> Supplies<'s, 'v, 'c> {
         }
     }
 
-    /// Who provides what is needed: of folders in folders the innermost.
-    pub(super) fn givers(&self, wish: &Wish<'v, 'c>) -> Vec<&'s Supply<'v, 'c>> {
+    /// Who provides what is needed: of folders in folders the innermost. In the order of the document.
+    pub(super) fn givers(&self, wish: &Wish<'v, 'c>) -> &[&'s Supply<'v, 'c>] {
         let of = |value: &str| {
-            let givers = self.by_value.get(&(wish.thing.name, value));
+            let givers = self
+                .by_value
+                .get(wish.thing.name)
+                .and_then(|it| it.get(value));
             let givers = givers.map_or(&[][..], Vec::as_slice);
             // Who mounts something on a folder does not need what is mounted there as well.
-            let is_own = givers.iter().any(|it| it.giver.is(wish.taker));
-            if is_own { Vec::new() } else { givers.to_vec() }
+            let is_own = !given_by(givers, wish.taker.at).is_empty();
+            if is_own { &[] } else { givers }
         };
         if !wish.thing.nested {
             return of(&wish.value);
         }
         if paths::is_numbered_drbd(&wish.value) {
-            return self.of_drbd.clone();
+            return &self.of_drbd;
         }
         let volume = paths::logical_volume(&wish.value);
         let names = std::iter::once(wish.value.as_str()).chain(volume.as_deref());
         let mut givers = names.flat_map(paths::folders).map(of);
         givers.find(|it| !it.is_empty()).unwrap_or_default()
     }
+}
+
+/// Of supplies in the order of the document, those of the resource at that place.
+pub(super) fn given_by<'l, 's, 'v, 'c>(
+    supplies: &'l [&'s Supply<'v, 'c>],
+    at: usize,
+) -> &'l [&'s Supply<'v, 'c>] {
+    let start = supplies.partition_point(|it| it.giver.at < at);
+    &supplies[start..supplies.partition_point(|it| it.giver.at <= at)]
 }
 
 /// The devices of DRBD that may be meant by a number. None where some of the numbers are for devices from outside the

@@ -1,10 +1,9 @@
 //! `drbd-on-any-node`: a DRBD clone is allowed on more nodes than it has instances
 
 use std::cell::LazyCell;
+use std::collections::HashSet;
 
-use cib_model::{
-    Boolean, Cluster, ClusterNode, ClusterResource, ColocatedPair, NodeKind, Scalar as _,
-};
+use cib_model::{Boolean, Cluster, ClusterNode, Scalar as _};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
@@ -79,7 +78,12 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.knows_constraints() {
         return;
     }
-    let colocations = LazyCell::new(|| cluster.colocations());
+    let placed_otherwise = LazyCell::new(|| placed_otherwise(cluster));
+    let members = LazyCell::new(|| {
+        let mut members = cluster.members().unwrap_or_default();
+        members.retain(|node| !is_in_standby(cluster, node));
+        members
+    });
     for clone in cluster.resources().iter().filter(|it| it.is_clone()) {
         let Some((instances, setting)) = cluster.clone_number(clone, "clone-max") else {
             continue;
@@ -89,20 +93,13 @@ fn check(cx: &mut Context<'_>) {
         let Some(drbd) = within.find(|it| it.is_agent("ocf", Some("linbit"), "drbd")) else {
             continue;
         };
-        let nodes = cluster.nodes().unwrap_or_default().iter();
-        let allowed = nodes.filter(|node| {
-            node.kind == NodeKind::Member
-                && !is_in_standby(cluster, node)
-                && cluster.placement(drbd, node).is_allowed() == Some(true)
-        });
+        let allowed = members
+            .iter()
+            .filter(|node| cluster.placement(drbd, node).is_allowed() == Some(true));
         let allowed = allowed.count();
         let is_limited = i64::try_from(allowed).is_ok_and(|nodes| nodes <= instances);
         // A single instance is meant to move: a stacked resource, or one with a floating address.
-        if instances < 2
-            || is_limited
-            || is_placed_by_member(cluster, clone)
-            || follows_another(cluster, clone, &colocations)
-        {
+        if instances < 2 || is_limited || placed_otherwise.contains(&clone.number()) {
             continue;
         }
         let message = format!(
@@ -122,23 +119,18 @@ fn is_in_standby(cluster: &Cluster<'_>, node: &ClusterNode<'_>) -> bool {
     standby.is_some_and(|it| it.conditional || Boolean::read(it.value.as_str()) == Ok(true))
 }
 
-/// Whether a location constraint names what is in the clone. Pacemaker applies it to the whole clone as soon as a node
-/// has a history of the resource (tried with `crm_simulate`).
-fn is_placed_by_member(cluster: &Cluster<'_>, clone: &ClusterResource<'_>) -> bool {
-    let names = cluster.cib.named_by_constraints();
-    names.iter().any(|named| {
-        let resource = cluster.resource(named.name.as_str());
-        let is_member = |it| cluster.is_instance(it) && cluster.outermost(it).is(clone);
-        named.tag == "rsc_location" && resource.is_some_and(is_member)
-    })
-}
-
-/// Whether a colocation places the clone by another resource, which may keep it off nodes.
-fn follows_another(
-    cluster: &Cluster<'_>,
-    clone: &ClusterResource<'_>,
-    colocations: &[ColocatedPair<'_, '_>],
-) -> bool {
-    let mut dependents = colocations.iter().map(|pair| pair.dependent.resource);
-    dependents.any(|it| cluster.outermost(it).is(clone))
+/// The outermost resources that may be kept off nodes in other ways: a colocation places them by another resource, or a location
+/// constraint names what is in them. Pacemaker applies that to the whole clone as soon as a node has a history of the resource
+/// (tried with `crm_simulate`).
+fn placed_otherwise(cluster: &Cluster<'_>) -> HashSet<usize> {
+    let names = cluster.cib.named_by_constraints().into_iter();
+    let located = names.filter(|named| named.tag == "rsc_location");
+    let located = located.filter_map(|named| cluster.resource(named.name.as_str()));
+    let members = located.filter(|it| cluster.is_instance(it));
+    let dependents = cluster
+        .colocations()
+        .into_iter()
+        .map(|pair| pair.dependent.resource);
+    let placed = members.chain(dependents);
+    placed.map(|it| cluster.outermost(it).number()).collect()
 }

@@ -1,9 +1,11 @@
 //! `resource-left-behind`: a resource runs nowhere, because what it must run with is on a node that it may not use
 
+use std::cell::OnceCell;
+
 use cib_model::drill::{Event, Placement};
 use cib_model::{Attr, Cluster, ClusterNode, ClusterResource, ColocatedPair};
 
-use crate::drilled::{after, drill, is_certain, nodes_of};
+use crate::drilled::{after, drill, is_affordable, is_certain, nodes_of};
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
@@ -82,6 +84,9 @@ pub(crate) static RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
+    if !is_affordable(cx) {
+        return;
+    }
     let pairs = cluster.colocations().into_iter();
     // Only a ban leaves something behind, and only where both could run on some node.
     let pairs = pairs.filter(|pair| pair.is_together() && is_limited(cluster, pair));
@@ -93,23 +98,25 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
     let returns = members.iter().map(|node| Event::NodeReturns(&node.name));
-    let events: Vec<_> = std::iter::once(Event::Start).chain(returns).collect();
+    let events = std::iter::once(Event::Start).chain(returns);
+    // Each is played once at most.
+    let events: Vec<_> = events.map(|event| (event, OnceCell::new())).collect();
     for pair in pairs {
         let dependent = cluster.first_primitive(pair.dependent.resource);
         let primary = cluster.first_primitive(pair.primary.resource);
         let (Some(dependent), Some(primary)) = (dependent, primary) else {
             continue;
         };
-        let left = events.iter().find_map(|event| {
-            let after = after(&drill, event)?;
+        let left = events.iter().find_map(|(event, known)| {
+            let after = known.get_or_init(|| after(&drill, event)).as_ref()?;
             let is_stopped = |it: &Placement<'_>| nodes_of(it, dependent.id()).is_empty();
-            let places = nodes_of(&after, primary.id());
+            let places = nodes_of(after, primary.id());
             let (node, role) = *places.first()?;
             // Any instance of a clone would do.
             let alike = places.iter().filter(|(_, other)| *other == role);
             let mut nodes = alike.filter_map(|(node, _)| cluster.node(node));
             let is_banned = nodes.all(|it| cluster.placement(dependent, it).is_banned());
-            (is_stopped(&after) && is_banned && is_certain(&drill, event, is_stopped))
+            (is_stopped(after) && is_banned && is_certain(&drill, event, is_stopped))
                 .then_some((event, node))
         });
         if let Some((event, node)) = left {

@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use cib_model::facts::{FenceAction, FenceAgent};
-use cib_model::{Cluster, Endpoint, FenceDevice, Target, Targets};
+use cib_model::{Cluster, Endpoint, FenceDevice, Target, Targets, host_name};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
@@ -58,7 +58,8 @@ fn check(cx: &mut Context<'_>) {
     if cluster.nodes().is_some_and(|nodes| nodes.len() < 2) {
         return;
     }
-    let mut seen: HashMap<String, Vec<(Endpoint<'_>, Target<'_>)>> = HashMap::new();
+    let mut seen: HashMap<String, Vec<(Endpoint<'_>, Target<'_>)>> =
+        HashMap::with_capacity(cluster.fence_devices().len());
     for device in cluster.fence_devices() {
         if !switches_one_machine(cluster, device) {
             continue;
@@ -82,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
         let seen = seen.or_insert_with(|| Vec::with_capacity(1));
         let taken = seen.iter().find(|(other, taken)| {
             other.is_same_as(&endpoint)
-                && host(taken.name) != host(target.name)
+                && host_name(taken.name) != host_name(target.name)
                 && !cluster.are_guests_of_one_host(&[taken.name, target.name])
         });
         if let Some((other, taken)) = taken {
@@ -101,7 +102,12 @@ fn check(cx: &mut Context<'_>) {
                     )),
             );
         }
-        seen.push((endpoint, target));
+        let is_known = |(other, taken): &(Endpoint<'_>, Target<'_>)| {
+            other.is_same_as(&endpoint) && taken.name == target.name
+        };
+        if !seen.iter().any(is_known) {
+            seen.push((endpoint, target));
+        }
     }
 }
 
@@ -144,16 +150,10 @@ fn machines<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Vec<Target<'
     if device.known_targets().len() == 1 {
         return nodes.collect();
     }
-    let mut hosts = HashSet::new();
+    let mut hosts = HashSet::with_capacity(device.known_targets().len());
     nodes
-        .filter(|target| hosts.insert(host(target.name)))
+        .filter(|target| hosts.insert(host_name(target.name)))
         .collect()
-}
-
-/// The name of a machine without its domain.
-fn host(name: &str) -> String {
-    let host = name.split('.').next().unwrap_or_default();
-    host.to_ascii_lowercase()
 }
 
 /// Whether the fencer asks the board for the status of the node: the board reports one for any name.

@@ -1,6 +1,9 @@
 //! `fence-device-stops-nothing`: a fence device does not stop its target, but counts as fencing
 
-use cib_model::{FenceDevice, Weakness};
+use std::cell::LazyCell;
+use std::collections::HashSet;
+
+use cib_model::{Cluster, FenceDevice, Weakness};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
@@ -65,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.fence_devices().iter().any(stops_nothing) {
         return;
     }
-    let lonely = only_ways(cx);
+    let lonely = LazyCell::new(|| only_ways(cluster));
     for device in cluster.fence_devices() {
         let Some(agent) = device.known.filter(|agent| agent.heuristic) else {
             continue;
@@ -79,7 +82,7 @@ fn check(cx: &mut Context<'_>) {
             format!(
                 "the fence device {id} does not stop its target, but the success of its agent {name} counts as fencing"
             )
-        } else if lonely.contains(&device.id()) {
+        } else if lonely.contains(device.id()) {
             format!(
                 "{id} is the only fence device of a node, but its agent {name} does not stop nodes"
             )
@@ -93,9 +96,9 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// The devices that stop nothing, although a node has no other device.
-fn only_ways<'c>(cx: &Context<'c>) -> Vec<&'c str> {
-    let nodes = cx.fencing();
-    let weaknesses = nodes.iter().flat_map(|node| &node.weaknesses);
+fn only_ways<'c>(cluster: &Cluster<'c>) -> HashSet<&'c str> {
+    let nodes = cluster.fencing().into_iter().flatten();
+    let weaknesses = nodes.flat_map(|node| node.weaknesses);
     let devices = weaknesses.filter_map(|weakness| match weakness {
         Weakness::FencesNothing(device) => Some(device.id()),
         _ => None,

@@ -1,7 +1,9 @@
 //! `fence-plug-shared`: two nodes have the same plug
 
+use std::collections::HashMap;
+
 use cib_model::facts::{FenceAgent, Through};
-use cib_model::{Cluster, Endpoint, FenceDevice, Plug};
+use cib_model::{Cluster, FenceDevice, Plug, host_name};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
@@ -46,29 +48,37 @@ pub(crate) static RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let mut seen: Vec<(Switch<'_>, Plug<'_>)> = Vec::new();
+    // The plugs on each outlet of each switch.
+    let mut seen: HashMap<_, Vec<(usize, Plug<'_>)>> = HashMap::new();
+    let mut numbers = 0..;
     for device in cluster.fence_devices() {
         let switches =
             |agent: &FenceAgent| !agent.is_onboard() && !agent.storage && !agent.heuristic;
         if !device.known.is_none_or(switches) {
             continue;
         }
-        let switch = Switch {
-            device: device.id(),
-            endpoint: cluster.endpoint(device),
-            account: account(cluster, device),
-        };
+        let switches = switches_of(cluster, device);
         for plug in cluster.plugs(device) {
             if cluster.nodes().is_some() && cluster.node(plug.node).is_none() {
                 continue;
             }
-            let earlier = seen.iter().find(|(other, taken)| {
-                switch.is_same_as(other)
-                    && overlap(&plug, taken)
-                    && !is_same_node(plug.node, taken.node)
-                    && !is_of_their_host(cluster, device, [plug.node, taken.node])
+            let number = numbers.next().unwrap_or_default();
+            let outlets = switches.iter().flat_map(|switch| {
+                let outlets = plug.name.split(',');
+                outlets.map(move |outlet| (switch.clone(), outlet))
             });
-            if let Some((_, taken)) = earlier {
+            let earlier = outlets.filter_map(|outlet| {
+                let plugs = seen.entry(outlet).or_default();
+                let of_other_node = plugs.iter().copied().find(|(_, taken)| {
+                    host_name(plug.node) != host_name(taken.node)
+                        && !is_of_their_host(cluster, device, [plug.node, taken.node])
+                });
+                if plugs.iter().all(|(_, taken)| taken.node != plug.node) {
+                    plugs.push((number, plug));
+                }
+                of_other_node
+            });
+            if let Some((_, taken)) = earlier.min_by_key(|(number, _)| *number) {
                 let (node, other) = (shown(plug.node), shown(taken.node));
                 let message = format!(
                     "the nodes {other} and {node} share the plug {}: fencing one can stop the other",
@@ -80,7 +90,6 @@ fn check(cx: &mut Context<'_>) {
                         .help("give each node its own plug"),
                 );
             }
-            seen.push((switch.clone(), plug));
         }
     }
 }
@@ -108,42 +117,25 @@ fn account<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Vec<(&
     Some(account)
 }
 
-/// Whether two names belong to one node: many users list it with and without its domain.
-fn is_same_node(one: &str, other: &str) -> bool {
-    let host = |name: &str| {
-        name.split('.')
-            .next()
-            .unwrap_or_default()
-            .to_ascii_lowercase()
-    };
-    host(one) == host(other)
-}
-
-/// Whether two plugs have an outlet in common: several are separated by commas.
-fn overlap(one: &Plug<'_>, other: &Plug<'_>) -> bool {
-    one.name
-        .split(',')
-        .any(|outlet| other.name.split(',').any(|taken| taken == outlet))
-}
-
-/// The host or account to which the plugs of a device belong.
-#[derive(Clone)]
-struct Switch<'c> {
-    device: &'c str,
-    endpoint: Option<Endpoint<'c>>,
+/// What the plugs of a device belong to.
+#[derive(Clone, PartialEq, Eq, Hash)]
+enum Switch<'c> {
+    Device(&'c str),
+    Endpoint(Through, String),
     /// For a cloud, all parameters except the plug: if they are equal, the account and the region are the same.
-    account: Option<Vec<(&'c str, &'c str)>>,
+    Account(Vec<(&'c str, &'c str)>),
 }
 
-impl Switch<'_> {
-    fn is_same_as(&self, other: &Self) -> bool {
-        let by_endpoint = match (&self.endpoint, &other.endpoint) {
-            // In a cloud the endpoint is a region, and two accounts may have machines there.
-            (Some(own), Some(other)) => own.through != Through::Cloud && own.is_same_as(other),
-            _ => false,
-        };
-        self.device == other.device
-            || by_endpoint
-            || (self.account.is_some() && self.account == other.account)
-    }
+fn switches_of<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Vec<Switch<'c>> {
+    // In a cloud the endpoint is a region, and two accounts may have machines there.
+    let endpoint = cluster
+        .endpoint(device)
+        .filter(|it| it.through != Through::Cloud);
+    let endpoint = endpoint.map(|it| Switch::Endpoint(it.through, it.host));
+    let account = account(cluster, device).map(Switch::Account);
+    let own = Switch::Device(device.id());
+    [Some(own), endpoint, account]
+        .into_iter()
+        .flatten()
+        .collect()
 }

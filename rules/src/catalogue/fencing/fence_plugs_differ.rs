@@ -1,6 +1,8 @@
 //! `fence-plugs-differ`: two fence devices name different domains for one node
 
-use cib_model::{Endpoint, Plug};
+use std::collections::HashMap;
+
+use cib_model::Plug;
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
@@ -53,7 +55,8 @@ pub(crate) static RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let mut seen: Vec<(Endpoint<'_>, Plug<'_>, &str)> = Vec::new();
+    // The plugs of each node at each hypervisor, with their devices.
+    let mut seen: HashMap<_, Vec<(Plug<'_>, &str)>> = HashMap::new();
     for device in cluster.fence_devices() {
         let is_libvirt = device.known.is_some_and(|agent| agent.libvirt);
         let Some(endpoint) = cluster.endpoint(device).filter(|_| is_libvirt) else {
@@ -62,12 +65,11 @@ fn check(cx: &mut Context<'_>) {
         // Only the host knows the name for a UUID or a number.
         let plugs = cluster.plugs(device).into_iter();
         for plug in plugs.filter(|plug| !is_uuid(plug.name) && plug.name.parse::<u64>().is_err()) {
-            let earlier = seen.iter().find(|(other, taken, _)| {
-                other.is_same_as(&endpoint)
-                    && taken.node.eq_ignore_ascii_case(plug.node)
-                    && taken.name != plug.name
-            });
-            if let Some((_, taken, other)) = earlier {
+            let node = plug.node.to_ascii_lowercase();
+            let seen = seen
+                .entry((endpoint.through, endpoint.host.clone(), node))
+                .or_default();
+            if let Some((taken, other)) = seen.iter().find(|(taken, _)| taken.name != plug.name) {
                 let (node, name) = (shown(plug.node), shown(plug.name));
                 let message = format!(
                     "{} fences the node {node} as the domain {name}, but {} as {}: one of them stops another machine",
@@ -81,7 +83,10 @@ fn check(cx: &mut Context<'_>) {
                         .help(format!("write the domain of {node} in both devices")),
                 );
             }
-            seen.push((endpoint.clone(), plug, device.id()));
+            // Every name differs from one of two.
+            if seen.len() < 2 && seen.iter().all(|(taken, _)| taken.name != plug.name) {
+                seen.push((plug, device.id()));
+            }
         }
     }
 }

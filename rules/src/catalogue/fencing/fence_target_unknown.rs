@@ -7,6 +7,7 @@ use cib_model::{Change, Cluster, FenceDevice, HostEntry, Span, Values, nearest};
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
+use crate::suggestions::Suggestions;
 
 pub(crate) static RULE: Rule = Rule {
     id: "fence-target-unknown",
@@ -60,6 +61,7 @@ fn check(cx: &mut Context<'_>) {
         .filter(|(_, _, entries)| entries.iter().any(HostEntry::is_cut))
         .map(|(device, _, _)| device.id())
         .collect();
+    let mut suggestions = Suggestions::new();
     for device in cluster.fence_devices() {
         for target in device.known_targets() {
             // Commas between the entries of a map, quotation marks around it and blanks beside a colon have their own
@@ -72,10 +74,11 @@ fn check(cx: &mut Context<'_>) {
             let (id, name) = (shown(device.id()), shown(target.name));
             let message =
                 format!("the target {name} of the fence device {id} is not a cluster node");
-            let namesake = nodes.iter().find(|node| node.is_namesake(target.name));
-            let meant = namesake
-                .map(|node| node.name.as_ref())
-                .or_else(|| nearest(target.name, nodes.iter().map(|node| node.name.as_ref())));
+            let meant = suggestions.find(|| {
+                let namesake = nodes.iter().find(|node| node.is_namesake(target.name));
+                let near = || nearest(target.name, nodes.iter().map(|node| node.name.as_ref()));
+                namesake.map(|node| node.name.as_ref()).or_else(near)
+            });
             let help = match meant {
                 Some(meant) => format!("did you mean {}?", shown(meant)),
                 None => "write the target as in `<node uname=\"...\">`, or remove it".to_owned(),
@@ -83,10 +86,10 @@ fn check(cx: &mut Context<'_>) {
             let finding = Finding::of_device(device, target.span, message).help(help);
             // A command sets the whole list, which has to be right then.
             let mut unknown = device.known_targets().iter();
-            let is_only =
-                unknown.all(|it| it.span == target.span || cluster.node(it.name).is_some());
             let change = meant
-                .filter(|_| is_only)
+                .filter(|_| {
+                    unknown.all(|it| it.span == target.span || cluster.node(it.name).is_some())
+                })
                 .and_then(|meant| corrected(cluster, device, target.span, meant));
             cx.report(change.into_iter().fold(finding, Finding::change));
         }

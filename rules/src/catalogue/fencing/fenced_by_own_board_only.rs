@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use cib_model::{Verdict, Weakness};
+use cib_model::facts::FenceAgent;
 
 use crate::alone::is_alone;
 use crate::finding::{Finding, Subject, shown};
@@ -58,23 +58,15 @@ pub(crate) static RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    if is_alone(cx) {
+    let mut agents = cluster.fence_devices().iter().filter_map(|it| it.known);
+    if !agents.any(FenceAgent::is_onboard) || is_alone(cx) {
         return;
     }
-    let nodes = cx.fencing();
-    let onboard = nodes
-        .iter()
-        .filter(|node| {
-            node.verdict == Verdict::Covered && !cluster.is_fenced_by_watchdog(&node.node)
-        })
-        .filter_map(|node| {
-            let board = node.weaknesses.iter().find_map(|weakness| match weakness {
-                Weakness::OnlyOnboard(endpoint) => Some(endpoint),
-                _ => None,
-            })?;
-            Some((node.node.name.as_ref(), board))
-        });
-    let onboard: Vec<_> = onboard.collect();
+    let nodes = cluster.nodes().unwrap_or_default().iter();
+    let onboard: Vec<_> = nodes
+        .filter(|node| !cluster.is_fenced_by_watchdog(node))
+        .filter_map(|node| Some((node.name.as_ref(), cluster.only_board_of(node)?)))
+        .collect();
     // A board that is said to fence several nodes is not in each of them: `fence-board-shared` reports it.
     let mut nodes_of: BTreeMap<&str, usize> = BTreeMap::new();
     for (_, board) in &onboard {

@@ -7,6 +7,7 @@ use cib_model::{
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
+use crate::suggestions::Suggestions;
 
 pub(crate) static RULE: Rule = Rule {
     id: "node-without-fencing",
@@ -59,6 +60,7 @@ fn check(cx: &mut Context<'_>) {
     if cluster.fencing_enabled() != Some(true) || cluster.fence_devices().is_empty() {
         return;
     }
+    let mut suggestions = Suggestions::new();
     for node in cluster.nodes().unwrap_or_default() {
         let needs_none = matches!(node.kind, NodeKind::Guest | NodeKind::Leftover);
         if needs_none || cluster.is_fenced_by_watchdog(node) {
@@ -70,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
         let finding = if has_levels {
             without_level(cluster, node)
         } else {
-            without_device(cluster, node)
+            without_device(cluster, node, &mut suggestions)
         };
         if let Some(finding) = finding {
             cx.report(finding);
@@ -79,7 +81,11 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// A node without fencing levels that no device has as a target.
-fn without_device(cluster: &Cluster<'_>, node: &ClusterNode<'_>) -> Option<Finding> {
+fn without_device(
+    cluster: &Cluster<'_>,
+    node: &ClusterNode<'_>,
+    suggestions: &mut Suggestions,
+) -> Option<Finding> {
     if !cluster.devices_for(&node.name)?.is_empty() {
         return None;
     }
@@ -91,7 +97,7 @@ fn without_device(cluster: &Cluster<'_>, node: &ClusterNode<'_>) -> Option<Findi
         .help(format!(
             "add {name} to the targets of a device that can stop it"
         ));
-    if let Some((device, target)) = namesake(cluster, node) {
+    if let Some((device, target)) = suggestions.find(|| namesake(cluster, node)) {
         let words = format!("{} has a target with a similar name", shown(device.id()));
         finding = finding.related(target.span, words);
     }

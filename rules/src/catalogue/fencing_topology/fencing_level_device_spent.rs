@@ -63,7 +63,13 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
     let mut seen = HashSet::new();
-    for fencing in cx.fencing().iter() {
+    let nodes = cluster.nodes().unwrap_or_default().iter();
+    let has_later_level =
+        |node: &&ClusterNode<'_>| cluster.levels_for(node).is_some_and(|it| it.len() > 1);
+    for fencing in nodes
+        .filter(has_later_level)
+        .map(|node| cluster.fencing_of(node))
+    {
         let mut used: HashMap<(&str, bool), Span> = HashMap::new();
         for step in fencing.steps.iter().filter(|step| step.level.is_some()) {
             let together = action == FenceAction::Off || step.devices.len() > 1;

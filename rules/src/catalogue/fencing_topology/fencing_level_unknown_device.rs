@@ -1,10 +1,14 @@
 //! `fencing-level-unknown-device`: a fencing level needs a device that does not exist
 
-use cib_model::{Attr, FenceDevice, WATCHDOG, nearest};
+use std::cell::LazyCell;
+use std::collections::HashSet;
+
+use cib_model::{Attr, FenceDevice, ResolvedPrimitive, WATCHDOG, nearest};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
+use crate::suggestions::Suggestions;
 
 pub(crate) static RULE: Rule = Rule {
     id: "fencing-level-unknown-device",
@@ -67,14 +71,21 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.knows_resources() {
         return;
     }
+    let mut suggestions = Suggestions::new();
+    let primitives = LazyCell::new(|| -> HashSet<_> {
+        cluster
+            .primitives()
+            .iter()
+            .map(ResolvedPrimitive::id)
+            .collect()
+    });
     for level in cluster.cib.fencing_levels() {
         for (name, span) in level.device_names() {
             let is_watchdog = name == WATCHDOG && cluster.has_watchdog_fencing();
             if is_watchdog || cluster.fence_device(name).is_some() {
                 continue;
             }
-            let mut resources = cluster.primitives().iter();
-            let what = if resources.any(|resource| resource.id() == name) {
+            let what = if primitives.contains(name) {
                 "which is not a fence device"
             } else if name == WATCHDOG {
                 "but watchdog fencing is not enabled"
@@ -88,7 +99,7 @@ fn check(cx: &mut Context<'_>) {
                 shown(name)
             );
             let names = cluster.fence_devices().iter().map(FenceDevice::id);
-            let help = match nearest(name, names) {
+            let help = match suggestions.find(|| nearest(name, names)) {
                 Some(meant) => format!("did you mean {}?", shown(meant)),
                 None => "write the id of a primitive of class `stonith`".to_owned(),
             };

@@ -5,6 +5,7 @@ use cib_model::{Attr, FencingLevel, nearest};
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
+use crate::suggestions::Suggestions;
 
 pub(crate) static RULE: Rule = Rule {
     id: "fencing-level-unknown-target",
@@ -49,6 +50,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(nodes) = cluster.nodes() else {
         return;
     };
+    let mut suggestions = Suggestions::new();
     for level in cluster.cib.fencing_levels() {
         let Some((place, words)) = target(level) else {
             continue;
@@ -68,7 +70,7 @@ fn check(cx: &mut Context<'_>) {
         let subject = Subject::new("fencing-level", id);
         let names = nodes.iter().map(|node| node.name.as_ref());
         let written = level.target.as_ref();
-        let help = match written.and_then(|target| nearest(target.as_str(), names)) {
+        let help = match written.and_then(|it| suggestions.find(|| nearest(it.as_str(), names))) {
             Some(meant) => format!("did you mean {}?", shown(meant)),
             None => {
                 "write the name of a node, or a pattern or attribute that matches one".to_owned()

@@ -3,6 +3,7 @@
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
+use crate::suggestions::Suggestions;
 use cib_model::{Attr, Change, Expression, Rule as Conditions, facts, nearest};
 
 pub(crate) static RULE: Rule = Rule {
@@ -52,15 +53,12 @@ pub(crate) static RULE: Rule = Rule {
     check,
 };
 
-/// How many unknown names get a suggestion: each is compared with all nodes.
-const SLIPS: usize = 100;
-
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let Some(nodes) = cluster.nodes() else {
         return;
     };
-    let mut slips = 0..SLIPS;
+    let mut suggestions = Suggestions::new();
     for location in cluster.cib.locations() {
         let id = location.id.as_ref().map_or("", Attr::as_str);
         // Another rule reports constraints that remain from a move or ban.
@@ -80,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
             }
             let namesake = || nodes.iter().find(|node| node.is_namesake(name.as_str()));
             let near = || nearest(name.as_str(), nodes.iter().map(|node| node.name.as_ref()));
-            let meant = slips.next().and_then(|_| {
+            let meant = suggestions.find(|| {
                 let namesake = namesake().map(|node| node.name.as_ref());
                 namesake.or_else(near)
             });

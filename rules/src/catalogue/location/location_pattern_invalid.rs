@@ -3,7 +3,7 @@
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
-use cib_model::{Attr, PatternMatch};
+use cib_model::{Attr, pattern_refusal};
 
 pub(crate) static RULE: Rule = Rule {
     id: "location-pattern-invalid",
@@ -58,7 +58,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(pattern) = &location.rsc_pattern else {
             continue;
         };
-        let PatternMatch::Refused(why) = cluster.match_pattern(pattern.as_str()) else {
+        let Some(why) = pattern_refusal(pattern.as_str()) else {
             continue;
         };
         let id = location.id.as_ref().map_or("", Attr::as_str);

@@ -1,5 +1,7 @@
 //! `replication-stopped-too-early`: SAP enqueue replication stops before the central services have read its locks
 
+use std::collections::HashSet;
+
 use cib_model::{Attr, Cluster, ClusterResource, OrderAction, OrderedAction, Ordering, SapRole};
 
 use crate::finding::{Finding, Subject, shown};
@@ -74,18 +76,18 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
     let orderings = cluster.orderings();
+    let right = orderings
+        .iter()
+        .filter_map(|it| of_one_system(cluster, it, OrderAction::Stop));
+    let right: HashSet<_> = right
+        .map(|(ascs, ers)| (ascs.resource.number(), ers.resource.number()))
+        .collect();
     for ordering in &orderings {
         let Some((ascs, ers)) = of_one_system(cluster, ordering, OrderAction::Start) else {
             continue;
         };
         // Another constraint may do what this one does not.
-        let is_right = |other: &Ordering<'_, '_>| {
-            let pair = of_one_system(cluster, other, OrderAction::Stop);
-            pair.is_some_and(|(one, other)| {
-                one.resource.is(ascs.resource) && other.resource.is(ers.resource)
-            })
-        };
-        if orderings.iter().any(is_right) {
+        if right.contains(&(ascs.resource.number(), ers.resource.number())) {
             continue;
         }
         let id = ordering.order.id.as_ref().map_or("", Attr::as_str);

@@ -62,10 +62,10 @@ pub(crate) static RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for Used { primitive, meant } in agents::meant(cx.cluster) {
+    for Used { primitive, meant } in cx.agents_meant().iter() {
         let finding = match meant {
             AgentMeant::Misspelt(name) => misspelt(cx, primitive, name),
-            AgentMeant::Incomplete(names) => incomplete(primitive, &names),
+            AgentMeant::Incomplete(names) => incomplete(primitive, names),
             AgentMeant::Elsewhere(_) => None,
         };
         cx.report_if(finding);

@@ -54,9 +54,9 @@ pub(crate) static RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for Used { primitive, meant } in agents::meant(cx.cluster) {
+    for Used { primitive, meant } in cx.agents_meant().iter() {
         if let AgentMeant::Elsewhere(names) = meant {
-            cx.report_if(finding(cx, primitive, &names));
+            cx.report_if(finding(cx, primitive, names));
         }
     }
 }

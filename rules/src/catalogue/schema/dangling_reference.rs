@@ -7,6 +7,7 @@ use crate::finding::shown;
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::schema;
 use crate::sources;
+use crate::suggestions::Suggestions;
 
 pub(crate) static RULE: Rule = Rule {
     id: "dangling-reference",
@@ -45,10 +46,6 @@ pub(crate) static RULE: Rule = Rule {
     check,
 };
 
-/// How many references get a suggestion: each is compared with all ids. A document with more dangling references lacks
-/// whole elements, and has no typing errors.
-const SLIPS: usize = 100;
-
 fn check(cx: &mut Context<'_>) {
     let cib = cx.cluster.cib;
     let tops = cib.resources().filter_map(Resource::id);
@@ -66,7 +63,7 @@ fn check(cx: &mut Context<'_>) {
         .flat_map(|it| &it.roles)
         .filter_map(|it| it.id.as_ref());
     let roles: Vec<&str> = roles.map(Attr::as_str).collect();
-    let mut slips = 0..SLIPS;
+    let mut suggestions = Suggestions::new();
     for violation in &cx.judgement.violations {
         let Problem::DanglingReference { id, name } = &violation.problem else {
             continue;
@@ -83,7 +80,7 @@ fn check(cx: &mut Context<'_>) {
             (_, "id-ref") => &[],
             _ => resources.as_slice(),
         };
-        let meant = slips.next().and_then(|_| nearest(id, ids.iter().copied()));
+        let meant = suggestions.find(|| nearest(id, ids.iter().copied()));
         let help = match meant {
             Some(meant) => format!("did you mean {}?", shown(meant)),
             None => "correct the id, or remove the reference".to_owned(),

@@ -8,6 +8,7 @@ use cib_model::{Attr, Cluster, nearest};
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
+use crate::suggestions::Suggestions;
 
 pub(crate) static RULE: Rule = Rule {
     id: "tag-member-unknown",
@@ -61,9 +62,6 @@ pub(crate) static RULE: Rule = Rule {
     check,
 };
 
-/// How many unknown names get a suggestion, which limits the time for large documents.
-const SLIPS: usize = 20;
-
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let mut members = members(cluster).peekable();
@@ -85,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
         .nodes()
         .filter_map(|node| Some((node.uname.as_ref()?.as_str(), node.id.as_ref()?)))
         .collect();
-    let mut slips = 0..SLIPS;
+    let mut suggestions = Suggestions::new();
     let mut findings = Vec::new();
     for (tag, member) in members {
         let name = member.as_str();
@@ -105,7 +103,7 @@ fn check(cx: &mut Context<'_>) {
                 shown(name)
             );
             help = format!("write {}", shown(id.as_str()));
-        } else if let Some(meant) = slips.next().and_then(|_| slip(cluster, name)) {
+        } else if let Some(meant) = suggestions.find(|| slip(cluster, name)) {
             help = format!("did you mean {}?", shown(meant));
         }
         let finding = Finding::new(Subject::new("tag", tag), member.span(), message).help(help);
