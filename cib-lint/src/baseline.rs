@@ -101,6 +101,7 @@ impl Baseline {
     ///
     /// A finding is the same if its message names the same things. The rest of a message may tell how many others there are,
     /// and that changes with them.
+    #[cold]
     pub fn apply(mut self, review: &mut Review) {
         for file in &mut review.report.files {
             let findings = std::mem::take(&mut file.findings);

@@ -301,6 +301,7 @@ impl Linter {
     }
 
     /// What is wrong with a text that cannot be read as it stands, and with the configuration in it.
+    #[cold]
     fn salvaged(&self, salvage: &Salvage, companions: &Companions<'_>) -> Found {
         let mut findings = Vec::new();
         for flaw in salvage.flaws() {
@@ -317,6 +318,7 @@ impl Linter {
     }
 
     /// What is wrong with a configuration in the words of another tool, and with these words.
+    #[cold]
     fn translated(&self, translation: &Translation, companions: &Companions<'_>) -> Found {
         let mut findings = Vec::new();
         for flaw in translation.unread() {
@@ -414,6 +416,7 @@ fn malformed_companion(error: &XmlError) -> Finding {
 }
 
 /// What is said of a file that is something else. `tag` is its first, where it is well-formed.
+#[cold]
 fn foreign_document(source: &SourceFile, tag: Option<Span>, salvage: &Salvage) -> Option<Finding> {
     let subject = Subject::new("document", "");
     if let Some(kind) = Lookalike::of(source) {

@@ -101,7 +101,7 @@ impl Compression {
     /// assert_eq!(&start, b"<cib");
     /// # Ok::<(), std::io::Error>(())
     /// ```
-    #[inline(never)] // A decoder takes 100 KB of stack, which would be touched for every file.
+    #[cold]
     pub fn reader<'r>(self, packed: impl Read + 'r) -> Box<dyn Read + 'r> {
         match self {
             Self::Bzip2 => Box::new(bzip2::read::MultiBzDecoder::new(packed)),

@@ -50,6 +50,7 @@ use crate::translation::{Draft, Gap, Phrase, Repair, Repairs, Translation};
 use crate::{Flaw, Language, SourceFile, shown};
 
 /// Translates a text in the language of crmsh.
+#[cold]
 pub(crate) fn translate(source: &SourceFile) -> Translation {
     let mut repairs = Repairs::default();
     let commands = commands::read(source, &mut repairs);

@@ -45,6 +45,7 @@ pub(crate) fn is_output<'t>(text: &str, said: impl Iterator<Item = &'t str>) -> 
 }
 
 /// Translates what `pcs config` printed, or a part of it.
+#[cold]
 pub(crate) fn translate(source: &SourceFile) -> Translation {
     if json::is_one(source.text()) {
         return json::translate(source);

@@ -7,8 +7,8 @@ use std::sync::{Arc, OnceLock};
 use cib_model::Cluster;
 use cib_model::drill::Drill;
 use cib_model::{
-    ColocationConflict, FenceDevice, GivenParameter, KnownParameter, Need, OnOwnTarget, Order,
-    Ordering, ResolvedPrimitive, Setting, Target, WithoutNode,
+    ColocationConflict, FenceDevice, KnownParameter, Need, OnOwnTarget, Order, Ordering,
+    ResolvedPrimitive, Setting, Target, WithoutNode,
 };
 
 use crate::agents::{self, Used};
@@ -39,7 +39,6 @@ pub(crate) struct Answers<'c> {
     on_own_targets: OnceLock<Shared<OnTarget<'c>>>,
     needs: OnceLock<Shared<Need<'c, 'c>>>,
     orders: OnceLock<Shared<WithOrderings<'c>>>,
-    parameters: OnceLock<Shared<GivenParameter<'c, 'c>>>,
     with_old_names: OnceLock<Shared<WithParameters<'c>>>,
     shared_parameters: OnceLock<HashSet<&'c str>>,
     parameters_in_rules: OnceLock<HashSet<&'c str>>,
@@ -108,12 +107,6 @@ impl<'c> Context<'c> {
         Arc::clone(known.get_or_init(|| Arc::new(Drill::new(self.cluster))))
     }
 
-    /// [`Cluster::given_parameters`].
-    pub(crate) fn given_parameters(&self) -> Shared<GivenParameter<'c, 'c>> {
-        let known = &self.answers.parameters;
-        Arc::clone(known.get_or_init(|| self.cluster.given_parameters().into()))
-    }
-
     /// [`Cluster::known_parameters`] of the primitives that have some under an old name.
     pub(crate) fn primitives_with_old_names(&self) -> Shared<WithParameters<'c>> {
         let is_old = |known: &KnownParameter<'_, '_>| {
@@ -132,7 +125,7 @@ impl<'c> Context<'c> {
     /// Whether one value of a parameter of that name is given to several resources.
     pub(crate) fn is_shared_parameter(&self, name: &str) -> bool {
         let shared = self.answers.shared_parameters.get_or_init(|| {
-            let all = self.given_parameters();
+            let all = self.cluster.given_parameters();
             let shared = all.iter().filter(|given| given.to.len() != 1);
             shared.map(|given| given.setting.name).collect()
         });

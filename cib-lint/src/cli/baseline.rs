@@ -23,6 +23,7 @@ pub(super) enum UnusableBaseline {
 }
 
 /// Reads the file, and lints it if it is a configuration: with the other files of the cluster, if `sources` are of one.
+#[cold]
 pub(super) fn read(
     path: &Path,
     linter: &Linter,

@@ -34,6 +34,7 @@ impl Incomplete {
 }
 
 /// Shows what follows each event. A service that runs nowhere is like a finding.
+#[cold]
 pub(super) fn show(args: &DrillArgs, color: Color) -> u8 {
     let report = one_cib::with(&args.cluster, |parsed, _| {
         let cluster = Cluster::new(parsed, args.cluster.pacemaker);

@@ -16,6 +16,7 @@ struct NoNodes {
 }
 
 /// Shows how every node is fenced. A node that is not is like a finding.
+#[cold]
 pub(super) fn show(args: &FencingArgs, color: Color) -> u8 {
     let report = one_cib::with(&args.cluster, |parsed, companions| {
         let cluster = Cluster::new(parsed, args.cluster.pacemaker);

@@ -88,6 +88,7 @@ fn quoted(name: &str) -> String {
 }
 
 /// Leaves the fixed text where the input came from. What was standard input goes on to stdout, changed or not.
+#[cold]
 pub(super) fn keep(read: &Read, fixed: &Fixed) -> Result<(), KeepError> {
     let bytes = |source: &SourceFile| {
         let bytes = source.to_bytes().map(Cow::into_owned);
@@ -135,6 +136,7 @@ fn named(fixed: &Fixed, attempt: &Attempt) -> String {
 }
 
 /// Prints what fixing would change. Something to change counts as a finding.
+#[cold]
 pub(super) fn diff(linter: &Linter, inputs: &Inputs, args: &LintArgs, color: Color) -> u8 {
     let color = output::look(Stream::Stdout, color).color;
     let mut differences = String::new();

@@ -39,6 +39,7 @@ const HEAD: &str = "\
 # fence-race = \"error\"
 ";
 
+#[cold]
 pub(super) fn init(args: &InitArgs) -> u8 {
     let inputs = input::read(&args.paths, false, args.archive.unpack_limit);
     if !inputs.is_complete || inputs.clusters.is_empty() {

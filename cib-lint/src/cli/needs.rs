@@ -13,6 +13,7 @@ use crate::needs::{self, NeedsReport};
 struct Incomplete;
 
 /// Shows what resources need of each other. A need that no constraint ensures is like a finding.
+#[cold]
 pub(super) fn show(args: &NeedsArgs, color: Color) -> u8 {
     let report = one_cib::with(&args.cluster, |parsed, _| {
         let report = NeedsReport::new(&Cluster::new(parsed, args.cluster.pacemaker));

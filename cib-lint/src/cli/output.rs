@@ -90,6 +90,7 @@ pub(super) fn check<'p>(
 }
 
 /// Writes the report to a file, whole or not at all.
+#[cold]
 pub(super) fn file(path: &Path, reported: &Reported, format: Format) -> Result<(), OutputError> {
     let look = Look {
         color: false,

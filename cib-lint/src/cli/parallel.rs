@@ -1,20 +1,20 @@
-//! The same work for many things at once, with a bar where people would start to wonder.
+//! The same work for many things at once, with a line of progress where people would start to wonder.
 
+use std::io::{self, IsTerminal as _, Write as _};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc::{self, RecvTimeoutError};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
-
 use crate::threads;
 
-/// Whoever waits longer sees a bar.
+/// Whoever waits longer sees the progress.
 const PATIENCE: Duration = Duration::from_secs(1);
-/// How often the bar moves.
+/// How often it is written anew.
 const TICK: Duration = Duration::from_millis(200);
 
-/// What `work` makes of each of the things, in their order. `done` says on the bar what has happened to them.
+/// What `work` makes of each of the things, in their order. `done` says what has happened to them.
+#[cold]
 pub(super) fn each<T: Sync, R: Send>(
     things: &[T],
     done: &'static str,
@@ -40,68 +40,62 @@ pub(super) fn each<T: Sync, R: Send>(
         }
         drop(sender);
         let mut results = Vec::with_capacity(things.len());
-        let mut bar = Bar::new(things.len(), done);
+        let mut progress = Progress::new(things.len(), done);
         loop {
-            match finished.recv_timeout(bar.patience()) {
+            match finished.recv_timeout(progress.patience()) {
                 Ok(result) => results.push(result),
                 Err(RecvTimeoutError::Timeout) => {}
                 Err(RecvTimeoutError::Disconnected) => return results,
             }
-            bar.move_to(results.len());
+            progress.move_to(results.len());
         }
     });
     results.sort_by_key(|(at, _)| *at);
     results.into_iter().map(|(_, result)| result).collect()
 }
 
-/// Nothing at first, then a bar, if stderr is a terminal.
-struct Bar {
+/// Nothing at first, then `12 of 400 archives read, 3s`, if stderr is a terminal.
+///
+/// Not with indicatif: that needs libm, which every start of the command would load.
+struct Progress {
     since: Instant,
     length: usize,
     done: &'static str,
-    shown: Option<ProgressBar>,
+    /// The line that is shown. None is shorter than the one before it.
+    line: String,
 }
 
-impl Bar {
+impl Progress {
     fn new(length: usize, done: &'static str) -> Self {
         Self {
             since: Instant::now(),
             length,
             done,
-            shown: None,
+            line: String::new(),
         }
     }
 
-    /// How long nothing has to be drawn.
+    /// How long nothing has to be written.
     fn patience(&self) -> Duration {
-        match self.shown {
-            Some(_) => TICK,
-            None => PATIENCE.saturating_sub(self.since.elapsed()),
-        }
+        PATIENCE.saturating_sub(self.since.elapsed()).max(TICK)
     }
 
     fn move_to(&mut self, position: usize) {
-        if self.since.elapsed() < PATIENCE {
+        let elapsed = self.since.elapsed();
+        if elapsed < PATIENCE || !io::stderr().is_terminal() {
             return;
         }
-        let bar = self.shown.get_or_insert_with(|| {
-            let target = ProgressDrawTarget::stderr();
-            let bar = ProgressBar::with_draw_target(Some(self.length as u64), target);
-            let template = format!("{{bar:30}} {{pos}} of {{len}} {}, {{elapsed}}", self.done);
-            if let Ok(style) = ProgressStyle::with_template(&template) {
-                bar.set_style(style);
-            }
-            bar.with_elapsed(self.since.elapsed())
-        });
-        bar.set_position(position as u64);
-        bar.tick();
+        let Self { length, done, .. } = self;
+        self.line = format!("{position} of {length} {done}, {}s", elapsed.as_secs());
+        // Nobody is left to tell if this fails.
+        let _ = write!(io::stderr(), "\r{}", self.line);
     }
 }
 
-impl Drop for Bar {
+impl Drop for Progress {
     fn drop(&mut self) {
-        if let Some(bar) = &self.shown {
-            bar.finish_and_clear();
+        if !self.line.is_empty() {
+            let _ = write!(io::stderr(), "\r{}\r", " ".repeat(self.line.len()));
         }
     }
 }

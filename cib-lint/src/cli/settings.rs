@@ -94,6 +94,7 @@ fn nearest(paths: &[PathBuf]) -> Option<PathBuf> {
 }
 
 impl Settings {
+    #[cold]
     fn read(path: &Path) -> Result<Self, SettingsError> {
         let name = path.display().to_string();
         let shown = || plain(&name).into_owned();

@@ -9,6 +9,7 @@ use crate::cluster;
 /// CIB, that cannot be read, or that lists no nodes.
 ///
 /// Of several CIBs each is a cluster of its own, which the other files say nothing about.
+#[cold]
 pub fn of_files(sources: &[SourceFile], pacemaker: Option<Version>) -> Vec<Option<FencingReport>> {
     let mut cibs = sources.iter().filter(|it| FileKind::is_read_as_cib(it));
     let beside = match (cibs.next(), cibs.next()) {

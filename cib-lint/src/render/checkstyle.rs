@@ -8,6 +8,7 @@ use super::xml;
 use crate::Report;
 
 /// Writes the report as checkstyle does.
+#[cold]
 pub fn checkstyle(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     let mut writer = xml::writer();
     writer.start_element("checkstyle");

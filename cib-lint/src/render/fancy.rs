@@ -41,6 +41,7 @@ pub fn fancy(
 }
 
 /// Writes what there is to do as [`fancy`] does, and says how much is accepted.
+#[cold]
 pub fn fancy_review(
     review: &Review,
     sources: &[SourceFile],

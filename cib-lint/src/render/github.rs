@@ -11,6 +11,7 @@ use super::plain;
 use crate::{FileReport, Report, ReportedFinding};
 
 /// Writes one workflow command for every finding.
+#[cold]
 pub fn github(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     for file in &report.files {
         for finding in &file.findings {

@@ -32,6 +32,7 @@ struct Lines {
 }
 
 /// Writes the report as JSON that GitLab reads.
+#[cold]
 pub fn gitlab(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     let mut issues = Vec::new();
     let mut subjects: BTreeMap<&str, Subjects> = BTreeMap::new();

@@ -18,6 +18,7 @@ pub fn json(report: &Report, out: &mut dyn Write) -> io::Result<()> {
 }
 
 /// Writes what there is to do as [`json`] does, and beside it what is accepted, in `allowed`.
+#[cold]
 pub fn json_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     serde_json::to_writer_pretty(&mut *out, review)?;
     writeln!(out)

@@ -12,6 +12,7 @@ use super::xml;
 use crate::{FileReport, Report, ReportedFinding};
 
 /// Writes the report as JUnit does.
+#[cold]
 pub fn junit(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     let mut writer = xml::writer();
     writer.start_element("testsuites");

@@ -8,6 +8,7 @@ use super::summary::total;
 use crate::{Report, ReportedFinding};
 
 /// Writes a heading with the numbers, and a table with the findings, the worst first.
+#[cold]
 pub fn markdown(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     let mut rows: Vec<(&str, &ReportedFinding)> = Vec::new();
     for file in &report.files {

@@ -37,6 +37,7 @@ pub fn sarif_with_sources(
 }
 
 /// Writes what there is to do as [`sarif_with_sources`] does, and what is accepted as results that are suppressed.
+#[cold]
 pub fn sarif_review(
     review: &Review,
     sources: &[SourceFile],

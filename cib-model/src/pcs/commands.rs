@@ -33,6 +33,7 @@ pub(crate) fn are_in(text: &str) -> bool {
 }
 
 /// Translates what the commands make.
+#[cold]
 pub(crate) fn translate(source: &SourceFile) -> Translation {
     let mut made = Made::new();
     let mut repairs = Repairs::default();

@@ -328,13 +328,18 @@ impl<'c> Cluster<'c> {
     /// for no node, or the nodes are not known.
     pub fn longest_delay(&self, device: &FenceDevice<'c>) -> Option<(Setting<'c>, Duration)> {
         self.first_parameter(device, &["pcmk_delay_base", "pcmk_delay_max"])?;
-        let nodes = self.nodes()?.iter();
+        let nodes = self.nodes()?;
+        let base = self.device_parameter(device, "pcmk_delay_base");
+        let is_same_for_all =
+            base.is_none_or(|it| delay::is_one_delay(it.value.as_str(), self.version));
+        let telling = if is_same_for_all { 1 } else { usize::MAX };
         let targets: Vec<_> = match &device.targets {
             Targets::Known(_) => device
                 .known_names()
                 .filter_map(|name| self.node(name))
+                .take(telling)
                 .collect(),
-            Targets::Any | Targets::Unknown => nodes.collect(),
+            Targets::Any | Targets::Unknown => nodes.iter().take(telling).collect(),
         };
         let targets = targets.into_iter();
         let delays = targets.map(|node| self.fencing_delay(device, &node.name));

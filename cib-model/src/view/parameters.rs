@@ -6,6 +6,7 @@ use super::settings::Layers;
 use super::{Cluster, ResolvedPrimitive, Setting};
 use crate::agent::AgentParameter;
 use crate::attr::Attr;
+use crate::attributes::NvPair;
 use crate::facts;
 use crate::hash::HashMap;
 use crate::resource::Operation;
@@ -34,19 +35,36 @@ pub struct KnownParameter<'v, 'c> {
 impl<'c> Cluster<'c> {
     /// Every value of every parameter that may be in force for some primitive.
     pub fn given_parameters(&self) -> Vec<GivenParameter<'_, 'c>> {
-        let most = self
-            .primitives()
-            .iter()
-            .map(|it| it.all_parameters().len())
-            .sum();
-        let mut known = HashMap::default();
-        known.reserve(most);
-        let mut all: Vec<GivenParameter<'_, 'c>> = Vec::with_capacity(most);
+        self.given_parameters_that(|_| true)
+    }
+
+    /// Those of [`Cluster::given_parameters`] of which this is true for some primitive. Where they are few, this takes far less
+    /// time and memory.
+    pub fn given_parameters_where(
+        &self,
+        is_true: impl Fn(&ResolvedPrimitive<'c>, Setting<'c>) -> bool,
+    ) -> Vec<GivenParameter<'_, 'c>> {
+        let mut wanted = crate::hash::HashSet::default();
         for primitive in self.primitives() {
-            for setting in primitive.all_parameters() {
+            let settings = primitive.all_parameters().iter();
+            wanted.extend(settings.filter(|it| is_true(primitive, **it)).map(identity));
+        }
+        if wanted.is_empty() {
+            return Vec::new();
+        }
+        self.given_parameters_that(|setting| wanted.contains(&identity(setting)))
+    }
+
+    fn given_parameters_that(
+        &self,
+        counts: impl Fn(&Setting<'c>) -> bool,
+    ) -> Vec<GivenParameter<'_, 'c>> {
+        let mut known = HashMap::default();
+        let mut all: Vec<GivenParameter<'_, 'c>> = Vec::new();
+        for primitive in self.primitives() {
+            for setting in primitive.all_parameters().iter().filter(|it| counts(it)) {
                 let next = all.len();
-                let pair = (std::ptr::from_ref(setting.pair), setting.name);
-                match all.get_mut(*known.entry(pair).or_insert(next)) {
+                match all.get_mut(*known.entry(identity(setting)).or_insert(next)) {
                     Some(given) => given.to.push(primitive),
                     None => all.push(GivenParameter {
                         setting: *setting,
@@ -121,6 +139,11 @@ impl<'c> Cluster<'c> {
             .map(Attr::as_str)
             .collect()
     }
+}
+
+/// What tells values apart: one pair may be given under several names.
+fn identity<'c>(setting: &Setting<'c>) -> (*const NvPair<'c>, &'c str) {
+    (std::ptr::from_ref(setting.pair), setting.name)
 }
 
 impl ResolvedPrimitive<'_> {

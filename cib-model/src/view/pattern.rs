@@ -22,9 +22,38 @@ pub(crate) enum Pattern {
     /// One name: `^name$`.
     Name(String),
     /// Names that match, or with false names that do not: `!` in front turns it round.
-    Names(Regex, bool),
+    Names(Expression, bool),
     /// Only Pacemaker can tell.
     Unread,
+}
+
+/// A regular expression that is held against many names.
+#[derive(Debug)]
+pub(crate) struct Expression {
+    regex: Regex,
+    /// What every match begins with: it rules out most names in a fraction of the time.
+    beginning: String,
+}
+
+impl Expression {
+    fn new(text: &str) -> Option<Self> {
+        let rest = text.strip_prefix('^').unwrap_or(text);
+        let plain = rest.find(|c| !is_plain_letter(c)).unwrap_or(rest.len());
+        let end = if text.contains('|') {
+            0
+        } else {
+            // A repetition may leave out the letter before it.
+            plain.saturating_sub(usize::from(rest[plain..].starts_with(['*', '+', '?', '{'])))
+        };
+        Some(Self {
+            regex: extended(text)?,
+            beginning: rest[..end].to_owned(),
+        })
+    }
+
+    fn is_match(&self, name: &str) -> bool {
+        name.contains(&self.beginning) && self.regex.is_match(name)
+    }
 }
 
 impl Pattern {
@@ -33,14 +62,14 @@ impl Pattern {
         if let Some(name) = only_name(expression) {
             return Self::Name(name.to_owned());
         }
-        extended(expression).map_or(Self::Unread, |regex| Self::Names(regex, true))
+        Expression::new(expression).map_or(Self::Unread, |it| Self::Names(it, true))
     }
 
     /// The `rsc-pattern` of a location constraint.
     pub(crate) fn of_resources(pattern: &str) -> Self {
         match pattern.strip_prefix('!') {
             Some(expression) => {
-                extended(expression).map_or(Self::Unread, |regex| Self::Names(regex, false))
+                Expression::new(expression).map_or(Self::Unread, |it| Self::Names(it, false))
             }
             None => Self::of_expression(pattern),
         }
@@ -50,7 +79,7 @@ impl Pattern {
     pub(crate) fn is_for(&self, name: &str) -> Option<bool> {
         match self {
             Self::Name(own) => Some(own == name),
-            Self::Names(regex, wanted) => Some(regex.is_match(name) == *wanted),
+            Self::Names(expression, wanted) => Some(expression.is_match(name) == *wanted),
             Self::Unread => None,
         }
     }
@@ -93,8 +122,11 @@ impl Patterns {
 /// The name in `^name$`, where nothing in it means more than itself.
 fn only_name(expression: &str) -> Option<&str> {
     let name = expression.strip_prefix('^')?.strip_suffix('$')?;
-    let is_plain = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
-    (!name.is_empty() && name.chars().all(is_plain)).then_some(name)
+    (!name.is_empty() && name.chars().all(is_plain_letter)).then_some(name)
+}
+
+fn is_plain_letter(c: char) -> bool {
+    c.is_ascii_alphanumeric() || matches!(c, '-' | '_')
 }
 
 /// The expression, if POSIX and this library read it in the same way. Otherwise, only Pacemaker knows what it matches.
@@ -211,6 +243,23 @@ fn is_times(text: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::{Pattern, Patterns, refusal};
+
+    #[test]
+    fn the_beginning_of_an_expression_rules_out_no_match() {
+        for text in [
+            "^db.*", "db", "dbx*", "dbx?1", "dbx{0,1}", "dbx+?", "web|db", "^x*db", "d(b|c)", "^",
+            "db$",
+        ] {
+            let expression = super::Expression::new(text).unwrap();
+            for name in ["db", "db1", "my-db", "dbx1", "dc", "web", ""] {
+                assert_eq!(
+                    expression.is_match(name),
+                    expression.regex.is_match(name),
+                    "{text} {name}"
+                );
+            }
+        }
+    }
 
     #[test]
     fn a_pattern_for_one_name_means_what_its_expression_does() {

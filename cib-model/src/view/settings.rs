@@ -1,5 +1,7 @@
 //! Which of several values of a name counts.
 
+use std::sync::Arc;
+
 use super::references::References;
 use crate::attr::Attr;
 use crate::attributes::{AttributeSet, NvPair};
@@ -164,29 +166,31 @@ impl<'c> Layers<'c> {
     }
 }
 
-/// What [`Layers::all`] finds, for resources, of which nearly every rule asks some value.
+/// What [`Layers::all`] finds, for resources, of which nearly every rule asks some value. A fence device shares them with
+/// its primitive.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Possible<'c>(Vec<Setting<'c>>);
+pub(crate) struct Possible<'c>(Option<Arc<[Setting<'c>]>>);
 
 impl<'c> Possible<'c> {
     pub(crate) fn new(layers: &Layers<'c>, references: &References<'c>) -> Self {
-        Self(layers.all(references))
+        let all = layers.all(references);
+        Self((!all.is_empty()).then(|| all.into()))
     }
 
     /// Every value of every name.
     pub(crate) fn all(&self) -> &[Setting<'c>] {
-        &self.0
+        self.0.as_deref().unwrap_or_default()
     }
 
     /// Every value of a name: more than one where sets have rules.
     pub(crate) fn of(&self, name: &str) -> impl Iterator<Item = Setting<'c>> {
-        let settings = self.0.iter();
+        let settings = self.all().iter();
         settings.filter(move |it| it.name == name).copied()
     }
 
     /// The value that is in force, or might be: the same as [`Layers::get`].
     pub(crate) fn get(&self, name: &str) -> Option<Setting<'c>> {
-        self.0.iter().find(|it| it.name == name).copied()
+        self.all().iter().find(|it| it.name == name).copied()
     }
 }
 

@@ -50,6 +50,7 @@ impl Archive {
     }
 
     /// The archives in a folder without other files of a cluster, packed or not.
+    #[cold]
     pub(super) fn in_folder(folder: &Path) -> Vec<Self> {
         if folder::has_nodes(folder) {
             return vec![Self::Folder(folder.to_owned())];

@@ -120,6 +120,7 @@ impl Inputs {
     }
 
     /// Adds the cluster of an archive, or what it has besides the same configuration. `known` has the places of the others.
+    #[cold]
     fn add_archive(
         &mut self,
         archive: &Archive,

@@ -25,6 +25,7 @@ pub(super) struct Folder {
 
 /// Reads the files of a folder, by their names; not what is in folders within it. What is plainly something else is
 /// skipped.
+#[cold]
 pub(super) fn read(folder: &Path) -> Result<Folder, InputError> {
     let mut paths = files_in(folder)?;
     let older = take_older_inputs(&mut paths);

@@ -46,7 +46,7 @@ pub fn base_delay_is_read(text: &str, version: Version) -> bool {
 }
 
 /// Whether the fencer takes a `pcmk_delay_base` for a single delay, and not for a map.
-fn is_one_delay(text: &str, version: Version) -> bool {
+pub(super) fn is_one_delay(text: &str, version: Version) -> bool {
     !base_delay_may_be_map(version) || version >= WHOLE && !text.contains(':')
 }
 

@@ -57,12 +57,13 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     // What the one unknown parameter of a resource stands for, by the place of the resource.
     let mut stand_ins = HashMap::new();
-    for given in cx.given_parameters().iter() {
+    let is_unread = |primitive: &ResolvedPrimitive<'_>, setting: Setting<'_>| {
+        let name = setting.name;
+        primitive.reads(name) == Some(false) && !parameters::has_own_rule(primitive, name)
+    };
+    for given in &cluster.given_parameters_where(is_unread) {
         let name = given.setting.name;
-        let is_unread = |primitive: &&ResolvedPrimitive<'_>| {
-            primitive.reads(name) == Some(false) && !parameters::has_own_rule(primitive, name)
-        };
-        if name.is_empty() || !given.to.iter().all(is_unread) {
+        if name.is_empty() || !given.to.iter().all(|to| is_unread(to, given.setting)) {
             continue;
         }
         let Some(first) = given.to.first() else {

@@ -79,7 +79,8 @@ struct Misfit<'v, 'c> {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let of_resources = cx.given_parameters();
+    let of_resources =
+        cluster.given_parameters_where(|to, setting| misfit(&[to], setting).is_some());
     let of_resources = of_resources.iter();
     let of_resources = of_resources.filter_map(|given| misfit(&given.to, given.setting));
     let mut found: Vec<_> = of_resources.collect();
