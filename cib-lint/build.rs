@@ -1,34 +1,62 @@
-//! Links the optimized command with `seldom.ld`, if the linker accepts it: GNU ld and lld do, gold does not.
+//! Links the optimized command so that a check loads little of it.
+//!
+//! Each argument is used only if an empty program can be linked with it: GNU ld and lld read the scripts, gold does not.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
 
+/// The order of the functions. The first script that names a function places it.
+const SCRIPTS: [&str; 2] = ["often.ld", "seldom.ld"];
+/// The list of the addresses in the program then takes 10 KB instead of 500 KB. This needs glibc 2.36.
+const PACKED_ADDRESSES: &str = "-Wl,-z,pack-relative-relocs";
+
 fn main() {
-    println!("cargo::rerun-if-changed=seldom.ld");
+    for script in SCRIPTS {
+        println!("cargo::rerun-if-changed={script}");
+    }
     let is = |name, value| env::var(name).is_ok_and(|it| it == value);
     if is("PROFILE", "release")
         && is("CARGO_CFG_TARGET_OS", "linux")
         && is("CARGO_FEATURE_CLI", "1")
-        && let Some(argument) = accepted_argument()
     {
-        println!("cargo::rustc-link-arg-bins={argument}");
+        let folder = env::var("CARGO_MANIFEST_DIR").unwrap_or_default();
+        let scripts = SCRIPTS.map(|script| format!("-Wl,-T,{folder}/{script}"));
+        let scripts = scripts.into_iter().filter(|it| linked(it).is_some());
+        for argument in scripts.chain(may_pack_addresses().then(|| PACKED_ADDRESSES.to_owned())) {
+            println!("cargo::rustc-link-arg-bins={argument}");
+        }
     }
 }
 
-/// The argument that names the script, if an empty program can be linked with it.
-fn accepted_argument() -> Option<String> {
-    let argument = format!("-Wl,-T,{}/seldom.ld", env::var("CARGO_MANIFEST_DIR").ok()?);
+/// Only a program for this machine may: another linker or target is for systems whose glibc is not known here.
+fn may_pack_addresses() -> bool {
+    let runs = |program| {
+        Command::new(program)
+            .output()
+            .is_ok_and(|it| it.status.success())
+    };
+    env::var_os("HOST") == env::var_os("TARGET")
+        && env::var_os("RUSTC_LINKER").is_none()
+        && linked(PACKED_ADDRESSES).is_some_and(runs)
+}
+
+/// An empty program that was linked with the argument.
+fn linked(argument: &str) -> Option<PathBuf> {
     let folder = env::var("OUT_DIR").ok()?;
     let source = Path::new(&folder).join("empty.rs");
     fs::write(&source, "fn main() {}").ok()?;
     let flags = env::var("CARGO_ENCODED_RUSTFLAGS").unwrap_or_default();
     let linked = Command::new(env::var_os("RUSTC")?)
-        .arg(source)
+        .arg(&source)
         .args(["--out-dir", &folder, "--target", &env::var("TARGET").ok()?])
         .args(env::var("RUSTC_LINKER").map(|it| format!("-Clinker={it}")))
         .args(flags.split_terminator('\x1f'))
         .arg(format!("-Clink-arg={argument}"))
         .output();
-    linked.ok()?.status.success().then_some(argument)
+    linked
+        .ok()?
+        .status
+        .success()
+        .then(|| source.with_extension(""))
 }

@@ -1,6 +1,6 @@
 //! How much a program does, counted in instructions: the same on every run, however busy the machine is.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsStr;
 use std::path::Path;
 
@@ -25,27 +25,56 @@ pub fn count(
     arguments: impl IntoIterator<Item = impl AsRef<OsStr>>,
     stdin: impl Into<Vec<u8>>,
 ) -> Result<Instructions, RunError> {
-    let folder = tempfile::tempdir().map_err(|source| RunError::Io {
-        program: "valgrind".to_owned(),
-        source,
-    })?;
+    let folder = tempfile::tempdir().map_err(trouble)?;
     let counts = folder.path().join("counts");
-    let mut file = OsStr::new("--callgrind-out-file=").to_owned();
-    file.push(&counts);
     // What several functions need counts for the first that asks, and with several threads that is chance.
-    Invocation::new("taskset")
-        .args(["--cpu-list", &one_processor(), "valgrind"])
-        .args(["--quiet", "--tool=callgrind"])
-        .arg(file)
-        .arg(program)
-        .args(arguments)
-        .stdin(stdin)
-        .run()?;
+    let on_one = Invocation::new("taskset").args(["--cpu-list", &one_processor(), "valgrind"]);
+    let counting = callgrind(on_one, &counts).arg(program).args(arguments);
+    counting.stdin(stdin).run()?;
     let annotated = Invocation::new("callgrind_annotate")
         .args(["--inclusive=yes", "--threshold=100", "--auto=no"])
         .arg(&counts)
         .run()?;
     Ok(read(&annotated.stdout))
+}
+
+/// The mangled names of the functions that a program runs.
+///
+/// # Errors
+///
+/// As for every program ([`Invocation::run`]).
+pub fn functions(
+    program: &Path,
+    arguments: impl IntoIterator<Item = impl AsRef<OsStr>>,
+) -> Result<BTreeSet<String>, RunError> {
+    let folder = tempfile::tempdir().map_err(trouble)?;
+    let counts = folder.path().join("counts");
+    callgrind(Invocation::new("valgrind"), &counts)
+        .args([
+            "--demangle=no",
+            "--compress-strings=no",
+            "--separate-recs=1",
+            "--show-below-main=yes",
+        ])
+        .arg(program)
+        .args(arguments)
+        .run()?;
+    let counts = std::fs::read_to_string(counts).map_err(trouble)?;
+    let names = counts.lines().filter_map(|line| line.strip_prefix("fn="));
+    Ok(names.map(str::to_owned).collect())
+}
+
+fn callgrind(valgrind: Invocation, counts: &Path) -> Invocation {
+    let mut file = OsStr::new("--callgrind-out-file=").to_owned();
+    file.push(counts);
+    valgrind.args(["--quiet", "--tool=callgrind"]).arg(file)
+}
+
+fn trouble(source: std::io::Error) -> RunError {
+    RunError::Io {
+        program: "valgrind".to_owned(),
+        source,
+    }
 }
 
 /// The number of a processor that this process may use.

@@ -15,6 +15,7 @@
 //! - [`instructions`]: how much a program does, whatever else the machine has to do.
 //! - [`libvirt_host`]: libvirt's daemon, alive, in namespaces of its own.
 //! - [`not_checked`]: what happens on a machine that lacks one of these.
+//! - [`repeated`]: a CIB many times over.
 //! - [`run`]: how every program is run: with nothing inherited, and within a time limit.
 //!
 //! A test begins with what it needs, and goes on as if it were there:
@@ -54,5 +55,6 @@ pub mod growth;
 pub mod instructions;
 pub mod libvirt_host;
 pub mod not_checked;
+pub mod repeated;
 pub mod run;
 pub mod tools;

@@ -6,22 +6,61 @@ use std::path::Path;
 use cib_tests::grown::Shape;
 use cib_tests::instructions::{self, Instructions};
 use cib_tests::not_checked::require;
+use cib_tests::repeated::{self, Nodes};
 use cib_tests::tools::Tool;
 
 /// How many there are of what a configuration has much of, and how many times more in the large one.
 const FEW: usize = 40;
 const TIMES: usize = 4;
+/// The same for copies of an example: as many as get a suggestion for an unknown name.
+const FEW_COPIES: usize = 100;
 /// Between what grows with the size and what grows with its square: a table is made larger in steps.
 const MOST: u64 = 8;
 /// What takes less has more of other things in it.
 const LEAST: u64 = 100_000;
 
+/// Rules whose example, repeated, has taken the square of its size: in that rule, or in another one.
+const REPEATED: [(&str, Nodes); 14] = [
+    ("colocation-impossible", Nodes::Own),
+    ("drbd-on-any-node", Nodes::Same),
+    ("fence-delay-with-quorum-device", Nodes::Own),
+    ("fence-method-cycle", Nodes::Same),
+    ("fence-plugs-differ", Nodes::Own),
+    ("fence-target-unknown", Nodes::Own),
+    ("fencing-level-unknown-device", Nodes::Same),
+    ("fencing-level-unknown-target", Nodes::Own),
+    ("hostlist-duplicate", Nodes::Same),
+    ("needed-resource-elsewhere", Nodes::Same),
+    ("node-attribute-missing", Nodes::Same),
+    ("node-without-fencing", Nodes::Own),
+    ("priority-fencing-delay-too-short", Nodes::Own),
+    ("replication-stopped-too-early", Nodes::Same),
+];
+
 /// What the command does with few and with many.
-fn few_and_many(arguments: &[&str], shape: Shape) -> [Instructions; 2] {
-    [FEW, FEW * TIMES].map(|size| {
+fn few_and_many(
+    arguments: &[&str],
+    few: usize,
+    cib: impl Fn(usize) -> String,
+) -> [Instructions; 2] {
+    [few, few * TIMES].map(|size| {
         let program = Path::new(env!("CARGO_BIN_EXE_cib-lint"));
-        instructions::count(program, arguments, shape.cib(size)).unwrap()
+        instructions::count(program, arguments, cib(size)).unwrap()
     })
+}
+
+/// The functions whose work for a lint grows faster than the configuration.
+fn too_fast(name: &str, few: usize, cib: impl Fn(usize) -> String) -> Vec<String> {
+    let [few, many] = few_and_many(&["--no-config", "--format", "json", "-"], few, cib);
+    // What is generic is named by whom it is for, and is part of those that call it.
+    let is_own = |function: &str| function.trim_start_matches('<').starts_with("cib_");
+    let own = many.by_function.iter().filter(|(it, _)| is_own(it));
+    // Some functions run only for the large one, such as those that sort long lists.
+    let own = own.filter_map(|(it, count)| Some((it.as_str(), *few.by_function.get(it)?, *count)));
+    own.chain([("all", few.total, many.total)])
+        .filter(|(_, before, count)| *count > LEAST.max(*before) * MOST)
+        .map(|(function, before, count)| format!("{name}: {before} and {count} for {function}"))
+        .collect()
 }
 
 #[test]
@@ -29,24 +68,26 @@ fn no_rule_takes_the_square_of_its_input() {
     if !require("how the work of each rule grows", &[Tool::Valgrind]) {
         return;
     }
-    let mut wrong = Vec::new();
-    for shape in Shape::ALL {
-        let [few, many] = few_and_many(&["--no-config", "--format", "json", "-"], shape);
-        // What is generic is named by whom it is for, and is part of those that call it.
-        let own = many.by_function.iter();
-        for (name, count) in own.filter(|(name, _)| name.starts_with("cib_")) {
-            // Some functions run only for the large one, such as those that sort long lists.
-            let Some(before) = few.by_function.get(name) else {
-                continue;
-            };
-            if *count > LEAST.max(*before) * MOST {
-                wrong.push(format!("{shape:?}: {before} and {count} for {name}"));
-            }
-        }
-        if many.total > few.total * MOST {
-            wrong.push(format!("{shape:?}: {} and {}", few.total, many.total));
-        }
+    let wrong =
+        Shape::ALL.map(|shape| too_fast(&format!("{shape:?}"), FEW, |size| shape.cib(size)));
+    let wrong = wrong.concat();
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn no_rule_takes_the_square_of_its_findings() {
+    if !require("how the work for many findings grows", &[Tool::Valgrind]) {
+        return;
     }
+    let wrong = REPEATED.map(|(rule, nodes)| {
+        let example = cib_rules::find(rule).unwrap().bad[0]
+            .xml
+            .replace(['«', '»'], "");
+        too_fast(rule, FEW_COPIES, |times| {
+            repeated::cib(&example, times, nodes).unwrap()
+        })
+    });
+    let wrong = wrong.concat();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
@@ -63,7 +104,7 @@ fn no_command_takes_the_square_of_its_input() {
         (&["fencing", "-"], Shape::OwnDevices),
         (&["needs", "-"], Shape::Ordinary),
     ] {
-        let [few, many] = few_and_many(arguments, shape).map(|it| it.total);
+        let [few, many] = few_and_many(arguments, FEW, |size| shape.cib(size)).map(|it| it.total);
         assert!(
             many < few * MOST,
             "{arguments:?} {shape:?}: {few} and {many}"

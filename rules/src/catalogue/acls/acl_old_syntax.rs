@@ -12,7 +12,7 @@ const REMOVED: Version = Version::new(3, 0, 0);
 
 const HELP: &str = "run `cibadmin --upgrade`, and check the ACL roles afterwards";
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "acl-old-syntax",
     area: Area::Acls,
     category: Category::Upgrade,

@@ -9,7 +9,7 @@ use crate::sources;
 /// The users that ACLs do not restrict (`lib/common/acl.c`; tried with `cibadmin --show-access`).
 const UNRESTRICTED: [&str; 2] = ["root", "hacluster"];
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "acl-user-unrestricted",
     area: Area::Acls,
     category: Category::Correctness,

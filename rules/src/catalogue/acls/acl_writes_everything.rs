@@ -12,7 +12,7 @@ use crate::sources;
 /// permission.
 const AS_GOOD_AS_ROOT: [&str; 5] = ["cib", "configuration", "resources", "acls", "*"];
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "acl-writes-everything",
     area: Area::Acls,
     category: Category::Security,

@@ -13,7 +13,7 @@ const RENAMED_SCHEMA: Version = Version::new(3, 0, 0);
 /// The schema without `masters`.
 const SCHEMA: Version = Version::new(4, 0, 0);
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "bundle-masters",
     area: Area::Bundles,
     category: Category::Upgrade,

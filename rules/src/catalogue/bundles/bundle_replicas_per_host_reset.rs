@@ -4,7 +4,7 @@ use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "bundle-replicas-per-host-reset",
     area: Area::Bundles,
     category: Category::Correctness,

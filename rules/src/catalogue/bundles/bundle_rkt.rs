@@ -9,7 +9,7 @@ use crate::sources;
 const DEPRECATED: Version = Version::new(2, 1, 8);
 const SCHEMA: Version = Version::new(4, 0, 0);
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "bundle-rkt",
     area: Area::Bundles,
     category: Category::Upgrade,

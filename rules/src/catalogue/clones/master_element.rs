@@ -12,7 +12,7 @@ const DEPRECATED: Version = Version::new(2, 0, 0);
 /// The schema without `<master>`.
 const SCHEMA: Version = Version::new(4, 0, 0);
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "master-element",
     area: Area::Clones,
     category: Category::Upgrade,

@@ -7,7 +7,7 @@ use crate::incapable::cannot_notify;
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "notification-not-supported",
     area: Area::Clones,
     category: Category::Correctness,

@@ -7,7 +7,7 @@ use crate::incapable::cannot_promote;
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "promotion-not-supported",
     area: Area::Clones,
     category: Category::Availability,

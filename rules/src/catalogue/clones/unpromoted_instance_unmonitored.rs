@@ -6,7 +6,7 @@ use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "unpromoted-instance-unmonitored",
     area: Area::Clones,
     category: Category::Availability,

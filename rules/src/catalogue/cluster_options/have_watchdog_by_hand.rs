@@ -5,7 +5,7 @@ use crate::fix::Safety;
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "have-watchdog-by-hand",
     area: Area::ClusterOptions,
     category: Category::Correctness,

@@ -8,7 +8,7 @@ use crate::fix::{Fix, Safety};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "option-value-invalid",
     area: Area::ClusterOptions,
     category: Category::Correctness,

@@ -9,7 +9,7 @@ use crate::sources;
 /// The first release that supports certificates (`PCMK_ca_file` and others in its environment).
 const CERTIFICATES: Version = Version::new(3, 0, 0);
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "remote-tls-port-anonymous",
     area: Area::ClusterOptions,
     category: Category::Security,

@@ -5,7 +5,7 @@ use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 use cib_model::{Attr, Boolean, IdRef, ResourceSet, Scalar as _, Score};
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "colocation-apart-in-part",
     area: Area::Colocation,
     category: Category::Correctness,

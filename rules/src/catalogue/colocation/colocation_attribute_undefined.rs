@@ -7,7 +7,7 @@ use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 use cib_model::{Attr, ClusterNode, Score};
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "colocation-attribute-undefined",
     area: Area::Colocation,
     category: Category::Correctness,

@@ -5,7 +5,7 @@ use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 use cib_model::Attr;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "colocation-influence-invalid",
     area: Area::Colocation,
     category: Category::Correctness,

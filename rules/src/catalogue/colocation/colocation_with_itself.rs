@@ -7,7 +7,7 @@ use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 use cib_model::{Attr, Colocation, IdRef, Role, Scalar as _, Score};
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "colocation-with-itself",
     area: Area::Colocation,
     category: Category::Correctness,

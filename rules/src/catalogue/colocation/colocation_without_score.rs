@@ -5,7 +5,7 @@ use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 use cib_model::{Attr, ResourceSet, Score, Span};
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "colocation-without-score",
     area: Area::Colocation,
     category: Category::Correctness,

@@ -6,7 +6,7 @@ use crate::finding::{Finding, shown, shown_of};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "device-mounted-twice",
     area: Area::Colocation,
     category: Category::Safety,

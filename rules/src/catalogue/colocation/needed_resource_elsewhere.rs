@@ -7,7 +7,7 @@ use crate::needs::{self, Unmet};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "needed-resource-elsewhere",
     area: Area::Colocation,
     category: Category::Availability,

@@ -10,7 +10,7 @@ use crate::profiles::{Advised, InForce, advisors, pages};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "profile-colocation-differs",
     area: Area::Colocation,
     category: Category::Availability,

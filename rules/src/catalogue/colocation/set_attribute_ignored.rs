@@ -5,7 +5,7 @@ use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 use cib_model::{Attr, Boolean, ResourceSet, Scalar as _, Span, facts};
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "set-attribute-ignored",
     area: Area::Colocation,
     category: Category::Correctness,

@@ -5,7 +5,7 @@ use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "corosync-debug-left-on",
     area: Area::Corosync,
     category: Category::State,

@@ -8,7 +8,7 @@ use crate::sources;
 
 const DEPRECATED: Version = Version::new(2, 1, 8);
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "fence-device-node-expression",
     area: Area::Fencing,
     category: Category::Upgrade,

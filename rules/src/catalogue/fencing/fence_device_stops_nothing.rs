@@ -9,7 +9,7 @@ use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "fence-device-stops-nothing",
     area: Area::Fencing,
     category: Category::Safety,

@@ -9,7 +9,7 @@ use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 use crate::suggestions::Suggestions;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "fence-target-unknown",
     area: Area::Fencing,
     category: Category::Correctness,

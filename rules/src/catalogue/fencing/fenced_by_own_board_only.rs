@@ -9,7 +9,7 @@ use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "fenced-by-own-board-only",
     area: Area::Fencing,
     category: Category::Availability,

@@ -6,7 +6,7 @@ use crate::finding::{Finding, shown, shown_uri};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-malformed",
     area: Area::Fencing,
     category: Category::Availability,

@@ -6,7 +6,7 @@ use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-asks-for-credentials",
     area: Area::Fencing,
     category: Category::Availability,

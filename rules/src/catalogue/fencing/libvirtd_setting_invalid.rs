@@ -7,7 +7,7 @@ use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-setting-invalid",
     area: Area::Fencing,
     category: Category::Availability,

@@ -6,7 +6,7 @@ use crate::finding::{Finding, Subject};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-tls-without-verification",
     area: Area::Fencing,
     category: Category::Security,

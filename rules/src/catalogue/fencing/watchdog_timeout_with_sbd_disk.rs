@@ -8,7 +8,7 @@ use crate::fix::Safety;
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "watchdog-timeout-with-sbd-disk",
     area: Area::Fencing,
     category: Category::Safety,

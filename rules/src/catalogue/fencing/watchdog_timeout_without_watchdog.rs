@@ -7,7 +7,7 @@ use crate::fix::Safety;
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "watchdog-timeout-without-watchdog",
     area: Area::Fencing,
     category: Category::Availability,

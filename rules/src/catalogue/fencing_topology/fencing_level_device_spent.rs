@@ -9,7 +9,7 @@ use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "fencing-level-device-spent",
     area: Area::FencingTopology,
     category: Category::Availability,

@@ -9,7 +9,7 @@ use crate::sources;
 
 const SCHEMA: Version = Version::new(4, 0, 0);
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "fencing-level-dropped",
     area: Area::FencingTopology,
     category: Category::Upgrade,

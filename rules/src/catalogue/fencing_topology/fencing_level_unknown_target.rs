@@ -7,7 +7,7 @@ use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 use crate::suggestions::Suggestions;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "fencing-level-unknown-target",
     area: Area::FencingTopology,
     category: Category::Correctness,

@@ -7,7 +7,7 @@ use crate::profiles::{Advised, advisors, pages};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "profile-group-order",
     area: Area::Groups,
     category: Category::Availability,

@@ -7,7 +7,7 @@ use std::collections::HashSet;
 
 use cib_model::{Attr, Meant, Span};
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "constraint-about-nothing",
     area: Area::Location,
     category: Category::Correctness,

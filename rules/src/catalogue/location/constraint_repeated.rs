@@ -8,7 +8,7 @@ use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 use cib_model::{Attr, Colocation, Id, Location, Role, Score, Span, facts};
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "constraint-repeated",
     area: Area::Location,
     category: Category::Style,

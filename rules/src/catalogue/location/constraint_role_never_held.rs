@@ -7,7 +7,7 @@ use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 use cib_model::{Attr, Cluster, IdRef, Role, Scalar as _, Span, Ticket};
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "constraint-role-never-held",
     area: Area::Location,
     category: Category::Correctness,

@@ -6,7 +6,7 @@ use crate::sources;
 use crate::suggestions::Suggestions;
 use cib_model::{Attr, Change, Expression, Rule as Conditions, facts, nearest};
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "location-node-unknown",
     area: Area::Location,
     category: Category::Correctness,

@@ -5,7 +5,7 @@ use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 use cib_model::{Attr, Role, Scalar as _, nearest};
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "location-rule-role-invalid",
     area: Area::Location,
     category: Category::Correctness,

@@ -7,7 +7,7 @@ use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 use cib_model::{Attr, Location, ResourceElement, Score};
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "location-tied-at-infinity",
     area: Area::Location,
     category: Category::Correctness,

@@ -7,7 +7,7 @@ use std::collections::HashSet;
 
 use cib_model::{Attr, Location};
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "probes-off-where-allowed",
     area: Area::Location,
     category: Category::Safety,

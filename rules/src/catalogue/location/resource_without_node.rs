@@ -5,7 +5,7 @@ use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 use cib_model::{Change, Cluster};
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "resource-without-node",
     area: Area::Location,
     category: Category::Availability,

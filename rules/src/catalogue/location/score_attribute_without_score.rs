@@ -7,7 +7,7 @@ use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 use cib_model::{Attr, NodeKind, Scalar as _, Score, Setting, Span, Version};
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "score-attribute-without-score",
     area: Area::Location,
     category: Category::Correctness,

@@ -8,7 +8,7 @@ use crate::finding::{Finding, Subject, shown, shown_of};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "demand-above-capacity",
     area: Area::Nodes,
     category: Category::Availability,

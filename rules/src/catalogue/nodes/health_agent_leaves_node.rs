@@ -10,7 +10,7 @@ use crate::sources;
 /// The first release that reads the meta-attribute.
 const READ_SINCE: Version = Version::new(2, 1, 3);
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "health-agent-leaves-node",
     area: Area::Nodes,
     category: Category::Availability,

@@ -9,7 +9,7 @@ use crate::sources;
 const DEPRECATED: Version = Version::new(2, 1, 8);
 const ATTRIBUTE: &str = "resource-discovery-enabled";
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "node-discovery-attribute",
     area: Area::Nodes,
     category: Category::Upgrade,

@@ -8,7 +8,7 @@ use crate::sources;
 
 const ATTRIBUTE: &str = "resource-discovery-enabled";
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "node-discovery-ignored",
     area: Area::Nodes,
     category: Category::Correctness,

@@ -8,7 +8,7 @@ use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "node-id-repeated",
     area: Area::Nodes,
     category: Category::Correctness,

@@ -11,7 +11,7 @@ use crate::sources;
 const SCHEMA: Version = Version::new(3, 0, 0);
 const RELEASE: Version = Version::new(2, 0, 0);
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "node-type-normal",
     area: Area::Nodes,
     category: Category::Upgrade,

@@ -10,7 +10,7 @@ const DEPRECATED: Version = Version::new(2, 1, 3);
 const REMOVED: Version = Version::new(3, 0, 0);
 const SCHEMA: Version = Version::new(4, 0, 0);
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "node-type-ping",
     area: Area::Nodes,
     category: Category::Upgrade,

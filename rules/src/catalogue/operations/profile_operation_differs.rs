@@ -11,7 +11,7 @@ use crate::sources;
 /// The timeout of an operation without its own (`lib/pengine/pe_actions.c`).
 const DEFAULT_TIMEOUT: &str = "20s";
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "profile-operation-differs",
     area: Area::Operations,
     category: Category::Availability,

@@ -11,7 +11,7 @@ use crate::sources;
 /// How many steps a message shows at most.
 const TOLD: usize = 4;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "ordering-loop",
     area: Area::Ordering,
     category: Category::Availability,

@@ -10,7 +10,7 @@ use crate::profiles::{Advised, advisors, pages};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "profile-order-differs",
     area: Area::Ordering,
     category: Category::Availability,

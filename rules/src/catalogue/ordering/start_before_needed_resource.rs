@@ -7,7 +7,7 @@ use crate::needs::{self, Unmet};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "start-before-needed-resource",
     area: Area::Ordering,
     category: Category::Availability,

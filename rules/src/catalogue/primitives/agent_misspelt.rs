@@ -11,7 +11,7 @@ use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::schema::listed;
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "agent-misspelt",
     area: Area::Primitives,
     category: Category::Availability,

@@ -9,7 +9,7 @@ use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::schema::listed;
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "agent-provider-wrong",
     area: Area::Primitives,
     category: Category::Availability,

@@ -11,7 +11,7 @@ const RENAMED: Version = Version::new(3, 0, 2);
 const OLD: &str = "allow_stonith_disabled";
 const NEW: &str = "allow_fencing_disabled";
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "controld-parameter-renamed",
     area: Area::Primitives,
     category: Category::Upgrade,

@@ -4,7 +4,7 @@ use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "filesystem-type-removed",
     area: Area::Primitives,
     category: Category::Upgrade,

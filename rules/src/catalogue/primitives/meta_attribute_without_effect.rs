@@ -14,7 +14,7 @@ use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::schema::listed;
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "meta-attribute-without-effect",
     area: Area::Primitives,
     category: Category::Correctness,

@@ -7,7 +7,7 @@ use crate::finding::{Finding, shown_holder};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "migration-threshold-zero",
     area: Area::Primitives,
     category: Category::Correctness,

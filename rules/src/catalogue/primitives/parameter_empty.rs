@@ -9,7 +9,7 @@ use crate::fix::Safety;
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "parameter-empty",
     area: Area::Primitives,
     category: Category::Style,

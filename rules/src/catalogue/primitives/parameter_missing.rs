@@ -8,7 +8,7 @@ use crate::parameters;
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "parameter-missing",
     area: Area::Primitives,
     category: Category::Availability,

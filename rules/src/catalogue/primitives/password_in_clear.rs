@@ -8,7 +8,7 @@ use crate::finding::{Finding, Subject, shown, shown_holder};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "password-in-clear",
     area: Area::Primitives,
     category: Category::Security,

@@ -8,7 +8,7 @@ use crate::profiles::{Advised, advisors, pages};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "profile-agent-missing",
     area: Area::Primitives,
     category: Category::Availability,

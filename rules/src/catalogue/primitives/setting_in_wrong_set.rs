@@ -6,7 +6,7 @@ use crate::finding::{Finding, shown, shown_holder};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "setting-in-wrong-set",
     area: Area::Primitives,
     category: Category::Correctness,

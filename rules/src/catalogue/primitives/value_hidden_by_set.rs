@@ -8,7 +8,7 @@ use crate::finding::{Finding, shown, shown_holder};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "value-hidden-by-set",
     area: Area::Primitives,
     category: Category::Correctness,

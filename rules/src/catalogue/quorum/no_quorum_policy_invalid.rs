@@ -7,7 +7,7 @@ use crate::fix::{Fix, Safety};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "no-quorum-policy-invalid",
     area: Area::Quorum,
     category: Category::Correctness,

@@ -9,7 +9,7 @@ use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "qdevice-setting-refused",
     area: Area::Quorum,
     category: Category::Availability,

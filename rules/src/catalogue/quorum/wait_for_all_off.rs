@@ -5,7 +5,7 @@ use crate::finding::Finding;
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "wait-for-all-off",
     area: Area::Quorum,
     category: Category::Safety,

@@ -8,7 +8,7 @@ use crate::finding::Finding;
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "watchdog-fencing-without-tie-breaker",
     area: Area::Quorum,
     category: Category::Safety,

@@ -11,7 +11,7 @@ use crate::sources;
 /// How long corosync waits for the quorum device where nothing is set (corosync.conf(5)).
 const DEFAULT_SYNC_TIMEOUT: u64 = 30_000;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "watchdog-timeout-below-sync-timeout",
     area: Area::Quorum,
     category: Category::Availability,

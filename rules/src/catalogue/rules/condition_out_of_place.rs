@@ -6,7 +6,7 @@ use crate::finding::{Finding, Subject, shown_holder};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "condition-out-of-place",
     area: Area::Rules,
     category: Category::Correctness,

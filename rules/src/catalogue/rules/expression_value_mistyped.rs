@@ -6,7 +6,7 @@ use crate::finding::{Finding, Subject, shown_of};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "expression-value-mistyped",
     area: Area::Rules,
     category: Category::Correctness,

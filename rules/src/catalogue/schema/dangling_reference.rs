@@ -9,7 +9,7 @@ use crate::schema;
 use crate::sources;
 use crate::suggestions::Suggestions;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "dangling-reference",
     area: Area::Schema,
     category: Category::Schema,

@@ -7,7 +7,7 @@ use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::schema;
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "missing-attribute",
     area: Area::Schema,
     category: Category::Schema,

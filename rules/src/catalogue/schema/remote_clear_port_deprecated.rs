@@ -8,7 +8,7 @@ use crate::sources;
 
 const DEPRECATED: Version = Version::new(3, 0, 2);
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "remote-clear-port-deprecated",
     area: Area::Schema,
     category: Category::Upgrade,

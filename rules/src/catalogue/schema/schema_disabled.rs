@@ -8,7 +8,7 @@ use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::schema;
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "schema-disabled",
     area: Area::Schema,
     category: Category::Schema,

@@ -10,7 +10,7 @@ use crate::sources;
 
 const NAME: &str = "validate-with";
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "schema-missing",
     area: Area::Schema,
     category: Category::Schema,

@@ -6,7 +6,7 @@ use crate::finding::{Finding, shown_holder};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "sets-not-by-score",
     area: Area::Schema,
     category: Category::Upgrade,

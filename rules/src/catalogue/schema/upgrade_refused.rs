@@ -19,7 +19,7 @@ const CORRECT_FIRST: &str = "correct what `cib-lint --category schema` reports, 
 const NAME_SCHEMA: &str =
     "set `validate-with` to a schema that accepts the configuration, before the upgrade";
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "upgrade-refused",
     area: Area::Schema,
     category: Category::Upgrade,

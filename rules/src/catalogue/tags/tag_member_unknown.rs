@@ -10,7 +10,7 @@ use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 use crate::suggestions::Suggestions;
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) const RULE: Rule = Rule {
     id: "tag-member-unknown",
     area: Area::Tags,
     category: Category::Correctness,

@@ -1,0 +1,55 @@
+//! Which kinds of configuration take more than their share: the example of each rule, repeated.
+//!
+//! `cargo bench -p cib-tests --bench growth` prints how much longer four times as many copies take, the worst first. About 4 is
+//! linear, and 16 the square. What was mended belongs into `cib-lint/tests/cli/growth.rs`.
+
+#![expect(
+    clippy::print_stdout,
+    reason = "what a benchmark prints is what it is for"
+)]
+
+use std::hint::black_box;
+use std::time::{Duration, Instant};
+
+use cib_lint::Linter;
+use cib_model::SourceFile;
+use cib_tests::repeated::{self, Nodes};
+
+const COPIES: [usize; 2] = [250, 1_000];
+const RUNS: usize = 3;
+const SHOWN: usize = 15;
+
+fn main() {
+    let mut rows = Vec::new();
+    for rule in cib_rules::ALL {
+        let Some(example) = rule.bad.first() else {
+            continue;
+        };
+        let text = example.xml.replace(['«', '»'], "");
+        for nodes in [Nodes::Same, Nodes::Own] {
+            let texts = COPIES.map(|copies| repeated::cib(&text, copies, nodes));
+            if let [Some(few), Some(many)] = texts
+                && many.len() > 2 * few.len()
+            {
+                let [few, many] = [few, many].map(time);
+                rows.push((many.div_duration_f64(few), many, rule.id, nodes));
+            }
+        }
+    }
+    rows.sort_by(|one, other| other.0.total_cmp(&one.0));
+    println!("{} configurations", rows.len());
+    for (times, many, rule, nodes) in rows.iter().take(SHOWN) {
+        println!("{times:5.1} {many:9.1?}  {rule}, nodes: {nodes:?}");
+    }
+}
+
+/// The least time that a lint of the text takes.
+fn time(text: String) -> Duration {
+    let source = SourceFile::new("repeated", text);
+    let times = (0..RUNS).map(|_| {
+        let start = Instant::now();
+        black_box(Linter::default().lint(&source));
+        start.elapsed()
+    });
+    times.min().unwrap_or_default()
+}
