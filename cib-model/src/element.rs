@@ -207,11 +207,11 @@ pub(crate) fn read<'a, E: Element<'a>>(node: Node<'_, 'a>, room: Room) -> E {
     element
 }
 
-/// Adds the element of a node to a list. Most lists have one element, and a list by itself makes room for four: that would be
+/// Adds the element of a node to the list for these tags. Most lists have one element, and a list by itself makes room for four: that would be
 /// half of the memory that a document takes.
-pub(crate) fn add<T>(list: &mut Vec<T>, node: Node<'_, '_>, element: T) {
+pub(crate) fn add<T>(list: &mut Vec<T>, tags: &[&str], node: Node<'_, '_>, element: T) {
     if list.is_empty() {
-        list.reserve_exact(1 + node.alike_behind());
+        list.reserve_exact(1 + node.count_behind(tags));
     }
     list.push(element);
 }
@@ -348,13 +348,13 @@ macro_rules! elements {
     };
     (@take many $type:ident $field:expr, $node:expr, $room:expr, $tag:literal) => {
         if $node.tag() == $tag {
-            $crate::element::add(&mut $field, $node, $crate::element::read($node, $room));
+            $crate::element::add(&mut $field, &[$tag], $node, $crate::element::read($node, $room));
             return true;
         }
     };
     (@take any $type:ident $field:expr, $node:expr, $room:expr) => {
         if let Some(child) = $type::read($node, $room) {
-            $crate::element::add(&mut $field, $node, child);
+            $crate::element::add(&mut $field, $type::TAGS, $node, child);
             return true;
         }
     };

@@ -168,6 +168,24 @@ impl<'c> HeldRule<'c> {
     }
 }
 
+/// [`Cib::held_metas`], from the sets of the configuration.
+pub(crate) fn metas_in<'c>(
+    sets: impl Iterator<Item = HeldSet<'c>>,
+) -> impl Iterator<Item = HeldMeta<'c>> {
+    let sets = sets.filter(|held| held.kind == SetKind::Meta);
+    let sets = sets.filter_map(|held| Some((held, held.holder.meta_kind()?)));
+    sets.flat_map(|(held, kind)| {
+        let settings = held.set.pairs.iter().filter_map(move |pair| {
+            Setting::of_pair(pair, held.set).filter(|setting| !setting.is_unset())
+        });
+        settings.map(move |setting| HeldMeta {
+            held,
+            setting,
+            kind,
+        })
+    })
+}
+
 impl<'a> Cib<'a> {
     /// All sets of the configuration. Those below `<status>` are the cluster's own.
     pub fn held_sets(&self) -> Vec<HeldSet<'_>> {
@@ -206,19 +224,7 @@ impl<'a> Cib<'a> {
     /// The meta-attributes of resources, of templates and of the defaults of them all, as they are written: those that
     /// stand for "not set", and those without a value of their own, are none.
     pub fn held_metas(&self) -> impl Iterator<Item = HeldMeta<'_>> {
-        let sets = self.held_sets().into_iter();
-        let sets = sets.filter(|held| held.kind == SetKind::Meta);
-        let sets = sets.filter_map(|held| Some((held, held.holder.meta_kind()?)));
-        sets.flat_map(|(held, kind)| {
-            let settings = held.set.pairs.iter().filter_map(move |pair| {
-                Setting::of_pair(pair, held.set).filter(|setting| !setting.is_unset())
-            });
-            settings.map(move |setting| HeldMeta {
-                held,
-                setting,
-                kind,
-            })
-        })
+        metas_in(self.held_sets().into_iter())
     }
 
     /// All rules of the configuration that are not part of another.

@@ -100,8 +100,8 @@ use tree::Tree;
 use crate::agent::Agent;
 use crate::cib::{Cib, Configuration};
 use crate::edit::Edits;
-use crate::hash::HashMap;
-use crate::held::{HeldRule, HeldSet};
+use crate::hash::{HashMap, HashSet};
+use crate::held::{self, HeldMeta, HeldRule, HeldSet};
 use crate::parse::Parsed;
 use crate::resource::Operation;
 use crate::translation::Gap;
@@ -169,6 +169,8 @@ pub struct Cluster<'c> {
     locations: Locations<'c>,
     devices: Vec<FenceDevice<'c>>,
     usable: Usable<'c>,
+    // Of the parameters of all devices in a row, the numbers of those that an earlier device has too.
+    repeated_fence_parameters: OnceLock<HashSet<usize>>,
     // Who may use each of the devices.
     runners: Vec<OnceLock<Runners>>,
     topology: Topology<'c>,
@@ -230,6 +232,7 @@ impl<'c> Cluster<'c> {
             locations: Locations::new(cib),
             devices,
             usable: Usable::default(),
+            repeated_fence_parameters: OnceLock::new(),
             runners,
             topology: Topology::new(cib),
             address_holders: OnceLock::new(),
@@ -299,6 +302,11 @@ impl<'c> Cluster<'c> {
     /// [`Cib::held_sets`], worked out once.
     pub fn held_sets(&self) -> impl Iterator<Item = HeldSet<'c>> + Clone {
         self.held_sets.iter().copied()
+    }
+
+    /// [`Cib::held_metas`], from the sets that are worked out already.
+    pub fn held_metas(&self) -> impl Iterator<Item = HeldMeta<'c>> {
+        held::metas_in(self.held_sets())
     }
 
     /// [`Cib::held_rules`], worked out once.

@@ -8,7 +8,7 @@ use cib_model::Cluster;
 use cib_model::drill::Drill;
 use cib_model::{
     ColocationConflict, FenceDevice, KnownParameter, Need, OnOwnTarget, Order, Ordering,
-    ResolvedPrimitive, Setting, Target, WithoutNode,
+    ResolvedPrimitive, Target, WithoutNode,
 };
 
 use crate::agents::{self, Used};
@@ -23,9 +23,6 @@ type OnTarget<'c> = (&'c FenceDevice<'c>, Target<'c>, OnOwnTarget<'c>);
 /// A primitive, and its parameters that its agent knows.
 type WithParameters<'c> = (&'c ResolvedPrimitive<'c>, Vec<KnownParameter<'c, 'c>>);
 
-/// A fence device, and one of its parameters.
-type OfDevice<'c> = (&'c FenceDevice<'c>, Setting<'c>);
-
 /// An order constraint, and what it says; none where that is not known.
 type WithOrderings<'c> = (&'c Order<'c>, Option<Vec<Ordering<'c, 'c>>>);
 
@@ -35,7 +32,6 @@ pub(crate) struct Answers<'c> {
     conflicts: OnceLock<Vec<ColocationConflict<'c, 'c>>>,
     stranded: OnceLock<Vec<WithoutNode<'c, 'c>>>,
     agents_meant: OnceLock<Shared<Used<'c, 'c>>>,
-    fence_parameters: OnceLock<Shared<OfDevice<'c>>>,
     on_own_targets: OnceLock<Shared<OnTarget<'c>>>,
     needs: OnceLock<Shared<Need<'c, 'c>>>,
     orders: OnceLock<Shared<WithOrderings<'c>>>,
@@ -66,12 +62,6 @@ impl<'c> Context<'c> {
         Arc::clone(known.get_or_init(|| agents::meant(self.cluster).into()))
     }
 
-    /// [`Cluster::fence_parameters`].
-    pub(crate) fn fence_parameters(&self) -> impl Iterator<Item = OfDevice<'c>> + use<'c> {
-        let known = &self.answers.fence_parameters;
-        each_of(known.get_or_init(|| self.cluster.fence_parameters().into()))
-    }
-
     /// [`Cluster::on_own_target`], for all devices.
     pub(crate) fn on_own_targets(&self) -> impl Iterator<Item = OnTarget<'c>> + use<'c> {
         let known = self.answers.on_own_targets.get_or_init(|| {
@@ -82,7 +72,8 @@ impl<'c> Context<'c> {
             });
             on_target.collect::<Vec<_>>().into()
         });
-        each_of(known)
+        let known = Arc::clone(known);
+        (0..known.len()).filter_map(move |at| known.get(at).copied())
     }
 
     /// [`Cluster::needs`].
@@ -138,10 +129,4 @@ impl<'c> Context<'c> {
         let known = self.answers.parameters_in_rules.get_or_init(find);
         known.contains(name)
     }
-}
-
-/// Each thing of a list that others have, too: as often as it is asked for, a copy of the list would cost more than a rule.
-fn each_of<T: Copy>(list: &Shared<T>) -> impl Iterator<Item = T> + use<T> {
-    let list = Arc::clone(list);
-    (0..list.len()).filter_map(move |at| list.get(at).copied())
 }

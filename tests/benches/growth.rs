@@ -11,8 +11,9 @@
 use std::hint::black_box;
 use std::time::{Duration, Instant};
 
-use cib_lint::Linter;
-use cib_model::SourceFile;
+use cib_lint::{Config, Linter};
+use cib_model::{SourceFile, facts};
+use cib_rules::Example;
 use cib_tests::repeated::{self, Nodes};
 
 const COPIES: [usize; 2] = [250, 1_000];
@@ -26,12 +27,13 @@ fn main() {
             continue;
         };
         let text = example.xml.replace(['«', '»'], "");
+        let linter = linter_for(example);
         for nodes in [Nodes::Same, Nodes::Own] {
             let texts = COPIES.map(|copies| repeated::cib(&text, copies, nodes));
             if let [Some(few), Some(many)] = texts
                 && many.len() > 2 * few.len()
             {
-                let [few, many] = [few, many].map(time);
+                let [few, many] = [few, many].map(|text| time(&linter, text));
                 rows.push((many.div_duration_f64(few), many, rule.id, nodes));
             }
         }
@@ -43,12 +45,27 @@ fn main() {
     }
 }
 
+/// All rules, with the settings that the example needs.
+fn linter_for(example: &Example) -> Linter {
+    let mut config = Config::default();
+    config.pacemaker = example.pacemaker;
+    config.target = example.target;
+    config.platform = example.platform.and_then(facts::platform);
+    config.now = example.now;
+    config.profiles = example
+        .profiles
+        .iter()
+        .filter_map(|it| facts::profile(it))
+        .collect();
+    Linter::new(config)
+}
+
 /// The least time that a lint of the text takes.
-fn time(text: String) -> Duration {
+fn time(linter: &Linter, text: String) -> Duration {
     let source = SourceFile::new("repeated", text);
     let times = (0..RUNS).map(|_| {
         let start = Instant::now();
-        black_box(Linter::default().lint(&source));
+        black_box(linter.lint(&source));
         start.elapsed()
     });
     times.min().unwrap_or_default()

@@ -1,6 +1,7 @@
 //! Ids, which are unique in a document, and what refers to them.
 
 use std::borrow::Cow;
+use std::collections::hash_map::Entry;
 
 use crate::Span;
 use crate::hash::{HashMap, HashSet};
@@ -48,13 +49,20 @@ impl<'a> Ids<'a> {
             element: node.span(),
         };
         let id = without_blanks(attribute.value.clone());
-        if let Some(first) = self.known.get(&id) {
-            let first = *first;
-            let owner = Owner { name, id };
-            self.duplicates.push(Duplicate { owner, site, first });
-        } else {
-            self.known.insert(id, site);
+        match self.known.entry(id.clone()) {
+            Entry::Occupied(first) => {
+                let (owner, first) = (Owner { name, id }, *first.get());
+                self.duplicates.push(Duplicate { owner, site, first });
+            }
+            Entry::Vacant(free) => {
+                free.insert(site);
+            }
         }
+    }
+
+    /// Makes room for the ids of so many elements: a table that grows reads each of its ids again.
+    pub(super) fn reserve(&mut self, elements: usize) {
+        self.known.reserve(elements);
     }
 
     /// The ids of an element that may hold anything. Its `id` is none there, but `xml:id` is everywhere; libxml2 does

@@ -167,6 +167,9 @@ impl<'d, 'a> Validation<'d, 'a> {
             }
             return;
         };
+        if task.node.tag() == "configuration" {
+            self.ids.reserve(task.node.descendant_count());
+        }
         let reading = Reading::new_in(std::mem::take(&mut self.room), task.node, revision);
         let path = task.path.below(task.element);
         if let Some(form) = reading.form() {

@@ -190,7 +190,9 @@ pub(crate) fn devices<'c>(
             targets,
         }
     };
-    stonith.map(device).collect()
+    let mut devices = Vec::with_capacity(stonith.clone().count());
+    devices.extend(stonith.map(device));
+    devices
 }
 
 impl<'c> Cluster<'c> {

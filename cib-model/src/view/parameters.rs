@@ -128,7 +128,7 @@ impl<'c> Cluster<'c> {
 
     /// The parameters that rules compare node attributes with, so that the cluster reads them whatever the agent does.
     pub fn parameters_in_rules(&self) -> HashSet<&'c str> {
-        let rules = self.cib.held_rules().into_iter();
+        let rules = self.held_rules();
         let expressions = rules.flat_map(|held| held.rule().node_expressions());
         let asked = expressions.filter(|expression| {
             let source = expression.value_source.as_ref();

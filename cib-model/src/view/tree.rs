@@ -337,7 +337,7 @@ impl<'c> Cluster<'c> {
         if in_force.is_empty() {
             return Vec::new();
         }
-        let sets = self.cib.held_sets().into_iter();
+        let sets = self.held_sets();
         let metas = sets.filter(|held| held.kind == SetKind::Meta && held.holder.is_resource());
         let found =
             metas.flat_map(|held| held.set.pairs.iter().map(move |pair| (held.holder, pair)));

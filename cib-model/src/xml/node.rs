@@ -93,16 +93,21 @@ impl<'d, 'a> Node<'d, 'a> {
         self.entry().index
     }
 
-    /// How many of the elements behind it in its parent have its name, up to the next text.
-    pub(crate) fn alike_behind(self) -> usize {
+    /// How many of the elements behind it in its parent have one of these names, up to the next text.
+    pub(crate) fn count_behind(self, tags: &[&str]) -> usize {
         let document = self.document;
         let is_sibling = |it: &Entry| it.is_element() && it.depth == self.entry().depth;
         let (mut at, mut count) = (document.behind(self.at), 0);
         while document.entries.get(at).is_some_and(is_sibling) {
-            count += usize::from(document.node(at).tag == self.tag);
+            count += usize::from(tags.contains(&document.node(at).tag));
             at = document.behind(at);
         }
         count
+    }
+
+    /// How many elements and texts are in it, however deep.
+    pub(crate) fn descendant_count(self) -> usize {
+        self.entry().descendants as usize
     }
 
     pub(crate) fn attribute_count(self) -> usize {

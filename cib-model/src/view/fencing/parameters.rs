@@ -11,14 +11,29 @@ const RENAMED_FENCER: Version = Version::new(2, 0, 0);
 impl<'c> Cluster<'c> {
     /// Every parameter that may be in force for some device, once, with the first device that has it.
     pub fn fence_parameters(&self) -> Vec<(&FenceDevice<'c>, Setting<'c>)> {
-        let mut seen = HashSet::default();
-        let mut all = Vec::new();
-        for device in &self.devices {
-            let settings = device.resource.all_parameters().iter();
-            let new = settings.filter(|setting| seen.insert(std::ptr::from_ref(setting.pair)));
-            all.extend(new.map(|setting| (device, *setting)));
-        }
-        all
+        self.each_fence_parameter().collect()
+    }
+
+    /// The same without a list of them.
+    pub fn each_fence_parameter(&self) -> impl Iterator<Item = (&FenceDevice<'c>, Setting<'c>)> {
+        let all = || {
+            let devices = self.devices.iter();
+            devices
+                .flat_map(|device| {
+                    device
+                        .resource
+                        .all_parameters()
+                        .iter()
+                        .map(move |it| (device, *it))
+                })
+                .enumerate()
+        };
+        let repeated = self.repeated_fence_parameters.get_or_init(|| {
+            let mut seen = HashSet::default();
+            let repeated = all().filter(|(_, (_, it))| !seen.insert(std::ptr::from_ref(it.pair)));
+            repeated.map(|(number, _)| number).collect()
+        });
+        all().filter_map(|(number, it)| (!repeated.contains(&number)).then_some(it))
     }
 
     /// Every parameter of a device that may be in force.

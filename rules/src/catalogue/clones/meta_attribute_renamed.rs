@@ -1,5 +1,7 @@
 //! `meta-attribute-renamed`: a meta-attribute under its old name
 
+use std::collections::HashMap;
+
 use cib_model::facts::{self, MetaOf};
 use cib_model::{SetKind, Version};
 
@@ -56,8 +58,9 @@ fn check(cx: &mut Context<'_>) {
     let Some(upgrade) = cx.upgrade else {
         return;
     };
-    let sets = cx.cluster.cib.held_sets();
-    for held in sets.iter().copied() {
+    let cluster = cx.cluster;
+    let mut is_unused = HashMap::new();
+    for held in cluster.held_sets() {
         if held.kind != SetKind::Meta || !held.holder.is_resource() {
             continue;
         }
@@ -85,7 +88,9 @@ fn check(cx: &mut Context<'_>) {
             ));
             if held.set.pair(new).is_none() {
                 // Until then, the new name in any other set takes precedence, even with a lower score.
-                let is_alone = !sets.iter().any(|held| held.set.pair(new).is_some());
+                let is_alone = *is_unused.entry(new).or_insert_with(|| {
+                    cluster.held_sets().all(|held| held.set.pair(new).is_none())
+                });
                 let safety = if is_alone && cx.cluster.surely_runs(old.deprecated) {
                     Safety::Safe
                 } else {

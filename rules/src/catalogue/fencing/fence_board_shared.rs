@@ -58,7 +58,7 @@ fn check(cx: &mut Context<'_>) {
     if cluster.nodes().is_some_and(|nodes| nodes.len() < 2) {
         return;
     }
-    let mut seen: HashMap<String, Vec<(Endpoint<'_>, Target<'_>)>> =
+    let mut seen: HashMap<String, Vec<(Endpoint<'_>, &Target<'_>)>> =
         HashMap::with_capacity(cluster.fence_devices().len());
     for device in cluster.fence_devices() {
         if !switches_one_machine(cluster, device) {
@@ -67,14 +67,23 @@ fn check(cx: &mut Context<'_>) {
         let Some(endpoint) = cluster.endpoint(device) else {
             continue;
         };
-        let machines = machines(cluster, device);
-        let names: Vec<_> = machines.iter().map(|target| target.name).collect();
-        let target = match machines[..] {
+        let all_are_guests = || {
+            let names: Vec<_> = machines(cluster, device)
+                .map(|target| target.name)
+                .collect();
+            cluster.are_guests_of_one_host(&names)
+        };
+        let first_two: Vec<_> = machines(cluster, device).take(2).collect();
+        let target = match first_two[..] {
             [target] => target,
             // The board of a host, which stops all its guests.
-            [target, ..] if cluster.are_guests_of_one_host(&names) => target,
+            [one, other]
+                if cluster.are_guests_of_one_host(&[one.name, other.name]) && all_are_guests() =>
+            {
+                one
+            }
             _ => {
-                report_extent(cx, device, &endpoint, machines.len());
+                report_extent(cx, device, &endpoint, first_two.len());
                 continue;
             }
         };
@@ -102,7 +111,7 @@ fn check(cx: &mut Context<'_>) {
                     )),
             );
         }
-        let is_known = |(other, taken): &(Endpoint<'_>, Target<'_>)| {
+        let is_known = |(other, taken): &(Endpoint<'_>, &Target<'_>)| {
             other.is_same_as(&endpoint) && taken.name == target.name
         };
         if !seen.iter().any(is_known) {
@@ -143,17 +152,15 @@ fn switches_one_machine(cluster: &Cluster<'_>, device: &FenceDevice<'_>) -> bool
 }
 
 /// The targets of a device, each machine once: many users list a node with and without its domain.
-fn machines<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Vec<Target<'c>> {
+fn machines<'d, 'c>(
+    cluster: &Cluster<'c>,
+    device: &'d FenceDevice<'c>,
+) -> impl Iterator<Item = &'d Target<'c>> {
     let is_node = |name| cluster.nodes().is_none() || cluster.node(name).is_some();
-    let targets = device.known_targets().iter().copied();
-    let nodes = targets.filter(|target| is_node(target.name));
-    if device.known_targets().len() == 1 {
-        return nodes.collect();
-    }
-    let mut hosts = HashSet::with_capacity(device.known_targets().len());
-    nodes
-        .filter(|target| hosts.insert(host_name(target.name)))
-        .collect()
+    let targets = device.known_targets();
+    let mut hosts = HashSet::new();
+    let nodes = targets.iter().filter(move |target| is_node(target.name));
+    nodes.filter(move |target| targets.len() == 1 || hosts.insert(host_name(target.name)))
 }
 
 /// Whether the fencer asks the board for the status of the node: the board reports one for any name.

@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for (device, setting) in cx.fence_parameters() {
+    for (device, setting) in cx.cluster.each_fence_parameter() {
         // SBD reads the message on the disk, and stops the node in only one way.
         let ignores_method =
             |agent: &FenceAgent| agent.heuristic || agent.through == Some(Through::Disk);

@@ -49,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for (device, setting) in cx.fence_parameters() {
+    for (device, setting) in cx.cluster.each_fence_parameter() {
         let is_monitor = setting.name == "pcmk_monitor_action";
         let action = setting.value.as_str();
         // If no monitor of the agent checks anything, this one is not worse.

@@ -57,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for (device, setting) in cx.fence_parameters() {
+    for (device, setting) in cx.cluster.each_fence_parameter() {
         let Some(ignored) = facts::ignored_fence_parameter(setting.name, device.agent()) else {
             continue;
         };

@@ -52,7 +52,7 @@ const MARKS: [char; 2] = ['"', '\''];
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for (device, setting) in cx.fence_parameters() {
+    for (device, setting) in cx.cluster.each_fence_parameter() {
         let text = setting.value.as_str();
         let Some(at) = text.find(MARKS) else {
             continue;

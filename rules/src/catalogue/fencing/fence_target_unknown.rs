@@ -103,7 +103,7 @@ fn corrected(
     target: Span,
     meant: &str,
 ) -> Option<Change> {
-    let parameters = cluster.fence_parameters().into_iter();
+    let parameters = cluster.each_fence_parameter();
     let mut own = parameters.filter(|(owner, _)| owner.id() == device.id());
     let (_, setting) = own.find(|(_, setting)| {
         let place = setting.value.span();

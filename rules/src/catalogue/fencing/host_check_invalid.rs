@@ -49,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for (device, setting) in cx.fence_parameters() {
+    for (device, setting) in cx.cluster.each_fence_parameter() {
         if setting.name != "pcmk_host_check" || setting.is_hidden() {
             continue;
         }

@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for (device, setting) in cx.fence_parameters() {
+    for (device, setting) in cx.cluster.each_fence_parameter() {
         if setting.name != "pcmk_host_list" || setting.is_hidden() {
             continue;
         }

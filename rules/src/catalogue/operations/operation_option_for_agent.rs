@@ -1,5 +1,8 @@
 //! `operation-option-for-agent`: an option of an operation among the parameters for the agent
 
+use std::cell::LazyCell;
+use std::collections::HashMap;
+
 use cib_model::{
     Attr, AttributeSet, Cluster, HeldSet, Holder, NvPair, Operation, SetKind, Upgrade, Version,
     facts,
@@ -70,17 +73,26 @@ fn check(cx: &mut Context<'_>) {
     else {
         return;
     };
-    let sets = cx.cluster.cib.held_sets();
-    for held in sets.iter().copied() {
+    let cluster = cx.cluster;
+    let by_id = LazyCell::new(|| {
+        let mut by_id = HashMap::new();
+        for HeldSet { set, .. } in cluster.held_sets() {
+            if let Some(id) = &set.id {
+                by_id.entry(id.as_str()).or_insert(set);
+            }
+        }
+        by_id
+    });
+    for held in cluster.held_sets() {
         let Holder::Operation(operation) = held.holder else {
             continue;
         };
         if held.kind != SetKind::Instance {
             continue;
         }
-        if let Some(finding) = of_shared(held, &sets, upgrade) {
-            cx.report(finding);
-        }
+        let reference = held.set.id_ref.as_ref();
+        let shared = reference.and_then(|id| by_id.get(id.as_str()));
+        cx.report_if(shared.and_then(|shared| of_shared(held, shared, upgrade)));
         for pair in &held.set.pairs {
             let name = pair.name.as_ref().map_or("", Attr::as_str);
             if !facts::was_operation_option(name) {
@@ -114,14 +126,9 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// A set with such options that the operation uses by reference.
-fn of_shared(held: HeldSet<'_>, sets: &[HeldSet<'_>], upgrade: Upgrade) -> Option<Finding> {
+fn of_shared(held: HeldSet<'_>, shared: &AttributeSet<'_>, upgrade: Upgrade) -> Option<Finding> {
     let reference = held.set.id_ref.as_ref()?;
-    let is_meant = |other: &&HeldSet<'_>| {
-        let id = other.set.id.as_ref();
-        id.is_some_and(|id| id.as_str() == reference.as_str())
-    };
-    let pairs = &sets.iter().find(is_meant)?.set.pairs;
-    let mut names = pairs.iter().filter_map(|pair| pair.name.as_ref());
+    let mut names = shared.pairs.iter().filter_map(|pair| pair.name.as_ref());
     let option = names.find(|name| facts::was_operation_option(name.as_str()))?;
     let (severity, then) = if upgrade.transforms(Version::new(3, 0, 0)) {
         (

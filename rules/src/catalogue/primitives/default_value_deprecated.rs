@@ -1,5 +1,7 @@
 //! `default-value-deprecated`: a deprecated value that means "not set"
 
+use std::collections::HashMap;
+
 use cib_model::{SetKind, Version, facts};
 
 use crate::finding::{Finding, shown, shown_holder};
@@ -69,8 +71,9 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
-    let sets = cx.cluster.cib.held_sets();
-    for held in sets.iter().copied() {
+    let cluster = cx.cluster;
+    let mut is_only = HashMap::new();
+    for held in cluster.held_sets() {
         let of_resource = held.kind == SetKind::Meta && held.holder.is_resource();
         for pair in &held.set.pairs {
             let (Some(name), Some(value)) = (&pair.name, &pair.value) else {
@@ -89,9 +92,12 @@ fn check(cx: &mut Context<'_>) {
                 shown(value.as_str())
             );
             // It also overrides other sets, so a safe fix requires that no other pair has this name.
-            let all = sets.iter().flat_map(|held| &held.set.pairs);
-            let mut named = all.filter(|other| other.is_named(name.as_str()));
-            let alone = named.nth(1).is_none();
+            let alone = *is_only.entry(name.as_str()).or_insert_with(|| {
+                let all = cluster.held_sets().flat_map(|held| &held.set.pairs);
+                all.filter(|other| other.is_named(name.as_str()))
+                    .nth(1)
+                    .is_none()
+            });
             let safety = if unset && alone {
                 Safety::Safe
             } else {

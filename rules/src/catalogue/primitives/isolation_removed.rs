@@ -1,6 +1,9 @@
 //! `isolation-removed`: a resource in a container of Pacemaker 1.1
 
-use cib_model::{Attr, HeldSet, SetKind, Version, facts};
+use std::cell::LazyCell;
+use std::collections::HashSet;
+
+use cib_model::{Attr, SetKind, Version, facts};
 
 use crate::finding::{Finding, shown, shown_holder};
 use crate::fix::Safety;
@@ -65,18 +68,18 @@ fn check(cx: &mut Context<'_>) {
     else {
         return;
     };
-    let sets = cx.cluster.cib.held_sets();
-    for held in &sets {
+    let cluster = cx.cluster;
+    let with_role = LazyCell::new(|| -> HashSet<_> {
+        let metas = cluster.held_sets().filter(|it| it.kind == SetKind::Meta);
+        let with_role = metas.filter(|it| it.set.pair("target-role").is_some());
+        with_role.map(|it| it.holder.id()).collect()
+    });
+    for held in cluster.held_sets() {
         if held.kind != SetKind::Meta || !held.holder.is_resource() {
             continue;
         }
         let is_rewritten = matches!(held.holder.tag(), "primitive" | "template")
             && upgrade.transforms(Version::new(3, 0, 0));
-        let has_role = |other: &HeldSet<'_>| {
-            other.kind == SetKind::Meta
-                && other.holder.id() == held.holder.id()
-                && other.set.pair("target-role").is_some()
-        };
         for pair in &held.set.pairs {
             let name = pair.name.as_ref().map_or("", Attr::as_str);
             if !facts::was_isolation(name) {
@@ -84,7 +87,7 @@ fn check(cx: &mut Context<'_>) {
             }
             let (severity, then) = if !is_rewritten {
                 (Severity::Warning, "the resource starts without a container")
-            } else if sets.iter().any(has_role) {
+            } else if with_role.contains(held.holder.id()) {
                 (
                     Severity::Warning,
                     "the upgrade removes it, and the resource starts without a container",
@@ -101,7 +104,7 @@ fn check(cx: &mut Context<'_>) {
                 shown_holder(held.holder)
             );
             cx.report(
-                Finding::of_name(*held, pair, message)
+                Finding::of_name(held, pair, message)
                     .severity(severity)
                     .help("replace the resource with a bundle, or remove the setting to run it without a container")
                     .fix_by_removing(cx.cluster, pair, Safety::Unsafe),

@@ -49,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for meta in cx.cluster.cib.held_metas() {
+    for meta in cx.cluster.held_metas() {
         if let Some(meant) = cx.cluster.meta_meant(meta.setting.name) {
             cx.report(finding(cx.cluster, &meta, meant));
         }

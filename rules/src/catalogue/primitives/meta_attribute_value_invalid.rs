@@ -65,7 +65,7 @@ struct Misread {
 }
 
 fn check(cx: &mut Context<'_>) {
-    for meta in cx.cluster.cib.held_metas() {
+    for meta in cx.cluster.held_metas() {
         let Some(known) = facts::meta_attribute(meta.setting.name) else {
             continue;
         };

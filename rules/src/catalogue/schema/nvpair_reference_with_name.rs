@@ -1,5 +1,8 @@
 //! `nvpair-reference-with-name`: an `<nvpair>` that refers to another one and has its own name
 
+use std::cell::LazyCell;
+use std::collections::HashMap;
+
 use cib_model::{Attr, NvPair, Version, facts, is_ncname};
 
 use crate::finding::{Finding, shown, shown_holder};
@@ -64,8 +67,17 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
-    let sets = cx.cluster.cib.held_sets();
-    for held in &sets {
+    let cluster = cx.cluster;
+    let by_id = LazyCell::new(|| {
+        let mut by_id = HashMap::new();
+        for pair in cluster.held_sets().flat_map(|held| &held.set.pairs) {
+            if let Some(id) = &pair.id {
+                by_id.entry(id.as_str()).or_insert(pair);
+            }
+        }
+        by_id
+    });
+    for held in cluster.held_sets() {
         for pair in &held.set.pairs {
             let (Some(reference), Some(name)) = (&pair.id_ref, &pair.name) else {
                 continue;
@@ -76,14 +88,9 @@ fn check(cx: &mut Context<'_>) {
                 shown_holder(held.holder),
                 shown(reference.as_str())
             );
-            let mut finding = Finding::of_set(*held, reference.name_span(), message)
+            let mut finding = Finding::of_set(held, reference.name_span(), message)
                 .help("write an `nvpair` with its own id, name and value");
-            let named = |pair: &&NvPair<'_>| {
-                pair.id
-                    .as_ref()
-                    .is_some_and(|id| id.as_str() == reference.as_str())
-            };
-            let target = sets.iter().flat_map(|held| &held.set.pairs).find(named);
+            let target = by_id.get(reference.as_str()).copied();
             if let Some(target) =
                 target.filter(|target| is_ncname(name.as_str()) && !is_secret(name, target))
             {

@@ -59,15 +59,15 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
-    let sets = cx.cluster.cib.held_sets();
-    for (first, second) in sets.iter().zip(sets.iter().skip(1)) {
+    let sets = cx.cluster.held_sets();
+    for (first, second) in sets.clone().zip(sets.skip(1)) {
         let together = first.kind == second.kind
             && first.holder.tag() == second.holder.tag()
             && first.holder.id() == second.holder.id();
         let Some(stronger) = &second.set.score else {
             continue;
         };
-        if !together || score(second) <= score(first) {
+        if !together || score(&second) <= score(&first) {
             continue;
         }
         let message = format!(
@@ -75,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
             shown_holder(second.holder)
         );
         cx.report(
-            Finding::of_set(*second, stronger.span(), message)
+            Finding::of_set(second, stronger.span(), message)
                 .related(first.set.place.tag, "the set before it")
                 .help("write the set with the higher score first"),
         );

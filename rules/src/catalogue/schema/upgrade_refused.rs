@@ -191,8 +191,7 @@ fn references<'c>(cluster: &Cluster<'c>, upgrade: Upgrade) -> Vec<(&'c str, Span
             gone.extend(id.map(|id| (id, "the upgrade removes it")));
         }
     }
-    let sets = cluster.cib.held_sets();
-    let pairs = || sets.iter().flat_map(|held| &held.set.pairs);
+    let pairs = || cluster.held_sets().flat_map(|held| &held.set.pairs);
     let parameters = pairs().filter(|pair| is_dropped_parameter(pair, upgrade));
     let ids = parameters.filter_map(|pair| pair.id.as_ref());
     gone.extend(ids.map(|id| (id.as_str(), "the upgrade removes it")));
