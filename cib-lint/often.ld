@@ -36,9 +36,9 @@ SECTIONS {
       .text.*_RINvMNtNt*3std4sync9once_lockINt*8OnceLockINtNt*5alloc4sync3ArcINtNt*3vec3VecNtNtNt*9cib_model4view5needs4NeedEEE10initializeNCINv*11get_or_initNCNvMNt*9cib_rules7answersNtNt*4rule7Context5needs0E0zE*
       .text.*_RINvMNtNt*3std4sync9once_lockINt*8OnceLockINtNt*5alloc4sync3ArcINtNt*3vec3VecTRNtNt*9cib_model10constraint5OrderINtNt*4core6option6OptionI*NtNtNt*4view8ordering8OrderingEEEEEE10initializeNCINv*11get_or_initNCNvMNt*9cib_rules7answersNtNt*4rule7Context6orders0E0zE*
       .text.*_RINvMNtNt*3std4sync9once_lockINt*8OnceLockINtNt*5alloc4sync3ArcINtNt*3vec3VecTRNtNtNt*9cib_model4view7fencing11FenceDeviceNt*6TargetNtNt*10own_target11OnOwnTargetEEEE10initializeNCINv*11get_or_initNCNvMNt*9cib_rules7answersNtNt*4rule7Context14on_own_targets0E0zE*
-      .text.*_RINvMNtNt*3std4sync9once_lockINt*8OnceLockINtNt*5alloc4sync3ArcINtNt*3vec3VecTRNtNtNt*9cib_model4view7fencing11FenceDeviceNtNt*8settings7SettingEEEE10initializeNCINv*11get_or_initNCNvMNt*9cib_rules7answersNtNt*4rule7Context16fence_parameters0E0zE*
       .text.*_RINvMNtNt*3std4sync9once_lockINt*8OnceLockINtNt*5alloc4sync3ArcINtNt*3vec3VecTRNtNtNt*9cib_model4view9resources17ResolvedPrimitiveI*NtNt*10parameters14KnownParameterEEEEE10initializeNCINv*11get_or_initNCNvMNt*9cib_rules7answersNtNt*4rule7Context25primitives_with_old_namess_0E0zE*
       .text.*_RINvMNtNt*3std4sync9once_lockINt*8OnceLockINtNtNt*6poison5mutex5MutexINtNtNtNt*2io8buffered9bufreader9BufReaderNtNt*5stdio8StdinRawEEE10initializeNCINv*11get_or_initNCNv*5stdin0E0zE*
+      .text.*_RINvMNtNt*3std4sync9once_lockINt*8OnceLockINtNtNtNt*11collections4hash3set7HashSetjNtNt*8foldhash4fast11RandomStateEE10initializeNCINv*11get_or_initNCNvMNtNtNt*9cib_model4view7fencing10parametersNt*7Cluster20each_fence_parameters_0E0zE*
       .text.*_RINvMNtNt*3std4sync9once_lockINt*8OnceLockNtNt*5alloc6string6StringE10initializeNCINv*11get_or_initNCNvXsb_NtNt*8cib_lint3cli4argsNt*11ArchiveArgsNtNt*12clap_builder6derive4Args12augment_args0E0zE*
       .text.*_RINvMNtNt*3std4sync9once_lockINt*8OnceLockNtNtNt*9cib_model6schema9judgement9JudgementE10initializeNCINv*11get_or_initNCNCNvMs_Nt*8cib_lint6linterNt*6Linter11well_formed00E0zE*
       .text.*_RINvMNtNt*3std4sync9once_lockINt*8OnceLockbE10initializeNCINv*11get_or_initNCNvMs0_NtNt*9cib_model4view9placementNt*7Cluster19has_health_strategy0E0zE*
@@ -186,6 +186,8 @@ SECTIONS {
       .text.*_RINvNvNt*3std2io19default_read_to_end16small_probe_readINt*4TakeQRShEE*8cib_lint
       .text.*_RINvNvNt*3std2io19default_read_to_end16small_probe_readNtNt*2fs4FileE*
       .text.*_RINvNvNt*4core3ptr25swap_nonoverlapping_bytes26swap_nonoverlapping_chunksKj8_E*6strsim
+      .text.*_RINvXs0_NtNtNt*4core4iter8adapters3mapINt*3MapINtNtNt*5slice4iter4IterNtNtNt*9cib_model4view7fencing11FenceDeviceENCNCNvMNt*10parametersNt*7Cluster20each_fence_parameter00ENtNtNt*6traits8iterator8Iterator8try_folduNCINvNvMsg_Nt*7flattenINt*13FlattenCompatppE13iter_try_fold7flattenI*I*NtNt*8settings7SettingENCNC*00EuINtNtNt*3ops12control_flow11ControlFlowTR*EENCINvNvXsi_*8try_fold7flatten*u*NCINvNvXs_Nt*9enumerateINt*9EnumeratepE*8try_fold9enumerate*u*NCINvNv*8find_map5checkTj*E*QNC*s0_0E0E0E0E0*E*9cib_rules
+      .text.*_RINvXs0_NtNtNt*4core4iter8adapters3mapINt*3MapINtNtNt*5slice4iter4IterNtNtNt*9cib_model4view8settings7SettingENCNCNCNvMNtNt*7fencing10parametersNt*7Cluster20each_fence_parameter000ENtNtNt*6traits8iterator8Iterator8try_folduQNCINvNvXs_Nt*9enumerateINt*9EnumeratepE*8try_fold9enumerateTRNt*11FenceDevice*EuINtNtNt*3ops12control_flow11ControlFlow*ENCINvNv*8find_map5checkTj*E*QNC*s0_0E0E0*E*9cib_rules
       .text.*_RINvXs0_NtNtNt*4core4iter8adapters3mapINt*3MapINtNtNt*5slice4iter4IterNtNtNt*9cib_model4view9resources17ResolvedPrimitiveENCNCNvMNt*9cib_rules7answersNtNt*4rule7Context25primitives_with_old_namess_00ENtNtNt*6traits8iterator8Iterator8try_folduNCINvNv*4find5checkTR*INtNt*5alloc3vec3VecNtNt*10parameters14KnownParameterEEQNC*s_0E0INtNtNt*3ops12control_flow11ControlFlow*EE*
       .text.*_RINvXs0_NtNtNt*4core4iter8adapters3mapINt*3MapINtNtNt*5slice4iter4IterTNtNtNt*12clap_builder7builder3str3StrbEENCNvMs2_Nt*7commandNt*7Command15get_all_aliases0ENtNtNt*6traits8iterator8Iterator8try_folduNCINvNv*3any5checkReNCINvMs5_*10aliases_toRNtNtNt*3std3ffi6os_str5OsStrE0E0INtNtNt*3ops12control_flow11ControlFlowuEE*
       .text.*_RINvXs2J_NtNt*4core5slice4iterINt*4IterNtNtNt*12clap_builder7builder14possible_value13PossibleValueENtNtNtNt*4iter6traits8iterator8Iterator3anyNvMs_*16should_show_helpE*
@@ -211,9 +213,9 @@ SECTIONS {
       .text.*_RNCINvMs0_NtNt*3std4sync4onceNt*4Once15call_once_forceNCINvMNt*9once_lockINt*8OnceLockINtNt*5alloc4sync3ArcINtNt*3vec3VecNtNtNt*9cib_model4view5needs4NeedEEE10initializeNCINv*11get_or_initNCNvMNt*9cib_rules7answersNtNt*4rule7Context5needs0E0zE0E0*
       .text.*_RNCINvMs0_NtNt*3std4sync4onceNt*4Once15call_once_forceNCINvMNt*9once_lockINt*8OnceLockINtNt*5alloc4sync3ArcINtNt*3vec3VecTRNtNt*9cib_model10constraint5OrderINtNt*4core6option6OptionI*NtNtNt*4view8ordering8OrderingEEEEEE10initializeNCINv*11get_or_initNCNvMNt*9cib_rules7answersNtNt*4rule7Context6orders0E0zE0E0*
       .text.*_RNCINvMs0_NtNt*3std4sync4onceNt*4Once15call_once_forceNCINvMNt*9once_lockINt*8OnceLockINtNt*5alloc4sync3ArcINtNt*3vec3VecTRNtNtNt*9cib_model4view7fencing11FenceDeviceNt*6TargetNtNt*10own_target11OnOwnTargetEEEE10initializeNCINv*11get_or_initNCNvMNt*9cib_rules7answersNtNt*4rule7Context14on_own_targets0E0zE0E0*
-      .text.*_RNCINvMs0_NtNt*3std4sync4onceNt*4Once15call_once_forceNCINvMNt*9once_lockINt*8OnceLockINtNt*5alloc4sync3ArcINtNt*3vec3VecTRNtNtNt*9cib_model4view7fencing11FenceDeviceNtNt*8settings7SettingEEEE10initializeNCINv*11get_or_initNCNvMNt*9cib_rules7answersNtNt*4rule7Context16fence_parameters0E0zE0E0*
       .text.*_RNCINvMs0_NtNt*3std4sync4onceNt*4Once15call_once_forceNCINvMNt*9once_lockINt*8OnceLockINtNt*5alloc4sync3ArcINtNt*3vec3VecTRNtNtNt*9cib_model4view9resources17ResolvedPrimitiveI*NtNt*10parameters14KnownParameterEEEEE10initializeNCINv*11get_or_initNCNvMNt*9cib_rules7answersNtNt*4rule7Context25primitives_with_old_namess_0E0zE0E0*
       .text.*_RNCINvMs0_NtNt*3std4sync4onceNt*4Once15call_once_forceNCINvMNt*9once_lockINt*8OnceLockINtNtNt*6poison5mutex5MutexINtNtNtNt*2io8buffered9bufreader9BufReaderNtNt*5stdio8StdinRawEEE10initializeNCINv*11get_or_initNCNv*5stdin0E0zE0E0*
+      .text.*_RNCINvMs0_NtNt*3std4sync4onceNt*4Once15call_once_forceNCINvMNt*9once_lockINt*8OnceLockINtNtNtNt*11collections4hash3set7HashSetjNtNt*8foldhash4fast11RandomStateEE10initializeNCINv*11get_or_initNCNvMNtNtNt*9cib_model4view7fencing10parametersNt*7Cluster20each_fence_parameters_0E0zE0E0*
       .text.*_RNCINvMs0_NtNt*3std4sync4onceNt*4Once15call_once_forceNCINvMNt*9once_lockINt*8OnceLockNtNt*5alloc6string6StringE10initializeNCINv*11get_or_initNCNvXsb_NtNt*8cib_lint3cli4argsNt*11ArchiveArgsNtNt*12clap_builder6derive4Args12augment_args0E0zE0E0*
       .text.*_RNCINvMs0_NtNt*3std4sync4onceNt*4Once15call_once_forceNCINvMNt*9once_lockINt*8OnceLockNtNtNt*9cib_model6schema9judgement9JudgementE10initializeNCINv*11get_or_initNCNCNvMs_Nt*8cib_lint6linterNt*6Linter11well_formed00E0zE0E0*
       .text.*_RNCINvMs0_NtNt*3std4sync4onceNt*4Once15call_once_forceNCINvMNt*9once_lockINt*8OnceLockbE10initializeNCINv*11get_or_initNCNvMs0_NtNt*9cib_model4view9placementNt*7Cluster19has_health_strategy0E0zE0E0*
@@ -268,7 +270,6 @@ SECTIONS {
       .text.*_RNvMNt*9cib_model8encodingNt*8Encoding8of_start
       .text.*_RNvMNt*9cib_rules7answersNtNt*4rule7Context12agents_meant
       .text.*_RNvMNt*9cib_rules7answersNtNt*4rule7Context14on_own_targets
-      .text.*_RNvMNt*9cib_rules7answersNtNt*4rule7Context16fence_parameters
       .text.*_RNvMNt*9cib_rules7answersNtNt*4rule7Context20colocation_conflicts
       .text.*_RNvMNt*9cib_rules7answersNtNt*4rule7Context22resources_without_node
       .text.*_RNvMNt*9cib_rules7answersNtNt*4rule7Context25primitives_with_old_names
@@ -347,7 +348,6 @@ SECTIONS {
       .text.*_RNvMNtNtNt*9cib_model4view7fencing10connectionNt*7Cluster17refused_addresses
       .text.*_RNvMNtNtNt*9cib_model4view7fencing10own_targetNt*7Cluster13on_own_target
       .text.*_RNvMNtNtNt*9cib_model4view7fencing10parametersNt*7Cluster10agent_flag
-      .text.*_RNvMNtNtNt*9cib_model4view7fencing10parametersNt*7Cluster16fence_parameters
       .text.*_RNvMNtNtNt*9cib_model4view7fencing5delayNt*7Cluster9cut_delay
       .text.*_RNvMNtNtNt*9cib_model4view7fencing5plugsNt*7Cluster10fixed_plug
       .text.*_RNvMNtNtNt*9cib_model4view7fencing6actionNt*7Cluster14fencing_action
@@ -366,7 +366,7 @@ SECTIONS {
       .text.*_RNvMs0_NtNt*5alloc3vec9into_iterINt*8IntoIterNtNt*9cib_rules7finding7FindingE32forget_allocation_drop_remaining*
       .text.*_RNvMs0_NtNt*5alloc3vec9into_iterINt*8IntoIterNtNtNt*8cib_lint3cli5input4ReadE32forget_allocation_drop_remaining*
       .text.*_RNvMs0_NtNt*5alloc3vec9into_iterINt*8IntoIterTjINt*3VecTRNtNt*9cib_rules4rule4RuleNtNt*9published7FindingEEEE32forget_allocation_drop_remaining*8cib_lint
-      .text.*_RNvMs0_NtNt*9cib_model3xml4nodeNt*4Node12alike_behind
+      .text.*_RNvMs0_NtNt*9cib_model3xml4nodeNt*4Node12count_behind
       .text.*_RNvMs0_NtNt*9cib_model4view4treeNt*4Tree13add_primitive
       .text.*_RNvMs0_NtNt*9cib_model4view4treeNt*4Tree3add
       .text.*_RNvMs0_NtNt*9cib_model4view5reachNt*7Cluster22resources_without_node
@@ -643,7 +643,6 @@ SECTIONS {
       .text.*_RNvXs0_NtNtNt*4core4iter8adapters3mapINt*3MapINtNt*5chain5ChainI*INtNt*10filter_map9FilterMapINtNt*7flatten7FlatMapI*INtNt*6option4IterNtNt*9cib_model3cib13ConfigurationENCNvMNt*5queryNt*3Cib9resources0ERINtNt*5alloc3vec3VecNtNt*8resource8ResourceENC*s_0ENvMs3_NtNt*4view9resources*2idEI*I*I*INtNtNt*5slice4iter4IterNt*9PrimitiveEI*I*Nt*5GroupERI*ENCNvMs_*10primitives0EE*ENCNvNtNtNt*9cib_rules9catalogue6schema18dangling_reference5check0EEI*I*I*NCNv*4tags0ERI*Nt*3TagENC*s_0ENC*s_0EENvMNt*4attrINt*4AttrNtNt*5value2IdE6as_strENtNtNt*6traits8iterator8Iterator4next*
       .text.*_RNvXs0_NtNtNt*4core4iter8adapters3mapINt*3MapINtNt*5chain5ChainI*INtNt*10filter_map9FilterMapINtNt*7flatten7FlatMapI*INtNt*6option4IterNtNt*9cib_model3cib13ConfigurationENCNvMNt*5queryNt*3Cib9resources0ERINtNt*5alloc3vec3VecNtNt*8resource8ResourceENC*s_0ENvMs3_NtNt*4view9resources*2idEI*I*I*INtNtNt*5slice4iter4IterNt*9PrimitiveEI*I*Nt*5GroupERI*ENCNvMs_*10primitives0EE*ENCNvNtNtNt*9cib_rules9catalogue6schema18dangling_reference5check0EEI*I*I*NCNv*4tags0ERI*Nt*3TagENC*s_0ENC*s_0EENvMNt*4attrINt*4AttrNtNt*5value2IdE6as_strENtNtNt*6traits8iterator8Iterator9size_hint*
       .text.*_RNvXs0_NtNtNt*4core4iter8adapters3mapINt*3MapINtNt*6filter6FilterINtNtNt*5slice4iter4IterNtNtNt*12clap_builder7builder9arg_group8ArgGroupENCNvMs5_Nt*7commandNt*7Command14groups_for_arg0ENC*s_0ENtNtNt*6traits8iterator8Iterator4next*
-      .text.*_RNvXs0_NtNtNt*4core4iter8adapters3mapINt*3MapINtNt*6filter6FilterINtNtNt*5slice4iter4IterNtNtNt*9cib_model4view9resources17ResolvedPrimitiveENCNvNt*7fencing7devices0ENC*s_0ENtNtNt*6traits8iterator8Iterator4next*
       .text.*_RNvXs0_NtNtNt*4core4iter8adapters3mapINt*3MapINtNt*7flatten7FlatMapINtNt*6option4IterNtNt*9cib_model6status6StatusERINtNt*5alloc3vec3VecNt*9NodeStateENCNvMs0_NtNt*4view6statusNt*7Cluster13node_statusess_0ENC*s0_0ENtNtNt*6traits8iterator8Iterator4next*
       .text.*_RNvXs14_Nt*5alloc4syncINt*3ArcINtNt*3vec3VecNtNtNt*9cib_model4view5needs4NeedEEINtNt*4core7convert4From*E4from*9cib_rules
       .text.*_RNvXs16_NtNtNt*8cib_lint3cli4args6valuesNt*5ColorNtNt*12clap_builder6derive9ValueEnum17to_possible_value
@@ -677,7 +676,7 @@ SECTIONS {
       .text.*_RNvXs1_NtNtNt*4core4iter8adapters6filterINt*6FilterINtNt*7flatten7FlatMapINtNtNt*5slice4iter4IterNtNtNt*9cib_model4view5nodes11ClusterNodeEINtNt*3map3MapINtNtNt*5alloc3vec9into_iter8IntoIterNtNt*8settings7SettingENCNCNvMNt*15node_attributesNt*7Cluster18special_attributes00ENC*0ENC*s_0ENtNtNt*6traits8iterator8Iterator4next*9cib_rules
       .text.*_RNvXs1_NtNtNt*4core4iter8adapters7flattenINt*7FlatMapI*INtNt*10filter_map9FilterMapINtNt*6option4IterNtNt*9cib_model3cib13ConfigurationENCNvMNt*5queryNt*3Cib9resources0ERINtNt*5alloc3vec3VecNtNt*8resource8ResourceENC*s_0EINtNt*5chain5ChainINtNtNt*5slice4iter4IterNt*9PrimitiveEI*I*Nt*5GroupERI*ENCNvMs_*10primitives0EE*ENtNtNt*6traits8iterator8Iterator9size_hint*9cib_rules
       .text.*_RNvXs1_NtNtNt*4core4iter8adapters7flattenINt*7FlatMapI*INtNtNt*5slice4iter4IterNtNtNt*9cib_model4view7fencing11FenceDeviceEINtNt*3map3MapINtNt*6filter6FilterINtNtNt*5alloc3vec9into_iter8IntoIterNtNt*8settings7SettingENCNCNvMs0_*Nt*7Cluster17host_domain_lists0s1_0ENC*s2_0ENC*0EINtNt*10filter_map9FilterMapI*NtNt*9host_list9HostEntryENCNCNvMs_Nt*8machines*15fenced_machines00ENC*0ENtNtNt*6traits8iterator8Iterator4next*
-      .text.*_RNvXs1_NtNtNt*4core4iter8adapters7flattenINt*7FlatMapINtNt*10filter_map9FilterMapINtNt*6filter6FilterINtNtNt*5alloc3vec9into_iter8IntoIterNtNt*9cib_model4held7HeldSetENCNvMs0_*NtNt*3cib3Cib10held_metas0ENC*s_0EINtNt*3map3MapI*INtNtNt*5slice4iter4IterNtNt*10attributes6NvPairENCNC*s0_00ENC*s_0ENC*s0_0ENtNtNt*6traits8iterator8Iterator4next*9cib_rules
+      .text.*_RNvXs1_NtNtNt*4core4iter8adapters7flattenINt*7FlatMapINtNt*10filter_map9FilterMapINtNt*6filter6FilterINtNt*6copied6CopiedINtNtNt*5slice4iter4IterNtNt*9cib_model4held7HeldSetEENCINv*8metas_in*E0ENC*s_0EINtNt*3map3MapI*I*NtNt*10attributes6NvPairENCNC*s0_00ENC*s_0ENC*s0_0ENtNtNt*6traits8iterator8Iterator4next*9cib_rules
       .text.*_RNvXs1_NtNtNt*4core4iter8adapters7flattenINt*7FlatMapINtNt*6filter6FilterI*INtNt*10filter_map9FilterMapINtNt*6option4IterNtNt*9cib_model3cib13ConfigurationENCNvMNt*5queryNt*3Cib6orders0ERINtNt*5alloc3vec3VecNtNt*10constraint5OrderENC*s_0ENCNvMs3_NtNt*4view8orderingNt*7Cluster9orderings0EI*Nt*8OrderingENC*s_0ENtNtNt*6traits8iterator8Iterator4next*
       .text.*_RNvXs1_NtNtNt*4core4iter8adapters7flattenINt*7FlatMapINtNt*6filter6FilterINtNtNt*5slice4iter4IterNtNtNt*9cib_model4view7fencing11FenceDeviceENCNvMs0_*Nt*7Cluster15hypervisor_uris0EINtNt*3map3MapI*INtNtNt*5alloc3vec9into_iter8IntoIterNtNt*8settings7SettingENCNC*s_00ENC*s_0ENC*s_0ENtNtNt*6traits8iterator8Iterator4next*9cib_rules
       .text.*_RNvXs1_NtNtNt*4core4iter8adapters7flattenINt*7FlatMapINtNtNt*5slice4iter4IterNtNtNt*9cib_model4view7fencing11FenceDeviceEINtNt*3map3MapINtNt*6filter6FilterINtNtNt*5alloc3vec9into_iter8IntoIterNtNt*8settings7SettingENCNCNvMs0_*Nt*7Cluster17host_domain_lists0s1_0ENC*s2_0ENC*0ENtNtNt*6traits8iterator8Iterator4next*9cib_rules
@@ -810,6 +809,7 @@ SECTIONS {
       .text.*_RINvMs1_Nt*9hashbrown3mapINt*7HashMapINtNt*5alloc6borrow3CoweEINt*8smallvec8SmallVecAjj2_ENtNt*8foldhash4fast11RandomStateE3geteE*9cib_model
       .text.*_RINvMs1_Nt*9hashbrown3mapINt*7HashMapNtNt*5alloc6string6StringjNtNt*8foldhash4fast11RandomStateE3get*E*9cib_model
       .text.*_RINvMs1_Nt*9hashbrown3mapINt*7HashMapReuNtNtNt*3std4hash6random11RandomStateE12contains_keyeE*9cib_rules
+      .text.*_RINvMs1_Nt*9hashbrown3mapINt*7HashMapjuNtNt*8foldhash4fast11RandomStateE12contains_keyjE*9cib_rules
       .text.*_RINvMs6_Nt*9hashbrown3rawINt*8RawTableTATjhEj2_RNtNt*9cib_model10constraint10ColocationEE14reserve_rehashNCINvNt*3map11make_hasher*NtNt*8foldhash4fast11RandomStateE0E*
       .text.*_RINvMs6_Nt*9hashbrown3rawINt*8RawTableTNtNtNtNt*9cib_model4view8ordering5graph5EventjEE14reserve_rehashNCINvNt*3map11make_hasher*jNtNt*8foldhash4fast11RandomStateE0E*
       .text.*_RINvMs6_Nt*9hashbrown3rawINt*8RawTableTReINtNt*5alloc3vec3Vec*EEE14reserve_rehashNCINvNt*3map11make_hasher*NtNt*8foldhash4fast11RandomStateE0E*9cib_model
@@ -826,6 +826,7 @@ SECTIONS {
       .text.*_RINvMs6_Nt*9hashbrown3rawINt*8RawTableTjTjINtNt*4core6option6OptionTjNtNtNt*9cib_model4view8together3TieEEEEE14reserve_rehashNCINvNt*3map11make_hasherj*NtNt*8foldhash4fast11RandomStateE0E*
       .text.*_RINvMs6_Nt*9hashbrown3rawINt*8RawTableTjuEE14reserve_rehashNCINvNt*3map11make_hasherjuNtNt*8foldhash4fast11RandomStateE0E*9cib_model
       .text.*_RINvMs_Nt*9cib_rules7findingNt*7Subject3newReE*
+      .text.*_RINvMsa_Nt*9hashbrown3rawNt*13RawTableInner16drop_inner_tableTINtNt*5alloc6borrow3CoweEuENtNt*5alloc6GlobalE*9cib_rules
       .text.*_RINvMsi_NtNtNt*5alloc11collections5btree3mapINt*8BTreeMapRejE3geteE*9cib_rules
       .text.*_RINvMsx_NtNt*4core3str7patternNt*14TwoWaySearcher4nextNt*9MatchOnlyE*9cib_rules
       .text.*_RINvNt*3std2io17default_write_fmtINtNtNt*8buffered9bufwriter9BufWriterINtNt*5alloc5boxed3BoxDNt*5WriteEL_EEE*8cib_lint
@@ -842,6 +843,8 @@ SECTIONS {
       .text.*_RINvNt*4core3ptr13drop_in_placeNtNtNtNt*9cib_model4view7fencing8coverage11NodeFencingE*9cib_rules
       .text.*_RINvNt*4core3ptr13drop_in_placeNtNtNtNt*9cib_rules9catalogue7fencing17fence_plug_shared6SwitchE*
       .text.*_RINvNt*5alloc3vec9from_elemiE*6strsim
+      .text.*_RINvNt*9cib_model7element3addNtNt*8resource10OperationsE*
+      .text.*_RINvNt*9cib_model7element3addNtNt*8resource9PrimitiveE*
       .text.*_RINvNt*9cib_model7element4readNtNt*8resource10OperationsE*
       .text.*_RINvNt*9cib_model7element4readNtNt*8resource13CloneResourceE*
       .text.*_RINvNt*9cib_model7element4readNtNt*8resource5GroupE*
@@ -851,9 +854,7 @@ SECTIONS {
       .text.*_RINvNtNtNt*9cib_model4view7fencing8weakness7workingRSNtNt*4step11FencingStepE*
       .text.*_RINvNtNtNtNt*4core5slice4sort6shared9smallsort11insert_tailTTNtNt*9cib_model4span4SpanReEjENvY*NtNt*3cmp10PartialOrd2ltE*8cib_lint
       .text.*_RINvNvMs2_Nt*5alloc7raw_vecINt*11RawVecInnerpE7reserve21do_reserve_and_handleNtNt*5alloc6GlobalE*
-      .text.*_RINvXs0_NtNtNt*4core4iter8adapters3mapINt*3MapINtNtNt*3str4iter5SplitNCNvNtNtNt*9cib_rules9catalogue7fencing13host_list_cut5words0ENC*s_0ENtNtNt*6traits8iterator8Iterator8try_folduNCINvNv*4find5checkINtNtNt*3ops5range5RangejEQNC*s0_0E0INtNt*12control_flow11ControlFlow*EE*
       .text.*_RINvXs0_NtNtNt*4core4iter8adapters3mapINt*3MapINtNtNt*5slice4iter4IterRNtNtNt*9cib_model4view4tree15ClusterResourceENCINvNt*9cib_rules9incapable12first_if_allNCNv*14cannot_promote0E0ENtNtNt*6traits8iterator8Iterator8try_folduNCINvX*INt*12GenericShunt*INtNt*6option6OptionNtNt*7convert10InfallibleEE*8try_folduNCINvNv*12try_for_each4callRNtNt*5agent5AgentINtNtNt*3ops12control_flow11ControlFlow*ENcNt*5Break0E0*E0I*EE*
-      .text.*_RINvXs_NtNtNt*4core4iter8adapters6copiedINt*6CopiedINtNtNt*5slice4iter4IterNtNtNt*9cib_model4view7fencing6TargetEENtNtNt*6traits8iterator8Iterator8try_folduNCINvNv*4find5check*QNCNvNtNtNt*9cib_rules9catalogue7fencing18fence_board_shared8machiness_0E0INtNtNt*3ops12control_flow11ControlFlow*EE*
       .text.*_RINvYNtNtNt*3std4hash6random11RandomStateNtNt*4core4hash11BuildHasher8hash_oneRINtNt*5alloc6borrow3CoweEE*9cib_model
       .text.*_RINvYNtNtNt*3std4hash6random11RandomStateNtNt*4core4hash11BuildHasher8hash_oneRPNtNt*9cib_model10attributes6NvPairE*9cib_rules
       .text.*_RINvYNtNtNt*3std4hash6random11RandomStateNtNt*4core4hash11BuildHasher8hash_oneRTARej2_AINtNt*6option6OptionNtNt*9cib_model5value4RoleE*I*EEE*9cib_rules
@@ -932,7 +933,6 @@ SECTIONS {
       .text.*_RNvMs2_Nt*9roxmltree9tokenizerNt*6Stream11skip_string
       .text.*_RNvMs2_NtNt*9cib_model4view9resourcesNtNt*8resource9Operation20is_recurring_monitor
       .text.*_RNvMs3_Nt*5alloc7raw_vecINt*6RawVecNtNt*9cib_model11libvirt_uri12UriParameterE8grow_one*
-      .text.*_RNvMs3_Nt*5alloc7raw_vecINt*6RawVecNtNt*9cib_model8resource8ResourceE8grow_one*
       .text.*_RNvMs3_Nt*5alloc7raw_vecINt*6RawVecNtNt*9cib_rules7finding7FindingE8grow_one*
       .text.*_RNvMs3_Nt*5alloc7raw_vecINt*6RawVecNtNtNt*9cib_model11translation7element5ChildE8grow_one*
       .text.*_RNvMs3_Nt*5alloc7raw_vecINt*6RawVecNtNtNt*9cib_model4view7options13OptionSettingE8grow_one*
@@ -1020,9 +1020,10 @@ SECTIONS {
       .text.*_RNvXs1_NtNt*9cib_model5value5scoreNt*5ScoreNt*6Scalar4read
       .text.*_RNvXs1_NtNtNt*4core3ops8function5implsQNCINvNtNtNt*4iter8adapters10filter_map15filter_map_foldRNtNt*9cib_model8resource10OperationsRINtNt*4attr4AttrNtNt*5value5IdRefEuNCNvNtNtNt*9cib_rules9catalogue4tags15template_unused5checks_0NCINvNt*3map8map_fold*ReuNvM*6as_strNCI*T*uEuNCINvXs8_Nt*9hashbrown3setINt*7HashSet*NtNtNt*3std4hash6random11RandomStateEINtNtNt*6traits7collect6Extend*E6extendINt*3MapINt*9FilterMapINtNt*7flatten7FlatMapI*I*I*INtNt*6option4IterNtNt*3cib13ConfigurationENCNvMNt*5queryNt*3Cib9resources0ERINtNt*5alloc3vec3VecNt*8ResourceENC*s_0EINtNt*5chain5ChainINtNtNt*5slice4iter4IterNt*9PrimitiveEI*I*Nt*5GroupERI*ENCNvMs_*10primitives0EE*ERI*ENC*0E*E*EE0NCINvNvNtNt*8iterator8Iterator8for_each4call*NCINvXs1i_Nt*3mapINt*7HashMap*u*EI*E6extendI*EE0E0E0E0E0INt*5FnMutTu*EE8call_mut*
       .text.*_RNvXs1_NtNtNt*4core3ops8function5implsQNCINvNtNtNt*4iter8adapters6filter11filter_foldRNtNt*9cib_model10constraint10ColocationuNCNvNtNtNt*9cib_rules9catalogue7bundles26bundle_control_port_shared10kept_apart0NCINvNt*10filter_map15filter_map_fold*TRe*EuNC*s_0NCINvNt*3map8map_fold*A*j2_uNC*s0_0NCINvNvMsg_Nt*7flattenINt*13FlattenCompatppE9iter_fold7flatten*uNCINvNvXsi_*NtNtNt*6traits8iterator8Iterator4fold7flattenINtNtNt*5array4iter8IntoIter*K*EuNCI*T*uEuNCINvXs8_Nt*9hashbrown3setINt*7HashSet*NtNtNt*3std4hash6random11RandomStateEINtNt*7collect6Extend*E6extendINt*7FlatMapINt*9FilterMapINt*6FilterI*I*INtNt*6option4IterNtNt*3cib13ConfigurationENCNvMNt*5queryNt*3Cib11colocations0ERINtNt*5alloc3vec3Vec*ENC*s_0E*E*E*EE0NCINvNv*8for_each4call*NCINvXs1i_Nt*3mapINt*7HashMap*u*EI*E6extendINt*3Map*EE0E0E0E0E0E0E0E0INt*5FnMutTu*EE8call_mut*
-      .text.*_RNvXs1_NtNtNt*4core3ops8function5implsQNCNCNvMs0_Nt*9cib_model4heldNtNt*3cib3Cib10held_metass0_00INt*5FnMutTRNtNt*10attributes6NvPairEE8call_mut*9cib_rules
+      .text.*_RNvXs1_NtNtNt*4core3ops8function5implsQNCNCINvNt*9cib_model4held8metas_inINtNtNtNt*4iter8adapters6copied6CopiedINtNtNt*5slice4iter4IterNt*7HeldSetEEEs0_00INt*5FnMutTRNtNt*10attributes6NvPairEE8call_mut*9cib_rules
       .text.*_RNvXs1_NtNtNt*4core3ops8function5implsQNCNvNtNtNt*9cib_rules9catalogue10colocation22exporter_moves_service12reports_only0INt*5FnMutTRRNtNtNt*9cib_model4view4tree15ClusterResourceEE8call_mut*
       .text.*_RNvXs1_NtNtNt*4core3ops8function5implsQNCNvNtNtNt*9cib_rules9catalogue10operations32operation_interval_below_advised5check0INt*5FnMutTTRNtNtNt*9cib_model4view9resources17ResolvedPrimitiveRNtNt*8resource9OperationEEE8call_mut*
+      .text.*_RNvXs1_NtNtNt*4core3ops8function5implsQNCNvNtNtNt*9cib_rules9catalogue7fencing18fence_board_shared8machiness0_0INt*5FnMutTRRNtNtNt*9cib_model4view7fencing6TargetEE8call_mut*
       .text.*_RNvXs1_NtNtNt*4core3ops8function5implsQNCNvNtNtNt*9cib_rules9catalogue7fencing24fenced_by_own_board_only5checks0_0INt*5FnMutTRNtNtNt*9cib_model4view5nodes11ClusterNodeEE8call_mut*
       .text.*_RNvXs1_NtNtNt*4core3ops8function5implsQNCNvNtNtNt*9cib_rules9catalogue7fencing32fence_device_depends_on_resource5check0INt*5FnMutTRRNtNt*9cib_model10constraint5OrderEE8call_mut*
       .text.*_RNvXs1_NtNtNt*4core3ops8function5implsQNCNvNtNtNt*9cib_rules9catalogue7fencing32fence_device_depends_on_resource5checks0_0INt*5FnMutTRRNtNt*9cib_model10constraint10ColocationEE8call_mut*
@@ -1099,15 +1100,20 @@ SECTIONS {
       .text.*_RINvNt*4core3ptr13drop_in_placeNtNtNt*9cib_model4view9resources17ResolvedPrimitiveE*8cib_lint
       .text.*_RINvNt*4core3ptr13drop_in_placeNtNtNtNt*9cib_model4view7fencing8weakness8WeaknessE*9cib_rules
       .text.*_RINvNt*5alloc3str17join_generic_copyehNtNt*6string6StringE*9cib_rules
+      .text.*_RINvNt*9cib_model7element3addNtNt*10attributes4RuleE*
       .text.*_RINvNt*9cib_model7element4readNtNt*10attributes4RuleE*
       .text.*_RINvNtNt*3std3sys9backtrace28___rust_begin_short_backtraceNCNCINvNt*8cib_lint7threads4eachRNtNt*9cib_rules4rule4RuleINtNt*5alloc3vec3VecT*NtNt*9published7FindingEENCNCINvMs_Nt*6linterNt*6Linter10configuredNCINv*6copiedNCNv*10translated0E0Es0_00NC*s0_0Es0_00uE*
       .text.*_RINvNtNt*3std3sys9backtrace28___rust_begin_short_backtraceNCNvMs_Nt*8cib_lint6linterNt*6Linter11well_formeds0_0uE*
       .text.*_RINvNtNt*3std3sys9backtrace28___rust_begin_short_backtraceNCNvMs_Nt*8cib_lint6linterNt*6Linter8findings0uE*
       .text.*_RINvNtNt*9cib_model4mask3uri7has_anyKj3_E*
       .text.*_RINvNtNtNt*4core5slice4sort8unstable7ipnsortTTNtNt*9cib_model4span4SpanReEjENvY*NtNt*3cmp10PartialOrd2ltE*8cib_lint
+      .text.*_RINvNtNtNtNt*4core5slice4sort6shared5pivot11median3_recTjINtNt*5alloc3vec3VecTRNtNt*9cib_rules4rule4RuleNtNt*9published7FindingEEENCINvM*S*20sort_unstable_by_keyjNCINvNt*8cib_lint7threads4each*NCNCINvMs_Nt*6linterNt*6Linter10configuredNCINv*6copiedNCNv*10translated0E0Es0_00NC*s0_0Es1_0E0E*
       .text.*_RINvNtNtNtNt*4core5slice4sort6shared9smallsort12sort4_stableTTNtNt*9cib_model4span4SpanReEjENvY*NtNt*3cmp10PartialOrd2ltE*8cib_lint
+      .text.*_RINvNtNtNtNt*4core5slice4sort6shared9smallsort12sort4_stableTjINtNt*5alloc3vec3VecTRNtNt*9cib_rules4rule4RuleNtNt*9published7FindingEEENCINvM*S*20sort_unstable_by_keyjNCINvNt*8cib_lint7threads4each*NCNCINvMs_Nt*6linterNt*6Linter10configuredNCINv*6copiedNCNv*10translated0E0Es0_00NC*s0_0Es1_0E0E*
       .text.*_RINvNtNtNtNt*4core5slice4sort6shared9smallsort18small_sort_generalTTNtNt*9cib_model4span4SpanReEjENvY*NtNt*3cmp10PartialOrd2ltE*8cib_lint
+      .text.*_RINvNtNtNtNt*4core5slice4sort6shared9smallsort18small_sort_generalTjINtNt*5alloc3vec3VecTRNtNt*9cib_rules4rule4RuleNtNt*9published7FindingEEENCINvM*S*20sort_unstable_by_keyjNCINvNt*8cib_lint7threads4each*NCNCINvMs_Nt*6linterNt*6Linter10configuredNCINv*6copiedNCNv*10translated0E0Es0_00NC*s0_0Es1_0E0E*
       .text.*_RINvNtNtNtNt*4core5slice4sort8unstable9quicksort9quicksortTTNtNt*9cib_model4span4SpanReEjENvY*NtNt*3cmp10PartialOrd2ltE*8cib_lint
+      .text.*_RINvNtNtNtNt*4core5slice4sort8unstable9quicksort9quicksortTjINtNt*5alloc3vec3VecTRNtNt*9cib_rules4rule4RuleNtNt*9published7FindingEEENCINvM*S*20sort_unstable_by_keyjNCINvNt*8cib_lint7threads4each*NCNCINvMs_Nt*6linterNt*6Linter10configuredNCINv*6copiedNCNv*10translated0E0Es0_00NC*s0_0Es1_0E0E*
       .text.*_RINvNvNt*3std2io19default_read_to_end16small_probe_readINt*4TakeNtNt*2fs4FileEE*8cib_lint
       .text.*_RINvNvNt*3std2io19default_read_to_end16small_probe_readRNtNt*2fs4FileE*
       .text.*_RINvXs0_NtNtNt*4core4iter8adapters3mapINt*3MapINtNtNt*3str4iter5SplitcENCNCNvNtNtNt*9cib_rules9catalogue7fencing17fence_plug_shared5checks_00ENtNtNt*6traits8iterator8Iterator8try_folduQNCINvNv*8find_map5checkTNt*6SwitchReETjNtNtNtNt*9cib_model4view7fencing5plugs4PlugEQNC*s0_0E0INtNtNt*3ops12control_flow11ControlFlow*EE*
@@ -1170,7 +1176,6 @@ SECTIONS {
       .text.*_RNvMs6_Nt*9hashbrown3rawINt*8RawTableTTReNtNt*5alloc6string6StringINtNt*4core6option6OptionNtNt*9cib_model5value4RoleEbERNtNt*10constraint8LocationEE14insert_no_grow*9cib_rules
       .text.*_RNvMs6_Nt*9hashbrown3rawINt*8RawTableTTReNtNt*5alloc6string6StringbERNtNt*9cib_model10constraint8LocationEE14insert_no_grow*9cib_rules
       .text.*_RNvMs_Nt*9cib_rules7findingNt*7Subject11of_resource
-      .text.*_RNvMs_NtNt*3std6thread6threadNt*6Thread4park
       .text.*_RNvMs_NtNt*9cib_model4view4treeNt*15ClusterResource4span
       .text.*_RNvMs_NtNt*9cib_model4view5truthNt*7Cluster12is_evaluated
       .text.*_RNvMs_NtNt*9cib_model4view8togetherNt*6Crowds5limit
@@ -1179,7 +1184,6 @@ SECTIONS {
       .text.*_RNvMsn_Nt*5alloc4syncINt*3ArcINtNt*3vec3VecNtNtNt*9cib_model4view5needs4NeedEE9drop_slow*9cib_rules
       .text.*_RNvMsn_Nt*5alloc4syncINt*3ArcINtNt*3vec3VecTRNtNt*9cib_model10constraint5OrderINtNt*4core6option6OptionI*NtNtNt*4view8ordering8OrderingEEEEE9drop_slow*9cib_rules
       .text.*_RNvMsn_Nt*5alloc4syncINt*3ArcINtNt*3vec3VecTRNtNtNt*9cib_model4view7fencing11FenceDeviceNt*6TargetNtNt*10own_target11OnOwnTargetEEE9drop_slow*9cib_rules
-      .text.*_RNvMsn_Nt*5alloc4syncINt*3ArcINtNt*3vec3VecTRNtNtNt*9cib_model4view7fencing11FenceDeviceNtNt*8settings7SettingEEE9drop_slow*9cib_rules
       .text.*_RNvMsn_Nt*5alloc4syncINt*3ArcINtNt*3vec3VecTRNtNtNt*9cib_model4view9resources17ResolvedPrimitiveI*NtNt*10parameters14KnownParameterEEEE9drop_slow*9cib_rules
       .text.*_RNvMsn_Nt*5alloc4syncINt*3ArcINtNtNt*3std6thread9lifecycle6PacketuEE9drop_slow*8cib_lint
       .text.*_RNvMsn_Nt*5alloc4syncINt*3ArcNtNt*9cib_model5agent5AgentE9drop_slow*
@@ -1200,7 +1204,6 @@ SECTIONS {
       .text.*_RNvNtNt*9cib_model4view9host_list16host_map_entries
       .text.*_RNvNtNt*9cib_model5facts10operations13on_fail_value
       .text.*_RNvNtNt*9cib_model5facts5nodes15is_health_agent
-      .text.*_RNvNtNtNt*9cib_model4view7fencing5delay13delay_is_read
       .text.*_RNvNtNtNt*9cib_model4view7fencing5delay15read_for_others
       .text.*_RNvNtNtNt*9cib_model4view7fencing5delay18base_delay_is_read
       .text.*_RNvNtNtNt*9cib_model4view7fencing5plugs5plugs
@@ -1262,6 +1265,7 @@ SECTIONS {
       .text.*_RINvMs6_Nt*9hashbrown3rawINt*8RawTableTAINtNt*4core6option6OptionNtNt*5alloc6string6StringEj4_INtNt*3vec3VecRNtNt*9cib_model3cib12FencingLevelEEE14reserve_rehashNCINvNt*3map11make_hasher*NtNt*8foldhash4fast11RandomStateE0E*
       .text.*_RINvMs6_Nt*9hashbrown3rawINt*8RawTableTARej2_uEE14reserve_rehashNCINvNt*3map11make_hasher*uNtNtNt*3std4hash6random11RandomStateE0E*9cib_rules
       .text.*_RINvMs6_Nt*9hashbrown3rawINt*8RawTableTAhj4_INtNt*5alloc3vec3VecNtNt*6string6StringEEE14reserve_rehashNCINvNt*3map11make_hasher*NtNtNt*3std4hash6random11RandomStateE0E*9cib_model
+      .text.*_RINvMs6_Nt*9hashbrown3rawINt*8RawTableTINtNt*5alloc6borrow3CoweEuEE14reserve_rehashNCINvNt*3map11make_hasher*uNtNtNt*3std4hash6random11RandomStateE0E*9cib_model
       .text.*_RINvMs6_Nt*9hashbrown3rawINt*8RawTableTNtNt*5alloc6string6StringINtNt*3vec3VecThRNtNt*9cib_model3cib12FencingLevelEEEE14reserve_rehashNCINvNt*3map11make_hasher*NtNt*8foldhash4fast11RandomStateE0E*
       .text.*_RINvMs6_Nt*9hashbrown3rawINt*8RawTableTNtNt*5alloc6string6StringINtNt*4core6option6OptionNtNtNt*9cib_model5agent5meant10AgentMeantEEE14reserve_rehashNCINvNt*3map11make_hasher*NtNtNt*3std4hash6random11RandomStateE0E*9cib_rules
       .text.*_RINvMs6_Nt*9hashbrown3rawINt*8RawTableTNtNt*5alloc6string6StringNtNt*9cib_model4span4SpanEE14reserve_rehashNCINvNt*3map11make_hasher*NtNtNt*3std4hash6random11RandomStateE0E*9cib_rules
@@ -1311,17 +1315,15 @@ SECTIONS {
       .text.*_RINvNt*4core3ptr13drop_in_placeNtNtNt*9cib_model5drill9scheduler8DecisionE*
       .text.*_RINvNt*4core3ptr13drop_in_placeNtNtNt*9cib_model5drill9situation9SituationE*
       .text.*_RINvNt*5alloc3str17join_generic_copyehNtNt*6string6StringE*9cib_model
+      .text.*_RINvNt*9cib_model7element3addNtNt*10constraint11ResourceSetE*
       .text.*_RINvNt*9cib_model7element4readNtNt*10constraint11ResourceSetE*
       .text.*_RINvNt*9cib_model7element4readNtNt*8resource9ContainerE*
       .text.*_RINvNt*9cib_model7element5writeNtNt*10attributes6NvPairE*
       .text.*_RINvNtNtNt*4core5slice4sort6stable14driftsort_mainNtNt*5alloc6string6StringNvY*NtNt*3cmp10PartialOrd2ltINtNt*3vec3Vec*EE*9cib_model
       .text.*_RINvNtNtNtNt*4core5slice4sort6shared5pivot11median3_recNtNt*5alloc6string6StringNvY*NtNt*3cmp10PartialOrd2ltE*9cib_model
       .text.*_RINvNtNtNtNt*4core5slice4sort6shared5pivot11median3_recTTNtNt*9cib_model4span4SpanReEjENvY*NtNt*3cmp10PartialOrd2ltE*8cib_lint
-      .text.*_RINvNtNtNtNt*4core5slice4sort6shared5pivot11median3_recTjINtNt*5alloc3vec3VecTRNtNt*9cib_rules4rule4RuleNtNt*9published7FindingEEENCINvM*S*20sort_unstable_by_keyjNCINvNt*8cib_lint7threads4each*NCNCINvMs_Nt*6linterNt*6Linter10configuredNCINv*6copiedNCNv*10translated0E0Es0_00NC*s0_0Es1_0E0E*
       .text.*_RINvNtNtNtNt*4core5slice4sort6shared9smallsort11insert_tailTRe*ENvY*NtNt*3cmp10PartialOrd2ltE*9cib_rules
       .text.*_RINvNtNtNtNt*4core5slice4sort6shared9smallsort12sort4_stableNtNt*5alloc6string6StringNvY*NtNt*3cmp10PartialOrd2ltE*9cib_model
-      .text.*_RINvNtNtNtNt*4core5slice4sort6shared9smallsort12sort4_stableTjINtNt*5alloc3vec3VecTRNtNt*9cib_rules4rule4RuleNtNt*9published7FindingEEENCINvM*S*20sort_unstable_by_keyjNCINvNt*8cib_lint7threads4each*NCNCINvMs_Nt*6linterNt*6Linter10configuredNCINv*6copiedNCNv*10translated0E0Es0_00NC*s0_0Es1_0E0E*
-      .text.*_RINvNtNtNtNt*4core5slice4sort6shared9smallsort18small_sort_generalTjINtNt*5alloc3vec3VecTRNtNt*9cib_rules4rule4RuleNtNt*9published7FindingEEENCINvM*S*20sort_unstable_by_keyjNCINvNt*8cib_lint7threads4each*NCNCINvMs_Nt*6linterNt*6Linter10configuredNCINv*6copiedNCNv*10translated0E0Es0_00NC*s0_0Es1_0E0E*
       .text.*_RINvNtNtNtNt*4core5slice4sort6shared9smallsort25insertion_sort_shift_leftINtNtNt*3ops5range5RangejENCINvMNt*5alloc5sliceS*11sort_by_keyTjjENCNvNt*9cib_model4mask6joineds_0E0E*
       .text.*_RINvNtNtNtNt*4core5slice4sort6shared9smallsort25insertion_sort_shift_leftNtNt*9cib_model4edit4EditNCINvMNt*5alloc5sliceS*11sort_by_keyTmmENCNvM*Nt*5Edits6finish0E0E*
       .text.*_RINvNtNtNtNt*4core5slice4sort6shared9smallsort25insertion_sort_shift_leftReNvY*NtNt*3cmp10PartialOrd2ltE*9cib_model
@@ -1332,7 +1334,6 @@ SECTIONS {
       .text.*_RINvNtNtNtNt*4core5slice4sort6shared9smallsort25insertion_sort_shift_leftjNCINvMNt*5alloc5sliceSj11sort_by_keyTTINtNt*3cmp7ReverseNtNtNt*9cib_model5value5score5ScoreElReEI*jEENCNvNtNtNt*5drill4plan11constraints9sort_tiess_0E0E*
       .text.*_RINvNtNtNtNt*4core5slice4sort6stable5drift4sortNtNt*5alloc6string6StringNvY*NtNt*3cmp10PartialOrd2ltE*9cib_model
       .text.*_RINvNtNtNtNt*4core5slice4sort6stable9quicksort9quicksortNtNt*5alloc6string6StringNvY*NtNt*3cmp10PartialOrd2ltE*9cib_model
-      .text.*_RINvNtNtNtNt*4core5slice4sort8unstable9quicksort9quicksortTjINtNt*5alloc3vec3VecTRNtNt*9cib_rules4rule4RuleNtNt*9published7FindingEEENCINvM*S*20sort_unstable_by_keyjNCINvNt*8cib_lint7threads4each*NCNCINvMs_Nt*6linterNt*6Linter10configuredNCINv*6copiedNCNv*10translated0E0Es0_00NC*s0_0Es1_0E0E*
       .text.*_RINvXs0_NtNtNt*4core4iter8adapters10take_whileINt*9TakeWhileINtNtNt*5slice4iter4IterNtNtNt*9cib_model4view4tree15ClusterResourceENCNvMs1_*Nt*7Cluster6within0ENtNtNt*6traits8iterator8Iterator8try_folduNCINvNv*4find5checkR*QNCNv*10members_of0E0INtNtNt*3ops12control_flow11ControlFlow*EE*
       .text.*_RINvXs0_NtNtNt*4core4iter8adapters3mapINt*3MapINtNt*10filter_map9FilterMapI*INtNtNt*5slice4iter4IterNtNt*9cib_model10constraint11ResourceRefENCNvNtNtNt*9cib_rules9catalogue10colocation29colocation_set_without_effect5check0ENC*s_0ENC*s0_0ENtNtNt*6traits8iterator8Iterator4foldjNCINvXsK_Nt*5accumjNt*3Sum3sum*E0E*
       .text.*_RINvXs0_NtNtNt*4core4iter8adapters3mapINt*3MapINtNt*6filter6FilterINtNt*9enumerate9EnumerateINtNtNt*5slice4iter4IterNtNtNt*9cib_model4view5nodes11ClusterNodeEENCNvMs_NtNt*7fencing7runnersNt*7Cluster12runner_nodes0ENCNv*7runners0ENtNtNt*6traits8iterator8Iterator8try_folduNCINvNv*4find5checkTR*INtNt*6option6OptionbEEQNCNvNtNtNt*9cib_rules9catalogue7fencing16fence_plug_fixed16is_for_the_other0E0INtNtNt*3ops12control_flow11ControlFlow*EE*
@@ -1341,10 +1342,10 @@ SECTIONS {
       .text.*_RINvXs0_NtNtNt*4core4iter8adapters3mapINt*3MapINtNtNt*3str4iter5SplitcENCNCNvMs_NtNtNt*9cib_model4view7fencing8topologyNtNt*3cib12FencingLevel12device_names00ENtNtNt*6traits8iterator8Iterator8try_folduQNCINvNv*3all5checkTReNtNt*4span4SpanENCINvNtNtNt*9cib_rules9catalogue16fencing_topology28fencing_level_fences_nothing11consists_ofNCNCNv*5checks0_00E0E0INtNtNt*3ops12control_flow11ControlFlowuEE*
       .text.*_RINvXs0_NtNtNt*4core4iter8adapters3mapINt*3MapINtNtNt*3str4iter5SplitcENCNCNvMs_NtNtNt*9cib_model4view7fencing8topologyNtNt*3cib12FencingLevel12device_names00ENtNtNt*6traits8iterator8Iterator8try_folduQNCINvNv*3all5checkTReNtNt*4span4SpanENCINvNtNtNt*9cib_rules9catalogue16fencing_topology28fencing_level_fences_nothing11consists_ofNCNv*5check0E0E0INtNtNt*3ops12control_flow11ControlFlowuEE*
       .text.*_RINvXs0_NtNtNt*4core4iter8adapters3mapINt*3MapINtNtNt*5slice4iter4IterNtNtNt*9cib_model4view7fencing11FenceDeviceENCNvNtNtNt*9cib_rules9catalogue7fencing20node_without_fencing8namesake0ENtNtNt*6traits8iterator8Iterator8try_folduNCINvNvMsg_Nt*7flattenINt*13FlattenCompatppE13iter_try_fold7flattenI*I*Nt*6TargetENCNC*00EuINtNtNt*3ops12control_flow11ControlFlowTR*R*EENCINvNvXsi_*8try_fold7flatten*u*NCINvNv*4find5check*NC*s_0E0E0E0*E*
+      .text.*_RINvXs0_NtNtNt*4core4iter8adapters3mapINt*3MapINtNtNt*5slice4iter4IterNtNtNt*9cib_model4view8settings7SettingENCNCNCNvMNtNt*7fencing10parametersNt*7Cluster20each_fence_parameter000ENtNtNt*6traits8iterator8Iterator8try_folduQNCINvNvXs_Nt*9enumerateINt*9EnumeratepE*8try_fold9enumerateTRNt*11FenceDevice*EuINtNtNt*3ops12control_flow11ControlFlow*ENCINvNt*10filter_map19filter_map_try_foldTj*E*u*NC*s0_0NCINvNt*6filter15filter_try_fold*u*NCNvNtNtNt*9cib_rules9catalogue7fencing20fence_target_unknown9corrected0NCINvNv*4find5check*NC*s_0E0E0E0E0*E*
       .text.*_RINvXs4_NtNt*5alloc3vec9into_iterINt*8IntoIterNtNt*9cib_model6change6ChangeENtNtNtNt*4core4iter6traits8iterator8Iterator4foldNtNt*9cib_rules7finding7FindingNvM*6changeE*
       .text.*_RINvXs4_NtNt*5alloc3vec9into_iterINt*8IntoIterRNtNt*9cib_model10attributes9ConditionENtNtNtNt*4core4iter6traits8iterator8Iterator8try_folduNCINvNtNt*8adapters10filter_map19filter_map_try_fold*RNt*10ExpressionuINtNtNt*3ops12control_flow11ControlFlowuENCNvMs2_Nt*5queryNt*4Rule16node_expressions0QNCINvNv*3any5check*NCNCNvNtNtNt*9cib_rules9catalogue8location26constraint_on_group_member13led_by_agents00E0E0*E*
       .text.*_RINvXs_NtNtNt*4core4iter8adapters5chainINt*5ChainINtNt*6filter6FilterINtNt*10take_while9TakeWhileINtNtNt*5slice4iter4IterNtNtNt*9cib_model4view4tree15ClusterResourceENCNvMs1_*Nt*7Cluster6within0ENCNv*10members_of0EINtNtNt*5array4iter8IntoIterR*Kj1_EENtNtNt*6traits8iterator8Iterator8try_folduNCINvNv*3any5check*NCNCNvNtNtNt*9cib_rules9catalogue10primitives25resource_stickiness_unset9returning00E0INtNtNt*3ops12control_flow11ControlFlowuEE*
-      .text.*_RINvXs_NtNtNt*4core4iter8adapters6copiedINt*6CopiedINtNtNt*5slice4iter4IterNtNtNt*9cib_model4view7fencing6TargetEENtNtNt*6traits8iterator8Iterator8try_folduNCINvNt*6filter15filter_try_fold*uINtNtNt*3ops12control_flow11ControlFlow*ENCNvNtNtNt*9cib_rules9catalogue7fencing18fence_board_shared8machiness_0NCINvNv*4find5check*QNC*s0_0E0E0*E*
       .text.*_RINvXs_NtNtNt*4core4iter8adapters6copiedINt*6CopiedINtNtNt*5slice4iter4IterTNtNtNt*9cib_model4view8settings7SettingRNtNt*5agent14AgentParameterEEENtNtNt*6traits8iterator8Iterator8try_folduQNCINvNv*4find5check*QNCNvNtNtNt*9cib_rules9catalogue10primitives20parameter_deprecated9old_namess0_0E0INtNtNt*3ops12control_flow11ControlFlow*EE*
       .text.*_RINvYNtNt*8foldhash4fast11RandomStateNtNt*4core4hash11BuildHasher8hash_oneRAINtNt*6option6OptionNtNt*5alloc6string6StringEj4_E*9cib_model
       .text.*_RINvYNtNt*8foldhash4fast11RandomStateNtNt*4core4hash11BuildHasher8hash_oneRTPNtNt*9cib_model10attributes6NvPairReEE*9cib_rules
@@ -1490,6 +1491,7 @@ SECTIONS {
       .text.*_RNvMs_*9xmlwriterNt*9XmlWriter22write_attribute_prefix
       .text.*_RNvMs_Nt*5alloc5boxedINt*3BoxINtNtNtNt*11collections5btree4node12InternalNodeNtNt*6string6StringNtNt*7set_val9SetValZSTEE13new_uninit_in*8cib_lint
       .text.*_RNvMs_Nt*9cib_rules3fixNtNt*7finding7Finding15fix_by_removing
+      .text.*_RNvMs_NtNt*3std6thread6threadNt*6Thread4park
       .text.*_RNvMs_NtNt*9cib_model4mask3tagNt*6Quoted8is_named
       .text.*_RNvMs_NtNt*9cib_model4mask6quotesNt*5Known6insert
       .text.*_RNvMs_NtNt*9cib_model4view10operationsNt*7Cluster18blocking_operation
@@ -1570,6 +1572,7 @@ SECTIONS {
       .text.*_RNvNtNtNt*9cib_rules9catalogue8ordering29replication_stopped_too_early6system
       .text.*_RNvNvMNtNt*4core3net6parserNt*6Parser14read_ipv6_addr11read_groups
       .text.*_RNvX*9hashbrownTPNtNt*9cib_model10attributes6NvPairReEINt*10Equivalent*E10equivalent*9cib_rules
+      .text.*_RNvX*9hashbrownTRe*EINt*10Equivalent*E10equivalent*9cib_rules
       .text.*_RNvX*9hashbrownTTReNtNtNt*9cib_model4view8ordering11OrderActionE*jEINt*10Equivalent*E10equivalent*9cib_rules
       .text.*_RNvXNtNt*4core4iter8adaptersINt*12GenericShuntINtNt*3map3MapINtNtNt*5slice4iter4IterNtNt*9cib_model10constraint11ResourceSetENCNvMs_NtNt*4view11colocationsNt*7Cluster8add_sets0EINtNt*6option6OptionNtNt*7convert10InfallibleEENtNtNt*6traits8iterator8Iterator4next*
       .text.*_RNvXNtNt*4core5array8equalityAINtNt*6option6OptionNtNt*5alloc6string6StringEj4_NtNt*3cmp9PartialEq2eq*9cib_model

@@ -563,6 +563,8 @@ mod tickets {
 }
 
 /// All rules, ordered by id.
+// Rules are constants, so that their texts stand here, apart from the code that every check loads. Only those that are also
+// named below are statics, to have one address.
 pub static ALL: &[&Rule] = &[
     &colocation::accessory_moves_service::RULE,
     &acls::acl_old_syntax::RULE,

@@ -62,7 +62,7 @@ const MOST_REPLICAS: u32 = 10_000;
 pub(crate) struct Nodes<'c> {
     all: Vec<ClusterNode<'c>>,
     by_name: HashMap<Cow<'c, str>, usize>,
-    /// What `<nodes>` says of each.
+    /// What `<nodes>` says of each. Empty where none has attributes or capacity, as in most clusters.
     elements: HashMap<Cow<'c, str>, &'c Node<'c>>,
     /// The places of the members.
     members: Vec<usize>,
@@ -78,15 +78,19 @@ impl<'c> Nodes<'c> {
         let listed = cib.nodes().count();
         nodes.all.reserve_exact(listed);
         nodes.by_name.reserve(listed);
-        nodes.elements.reserve(listed);
+        let has_sets = cib
+            .nodes()
+            .any(|it| !it.instance_attributes.is_empty() || !it.utilization.is_empty());
         let knows_resources = cib
             .configuration
             .as_ref()
             .is_some_and(|c| c.resources.is_some());
         for node in cib.nodes() {
             let Some(name) = &node.uname else { continue };
-            let element = nodes.elements.entry(any_case(name.as_str()));
-            element.or_insert(node);
+            if has_sets {
+                let element = nodes.elements.entry(any_case(name.as_str()));
+                element.or_insert(node);
+            }
             let kind = match node.kind.as_ref().map(Attr::as_str) {
                 None | Some("member" | "normal") => NodeKind::Member,
                 // A resource that connects to it makes it a remote node below.
@@ -154,7 +158,7 @@ impl<'c> Nodes<'c> {
         self.replicas.contains(&place)
     }
 
-    /// The element of that node in `<nodes>`.
+    /// The element of that node in `<nodes>`, for its attributes and capacity.
     pub(crate) fn element(&self, name: &str) -> Option<&'c Node<'c>> {
         self.elements.get(&*any_case(name)).copied()
     }

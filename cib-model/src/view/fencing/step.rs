@@ -186,8 +186,8 @@ pub(super) fn all(all: impl IntoIterator<Item = Option<bool>>) -> Option<bool> {
 
 impl<'c> Cluster<'c> {
     /// The ways to fence a node in the order in which the fencer tries them. None where the topology of the node is
-    /// not known.
-    pub(super) fn fencing_steps(&self, node: &ClusterNode<'c>) -> Option<Vec<FencingStep<'_, 'c>>> {
+    /// not known. Those of a guest node are never used: see [`Cluster::fencing_of`].
+    pub fn fencing_steps(&self, node: &ClusterNode<'c>) -> Option<Vec<FencingStep<'_, 'c>>> {
         let levels = self.levels_for(node)?;
         let steps: Vec<_> = levels
             .into_iter()

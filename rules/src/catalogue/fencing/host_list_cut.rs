@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use cib_model::host_list_entries;
+use cib_model::{host_list_entries, is_host_list_character};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
@@ -65,7 +65,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let text = setting.value.as_str();
-        if text.contains(['"', '\'']) {
+        if is_plain(text) || text.contains(['"', '\'']) {
             continue;
         }
         let id = shown(device.id());
@@ -100,6 +100,15 @@ fn check(cx: &mut Context<'_>) {
             break;
         }
     }
+}
+
+/// Whether Pacemaker reads every word of the list whole, as in nearly all lists.
+fn is_plain(text: &str) -> bool {
+    let is_name = |word: &str| {
+        word.chars().all(is_host_list_character)
+            && !["on", "off"].iter().any(|it| word.eq_ignore_ascii_case(it))
+    };
+    text.split(' ').all(is_name) && !spoils_its_line(text)
 }
 
 fn spoils_its_line(text: &str) -> bool {

@@ -106,7 +106,7 @@ fn without_device(
 
 /// A node whose levels all fail, so that other devices do not help.
 fn without_level<'c>(cluster: &Cluster<'c>, node: &ClusterNode<'c>) -> Option<Finding> {
-    let steps = cluster.fencing_of(node).steps;
+    let steps = cluster.fencing_steps(node)?;
     // `fence-address-invalid` reports an address that the agent rejects.
     let fails = |step: &FencingStep<'_, '_>| {
         let mut devices = step.devices.iter();

@@ -39,7 +39,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    let mut known = HashMap::new();
+    let mut known = HashMap::with_capacity(cx.cluster.cib.nodes().count());
     for node in cx.cluster.cib.nodes() {
         let Some(id) = node.id.as_ref() else { continue };
         let Some(first) = known.get(id.as_str()).copied() else {

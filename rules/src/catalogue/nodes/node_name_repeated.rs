@@ -49,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    let mut known = HashMap::new();
+    let mut known = HashMap::with_capacity(cx.cluster.cib.nodes().count());
     for name in cx
         .cluster
         .cib

@@ -58,9 +58,6 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    // Another rule reports fence devices with several sets.
-    let devices = cluster.fence_devices().iter();
-    let devices: HashSet<&str> = devices.map(cib_model::FenceDevice::id).collect();
     let sets: Vec<_> = cluster.held_sets().collect();
     for held in &sets {
         within_set(cx, *held);
@@ -69,7 +66,8 @@ fn check(cx: &mut Context<'_>) {
         let Some(first) = sets.first().copied() else {
             continue;
         };
-        if !is_judged(first) || devices.contains(first.holder.id()) {
+        // Another rule reports fence devices with several sets.
+        if !is_judged(first) || cluster.fence_device(first.holder.id()).is_some() {
             continue;
         }
         let hidden = cluster.hidden_settings(sets.iter().map(|held| held.set));
