@@ -20,13 +20,20 @@ fn main() {
         && is("CARGO_CFG_TARGET_OS", "linux")
         && is("CARGO_FEATURE_CLI", "1")
     {
-        let folder = env::var("CARGO_MANIFEST_DIR").unwrap_or_default();
-        let scripts = SCRIPTS.map(|script| format!("-Wl,-T,{folder}/{script}"));
-        let scripts = scripts.into_iter().filter(|it| linked(it).is_some());
-        for argument in scripts.chain(may_pack_addresses().then(|| PACKED_ADDRESSES.to_owned())) {
+        let order = joined_scripts().filter(|it| linked(it).is_some());
+        let packing = may_pack_addresses().then_some(PACKED_ADDRESSES);
+        for argument in [order.as_deref(), packing].into_iter().flatten() {
             println!("cargo::rustc-link-arg-bins={argument}");
         }
     }
+}
+
+/// The argument that names all scripts as one: not every linker reads several.
+fn joined_scripts() -> Option<String> {
+    let texts = SCRIPTS.map(|script| fs::read_to_string(script).ok());
+    let joined = format!("{}/order.ld", env::var("OUT_DIR").ok()?);
+    fs::write(&joined, texts.into_iter().collect::<Option<String>>()?).ok()?;
+    Some(format!("-Wl,-T,{joined}"))
 }
 
 /// Only a program for this machine may: another linker or target is for systems whose glibc is not known here.

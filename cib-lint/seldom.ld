@@ -1,7 +1,7 @@
-/* Puts the code that the check of an XML file seldom runs behind all other code.
+/* Of the code that `often.ld` does not name, puts that behind all other code which the check of an XML file seldom runs.
 
-   Linux loads a program in pieces of 64 KB. With all code mixed, a check loads nearly every piece. The patterns match the
-   mangled names of functions; one that matches too much or nothing changes only the memory that the program takes. */
+   The rest then lies close together, also where `often.ld` is out of date. The patterns match the mangled names of functions;
+   one that matches too much or nothing changes only the memory that the program takes. */
 SECTIONS {
   .text.seldom : {
     /* Sorting long lists */
