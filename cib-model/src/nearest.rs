@@ -42,7 +42,21 @@ pub(crate) fn distance_up_to(most: usize, one: &str, other: &str) -> Option<usiz
 
 #[cfg(test)]
 mod tests {
-    use super::nearest;
+    use super::{distance_up_to, nearest};
+
+    #[test]
+    fn letters_rule_out_no_word_that_is_near() {
+        let words = [
+            "", "a", "ab", "ba", "abc", "ca", "node1", "ndoe12", "nöde1", "NODE1", "stop",
+        ];
+        for (one, other) in words.iter().flat_map(|one| words.map(|other| (one, other))) {
+            let distance = strsim::damerau_levenshtein(one, other);
+            for most in 0..4 {
+                let expected = (distance <= most).then_some(distance);
+                assert_eq!(distance_up_to(most, one, other), expected, "{one} {other}");
+            }
+        }
+    }
 
     #[test]
     fn a_slip_is_recognised_and_another_word_is_not() {

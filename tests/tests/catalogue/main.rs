@@ -9,3 +9,4 @@ mod healthy;
 mod laws;
 mod mistakes;
 mod needs;
+mod shortcuts;
