@@ -66,11 +66,7 @@ pub(crate) const TOOL: (&str, &str) = (env!("CARGO_PKG_NAME"), env!("CARGO_PKG_V
 
 /// A text on one line, with nothing in it that a terminal would obey.
 pub(crate) fn plain(text: &str) -> Cow<'_, str> {
-    // Nearly all texts are of these alone, which is told for many bytes at once.
-    let is_ordinary = |byte: u8| matches!(byte, b' '..=b'~');
-    if text.bytes().fold(true, |all, byte| all & is_ordinary(byte))
-        || text.chars().all(cib_model::is_harmless)
-    {
+    if cib_model::is_all_harmless(text) {
         return Cow::Borrowed(text);
     }
     Cow::Owned(text.chars().map(visible).collect())

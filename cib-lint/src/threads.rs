@@ -13,7 +13,7 @@ pub(crate) struct Processors {
 
 impl Processors {
     /// The size of a text from which on threads save more than it takes to start them and to wait for them.
-    const WORTH_THREADS: usize = 48 << 10;
+    const WORTH_THREADS: usize = 96 << 10;
     /// The same where other threads may have work of their own.
     const WORTH_MORE_THREADS: usize = 1 << 20;
 

@@ -37,6 +37,13 @@ pub fn is_harmless(c: char) -> bool {
             && !matches!(c, '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
 }
 
+/// Whether all characters of a text are [harmless](is_harmless).
+pub fn is_all_harmless(text: &str) -> bool {
+    // Nearly all texts are of these alone, which is told for many bytes at once.
+    let is_ordinary = |byte: u8| matches!(byte, b' '..=b'~');
+    text.bytes().fold(true, |all, byte| all & is_ordinary(byte)) || text.chars().all(is_harmless)
+}
+
 /// The bytes of a URI that are, or may be, a password: whoever shows the URI, or a part of it, hides them.
 ///
 /// Where the URI is mistyped so that a password may have lost its `@`, what could be one is taken for one.

@@ -1,4 +1,4 @@
-//! Writes `cib-lint/often.ld`: the functions that a check runs, as valgrind sees them, those that most checks run first.
+//! Writes `cib-lint/often.ld`: the functions that a check runs, as valgrind sees them.
 //!
 //!     cargo build --release -p cib-lint && cargo run -p cib-tests --example order_functions
 
@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error;
 use std::fmt::Write as _;
 use std::fs;
+use std::io;
 use std::path::Path;
 
 use cib_tests::grown::{self, Shape};
@@ -19,8 +20,8 @@ const HEAD: &str = "\
    out of date changes only the memory that the program takes. */
 ";
 
-/// Functions are sorted by how many hundredths of the checks run them at least.
-const SHARES: [usize; 4] = [90, 40, 10, 0];
+/// What so many hundredths of the checks run comes first.
+const NEARLY_ALL: usize = 90;
 
 fn main() -> Result<(), Box<dyn Error>> {
     let house = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
@@ -28,26 +29,23 @@ fn main() -> Result<(), Box<dyn Error>> {
     let folder = tempfile::tempdir()?;
     let file = folder.path().join("cib.xml");
     let patterns = Patterns::new()?;
-    let mut checks: BTreeMap<String, usize> = BTreeMap::new();
-    for text in &texts {
+    let mut checks: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
+    for (number, text) in texts.iter().enumerate() {
         fs::write(&file, text)?;
         let run = instructions::functions(&house.join("target/release/cib-lint"), [&file])?;
-        let run: BTreeSet<_> = run.iter().filter_map(|it| patterns.of(it)).collect();
-        for pattern in run {
-            *checks.entry(pattern).or_default() += 1;
+        for pattern in run.iter().filter_map(|it| patterns.of(it)) {
+            checks.entry(pattern).or_default().insert(number);
         }
     }
+    let mut checks = Vec::from_iter(checks);
+    // Functions that the same checks run become neighbours.
+    checks.sort_by_cached_key(|(_, run_by)| {
+        let is_special = run_by.len() * 100 < NEARLY_ALL * texts.len();
+        is_special.then(|| Vec::from_iter((0..texts.len()).map(|it| !run_by.contains(&it))))
+    });
     let mut script = format!("{HEAD}SECTIONS {{\n  .text.often : {{\n    *(.text.main)\n");
-    for share in SHARES {
-        writeln!(script, "    /* {share}% of the checks or more */\n    *(")?;
-        let often: BTreeMap<_, _>;
-        (often, checks) = checks
-            .into_iter()
-            .partition(|(_, count)| count * 100 >= share * texts.len());
-        for pattern in often.keys() {
-            writeln!(script, "      .text.*{pattern}")?;
-        }
-        writeln!(script, "    )")?;
+    for (pattern, _) in checks {
+        writeln!(script, "    *(.text.*{pattern})")?;
     }
     script.push_str("  }\n} INSERT BEFORE .text;\n");
     Ok(fs::write(house.join("cib-lint/often.ld"), script)?)
@@ -56,10 +54,12 @@ fn main() -> Result<(), Box<dyn Error>> {
 /// Clusters from guides, and large ones, which get threads and long lists.
 fn configurations(house: &Path) -> Result<Vec<String>, Box<dyn Error>> {
     let mut texts = Vec::from(Shape::ALL.map(|shape| shape.cib(1_000)));
+    // The resources of the first shape need much that the others do not.
+    texts.rotate_left(1);
     texts.extend([120, 600].map(grown::cib));
     for folder in ["docs", "tests/fixtures/healthy"] {
-        for entry in fs::read_dir(house.join(folder))? {
-            let path = entry?.path();
+        let paths = fs::read_dir(house.join(folder))?.map(|entry| Ok(entry?.path()));
+        for path in paths.collect::<io::Result<BTreeSet<_>>>()? {
             if path.extension().is_some_and(|it| it == "xml") {
                 texts.push(fs::read_to_string(path)?);
             }

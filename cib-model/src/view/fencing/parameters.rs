@@ -17,23 +17,19 @@ impl<'c> Cluster<'c> {
     /// The same without a list of them.
     pub fn each_fence_parameter(&self) -> impl Iterator<Item = (&FenceDevice<'c>, Setting<'c>)> {
         let all = || {
-            let devices = self.devices.iter();
-            devices
-                .flat_map(|device| {
-                    device
-                        .resource
-                        .all_parameters()
-                        .iter()
-                        .map(move |it| (device, *it))
-                })
-                .enumerate()
+            let of_devices = self.devices.iter().flat_map(|device| {
+                let settings = device.resource.all_parameters().iter();
+                settings.map(move |it| (device, it))
+            });
+            of_devices.enumerate()
         };
         let repeated = self.repeated_fence_parameters.get_or_init(|| {
             let mut seen = HashSet::default();
             let repeated = all().filter(|(_, (_, it))| !seen.insert(std::ptr::from_ref(it.pair)));
             repeated.map(|(number, _)| number).collect()
         });
-        all().filter_map(|(number, it)| (!repeated.contains(&number)).then_some(it))
+        let first = all().filter(|(number, _)| !repeated.contains(number));
+        first.map(|(_, (device, setting))| (device, *setting))
     }
 
     /// Every parameter of a device that may be in force.

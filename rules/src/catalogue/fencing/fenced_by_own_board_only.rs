@@ -62,22 +62,24 @@ fn check(cx: &mut Context<'_>) {
     if !agents.any(FenceAgent::is_onboard) || is_alone(cx) {
         return;
     }
-    let nodes = cluster.nodes().unwrap_or_default().iter();
-    let onboard: Vec<_> = nodes
-        .filter(|node| !cluster.is_fenced_by_watchdog(node))
-        .filter_map(|node| Some((node.name.as_ref(), cluster.only_board_of(node)?)))
-        .collect();
-    // A board that is said to fence several nodes is not in each of them: `fence-board-shared` reports it.
-    let mut nodes_of: BTreeMap<&str, usize> = BTreeMap::new();
-    for (_, board) in &onboard {
-        *nodes_of.entry(&board.host).or_default() += 1;
+    // The node of each board. A board that is said to fence several nodes is not in each of them: `fence-board-shared` reports it.
+    let mut boards = BTreeMap::new();
+    for (number, node) in cluster.nodes().unwrap_or_default().iter().enumerate() {
+        if !cluster.is_fenced_by_watchdog(node)
+            && let Some(board) = cluster.only_board_of(node)
+        {
+            let own = Some((number, node.name.as_ref(), board.span()));
+            boards
+                .entry(board.host)
+                .and_modify(|it| *it = None)
+                .or_insert(own);
+        }
     }
-    let is_own = |board: &str| nodes_of.get(board) == Some(&1);
-    let mut onboard = onboard.iter().filter(|(_, board)| is_own(&board.host));
-    let Some((name, board)) = onboard.next() else {
+    let mut onboard: Vec<_> = boards.into_values().flatten().collect();
+    onboard.sort_unstable();
+    let Some(((_, name, board), others)) = onboard.split_first() else {
         return;
     };
-    let others: Vec<_> = onboard.collect();
     let also = match others.len() {
         0 => String::new(),
         1 => ", like one other node".to_owned(),
@@ -88,14 +90,11 @@ fn check(cx: &mut Context<'_>) {
          board does not answer",
         shown(name)
     );
-    let mut finding = Finding::new(Subject::new("node", *name), board.span(), message).help(
+    let mut finding = Finding::new(Subject::new("node", *name), *board, message).help(
         "add a second fencing level: a power distribution unit (PDU), or SBD with a watchdog",
     );
-    for (name, board) in others.iter().take(3) {
-        finding = finding.related(
-            board.span(),
-            format!("the only way to fence {}", shown(name)),
-        );
+    for (_, name, board) in others.iter().take(3) {
+        finding = finding.related(*board, format!("the only way to fence {}", shown(name)));
     }
     cx.report(finding);
 }
