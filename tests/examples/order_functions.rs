@@ -41,7 +41,8 @@ fn main() -> Result<(), Box<dyn Error>> {
     // Functions that the same checks run become neighbours.
     checks.sort_by_cached_key(|(_, run_by)| {
         let is_special = run_by.len() * 100 < NEARLY_ALL * texts.len();
-        is_special.then(|| Vec::from_iter((0..texts.len()).map(|it| !run_by.contains(&it))))
+        let left_out_by = (0..texts.len()).map(|it| !run_by.contains(&it));
+        is_special.then(|| left_out_by.collect::<Vec<_>>())
     });
     let mut script = format!("{HEAD}SECTIONS {{\n  .text.often : {{\n    *(.text.main)\n");
     for (pattern, _) in checks {
