@@ -207,8 +207,8 @@ pub(crate) fn read<'a, E: Element<'a>>(node: Node<'_, 'a>, room: Room) -> E {
     element
 }
 
-/// Adds the element of a node to the list for these tags. Most lists have one element, and a list by itself makes room for four: that would be
-/// half of the memory that a document takes.
+/// Adds the element of a node to the list for these tags. Most lists have one element, and a list by itself makes room for
+/// four: that would be half of the memory that a document takes.
 pub(crate) fn add<T>(list: &mut Vec<T>, tags: &[&str], node: Node<'_, '_>, element: T) {
     if list.is_empty() {
         list.reserve_exact(1 + node.count_behind(tags));

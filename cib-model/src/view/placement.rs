@@ -14,7 +14,7 @@ use crate::value::{Role, Scalar as _, Score};
 
 /// How many nodes of which constraints say the same tell of one, and of several, without any one of them.
 const ALIKE: usize = 3;
-/// So many constraints on a resource are read for each node sooner than they are sorted by nodes.
+/// Up to so many constraints on a resource, it is faster to read all for each node than to sort them by nodes.
 const FEW: usize = 16;
 
 /// How much a resource likes a node.
@@ -87,7 +87,9 @@ impl<'c> Cluster<'c> {
     /// How much a resource likes a node by its location constraints and `symmetric-cluster`. Colocations, which
     /// move it further, are not counted; that it needs a ticket, or the node's health counts, is not decided.
     pub fn placement(&self, of: &ResolvedPrimitive<'c>, node: &ClusterNode<'_>) -> Placement<'c> {
-        self.placement_by(&self.constraints_on(of), node)
+        // For one node, it does not pay to sort the constraints by nodes.
+        let on = self.constraints_on(of);
+        self.placement_among(&on.locations, &on, node)
     }
 
     /// The location constraints that are about a resource.
@@ -115,8 +117,18 @@ impl<'c> Cluster<'c> {
         on: &ConstraintsOn<'c>,
         node: &ClusterNode<'_>,
     ) -> Placement<'c> {
+        self.placement_among(&on.for_node(node), on, node)
+    }
+
+    /// The same, where no other constraints than these speak of the node.
+    fn placement_among(
+        &self,
+        locations: &[(&'c Location<'c>, bool)],
+        on: &ConstraintsOn<'c>,
+        node: &ClusterNode<'_>,
+    ) -> Placement<'c> {
         let mut reasons = Vec::new();
-        for (location, certain) in on.for_node(node).iter() {
+        for (location, certain) in locations {
             if let Some(score) = self.location_score(location, node) {
                 let score = score.filter(|_| *certain);
                 reasons.push(LocationScore { location, score });

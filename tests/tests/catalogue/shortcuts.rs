@@ -76,6 +76,23 @@ fn each_of_many_constraints_on_a_resource_counts_for_its_node() {
 }
 
 #[test]
+fn many_bans_leave_a_resource_no_node_only_if_each_node_has_one() {
+    let node = |at| format!(r#"<node id="{at}" uname="n{at}"/>"#);
+    let ban = |at| format!(r#"<rsc_location id="l{at}" rsc="r" node="N{at}" score="-INFINITY"/>"#);
+    for (banned, without_node) in [(40, 1), (39, 0)] {
+        let nodes: String = (0..40).map(node).collect();
+        let bans: String = (0..banned).map(ban).collect();
+        let text = format!(
+            r#"<configuration><crm_config/><nodes>{nodes}</nodes><resources><primitive id="r"/></resources><constraints>{bans}</constraints></configuration>"#
+        );
+        let source = SourceFile::new("cib.xml", text);
+        let parsed = parse(&source).unwrap();
+        let cluster = Cluster::new(&parsed, None);
+        assert_eq!(cluster.resources_without_node().len(), without_node);
+    }
+}
+
+#[test]
 fn all_unknown_targets_are_found_and_the_first_hundred_get_a_suggestion() {
     let rule = cib_rules::find("fence-target-unknown").unwrap();
     let text = r#"<configuration><nodes><node id="1" uname="node"/></nodes><resources>
