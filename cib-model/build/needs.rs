@@ -100,9 +100,16 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
         found.ok_or_else(|| format!("needs.toml: there is no thing {name}"))
     };
     writeln!(code, "static AGENT_NEEDS: &[AgentNeeds] = &[")?;
+    let mut by_name = BTreeMap::new();
     for agent in &agent {
-        let names: Vec<_> = std::iter::once(&agent.name).chain(&agent.also).collect();
-        write!(code, "    AgentNeeds {{ agents: &{names:?}, gives: &[")?;
+        for name in std::iter::once(&agent.name).chain(&agent.also) {
+            if by_name.insert(name, agent).is_some() {
+                return Err(format!("needs.toml: the agent {name} is there twice").into());
+            }
+        }
+    }
+    for (name, agent) in by_name {
+        write!(code, "    AgentNeeds {{ agent: {name:?}, gives: &[")?;
         for it in &agent.gives {
             let thing = source(
                 known(&it.thing)?,

@@ -171,13 +171,13 @@ impl Agent {
         role: Option<Role>,
         depth: Option<&str>,
     ) -> Option<Duration> {
-        let meant = self.advertised(action, role, depth).into_iter();
+        let meant = self.advertised(action, role, depth);
         meant.map(|action| action.timeout).min().flatten()
     }
 
     /// The shortest time between two monitors that it asks for, in that role and at that depth.
     pub fn advised_interval(&self, role: Option<Role>, depth: Option<&str>) -> Option<Duration> {
-        let meant = self.advertised("monitor", role, depth).into_iter();
+        let meant = self.advertised("monitor", role, depth);
         meant.map(|action| action.interval).min().flatten()
     }
 
@@ -188,17 +188,19 @@ impl Agent {
         action: &str,
         role: Option<Role>,
         depth: Option<&str>,
-    ) -> Vec<&AgentAction> {
+    ) -> impl Iterator<Item = &AgentAction> {
         let role = role.filter(|role| !matches!(role, Role::Started | Role::Stopped));
-        let all: Vec<_> = self.actions_called(action).collect();
-        let of_role = narrowed(&all, |entry| role.is_some() && entry.for_role() == role);
-        let any_role = |entry: &AgentAction| {
-            entry.role.is_none() || role.is_none() && entry.for_role() == Some(Role::Unpromoted)
-        };
-        let meant = of_role.unwrap_or_else(|| narrowed(&all, any_role).unwrap_or(all));
         let depth = depth.unwrap_or("0");
-        let is_as_deep = |entry: &AgentAction| entry.depth.as_deref().unwrap_or("0") == depth;
-        narrowed(&meant, is_as_deep).unwrap_or(meant)
+        let distance = move |entry: &AgentAction| {
+            let own = entry.for_role();
+            let is_of_role = role.is_some() && own == role;
+            let is_of_any = entry.role.is_none() || role.is_none() && own == Some(Role::Unpromoted);
+            let is_as_deep = entry.depth.as_deref().unwrap_or("0") == depth;
+            (!is_of_role, !is_of_any, !is_as_deep)
+        };
+        let least = self.actions_called(action).map(distance).min();
+        let all = self.actions_called(action);
+        all.filter(move |entry| Some(distance(entry)) == least)
     }
 
     /// Whether the cluster asks it to let nodes in when they join.
@@ -212,16 +214,6 @@ impl AgentAction {
     fn for_role(&self) -> Option<Role> {
         Role::read(self.role.as_deref()?).ok()
     }
-}
-
-/// Those of which that is true, if there are any.
-fn narrowed<'a>(
-    actions: &[&'a AgentAction],
-    is: impl Fn(&AgentAction) -> bool,
-) -> Option<Vec<&'a AgentAction>> {
-    let those = actions.iter().copied().filter(|action| is(action));
-    let those: Vec<_> = those.collect();
-    (!those.is_empty()).then_some(those)
 }
 
 #[cfg(test)]

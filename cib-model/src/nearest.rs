@@ -1,5 +1,8 @@
 //! The known word that a misspelt one was probably meant to be.
 
+/// How many changes still make a slip of a long word.
+const MOST_SLIPS: usize = 3;
+
 /// The candidate that a word was probably meant to be: the one that needs the fewest changes, if that is a slip and not
 /// another word. Case does not count.
 ///
@@ -10,8 +13,6 @@
 pub fn nearest<'c>(word: &str, candidates: impl Iterator<Item = &'c str>) -> Option<&'c str> {
     /// Longer than any known name, so that a value of any length costs nothing.
     const LONGEST: usize = 64;
-    /// How many changes still make a slip of a long word.
-    const MOST_SLIPS: usize = 3;
     if word.len() > LONGEST {
         return None;
     }
@@ -21,6 +22,12 @@ pub fn nearest<'c>(word: &str, candidates: impl Iterator<Item = &'c str>) -> Opt
     let (distance, candidate) = distances.min_by_key(|(distance, _)| *distance)?;
     let slips = (candidate.chars().count() / 3).clamp(1, MOST_SLIPS);
     (distance <= slips).then_some(candidate)
+}
+
+/// Whether a word in lower case is near enough to another in any case for [`nearest`] to choose that. False only if it is sure.
+pub(crate) fn may_be_slip(word: &str, of: &str) -> bool {
+    let has_case = |byte: u8| byte.is_ascii_uppercase() || !byte.is_ascii();
+    of.bytes().any(has_case) || distance_up_to(MOST_SLIPS, word, of).is_some()
 }
 
 /// How many letters are wrong, missing, too many or swapped, unless that is more than `most`.

@@ -92,7 +92,7 @@ use fencing::{Runners, Topology, Usable};
 use locations::Locations;
 use needs::SetAttributes;
 use nodes::Nodes;
-use reach::{Candidates, NodeSet};
+use reach::Candidates;
 use references::References;
 use settings::{Defaults, Layers};
 use tree::Tree;
@@ -155,8 +155,6 @@ pub struct Cluster<'c> {
     is_symmetric: OnceLock<Option<bool>>,
     // The nodes that could run a resource, by what it needs of them.
     candidates: OnceLock<[Candidates; 3]>,
-    // Where each primitive may run, as far as bans decide.
-    reach: OnceLock<Vec<Option<NodeSet>>>,
     held_sets: Vec<HeldSet<'c>>,
     held_rules: Vec<HeldRule<'c>>,
     // Each with the place of the first primitive that has it.
@@ -219,7 +217,6 @@ impl<'c> Cluster<'c> {
             has_health_strategy: OnceLock::new(),
             is_symmetric: OnceLock::new(),
             candidates: OnceLock::new(),
-            reach: OnceLock::new(),
             held_rules: cib.held_rules_in(&held_sets),
             held_sets,
             operations_in_use: Vec::new(),

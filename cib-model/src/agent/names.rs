@@ -3,6 +3,7 @@
 use std::cell::LazyCell;
 
 use super::{Agent, AgentParameter};
+use crate::nearest::may_be_slip;
 use crate::{facts, nearest};
 
 impl Agent {
@@ -113,12 +114,14 @@ impl Agent {
             return self.present_name(same);
         }
         // Agents of cluster-glue name hosts in parameters of their own; for others Pacemaker reads them.
-        let of_cluster = facts::fence_parameters().iter().copied();
-        let mut of_cluster = of_cluster.filter(|_| self.class() == "stonith");
-        if let Some(same) = of_cluster.find(|own| own.strip_prefix("pcmk").is_some_and(is_same)) {
+        let mut of_cluster = facts::fence_parameters().iter().copied();
+        if self.class() == "stonith"
+            && let Some(same) = of_cluster.find(|own| own.strip_prefix("pcmk").is_some_and(is_same))
+        {
             return Some(same);
         }
-        let lower = own().map(str::to_lowercase);
+        let lower = own().filter(|own| may_be_slip(&lower_name, own));
+        let lower = lower.map(str::to_lowercase);
         let lower: Vec<_> = lower
             .filter(|own| is_one_word_off(&lower_name, own))
             .collect();

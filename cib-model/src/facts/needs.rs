@@ -5,7 +5,7 @@ use super::{ACCESSORIES, AGENT_NEEDS, LOCAL_FILESYSTEMS, NODE_LISTS, REPORTERS, 
 /// What an agent provides for others, and what it does not work without.
 #[derive(Debug)]
 pub struct AgentNeeds {
-    pub(super) agents: &'static [&'static str],
+    pub(super) agent: &'static str,
     /// What it provides.
     pub gives: &'static [Provision],
     /// What it needs.
@@ -121,7 +121,8 @@ pub(crate) fn waits(agent: &str) -> Option<&'static Waits> {
 /// assert!(agent_needs("ocf:pacemaker:Dummy").is_none());
 /// ```
 pub fn agent_needs(agent: &str) -> Option<&'static AgentNeeds> {
-    AGENT_NEEDS.iter().find(|it| it.agents.contains(&agent))
+    let at = AGENT_NEEDS.binary_search_by_key(&agent, |it| it.agent);
+    AGENT_NEEDS.get(at.ok()?)
 }
 
 /// The parameter in which an agent (`class:provider:type`) is told its nodes.

@@ -1,6 +1,7 @@
 //! Fence devices: whom they can fence, through what, and after what delay.
 
 mod action;
+mod boards;
 mod connection;
 mod coverage;
 mod delay;

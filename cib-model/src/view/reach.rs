@@ -98,16 +98,13 @@ impl<'c> Cluster<'c> {
             if primitive.class() == "stonith" || self.is_stopped(primitive).is_some() {
                 continue;
             }
-            let is_drawn_nowhere = || {
-                let reach = self.reach_by(primitive, Counted::All);
-                reach.is_some_and(|reach| reach.is_empty())
-            };
-            stranded[at] = self.reach_of(resource).is_some_and(NodeSet::is_empty)
-                || resource.container_is_none_or_clone(self)
-                    && is_drawn_nowhere()
-                    && !drawn
-                        .get_or_insert_with(|| self.drawn())
-                        .contains(&self.outermost(resource).at);
+            // Bans are among all constraints.
+            stranded[at] = self.is_kept_off_all(primitive, Counted::All)
+                && (self.is_kept_off_all(primitive, Counted::Bans)
+                    || resource.container_is_none_or_clone(self)
+                        && !drawn
+                            .get_or_insert_with(|| self.drawn())
+                            .contains(&self.outermost(resource).at));
         }
         self.outermost_of(&stranded)
     }
@@ -195,28 +192,14 @@ impl<'c> Cluster<'c> {
 
     /// The nodes that are not closed to a primitive for sure. None where all that could run it may.
     pub(super) fn reach(&self, of: &ResolvedPrimitive<'c>) -> Option<NodeSet> {
-        self.reach_by(of, Counted::Bans)
-    }
-
-    /// The same for a resource that is a primitive, worked out once for all.
-    pub(super) fn reach_of(&self, of: &ClusterResource<'c>) -> Option<&NodeSet> {
-        let all = self.reach.get_or_init(|| {
-            let primitives = self.primitives().iter();
-            primitives.map(|primitive| self.reach(primitive)).collect()
-        });
-        all.get(self.place_of_primitive(of)?)?.as_ref()
-    }
-
-    fn reach_by(&self, of: &ResolvedPrimitive<'c>, counted: Counted) -> Option<NodeSet> {
         let nodes = self.nodes()?;
         let on = self.constraints_on(of);
         let spoken_of = self.places_named_by(&on);
-        if spoken_of.as_ref().is_some_and(BTreeSet::is_empty) && self.is_symmetric() != Some(false)
-        {
+        if self.are_all_open(spoken_of.as_ref()) {
             return None;
         }
         let candidates = self.candidates(of);
-        let is_kept_off = |place: usize| counted.keeps_off(&self.placement_at(&on, place));
+        let is_kept_off = |place: usize| Counted::Bans.keeps_off(&self.placement_at(&on, place));
         let named = spoken_of.as_ref();
         // One of the others speaks for all of them.
         let mut others = candidates.places.iter().copied();
@@ -238,6 +221,32 @@ impl<'c> Cluster<'c> {
             }
         }
         (reach != candidates.all).then_some(reach)
+    }
+
+    /// Whether there are nodes that could run a primitive, and constraints keep it off each of them.
+    fn is_kept_off_all(&self, of: &ResolvedPrimitive<'c>, counted: Counted) -> bool {
+        let on = self.constraints_on(of);
+        let spoken_of = self.places_named_by(&on);
+        if self.are_all_open(spoken_of.as_ref()) {
+            return false;
+        }
+        let is_kept_off = |place: &usize| counted.keeps_off(&self.placement_at(&on, *place));
+        let Candidates { places, all } = self.candidates(of);
+        let is_closed = match &spoken_of {
+            // One of the others speaks for all of them.
+            Some(named) => {
+                let other = places.iter().find(|place| !named.contains(place));
+                let named = named.iter().filter(|place| all.contains(**place));
+                other.into_iter().chain(named).all(is_kept_off)
+            }
+            None => places.iter().all(is_kept_off),
+        };
+        is_closed && !places.is_empty()
+    }
+
+    /// Whether constraints that speak of these nodes leave a resource every node.
+    fn are_all_open(&self, spoken_of: Option<&BTreeSet<usize>>) -> bool {
+        spoken_of.is_some_and(BTreeSet::is_empty) && self.is_symmetric() != Some(false)
     }
 
     pub(super) fn placement_at(&self, on: &ConstraintsOn<'c>, place: usize) -> Placement<'c> {

@@ -60,7 +60,7 @@ impl<'c> Cluster<'c> {
     /// The mandatory colocations that cannot hold. Location constraints count as far as they ban for sure.
     pub fn colocation_conflicts(&self) -> Vec<ColocationConflict<'_, 'c>> {
         let pairs = self.colocations();
-        let mut crowds = Crowds::new(self);
+        let mut crowds = Crowds::new(self, &pairs);
         for group in self.resources().iter().filter(|it| it.is_group()) {
             crowds.add_group(group);
         }
@@ -101,7 +101,7 @@ struct Crowds<'v, 'c> {
 }
 
 impl<'v, 'c> Crowds<'v, 'c> {
-    fn new(cluster: &'v Cluster<'c>) -> Self {
+    fn new(cluster: &'v Cluster<'c>, pairs: &[ColocatedPair<'v, 'c>]) -> Self {
         let resources = cluster.resources();
         let mut crowds = Self {
             cluster,
@@ -111,20 +111,26 @@ impl<'v, 'c> Crowds<'v, 'c> {
             ties: HashMap::default(),
             found: Vec::new(),
         };
+        let together = pairs.iter().filter(|pair| pair.is_together());
+        let paired: HashSet<_> = together
+            .flat_map(|pair| [pair.dependent.resource.at, pair.primary.resource.at])
+            .collect();
         for resource in resources {
-            let Some(reach) = cluster.reach_of(resource) else {
-                continue;
-            };
             // What is in a clone or bundle is meant by that; an instance needs a node for all of it.
             let named = if cluster.is_instance(resource) {
                 cluster.outermost(resource).at
             } else {
                 resource.at
             };
+            let is_tied = paired.contains(&named) || cluster.container_of(resource).is_some();
+            let primitive = cluster.resolved(resource).filter(|_| is_tied);
+            let Some(reach) = primitive.and_then(|it| cluster.reach(it)) else {
+                continue;
+            };
             if reach.is_empty() {
                 crowds.stranded.insert(named);
             }
-            crowds.limit(named, reach);
+            crowds.limit(named, &reach);
         }
         crowds
     }

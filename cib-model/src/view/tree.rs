@@ -317,7 +317,7 @@ impl<'c> Cluster<'c> {
     }
 
     /// The place among the primitives of a resource that is one.
-    pub(super) fn place_of_primitive(&self, of: &ClusterResource<'c>) -> Option<usize> {
+    fn place_of_primitive(&self, of: &ClusterResource<'c>) -> Option<usize> {
         *self.tree.resolved.get(of.at)?
     }
 

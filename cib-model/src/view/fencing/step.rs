@@ -196,16 +196,27 @@ impl<'c> Cluster<'c> {
         if !steps.is_empty() {
             return Some(steps);
         }
-        let devices = self.devices_meant_for(&node.name).into_iter();
-        let devices: Vec<_> = devices
-            .map(|device| self.step_device(device.id(), device.span(), Some(device), node, false))
-            .collect();
         let step = FencingStep {
             level: None,
             index: None,
-            devices,
+            devices: self.devices_without_level(node).collect(),
         };
         Some(Vec::from_iter((!step.devices.is_empty()).then_some(step)))
+    }
+
+    /// What the first device fences through that works for a node or might. None for a node with levels.
+    pub(super) fn first_endpoint_for(&self, node: &ClusterNode<'c>) -> Option<Endpoint<'c>> {
+        self.levels_for(node).filter(Vec::is_empty)?;
+        let mut devices = self.devices_without_level(node);
+        devices.find(|it| it.is_usable() != Some(false))?.endpoint
+    }
+
+    fn devices_without_level(
+        &self,
+        node: &ClusterNode<'c>,
+    ) -> impl Iterator<Item = StepDevice<'_, 'c>> {
+        let devices = self.devices_meant_for(&node.name).into_iter();
+        devices.map(|it| self.step_device(it.id(), it.span(), Some(it), node, false))
     }
 
     fn level_step(

@@ -26,7 +26,9 @@ impl<'c> Usable<'c> {
     pub(crate) fn new(cluster: &Cluster<'c>) -> Self {
         let mut usable = Self::default();
         usable.by_id.reserve(cluster.devices.len());
-        usable.by_target.reserve(cluster.nodes.all().len());
+        let targets = cluster.devices.iter().map(|it| it.known_targets().len());
+        let nodes = cluster.nodes.all().len();
+        usable.by_target.reserve(nodes.min(targets.sum()));
         for (at, device) in cluster.devices.iter().enumerate() {
             usable.by_id.entry(device.id()).or_insert(at);
             if cluster.is_stopped(&device.resource).is_some() {

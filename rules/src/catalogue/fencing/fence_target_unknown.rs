@@ -67,8 +67,8 @@ fn check(cx: &mut Context<'_>) {
             // Commas between the entries of a map, quotation marks around it and blanks beside a colon have their own
             // rules.
             let is_spoilt =
-                target.name.contains([',', '"', '\'']) || detached.contains(device.id());
-            if cluster.node(target.name).is_some() || is_spoilt {
+                || target.name.contains([',', '"', '\'']) || detached.contains(device.id());
+            if cluster.node(target.name).is_some() || is_spoilt() {
                 continue;
             }
             let (id, name) = (shown(device.id()), shown(target.name));

@@ -1,7 +1,5 @@
 //! `fenced-by-own-board-only`: a node can be fenced only through its own management board
 
-use std::collections::BTreeMap;
-
 use cib_model::facts::FenceAgent;
 
 use crate::alone::is_alone;
@@ -62,22 +60,9 @@ fn check(cx: &mut Context<'_>) {
     if !agents.any(FenceAgent::is_onboard) || is_alone(cx) {
         return;
     }
-    // The node of each board. A board that is said to fence several nodes is not in each of them: `fence-board-shared` reports it.
-    let mut boards = BTreeMap::new();
-    for (number, node) in cluster.nodes().unwrap_or_default().iter().enumerate() {
-        if !cluster.is_fenced_by_watchdog(node)
-            && let Some(board) = cluster.only_board_of(node)
-        {
-            let own = Some((number, node.name.as_ref(), board.span()));
-            boards
-                .entry(board.host)
-                .and_modify(|it| *it = None)
-                .or_insert(own);
-        }
-    }
-    let mut onboard: Vec<_> = boards.into_values().flatten().collect();
-    onboard.sort_unstable();
-    let Some(((_, name, board), others)) = onboard.split_first() else {
+    // `fence-board-shared` reports a board that is said to fence several nodes.
+    let onboard = cluster.own_boards();
+    let Some(((node, board), others)) = onboard.split_first() else {
         return;
     };
     let also = match others.len() {
@@ -88,13 +73,15 @@ fn check(cx: &mut Context<'_>) {
     let message = format!(
         "the node {} can be fenced only through its own management board{also}: without power, the \
          board does not answer",
-        shown(name)
+        shown(&node.name)
     );
-    let mut finding = Finding::new(Subject::new("node", *name), *board, message).help(
+    let subject = Subject::new("node", node.name.as_ref());
+    let mut finding = Finding::new(subject, board.span(), message).help(
         "add a second fencing level: a power distribution unit (PDU), or SBD with a watchdog",
     );
-    for (_, name, board) in others.iter().take(3) {
-        finding = finding.related(*board, format!("the only way to fence {}", shown(name)));
+    for (node, board) in others.iter().take(3) {
+        let words = format!("the only way to fence {}", shown(&node.name));
+        finding = finding.related(board.span(), words);
     }
     cx.report(finding);
 }

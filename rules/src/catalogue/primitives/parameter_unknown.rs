@@ -169,12 +169,12 @@ fn shown_users(users: &[&ResolvedPrimitive<'_>]) -> String {
 }
 
 fn shown_agents(users: &[&ResolvedPrimitive<'_>]) -> String {
-    let names: HashSet<_> = users.iter().map(|user| user.agent_name()).collect();
-    let first = users.first().map(|user| user.agent_name());
-    let first = shown(&first.unwrap_or_default());
-    match names.len() {
-        0 | 1 => first,
-        more => format!("{first} or {} more agents", more - 1),
+    let mut names = users.iter().map(|user| user.agent_name());
+    let first = names.next().unwrap_or_default();
+    let others: HashSet<_> = names.filter(|name| *name != first).collect();
+    match others.len() {
+        0 => shown(&first),
+        more => format!("{} or {more} more agents", shown(&first)),
     }
 }
 
@@ -209,8 +209,8 @@ fn help(agent: &Agent, name: &str, meant: Option<&str>, is_set: bool) -> String 
         };
     }
     let current = agent.parameters.iter().filter(|it| !it.deprecated);
-    let names: Vec<_> = current.map(|parameter| shown(&parameter.name)).collect();
-    if (1..=FEW).contains(&names.len()) {
+    if (1..=FEW).contains(&current.clone().count()) {
+        let names: Vec<_> = current.map(|parameter| shown(&parameter.name)).collect();
         return format!("remove {it}: the agent knows only {}", names.join(", "));
     }
     let agent = in_command(&agent.name, "AGENT");
