@@ -279,7 +279,9 @@ impl Linter {
             let mut context = context.another();
             let commands = Commands::new(&cluster, language);
             move |rule| {
-                (rule.check)(&mut context);
+                if !context.is_idle(rule) {
+                    (rule.check)(&mut context);
+                }
                 let found = context.take_findings().into_iter();
                 let found = found.map(|it| (*rule, advice::with_command(it, &commands)));
                 found.collect::<Found>()

@@ -181,6 +181,8 @@ impl Room {
     }
 }
 
+// Not a part of the code for the parent: few documents have all kinds of elements.
+#[inline(never)]
 pub(crate) fn read<'a, E: Element<'a>>(node: Node<'_, 'a>, room: Room) -> E {
     let mut element = E::default();
     *element.place_mut() = place(node);

@@ -14,11 +14,11 @@ pub fn shown(value: &str) -> String {
     if value.is_empty() {
         return "`\"\"`".to_owned();
     }
-    if value.len() <= LONGEST && value.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
-        return ["`", value, "`"].concat();
-    }
     let mut text = String::with_capacity(value.len().min(LONGEST) + 2);
     text.push('`');
+    if value.len() <= LONGEST && value.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
+        return text + value + "`";
+    }
     for (count, c) in value.chars().enumerate() {
         if count == LONGEST {
             text.push('…');

@@ -562,6 +562,19 @@ mod tickets {
     pub(super) mod ticket_time_invalid;
 }
 
+/// The ids of [`ALL`].
+// The compiler writes statics in the order of their mangled names, and so this one first. The ids then lie side by side in the
+// program, and who reads them does not load the long texts of the rules.
+static IDS_OF_RULES: [&str; ALL.len()] = {
+    let mut ids = [""; ALL.len()];
+    let mut at = 0;
+    while at < ids.len() {
+        ids[at] = ALL[at].id;
+        at += 1;
+    }
+    ids
+};
+
 /// All rules, ordered by id.
 // Rules are constants, so that their texts stand here, apart from the code that every check loads. Only those that are also
 // named below are statics, to have one address.
@@ -1094,5 +1107,5 @@ const FORMER_IDS: [(&str, &str); 3] = [
 pub fn find(id: &str) -> Option<&'static Rule> {
     let former = FORMER_IDS.iter().find(|(former, _)| *former == id);
     let id = former.map_or(id, |(_, id)| id);
-    ALL.iter().copied().find(|rule| rule.id == id)
+    ALL.get(IDS_OF_RULES.binary_search(&id).ok()?).copied()
 }

@@ -12,6 +12,7 @@ mod corosync;
 mod drilled;
 mod finding;
 mod fix;
+mod idle;
 mod incapable;
 mod needs;
 mod parameters;

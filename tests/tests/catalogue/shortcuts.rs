@@ -1,8 +1,11 @@
 //! What saves time in large configurations gives the same answers as the long way.
 
-use cib_lint::Linter;
-use cib_model::{Cluster, Scalar as _, Score, SourceFile, Verdict, Weakness, parse};
-use cib_rules::ALL;
+use cib_lint::{Config, Linter};
+use cib_model::schema::Judgement;
+use cib_model::{
+    Cluster, Companions, Scalar as _, Score, SourceFile, Upgrade, Verdict, Weakness, parse,
+};
+use cib_rules::{ALL, Context, Finding, Rule, Subject};
 use cib_tests::cases;
 use cib_tests::repeated::{self, Nodes};
 
@@ -33,6 +36,96 @@ fn the_only_board_of_a_node_is_that_of_its_weakness() {
         }
     });
     assert!(boards > 0);
+}
+
+#[test]
+fn own_boards_are_the_only_boards_that_no_other_node_has() {
+    let (mut own, mut shared) = (0, 0);
+    with_each_case(|cluster, title| {
+        let nodes = cluster.nodes().unwrap_or_default().iter();
+        let nodes = nodes.filter(|node| !cluster.is_fenced_by_watchdog(node));
+        let all: Vec<_> = nodes
+            .filter_map(|node| Some((node, cluster.only_board_of(node)?)))
+            .collect();
+        let mut expected = all.clone();
+        expected.retain(|(_, board)| all.iter().filter(|it| it.1.host == board.host).count() == 1);
+        let [found, expected] = [cluster.own_boards(), expected].map(|all| {
+            let all = all.iter().map(|(node, board)| (node.span, board.span()));
+            all.collect::<Vec<_>>()
+        });
+        assert_eq!(found, expected, "{title}");
+        own += found.len();
+        shared += all.len() - found.len();
+    });
+    assert!(own > 0 && shared > 0);
+}
+
+#[test]
+fn a_node_has_its_own_board_behind_a_stopped_one_that_others_share() {
+    let node = |at| format!(r#"<node id="{at}" uname="n{at}"/>"#);
+    let device = |id: &str, ip: u8, hosts: &str, role: &str| {
+        format!(
+            r#"<primitive id="{id}" class="stonith" type="fence_ipmilan"><instance_attributes id="{id}-p">
+            <nvpair id="{id}-i" name="ip" value="10.0.0.{ip}"/><nvpair id="{id}-h" name="pcmk_host_list" value="{hosts}"/>
+            </instance_attributes><meta_attributes id="{id}-m"><nvpair id="{id}-r" name="target-role" value="{role}"/>
+            </meta_attributes></primitive>"#
+        )
+    };
+    let nodes: String = (1..=4).map(node).collect();
+    let devices = device("shared", 1, "n1 n2 n3", "Started")
+        + &device("stopped", 1, "n4", "Stopped")
+        + &device("own", 2, "n3 n4", "Started");
+    let text = format!(
+        "<configuration><crm_config/><nodes>{nodes}</nodes><resources>{devices}</resources><constraints/></configuration>"
+    );
+    let source = SourceFile::new("cib.xml", text);
+    let parsed = parse(&source).unwrap();
+    let cluster = Cluster::new(&parsed, None);
+    let boards = cluster.own_boards();
+    let found = boards
+        .iter()
+        .map(|(node, board)| (&*node.name, &*board.host));
+    assert_eq!(found.collect::<Vec<_>>(), [("n4", "10.0.0.2")]);
+}
+
+#[test]
+fn idle_rules_find_nothing_in_any_case_of_any_rule() {
+    let (companions, mut idle) = (Companions::default(), 0);
+    for example in ALL.iter().flat_map(|rule| cases::bad(rule)) {
+        let source = SourceFile::new("cib.xml", example.xml.replace(['«', '»'], ""));
+        let Ok(parsed) = parse(&source) else { continue };
+        let cluster = Cluster::new(&parsed, example.pacemaker);
+        let judgement = Judgement::new(&parsed, None, example.pacemaker);
+        let mut context = Context::new(&cluster, &judgement, &companions);
+        context.now = example.now;
+        context.upgrade = example.target.map(|target| Upgrade::new(&parsed, target));
+        for rule in ALL {
+            if context.is_idle(rule) {
+                idle += 1;
+                (rule.check)(&mut context);
+                let found = context.take_findings();
+                assert!(found.is_empty(), "{}: {}", rule.id, example.title);
+            }
+        }
+    }
+    assert!(idle > 0);
+}
+
+#[test]
+fn a_rule_of_another_program_runs_whatever_its_examples_are() {
+    static OWN: Rule = Rule {
+        id: "master-element",
+        bad: &[],
+        check: |cx| {
+            let subject = Subject::new("document", "");
+            cx.report(Finding::new(subject, cib_model::Span::new(1, 5), "found"));
+        },
+        ..*ALL[0]
+    };
+    let mut config = Config::default();
+    config.rules = vec![&OWN];
+    let report = Linter::new(config).lint(&SourceFile::new("cib.xml", "<tags/>"));
+    assert_eq!(report.findings().count(), 1);
 }
 
 #[test]
