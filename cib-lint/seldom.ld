@@ -24,3 +24,10 @@ SECTIONS {
     *(.text.*backtrace_rs* .text.*gimli* .text.*addr2line* .text.*rustc_demangle*)
   }
 } INSERT AFTER .text;
+
+/* Tables for other encodings, for archives, for the width of letters and for numbers with a point. */
+SECTIONS {
+  .rodata.seldom : {
+    *(.rodata.*encoding_rs* .rodata.*crc32fast* .rodata.*unicode_width* .rodata.*dec2flt* .rodata.*flt2dec*)
+  }
+} INSERT AFTER .eh_frame;

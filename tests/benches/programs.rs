@@ -152,7 +152,7 @@ impl Table {
         let is_asked = arguments == [LINT] && size < MOST_FOR_CRM_VERIFY;
         let verify = vec!["-x".as_ref(), input.as_os_str()];
         let verify = is_asked.then(|| ("crm_verify".into(), verify));
-        print!("{name:27}{:6} KB", size / 1000);
+        print!("{name:30}{:6} KB", size / 1000);
         let arguments = arguments.iter().map(OsStr::new);
         let arguments: Vec<_> = arguments.chain([input.as_os_str()]).collect();
         let programs = self.folders.iter().map(|folder| folder.join(program));
@@ -179,7 +179,7 @@ fn compare(folders: &[&OsString]) -> Outcome<()> {
         folders: folders.iter().map(|it| house.join(it)).collect(),
     };
     println!("In each column: ms by the clock, ms of the processors, MB.");
-    println!("{:36}{:>28}{:>28}", "", "parse alone", "crm_verify");
+    println!("{:39}{:>28}{:>28}", "", "parse alone", "crm_verify");
     let uri = "qemu+ssh://root@host/system";
     let small = house.join("tests/fixtures/healthy/postgresql-pgsql.xml");
     table.row("a cluster from a guide", "cib-lint", &[LINT], &small);
@@ -206,7 +206,7 @@ fn compare(folders: &[&OsString]) -> Outcome<()> {
             table.row("  cib-gen --base", "cib-gen", &merge, &path);
         }
     }
-    for shape in [Shape::OwnDevices, Shape::SharedDevices] {
+    for shape in Shape::ALL.into_iter().filter(|it| *it != Shape::Ordinary) {
         let path = file(&format!("{shape:?}.xml"), &shape.cib(1_000))?;
         table.row(
             &format!("1000 nodes, {shape:?}"),
@@ -214,7 +214,9 @@ fn compare(folders: &[&OsString]) -> Outcome<()> {
             &[LINT],
             &path,
         );
-        table.row("  fencing", "cib-lint", &["fencing"], &path);
+        if matches!(shape, Shape::OwnDevices | Shape::SharedDevices) {
+            table.row("  fencing", "cib-lint", &["fencing"], &path);
+        }
     }
     let guests: Vec<_> = (0..1_000).map(|at| format!("\"n{at}\"")).collect();
     let guests = guests.join(",");

@@ -1,7 +1,10 @@
 //! Writes `cib-lint/often.ld`: the functions that a check runs, as valgrind sees them.
 //!
-//!     cargo build --release -p cib-lint && cargo run -p cib-tests --example order_functions
+//!     cargo build --release -p cib-lint && CIB_CORPUS=FOLDER cargo run -p cib-tests --example order_functions
+//!
+//! The corpus may be left out; real configurations then take more memory.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error;
 use std::fmt::Write as _;
@@ -10,7 +13,7 @@ use std::io;
 use std::path::Path;
 
 use cib_tests::grown::{self, Shape};
-use cib_tests::instructions;
+use cib_tests::{corpus, instructions};
 use regex_lite::Regex;
 
 const HEAD: &str = "\
@@ -20,77 +23,82 @@ const HEAD: &str = "\
    out of date changes only the memory that the program takes. */
 ";
 
-/// What so many hundredths of the checks run comes first.
-const NEARLY_ALL: usize = 90;
+/// What every program runs that is not written in Rust.
+const START: &str = "*crt1.o(.text) *crtbegin*.o(.text) *(.text.main .text.roundf)";
+
+/// In a mangled name: the hash of a crate, a reference to an earlier byte, and what the optimizer adds.
+const CHANGING: &str = r"(Cs[0-9A-Za-z]{8,11}_|B[0-9A-Za-z]{0,2}_)+|\.[\w.]+$";
+
+/// The numbers of resources of ordinary large clusters.
+const SIZES: [usize; 2] = [120, 600];
+/// So many runs, the first, check large clusters. They are few, and so each counts for several.
+const LARGE: usize = Shape::ALL.len() + SIZES.len();
+const WEIGHT_OF_LARGE: usize = 16;
+
+/// The files that one run checks.
+type Files = Vec<Vec<u8>>;
 
 fn main() -> Result<(), Box<dyn Error>> {
     let house = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-    let texts = configurations(&house)?;
-    let folder = tempfile::tempdir()?;
-    let file = folder.path().join("cib.xml");
-    let patterns = Patterns::new()?;
-    let mut checks: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
-    for (number, text) in texts.iter().enumerate() {
-        fs::write(&file, text)?;
-        let run = instructions::functions(&house.join("target/release/cib-lint"), [&file])?;
-        for pattern in run.iter().filter_map(|it| patterns.of(it)) {
-            checks.entry(pattern).or_default().insert(number);
+    let program = house.join("target/release/cib-lint");
+    let changing = Regex::new(CHANGING)?;
+    let mut runs: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
+    for (number, files) in configurations(&house)?.iter().enumerate() {
+        let folder = tempfile::tempdir()?;
+        // Checks with and without a file of settings are both usual.
+        let mut arguments = Vec::from_iter((number % 2 == 0).then(|| "--no-config".into()));
+        for (at, bytes) in files.iter().enumerate() {
+            let file = folder.path().join(format!("{at}.xml"));
+            fs::write(&file, bytes)?;
+            arguments.push(file);
+        }
+        let functions = instructions::functions(&program, arguments)?;
+        for pattern in functions.iter().filter_map(|it| pattern(it, &changing)) {
+            runs.entry(pattern).or_default().insert(number);
         }
     }
-    let mut checks = Vec::from_iter(checks);
-    // Functions that the same checks run become neighbours.
-    checks.sort_by_cached_key(|(_, run_by)| {
-        let is_special = run_by.len() * 100 < NEARLY_ALL * texts.len();
-        let left_out_by = (0..texts.len()).map(|it| !run_by.contains(&it));
-        is_special.then(|| left_out_by.collect::<Vec<_>>())
+    let mut runs = Vec::from_iter(runs);
+    // What runs most often comes first, and functions that run together become neighbours.
+    runs.sort_by_cached_key(|(_, numbers)| {
+        let large = numbers.range(..LARGE).count();
+        let weight = numbers.len() + (WEIGHT_OF_LARGE - 1) * large;
+        (Reverse(weight), numbers.clone())
     });
-    let mut script = format!("{HEAD}SECTIONS {{\n  .text.often : {{\n    *(.text.main)\n");
-    for (pattern, _) in checks {
+    let mut script = format!("{HEAD}SECTIONS {{\n  .text.often : {{\n    {START}\n");
+    for (pattern, _) in runs {
         writeln!(script, "    *(.text.*{pattern})")?;
     }
-    script.push_str("  }\n} INSERT BEFORE .text;\n");
+    script.push_str("  }\n} INSERT AFTER .plt;\n");
     Ok(fs::write(house.join("cib-lint/often.ld"), script)?)
 }
 
-/// Clusters from guides, and large ones, which get threads and long lists.
-fn configurations(house: &Path) -> Result<Vec<String>, Box<dyn Error>> {
-    let mut texts = Vec::from(Shape::ALL.map(|shape| shape.cib(1_000)));
-    // The resources of the first shape need much that the others do not.
-    texts.rotate_left(1);
-    texts.extend([120, 600].map(grown::cib));
+/// Large clusters, which get threads and long lists; those from guides; a mistake for each rule; and real ones.
+fn configurations(house: &Path) -> Result<Vec<Files>, Box<dyn Error>> {
+    let mut single = Vec::from(Shape::ALL.map(|shape| shape.cib(1_000)));
+    single.extend(SIZES.map(grown::cib));
     for folder in ["docs", "tests/fixtures/healthy"] {
         let paths = fs::read_dir(house.join(folder))?.map(|entry| Ok(entry?.path()));
         for path in paths.collect::<io::Result<BTreeSet<_>>>()? {
             if path.extension().is_some_and(|it| it == "xml") {
-                texts.push(fs::read_to_string(path)?);
+                single.push(fs::read_to_string(path)?);
             }
         }
     }
-    Ok(texts)
+    let examples = cib_rules::ALL.iter().filter_map(|rule| rule.bad.first());
+    let examples = examples.map(|it| it.xml.replace(['«', '»'], ""));
+    let mistakes = examples.filter(|it| it.starts_with('<'));
+    let mistakes: Files = mistakes.map(String::into_bytes).collect();
+    let real = corpus::files("the order of functions")?.unwrap_or_default();
+    let real: Files = real.into_iter().map(|it| it.bytes).collect();
+    // valgrind takes a second to start.
+    let together = mistakes.chunks(40).chain(real.chunks(16)).map(Files::from);
+    let single = single.into_iter().map(|it| vec![it.into_bytes()]);
+    Ok(single.chain(together).collect())
 }
 
-/// Makes patterns of mangled names, which stay true with another compiler and other versions of the crates.
-struct Patterns {
-    /// The hash of a crate, and a reference to an earlier byte of the name.
-    changing: Regex,
-    /// A function of a rule itself: nearly all of them run.
-    of_rule: Regex,
-}
-
-impl Patterns {
-    fn new() -> Result<Self, regex_lite::Error> {
-        Ok(Self {
-            changing: Regex::new(r"(Cs[0-9A-Za-z]{8,11}_|B[0-9A-Za-z]{0,2}_)+|\.[\w.]+$")?,
-            of_rule: Regex::new(r"^_RNvNtNtNt\*9cib_rules9catalogue\w+5check$")?,
-        })
-    }
-
-    /// None for a function that is not written in Rust.
-    fn of(&self, name: &str) -> Option<String> {
-        let pattern = self.changing.replace_all(name, "*");
-        let pattern = self
-            .of_rule
-            .replace(&pattern, "_RNvNtNtNt*9cib_rules9catalogue*5check");
-        name.starts_with("_R").then(|| pattern.into_owned())
-    }
+/// A pattern for a mangled name, which stays true with another compiler and other versions of the crates. None for a function
+/// that is not written in Rust.
+fn pattern(name: &str, changing: &Regex) -> Option<String> {
+    let pattern = || changing.replace_all(name, "*").into_owned();
+    name.starts_with("_R").then(pattern)
 }

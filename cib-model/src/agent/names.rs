@@ -104,7 +104,8 @@ impl Agent {
             return None;
         }
         let lower_name = name.to_lowercase();
-        let is_same = |own: &str| letters(own).eq(letters(&lower_name));
+        let written: String = letters(&lower_name).collect();
+        let is_same = |own: &str| has_letters(own, &written);
         let own = || {
             self.parameters
                 .iter()
@@ -147,6 +148,15 @@ impl Agent {
 fn letters(name: &str) -> impl Iterator<Item = char> {
     let letters = name.chars().filter(|letter| !matches!(letter, '-' | '_'));
     letters.flat_map(char::to_lowercase)
+}
+
+/// Whether these are the [`letters`] of a name.
+fn has_letters(name: &str, these: &str) -> bool {
+    if !name.is_ascii() {
+        return letters(name).eq(these.chars());
+    }
+    let own = name.bytes().filter(|byte| !matches!(byte, b'-' | b'_'));
+    own.map(|byte| byte.to_ascii_lowercase()).eq(these.bytes())
 }
 
 /// Whether a slip may have made one of the other: the words that both begin with say nothing of the rest, so that

@@ -4,12 +4,13 @@ use crate::hash::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use regex_lite::Regex;
+use smallvec::SmallVec;
 
 /// Patterns for names. Each is held against a name once, however many ask.
 #[derive(Debug, Default)]
 pub(crate) struct Patterns {
     /// Those that stand for one name, as most do, by that name.
-    for_one: HashMap<String, Vec<usize>>,
+    for_one: HashMap<String, SmallVec<[usize; 2]>>,
     others: Vec<(usize, Pattern)>,
     /// Those that only Pacemaker can read.
     unread: Vec<usize>,

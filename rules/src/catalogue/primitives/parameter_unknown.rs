@@ -1,6 +1,6 @@
 //! `parameter-unknown`: a parameter that the agent does not know
 
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeMap, HashSet};
 
 use cib_model::{
     Agent, Attr, Change, Cluster, GivenParameter, ResolvedPrimitive, Setting, Values, facts,
@@ -56,14 +56,16 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     // What the one unknown parameter of a resource stands for, by the place of the resource.
-    let mut stand_ins = HashMap::new();
+    let mut stand_ins = BTreeMap::new();
+    let mut valid_names = ValidNames::default();
     let is_unread = |primitive: &ResolvedPrimitive<'_>, setting: Setting<'_>| {
         let name = setting.name;
         primitive.reads(name) == Some(false) && !parameters::has_own_rule(primitive, name)
     };
     for given in &cluster.given_parameters_where(is_unread) {
         let name = given.setting.name;
-        if name.is_empty() || !given.to.iter().all(|to| is_unread(to, given.setting)) {
+        let is_read = |to: &&ResolvedPrimitive<'_>| !is_unread(to, given.setting);
+        if name.is_empty() || given.to.len() > 1 && given.to.iter().any(is_read) {
             continue;
         }
         let Some(first) = given.to.first() else {
@@ -75,20 +77,18 @@ fn check(cx: &mut Context<'_>) {
                 .entry(place)
                 .or_insert_with(|| parameters::in_its_place(cx, first));
             let stand_in = stand_in.filter(|(unknown, _)| *unknown == name);
-            cx.report_if(finding(
-                cluster,
-                given,
-                stand_in.map(|(_, missing)| missing),
-            ));
+            let stands_for = stand_in.map(|(_, missing)| missing);
+            cx.report_if(finding(cluster, given, stands_for, &mut valid_names));
         }
     }
 }
 
 /// `stands_for` is the missing parameter that the unknown one is probably meant to be.
-fn finding(
+fn finding<'a>(
     cluster: &Cluster<'_>,
-    given: &GivenParameter<'_, '_>,
+    given: &GivenParameter<'a, '_>,
     stands_for: Option<&str>,
+    valid_names: &mut ValidNames<'a>,
 ) -> Option<Finding> {
     let first = given.to.first()?;
     let agent = first.known_agent()?;
@@ -103,24 +103,20 @@ fn finding(
         let missing = given.to.iter().map(|to| cluster.missing_parameters(to));
         missing.flatten().flatten().any(|name| name == *meant)
     });
-    let (effect, severity) = match needed {
-        Some(needed) => (
-            format!(", which requires {}", shown(needed)),
-            Severity::Error,
-        ),
-        None => (": it has no effect".to_owned(), Severity::Warning),
+    let (effect, what, severity) = match needed {
+        Some(needed) => (", which requires ", shown(needed), Severity::Error),
+        None => (": it has no effect", String::new(), Severity::Warning),
     };
-    let message = format!(
-        "{} of {} is not a parameter of {}{effect}",
-        shown(setting.name),
-        shown_users(&given.to),
-        shown_agents(&given.to)
-    );
+    let it = shown(setting.name);
+    let (users, agents) = (shown_users(&given.to), shown_agents(&given.to));
+    let message = format!("{it} of {users} is not a parameter of {agents}{effect}{what}");
+    let help = correction(setting.name, &it, meant, meant.is_some_and(is_set));
+    let help = help.unwrap_or_else(|| ["remove ", &it, ": ", valid_names.of(agent)].concat());
     let place = setting.pair.name.as_ref();
     let span = place.map_or(setting.pair.place.tag, Attr::span);
     let finding = Finding::new(Subject::new("primitive", first.id()), span, message)
         .severity(severity)
-        .help(help(agent, setting.name, meant, meant.is_some_and(is_set)));
+        .help(help);
     let Some((place, meant)) = place.zip(slip.filter(|slip| !is_set(slip))) else {
         return Some(match given.to.as_slice() {
             [only] => changes(only.id(), &setting)
@@ -178,41 +174,51 @@ fn shown_agents(users: &[&ResolvedPrimitive<'_>]) -> String {
     }
 }
 
-fn help(agent: &Agent, name: &str, meant: Option<&str>, is_set: bool) -> String {
-    /// A longer list is easier to look up than to read in a message.
-    const FEW: usize = 6;
-    let it = shown(name);
+/// What to do with a name that belongs elsewhere or is misspelt. `it` is the name as it is shown.
+fn correction(name: &str, it: &str, meant: Option<&str>, is_set: bool) -> Option<String> {
     if facts::meta_attribute(name).is_some() {
-        return format!("move {it} to the meta-attributes");
+        return Some(format!("move {it} to the meta-attributes"));
     }
     if let Some(new) = facts::former_meta_attribute(name) {
-        return format!(
+        return Some(format!(
             "set the meta-attribute {} instead, in `<meta_attributes>`",
             shown(new)
-        );
+        ));
     }
     if facts::is_option_of_operations(name) {
-        return format!(
+        return Some(format!(
             "move {it} to the `<op>` for which it is meant: it is an option of operations"
-        );
+        ));
     }
-    if let Some(meant) = meant {
-        return if is_set {
-            format!(
-                "remove {it}, or correct the name: {} is already set",
-                shown(meant)
-            )
-        } else if meant.eq_ignore_ascii_case(name) {
-            format!("write {}: names are case-sensitive", shown(meant))
-        } else {
-            format!("did you mean {}?", shown(meant))
-        };
+    let meant = meant?;
+    Some(if is_set {
+        format!(
+            "remove {it}, or correct the name: {} is already set",
+            shown(meant)
+        )
+    } else if meant.eq_ignore_ascii_case(name) {
+        format!("write {}: names are case-sensitive", shown(meant))
+    } else {
+        format!("did you mean {}?", shown(meant))
+    })
+}
+
+/// The words that tell the valid parameters, by the name of each agent that was asked for.
+#[derive(Default)]
+struct ValidNames<'a>(BTreeMap<&'a str, String>);
+
+impl<'a> ValidNames<'a> {
+    fn of(&mut self, agent: &'a Agent) -> &str {
+        /// A longer list is easier to look up than to read in a message.
+        const FEW: usize = 6;
+        self.0.entry(&agent.name).or_insert_with(|| {
+            let current = agent.parameters.iter().filter(|it| !it.deprecated);
+            let names: Vec<_> = current.map(|parameter| shown(&parameter.name)).collect();
+            if (1..=FEW).contains(&names.len()) {
+                return format!("the agent knows only {}", names.join(", "));
+            }
+            let agent = in_command(&agent.name, "AGENT");
+            format!("`crm_resource --show-metadata {agent}` lists the valid parameters")
+        })
     }
-    let current = agent.parameters.iter().filter(|it| !it.deprecated);
-    if (1..=FEW).contains(&current.clone().count()) {
-        let names: Vec<_> = current.map(|parameter| shown(&parameter.name)).collect();
-        return format!("remove {it}: the agent knows only {}", names.join(", "));
-    }
-    let agent = in_command(&agent.name, "AGENT");
-    format!("remove {it}: `crm_resource --show-metadata {agent}` lists the valid parameters")
 }
