@@ -3,12 +3,14 @@
 use std::borrow::Cow;
 use std::fmt;
 use std::marker::PhantomData;
-use std::num::NonZeroU16;
 use std::ops::Range;
 
-use crate::Span;
 use crate::value::{InvalidValue, Scalar, Text};
 use crate::xml::RawAttr;
+use crate::{SourceFile, Span};
+
+/// How many bytes usually stand between a name and its value: `="`.
+const GAP: u32 = 2;
 
 /// An attribute value: the raw text, the type that Pacemaker gives it, and where it stands.
 ///
@@ -24,20 +26,20 @@ use crate::xml::RawAttr;
 /// # Ok::<(), cib_model::InvalidValue>(())
 /// ```
 pub struct Attr<'a, T = Text> {
-    // A large configuration has hundreds of thousands of these, and every rule reads some: each takes three words.
+    // A large configuration has hundreds of thousands of these, and room for as many that are absent: each takes two words.
     content: Content<'a>,
-    /// Of a plain value: where it starts, how far before that its name starts, and how long the name is.
-    value_start: u32,
-    name_ahead: u16,
-    /// One more than that: without a zero, `Option<Attr>` is no larger.
-    name_length: NonZeroU16,
     scalar: PhantomData<fn() -> T>,
 }
 
 #[derive(Clone)]
 enum Content<'a> {
-    /// What stands in a text as it is, or in none.
-    Plain(&'a str),
+    /// A value that stands in a text as it is, right behind its name.
+    Plain {
+        source: &'a SourceFile,
+        start: u32,
+        length: u16,
+        name_length: u8,
+    },
     /// Every other value, with its places.
     Other(Box<Other<'a>>),
 }
@@ -55,46 +57,49 @@ impl<'a, T> Attr<'a, T> {
         Self::placed(value.into(), Span::NONE, Span::NONE)
     }
 
-    pub(crate) fn from_raw(raw: RawAttr<'a>) -> Self {
-        Self::placed(raw.value, raw.name_span, raw.value_span)
+    /// An attribute of an element of `source`.
+    pub(crate) fn from_raw(raw: RawAttr<'a>, source: &'a SourceFile) -> Self {
+        match Self::plain(&raw, source) {
+            Some(content) => Self {
+                content,
+                scalar: PhantomData,
+            },
+            None => Self::placed(raw.value, raw.name_span, raw.value_span),
+        }
     }
 
-    fn placed(value: Cow<'a, str>, name_span: Span, value_span: Span) -> Self {
-        let plain = match value {
-            Cow::Borrowed(text) => Self::plain(text, name_span, value_span),
-            Cow::Owned(_) => None,
-        };
-        plain.unwrap_or_else(|| Self {
+    /// A value with any places.
+    #[cold]
+    pub(crate) fn placed(value: Cow<'a, str>, name_span: Span, value_span: Span) -> Self {
+        Self {
             content: Content::Other(Box::new(Other {
                 value,
                 name_span,
                 value_span,
             })),
-            value_start: 0,
-            name_ahead: 0,
-            name_length: NonZeroU16::MIN,
             scalar: PhantomData,
-        })
+        }
     }
 
-    /// None where the places do not fit.
-    fn plain(text: &'a str, name_span: Span, value_span: Span) -> Option<Self> {
-        let ahead = value_span.start().checked_sub(name_span.start())?;
-        let name_length = u16::try_from(name_span.len()).ok()?;
-        let is_whole = value_span.is_none() || value_span.range().len() == text.len();
-        is_whole.then_some(Self {
-            content: Content::Plain(text),
-            value_start: value_span.start(),
-            name_ahead: ahead.try_into().ok()?,
-            name_length: NonZeroU16::MIN.checked_add(name_length)?,
-            scalar: PhantomData,
+    /// None where the attribute is written in another way, or is too long.
+    fn plain(raw: &RawAttr<'a>, source: &'a SourceFile) -> Option<Content<'a>> {
+        let start = raw.value_span.start();
+        let is_usual = start.checked_sub(raw.name_span.end()) == Some(GAP);
+        (is_usual && matches!(raw.value, Cow::Borrowed(_))).then_some(Content::Plain {
+            source,
+            start,
+            length: raw.value_span.len().try_into().ok()?,
+            name_length: raw.name_span.len().try_into().ok()?,
         })
     }
 
     /// The value as Pacemaker sees it, entities resolved.
     pub fn as_str(&self) -> &str {
         match &self.content {
-            Content::Plain(text) => text,
+            Content::Plain { source, .. } => {
+                let text = source.text().get(self.span().range());
+                text.unwrap_or_default()
+            }
             Content::Other(other) => &other.value,
         }
     }
@@ -102,11 +107,7 @@ impl<'a, T> Attr<'a, T> {
     /// The place of the value, without its quotes; [`Span::NONE`] for one that was built.
     pub fn span(&self) -> Span {
         match &self.content {
-            Content::Plain(_) if self.is_built() => Span::NONE,
-            Content::Plain(text) => {
-                let start = self.value_start as usize;
-                Span::from_range(&(start..start + text.len()))
-            }
+            Content::Plain { start, length, .. } => Span::new(*start, start + u32::from(*length)),
             Content::Other(other) => other.value_span,
         }
     }
@@ -114,17 +115,11 @@ impl<'a, T> Attr<'a, T> {
     /// The place of the attribute's name.
     pub fn name_span(&self) -> Span {
         match &self.content {
-            Content::Plain(_) if self.is_built() => Span::NONE,
-            Content::Plain(_) => {
-                let start = self.value_start - u32::from(self.name_ahead);
-                Span::new(start, start + u32::from(self.name_length.get() - 1))
-            }
+            Content::Plain {
+                start, name_length, ..
+            } => Span::new(start - GAP - u32::from(*name_length), start - GAP),
             Content::Other(other) => other.name_span,
         }
-    }
-
-    fn is_built(&self) -> bool {
-        self.value_start == Span::NONE.start()
     }
 
     /// Where the value stands, or the name where the value is empty: there are no bytes to point at.
@@ -149,7 +144,7 @@ impl<'a, T> Attr<'a, T> {
     /// Whether the text writes the value without escapes, so that it equals the value byte for byte.
     pub fn is_verbatim(&self) -> bool {
         match &self.content {
-            Content::Plain(_) => true,
+            Content::Plain { .. } => true,
             Content::Other(other) => matches!(other.value, Cow::Borrowed(_)),
         }
     }
@@ -194,12 +189,19 @@ mod tests {
     use crate::{SourceFile, Span, parse};
 
     #[test]
+    fn an_attribute_takes_two_words_there_or_not() {
+        assert!(size_of::<Option<super::Attr<'_>>>() <= 16);
+    }
+
+    #[test]
     fn every_value_and_its_name_have_their_places_however_they_are_written() {
         let far = " ".repeat(70_000);
         for (written, value, is_verbatim) in [
             ("id=\"a\"", "a", true),
             ("id = 'a'", "a", true),
             ("id=\"\"", "", true),
+            ("id='é'", "é", true),
+            (&format!("id=\"{far}\""), &far, true),
             ("id=\"a&amp;b\"", "a&b", false),
             (&format!("id{far}=\"a\""), "a", true),
         ] {

@@ -1,10 +1,10 @@
 //! What every element of the model has, and the one way to read and to write it.
 
-use crate::Span;
 use crate::attr::Attr;
 use crate::value::Text;
 use crate::write::Writer;
 use crate::xml::{Content, Node, RawAttr};
+use crate::{SourceFile, Span};
 
 /// Where an element stands. All places are equal, so that models compare by what they say.
 #[derive(Clone, Copy)]
@@ -90,7 +90,10 @@ impl<'a> RawElement<'a> {
         let nodes = node.walk().map(|(depth, node)| RawNode {
             depth,
             tag: node.tag().into(),
-            attributes: node.attributes().map(RawAttribute::from_raw).collect(),
+            attributes: node
+                .attributes()
+                .map(|raw| RawAttribute::from_raw(raw, node.source()))
+                .collect(),
             text: node
                 .content()
                 .filter_map(|content| match content {
@@ -147,10 +150,10 @@ impl<'a> RawElement<'a> {
 }
 
 impl<'a> RawAttribute<'a> {
-    fn from_raw(raw: RawAttr<'a>) -> Self {
+    fn from_raw(raw: RawAttr<'a>, source: &'a SourceFile) -> Self {
         Self {
             name: raw.name.into(),
-            value: Attr::from_raw(raw),
+            value: Attr::from_raw(raw, source),
         }
     }
 }
@@ -161,7 +164,7 @@ pub(crate) trait Element<'a>: Default {
     fn extra(&self) -> &Extra<'a>;
     fn extra_mut(&mut self) -> &mut Extra<'a>;
     /// Keeps the attribute, or gives it back when the element has none of that name.
-    fn take_attribute(&mut self, attr: RawAttr<'a>) -> Option<RawAttr<'a>>;
+    fn take_attribute(&mut self, attr: RawAttr<'a>, source: &'a SourceFile) -> Option<RawAttr<'a>>;
     /// Keeps the child, or says that it does not belong here.
     fn take_child(&mut self, node: Node<'_, 'a>, room: Room) -> bool;
     fn write_attributes(&self, out: &mut Writer);
@@ -187,8 +190,8 @@ pub(crate) fn read<'a, E: Element<'a>>(node: Node<'_, 'a>, room: Room) -> E {
     let mut element = E::default();
     *element.place_mut() = place(node);
     for attr in node.attributes() {
-        if let Some(unknown) = element.take_attribute(attr) {
-            let unknown = RawAttribute::from_raw(unknown);
+        if let Some(unknown) = element.take_attribute(attr, node.source()) {
+            let unknown = RawAttribute::from_raw(unknown, node.source());
             element.extra_mut().attributes.push(unknown);
         }
     }
@@ -244,12 +247,7 @@ fn place(node: Node<'_, '_>) -> Place {
 }
 
 fn text(words: std::borrow::Cow<'_, str>, span: Span) -> Attr<'_, Text> {
-    Attr::from_raw(RawAttr {
-        name: "",
-        value: words,
-        name_span: span,
-        value_span: span,
-    })
+    Attr::placed(words, span, span)
 }
 
 /// Declares elements: their attributes, their children, and so how they are read and written.
@@ -308,11 +306,13 @@ macro_rules! elements {
             fn take_attribute(
                 &mut self,
                 attr: $crate::xml::RawAttr<'a>,
+                source: &'a $crate::SourceFile,
             ) -> Option<$crate::xml::RawAttr<'a>> {
+                let _ = source;
                 match attr.name {
                     $(
                         $attr_tag => {
-                            self.$attr = Some($crate::attr::Attr::from_raw(attr));
+                            self.$attr = Some($crate::attr::Attr::from_raw(attr, source));
                             None
                         }
                     )*

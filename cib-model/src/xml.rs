@@ -19,7 +19,8 @@ pub(crate) const BLANKS: [char; 4] = [' ', '\t', '\r', '\n'];
 impl<'a> Document<'a> {
     /// Parses the text of `source`. A document type declaration is refused: no entity is ever expanded.
     pub(crate) fn parse(source: &'a SourceFile) -> Result<Self, Malformed> {
-        Self::parse_with(source, roxmltree::ParsingOptions::default()).map(|it| Self::new(&it))
+        Self::parse_with(source, roxmltree::ParsingOptions::default())
+            .map(|it| Self::new(source, &it))
     }
 
     /// The name of the first element of a well-formed text.
@@ -43,7 +44,7 @@ impl<'a> Document<'a> {
             ..roxmltree::ParsingOptions::default()
         };
         let parsed = Self::parse_with(source, options).map_err(|error| error.explained(source))?;
-        Ok(Self::new(&parsed))
+        Ok(Self::new(source, &parsed))
     }
 
     fn parse_with(

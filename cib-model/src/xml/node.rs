@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use super::tree::{Document, Entry};
-use crate::Span;
+use crate::{SourceFile, Span};
 
 /// An element of a document. `'d` is the document, `'a` the text.
 #[derive(Clone, Copy)]
@@ -123,6 +123,11 @@ impl<'d, 'a> Node<'d, 'a> {
             name_span,
             value_span,
         })
+    }
+
+    /// The text that it stands in.
+    pub(crate) fn source(self) -> &'a SourceFile {
+        self.document.source
     }
 
     /// The namespace that the element is in, which none of a configuration is.

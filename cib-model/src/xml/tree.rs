@@ -9,11 +9,12 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use super::{BLANKS, is_blank};
-use crate::Span;
+use crate::{SourceFile, Span};
 
 /// A well-formed document.
 #[derive(Debug)]
 pub(crate) struct Document<'a> {
+    pub(super) source: &'a SourceFile,
     pub(super) text: &'a str,
     /// In the order of the text. The first is the root element.
     pub(super) entries: Vec<Entry>,
@@ -41,9 +42,10 @@ pub(super) struct Entry {
 
 impl<'a> Document<'a> {
     /// Walks without recursion, however deep the document is.
-    pub(super) fn new(parsed: &roxmltree::Document<'a>) -> Self {
+    pub(super) fn new(source: &'a SourceFile, parsed: &roxmltree::Document<'a>) -> Self {
         let mut document = Self {
-            text: parsed.input_text(),
+            source,
+            text: source.text(),
             entries: Vec::new(),
             attributes: Vec::new(),
             values: BTreeMap::new(),
