@@ -20,14 +20,18 @@ pub fn nearest<'c>(word: &str, candidates: impl Iterator<Item = &'c str>) -> Opt
     let distances = candidates
         .filter_map(|candidate| Some((distance_up_to(MOST_SLIPS, &word, candidate)?, candidate)));
     let (distance, candidate) = distances.min_by_key(|(distance, _)| *distance)?;
-    let slips = (candidate.chars().count() / 3).clamp(1, MOST_SLIPS);
-    (distance <= slips).then_some(candidate)
+    (distance <= slips_of(candidate)).then_some(candidate)
+}
+
+/// How many changes still make a slip of this word.
+fn slips_of(word: &str) -> usize {
+    (word.chars().count() / 3).clamp(1, MOST_SLIPS)
 }
 
 /// Whether a word in lower case is near enough to another in any case for [`nearest`] to choose that. False only if it is sure.
 pub(crate) fn may_be_slip(word: &str, of: &str) -> bool {
     let has_case = |byte: u8| byte.is_ascii_uppercase() || !byte.is_ascii();
-    of.bytes().any(has_case) || distance_up_to(MOST_SLIPS, word, of).is_some()
+    of.bytes().any(has_case) || distance_up_to(slips_of(of), word, of).is_some()
 }
 
 /// How many letters are wrong, missing, too many or swapped, unless that is more than `most`.

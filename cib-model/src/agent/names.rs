@@ -121,8 +121,8 @@ impl Agent {
         {
             return Some(same);
         }
-        let lower = own().filter(|own| may_be_slip(&lower_name, own));
-        let lower = lower.map(str::to_lowercase);
+        own().find(|own| may_be_slip(&lower_name, own))?;
+        let lower = own().map(str::to_lowercase);
         let lower: Vec<_> = lower
             .filter(|own| is_one_word_off(&lower_name, own))
             .collect();
