@@ -13,7 +13,7 @@ use std::io;
 use std::path::Path;
 
 use cib_tests::grown::{self, Shape};
-use cib_tests::{corpus, instructions};
+use cib_tests::{cases, corpus, instructions};
 use regex_lite::Regex;
 
 const HEAD: &str = "\
@@ -85,7 +85,7 @@ fn configurations(house: &Path) -> Result<Vec<Files>, Box<dyn Error>> {
         }
     }
     let examples = cib_rules::ALL.iter().filter_map(|rule| rule.bad.first());
-    let examples = examples.map(|it| it.xml.replace(['«', '»'], ""));
+    let examples = examples.map(|it| cases::unmark(it.xml).0);
     let mistakes = examples.filter(|it| it.starts_with('<'));
     let mistakes: Files = mistakes.map(String::into_bytes).collect();
     let real = corpus::files("the order of functions")?.unwrap_or_default();

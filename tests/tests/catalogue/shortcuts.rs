@@ -12,7 +12,7 @@ use cib_tests::repeated::{self, Nodes};
 /// Does something with the view of each case of each rule.
 fn with_each_case(mut check: impl FnMut(&Cluster<'_>, &str)) {
     for example in ALL.iter().flat_map(|rule| cases::all(rule)) {
-        let source = SourceFile::new("cib.xml", example.xml.replace(['«', '»'], ""));
+        let source = SourceFile::new("cib.xml", cases::unmark(example.xml).0);
         if let Ok(parsed) = parse(&source) {
             check(&Cluster::new(&parsed, example.pacemaker), example.title);
         }
@@ -92,7 +92,7 @@ fn a_node_has_its_own_board_behind_a_stopped_one_that_others_share() {
 fn idle_rules_find_nothing_in_any_case_of_any_rule() {
     let (companions, mut idle) = (Companions::default(), 0);
     for example in ALL.iter().flat_map(|rule| cases::bad(rule)) {
-        let source = SourceFile::new("cib.xml", example.xml.replace(['«', '»'], ""));
+        let source = SourceFile::new("cib.xml", cases::unmark(example.xml).0);
         let Ok(parsed) = parse(&source) else { continue };
         let cluster = Cluster::new(&parsed, example.pacemaker);
         let judgement = Judgement::new(&parsed, None, example.pacemaker);
