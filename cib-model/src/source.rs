@@ -152,9 +152,11 @@ impl SourceFile {
     /// The bytes of the line that holds `offset`, without its line end.
     pub fn line_span(&self, offset: u32) -> Span {
         let offset = self.floor_to_character(offset as usize);
-        let start = self.line_start(self.line_of(offset));
-        let rest = self.text.get(start..).unwrap_or_default();
-        let line = rest.split('\n').next().unwrap_or_default();
+        let number = self.line_of(offset);
+        let start = self.line_start(number);
+        let line = self.text.get(start..self.line_start(number + 1));
+        let line = line.unwrap_or_default();
+        let line = line.strip_suffix('\n').unwrap_or(line);
         let line = line.strip_suffix('\r').unwrap_or(line);
         Span::from_range(&(start..start + line.len()))
     }

@@ -12,7 +12,7 @@ use std::hint::black_box;
 use std::time::{Duration, Instant};
 
 use cib_lint::{Config, Linter};
-use cib_model::{SourceFile, facts};
+use cib_model::{Language, SourceFile, facts};
 use cib_rules::Example;
 use cib_tests::repeated::{self, Nodes};
 
@@ -45,13 +45,14 @@ fn main() {
     }
 }
 
-/// All rules, with the settings that the example needs.
+/// All rules, with the settings that the example needs, and commands in their help.
 fn linter_for(example: &Example) -> Linter {
     let mut config = Config::default();
     config.pacemaker = example.pacemaker;
     config.target = example.target;
     config.platform = example.platform.and_then(facts::platform);
     config.now = example.now;
+    config.commands = Some(Language::Pcs);
     config.profiles = example
         .profiles
         .iter()

@@ -5,10 +5,10 @@ use std::cell::OnceCell;
 use super::edited::Written;
 use super::{Change, Language, Values, crm, pcs};
 use crate::attr::Attr;
-use crate::attributes::NvPair;
 use crate::edit::Edit;
+use crate::hash::HashMap;
 use crate::held::{HeldSet, Holder};
-use crate::resource::{Operation, Resource};
+use crate::resource::{Operation, Primitive, Resource};
 use crate::view::Cluster;
 use crate::{has_secret, shell_word};
 
@@ -18,6 +18,10 @@ pub struct Commands<'v, 'c> {
     pub(super) cluster: &'v Cluster<'c>,
     language: Language,
     written: OnceCell<Written<'c>>,
+    /// How often each name is in each set, by the address of the set.
+    times: OnceCell<HashMap<(usize, &'c str), usize>>,
+    /// By the ids of their members.
+    containers: OnceCell<HashMap<&'c str, Container<'c>>>,
 }
 
 /// One command.
@@ -58,6 +62,7 @@ impl From<String> for Line {
 }
 
 /// The group or clone that a primitive is in.
+#[derive(Debug, Clone, Copy)]
 pub(super) enum Container<'c> {
     /// With the number of its members.
     Group(&'c str, usize),
@@ -71,6 +76,8 @@ impl<'v, 'c> Commands<'v, 'c> {
             cluster,
             language,
             written: OnceCell::new(),
+            times: OnceCell::new(),
+            containers: OnceCell::new(),
         }
     }
 
@@ -114,8 +121,7 @@ impl<'v, 'c> Commands<'v, 'c> {
     /// Whether the tools, which know neither rules nor several sets, change the value that counts: the name is once in the first
     /// set, or in none where it is to come.
     pub(super) fn finds(&self, among: &Values, name: &str, is_to_go: bool) -> bool {
-        let is_it = |pair: &&NvPair<'_>| pair.name.as_ref().is_some_and(|own| own.as_str() == name);
-        let times = |held: &HeldSet<'_>| held.set.pairs.iter().filter(is_it).count();
+        let times = |held: &HeldSet<'_>| self.times(held, name);
         let is_plain = |held: &HeldSet<'_>| held.set.rules.is_empty() && held.set.id_ref.is_none();
         match self.written().sets(among) {
             [] => !is_to_go,
@@ -131,10 +137,24 @@ impl<'v, 'c> Commands<'v, 'c> {
 
     /// The id of the set that has the name.
     pub(super) fn set_of(&self, among: &Values, name: &str) -> Option<&'c str> {
-        let has = |pair: &NvPair<'_>| pair.name.as_ref().is_some_and(|own| own.as_str() == name);
         let mut sets = self.written().sets(among).iter();
-        let held = sets.find(|held| held.set.pairs.iter().any(has))?;
+        let held = sets.find(|held| self.times(held, name) > 0)?;
         held.set.id.as_ref().map(Attr::as_str)
+    }
+
+    /// How many pairs of a set have that name.
+    fn times(&self, held: &HeldSet<'_>, name: &str) -> usize {
+        let address = |held: &HeldSet<'_>| std::ptr::from_ref(held.set).addr();
+        let times = self.times.get_or_init(|| {
+            let mut times = HashMap::default();
+            for held in self.cluster.held_sets() {
+                for name in held.set.pairs.iter().filter_map(|pair| pair.name.as_ref()) {
+                    *times.entry((address(&held), name.as_str())).or_default() += 1;
+                }
+            }
+            times
+        });
+        times.get(&(address(held), name)).copied().unwrap_or(0)
     }
 
     /// Whether there is a resource of that id, which is no template.
@@ -159,23 +179,31 @@ impl<'v, 'c> Commands<'v, 'c> {
     }
 
     pub(super) fn container(&self, primitive: &str) -> Option<Container<'c>> {
-        let is_it =
-            |own: &Option<Attr<'_, _>>| own.as_ref().is_some_and(|id| id.as_str() == primitive);
-        self.cluster.cib.resources().find_map(|resource| {
-            let id = resource.id()?.as_str();
-            let (members, container) = match resource {
-                Resource::Group(group) => {
-                    let members = &group.primitives;
-                    (members, Container::Group(id, members.len()))
+        let containers = self.containers.get_or_init(|| {
+            let mut containers = HashMap::default();
+            for (members, container) in self.cluster.cib.resources().filter_map(members) {
+                for id in members.iter().filter_map(|member| member.id.as_ref()) {
+                    containers.entry(id.as_str()).or_insert(container);
                 }
-                Resource::Clone(clone) | Resource::Master(clone) => {
-                    (&clone.primitives, Container::Clone(id))
-                }
-                Resource::Primitive(_) | Resource::Bundle(_) => return None,
-            };
-            let mut members = members.iter();
-            members.any(|own| is_it(&own.id)).then_some(container)
-        })
+            }
+            containers
+        });
+        containers.get(primitive).copied()
+    }
+}
+
+/// The primitives that are right in a group or clone.
+fn members<'c>(resource: &'c Resource<'c>) -> Option<(&'c [Primitive<'c>], Container<'c>)> {
+    let id = resource.id()?.as_str();
+    match resource {
+        Resource::Group(group) => {
+            let members = &group.primitives;
+            Some((members, Container::Group(id, members.len())))
+        }
+        Resource::Clone(clone) | Resource::Master(clone) => {
+            Some((&clone.primitives, Container::Clone(id)))
+        }
+        Resource::Primitive(_) | Resource::Bundle(_) => None,
     }
 }
 
