@@ -21,6 +21,13 @@ pub(crate) fn with_command(mut finding: AdvisedFinding, commands: &Commands<'_, 
     finding.into()
 }
 
+/// A finding without its help, its fix and its other places.
+pub(crate) fn left_out(finding: AdvisedFinding) -> Finding {
+    let mut finding = Finding::from(finding);
+    (finding.help, finding.fix, finding.related) = (None, None, Vec::new());
+    finding
+}
+
 fn changes(finding: &mut AdvisedFinding, commands: &Commands<'_, '_>) -> Vec<Change> {
     match &finding.fix {
         Some(fix) if finding.changes.is_empty() && commands.language() != Language::Xml => {

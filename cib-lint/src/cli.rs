@@ -31,7 +31,7 @@ use cib_model::{DateTime, SourceFile};
 use clap::error::ErrorKind;
 use clap::{CommandFactory as _, Parser as _};
 
-use crate::fencing::of_files as fencing_of_files;
+use crate::fencing::of_files_to_be_shown as fencing_of_files;
 use crate::input::apart;
 use crate::render::hint;
 use crate::{Allow, Config, Linter, Review};
@@ -112,16 +112,7 @@ fn lint(mut args: LintArgs, color: args::Color) -> u8 {
     }
     let allows = settings.as_ref().map(|it| it.allows.clone());
     let linter = match config(args, allows.unwrap_or_default(), &inputs) {
-        Ok(config) if inputs.clusters.len() == 1 => {
-            let linter = Linter::new(config).alone();
-            // To fix a file is to lint it again and again.
-            if args.fixes.fix || args.fixes.diff {
-                linter
-            } else {
-                linter.for_one_report()
-            }
-        }
-        Ok(config) => Linter::new(config),
+        Ok(config) => linter(config, args, &inputs),
         Err(error) => {
             output::complain(&*error);
             return TROUBLE;
@@ -137,6 +128,30 @@ fn lint(mut args: LintArgs, color: args::Color) -> u8 {
         let settings = settings.map(|it| it.source);
         report(&linter, inputs, args, settings, color)
     }
+}
+
+/// A linter that leaves out the work that this run does not need.
+fn linter(config: Config, args: &LintArgs, inputs: &Inputs) -> Linter {
+    let is_alone = inputs.clusters.len() == 1;
+    let mut linter = Linter::new(config);
+    if is_alone {
+        linter = linter.alone();
+    }
+    // To fix a file is to lint it again and again.
+    if args.fixes.fix || args.fixes.diff {
+        return linter;
+    }
+    if is_alone {
+        linter = linter.for_one_report();
+    }
+    let shown = args
+        .format
+        .unwrap_or_else(|| output::default_format(Stream::Stdout));
+    let mut formats = args.output.iter().map(|(format, _)| *format).chain([shown]);
+    if formats.all(|format| format == Format::Concise) {
+        linter = linter.brief();
+    }
+    linter
 }
 
 /// Reports what is wrong, after fixing it where that is asked for.

@@ -20,6 +20,7 @@ mod fill;
 mod graph;
 mod hidden;
 mod json;
+mod lists;
 mod mermaid;
 mod svg;
 mod table;
@@ -29,6 +30,8 @@ use serde::Serialize;
 
 pub use dot::dot;
 pub use files::of_files;
+#[cfg(feature = "cli")]
+pub(crate) use files::of_files_to_be_shown;
 pub use json::json;
 pub use mermaid::mermaid;
 #[cfg(feature = "html")]

@@ -1,21 +1,23 @@
 //! A source to a report.
 
+mod unread;
+
 use std::sync::OnceLock;
 
 use cib_model::facts::{Platform, Profile, Schema};
 use cib_model::schema::Judgement;
 use cib_model::{
-    Agent, Cluster, Commands, Companions, DateTime, FileId, FileKind, Flaw, Language, Lookalike,
-    Parsed, Root, Salvage, Secrets, SourceFile, Span, Translation, Upgrade, Version, WellFormed,
-    XmlError, parse,
+    Agent, Cluster, Commands, Companions, DateTime, FileId, FileKind, Language, Parsed, Root,
+    Salvage, Secrets, SourceFile, Span, Translation, Upgrade, Version, WellFormed, parse,
 };
-use cib_rules::{Context, Finding, Label, Rule, Severity, Subject, reading};
+use cib_rules::{Context, Finding, Rule, Severity, reading};
 
 use crate::advice;
 use crate::allow::Allow;
 use crate::choice::Choice;
 use crate::report::{FileReport, Report, ReportedFinding};
 use crate::threads::{self, Processors};
+use unread::{flawed, foreign_document, malformed_companion, moved};
 
 /// What to look for, and for whom.
 #[derive(Debug, Clone)]
@@ -79,6 +81,8 @@ pub struct Linter {
     processors: Processors,
     /// Whether the program ends after the report.
     ends_soon: bool,
+    /// Whether only the place, severity and message of each finding are shown.
+    is_brief: bool,
 }
 
 impl Linter {
@@ -88,6 +92,7 @@ impl Linter {
             config,
             processors: Processors::default(),
             ends_soon: false,
+            is_brief: false,
         }
     }
 
@@ -102,6 +107,13 @@ impl Linter {
     #[cfg(feature = "cli")]
     pub(crate) fn for_one_report(mut self) -> Self {
         self.ends_soon = true;
+        self
+    }
+
+    /// The same where nobody sees the help, the fix and the other places of a finding.
+    #[cfg(feature = "cli")]
+    pub(crate) fn brief(mut self) -> Self {
+        self.is_brief = true;
         self
     }
 
@@ -240,7 +252,7 @@ impl Linter {
                 return Err(parsed.root_tag);
             }
             let found = self.configured(&parsed, judge, companions, Language::Xml);
-            self.let_go(parsed.source, &found, parsed);
+            self.let_go(parsed.source, &found, parsed.cib);
             Ok(found)
         };
         threads::beside(threads, own, || {
@@ -274,6 +286,7 @@ impl Linter {
         context.now = self.config.now;
         context.profiles = &self.config.profiles;
         context.drills_all = self.config.drill;
+        context.advises = !self.is_brief;
         let rules = &self.config.rules;
         let mut found = threads::each(self.threads(parsed.source), rules, || {
             let mut context = context.another();
@@ -283,7 +296,13 @@ impl Linter {
                     (rule.check)(&mut context);
                 }
                 let found = context.take_findings().into_iter();
-                let found = found.map(|it| (*rule, advice::with_command(it, &commands)));
+                let found = found.map(|it| {
+                    if context.advises {
+                        (*rule, advice::with_command(it, &commands))
+                    } else {
+                        (*rule, advice::left_out(it))
+                    }
+                });
                 found.collect::<Found>()
             }
         });
@@ -294,10 +313,10 @@ impl Linter {
     }
 
     /// Frees what is not needed any more. When the program ends, the system does that at once: a large model has a million parts.
-    /// Only a large report needs the memory that the model leaves.
+    /// A report fits where the tree of the text was; only a larger one needs the memory that the model leaves.
     fn let_go<T>(&self, source: &SourceFile, found: &[Found], thing: T) {
         let report = found.iter().map(Vec::len).sum::<usize>() * size_of::<ReportedFinding>();
-        if self.ends_soon && report < source.text().len() / 2 {
+        if self.ends_soon && report < source.text().len() / 2 * 3 {
             std::mem::forget(thing);
         }
     }
@@ -387,48 +406,4 @@ impl Linter {
 /// The configuration of a cluster of which none is given: no rule finds anything in it.
 fn nothing_known() -> SourceFile {
     SourceFile::new("", "<tags/>")
-}
-
-/// A finding in a text that was made from another, at its place in that one. None if it has no place there.
-fn moved(mut finding: Finding, original: impl Fn(Span) -> Option<Span>) -> Option<Finding> {
-    // A fix would change a text that does not exist.
-    finding.fix = None;
-    let place = |label: &Label| match label.file {
-        FileId::Cib => original(label.span),
-        FileId::Companion(_) => Some(label.span),
-    };
-    finding.primary.span = place(&finding.primary)?;
-    finding.related.retain_mut(|label| {
-        let span = place(label);
-        label.span = span.unwrap_or(label.span);
-        span.is_some()
-    });
-    Some(finding)
-}
-
-fn flawed(flaw: &Flaw) -> Finding {
-    let subject = Subject::new("document", "");
-    Finding::new(subject, flaw.span, flaw.message.as_str()).help(flaw.help.as_str())
-}
-
-fn malformed_companion(error: &XmlError) -> Finding {
-    let subject = Subject::new("document", "");
-    Finding::new(subject, error.span, error.message.as_str())
-        .help("correct the XML here: libvirt reads nothing of a malformed document")
-}
-
-/// What is said of a file that is something else. `tag` is its first, where it is well-formed.
-#[cold]
-fn foreign_document(source: &SourceFile, tag: Option<Span>, salvage: &Salvage) -> Option<Finding> {
-    let subject = Subject::new("document", "");
-    if let Some(kind) = Lookalike::of(source) {
-        let place = tag.unwrap_or_else(|| Lookalike::place(source));
-        let message = format!("the file is not a CIB: {}", kind.message());
-        return Some(Finding::new(subject, place, message).help(kind.help()));
-    }
-    let tag = tag.filter(|_| salvage.rest().is_none() && salvage.flaws().is_empty())?;
-    let name = cib_rules::shown(source.slice(tag));
-    let message = format!("the file starts with {name}: expected `cib` or one of its sections");
-    let help = "save the configuration with `cibadmin --query > cib.xml`";
-    Some(Finding::new(subject, tag, message).help(help))
 }

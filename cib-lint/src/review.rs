@@ -133,12 +133,14 @@ impl<'c> Sieve<'c> {
             return;
         };
         let mut used = vec![false; allows.len()];
-        let found = std::mem::take(&mut report.findings).into_iter();
-        let to_do = found.filter_map(|finding| {
-            let reason = self.reason(&finding, &allows, &mut used);
-            self.unless_accepted(file, finding, reason)
-        });
-        report.findings = to_do.collect();
+        if !allows.is_empty() || !self.allows.is_empty() {
+            let found = std::mem::take(&mut report.findings).into_iter();
+            let to_do = found.filter_map(|finding| {
+                let reason = self.reason(&finding, &allows, &mut used);
+                self.unless_accepted(file, finding, reason)
+            });
+            report.findings = to_do.collect();
+        }
         let unused = allows.iter().zip(used);
         let unused = unused.filter(|(allow, used)| !used && linter.runs(allow.rule.id));
         let mistakes: Vec<Finding> = mistakes

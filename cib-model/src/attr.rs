@@ -172,7 +172,14 @@ impl<T> Clone for Attr<'_, T> {
 
 impl<T> PartialEq for Attr<'_, T> {
     fn eq(&self, other: &Self) -> bool {
-        self.as_str() == other.as_str()
+        match (&self.content, &other.content) {
+            (Content::Plain { length: own, .. }, Content::Plain { length, .. })
+                if own != length =>
+            {
+                false
+            }
+            _ => self.as_str() == other.as_str(),
+        }
     }
 }
 

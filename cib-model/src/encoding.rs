@@ -132,7 +132,7 @@ impl fmt::Display for Encoding {
 /// Whether these bytes, the first of a file, are no text.
 pub(crate) fn is_binary(start: &[u8]) -> bool {
     let is_utf16 = || Encoding::of_start(start).is_some_and(Encoding::is_utf16);
-    start.contains(&0) && !is_utf16()
+    memchr::memchr(0, start).is_some() && !is_utf16()
 }
 
 /// The bytes as characters of the same numbers.

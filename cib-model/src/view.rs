@@ -15,6 +15,7 @@ mod fencing;
 mod host_list;
 mod locations;
 mod machines;
+mod names_in_use;
 mod needs;
 mod node_attributes;
 mod nodes;
@@ -163,6 +164,7 @@ pub struct Cluster<'c> {
     operation_defaults: Defaults<'c>,
     nodes: Nodes<'c>,
     primitives: Vec<ResolvedPrimitive<'c>>,
+    names_in_use: OnceLock<names_in_use::NamesInUse>,
     tree: Tree<'c>,
     locations: Locations<'c>,
     devices: Vec<FenceDevice<'c>>,
@@ -225,6 +227,7 @@ impl<'c> Cluster<'c> {
             references,
             nodes,
             primitives,
+            names_in_use: OnceLock::new(),
             tree: Tree::new(cib),
             locations: Locations::new(cib),
             devices,

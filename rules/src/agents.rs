@@ -1,8 +1,7 @@
 //! What the rules about agents share.
 
-use std::collections::{HashMap, HashSet};
-
 use cib_model::{AgentMeant, Attr, Cluster, ResolvedPrimitive};
+use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
 use crate::finding::{Subject, shown};
 

@@ -1,6 +1,5 @@
 //! What several rules ask of the same configuration and takes long to work out: answered once.
 
-use std::collections::HashSet;
 use std::sync::{Arc, OnceLock};
 
 #[cfg(doc)]
@@ -10,6 +9,7 @@ use cib_model::{
     ColocationConflict, FenceDevice, KnownParameter, Need, OnOwnTarget, Order, Ordering,
     ResolvedPrimitive, Target, WithoutNode,
 };
+use foldhash::HashSet;
 
 use crate::agents::{self, Used};
 use crate::rule::Context;
@@ -100,14 +100,23 @@ impl<'c> Context<'c> {
 
     /// [`Cluster::known_parameters`] of the primitives that have some under an old name.
     pub(crate) fn primitives_with_old_names(&self) -> Shared<WithParameters<'c>> {
-        let is_old = |known: &KnownParameter<'_, '_>| {
+        let is_old = |primitive: &ResolvedPrimitive<'_>, name: &str| {
+            let written = primitive
+                .known_agent()
+                .and_then(|it| it.parameter_for(name));
+            written.is_some_and(|it| it.deprecated || !it.replaced_by.is_empty())
+        };
+        let has_old = |known: &KnownParameter<'_, '_>| {
             let mut written = known.settings.iter().map(|(_, written)| written);
             written.any(|it| it.deprecated || it.name != known.parameter.name)
         };
         let find = || {
+            if !self.cluster.has_parameter(&is_old) {
+                return Arc::default();
+            }
             let all = self.cluster.primitives().iter();
             let all = all.map(|primitive| (primitive, self.cluster.known_parameters(primitive)));
-            let with_old_names = all.filter(|(_, known)| known.iter().any(is_old));
+            let with_old_names = all.filter(|(_, known)| known.iter().any(has_old));
             with_old_names.collect::<Vec<_>>().into()
         };
         Arc::clone(self.answers.with_old_names.get_or_init(find))
@@ -125,7 +134,7 @@ impl<'c> Context<'c> {
 
     /// Whether rules compare node attributes with a parameter of that name.
     pub(crate) fn is_parameter_in_rules(&self, name: &str) -> bool {
-        let find = || self.cluster.parameters_in_rules();
+        let find = || HashSet::from_iter(self.cluster.parameters_in_rules());
         let known = self.answers.parameters_in_rules.get_or_init(find);
         known.contains(name)
     }

@@ -1,8 +1,7 @@
 //! What the rules about unmet needs of resources have in common: which finding says it, and in which words.
 
-use std::collections::HashSet;
-
 use cib_model::{Cluster, ClusterResource, Need, NeedOrder, NeedPlace};
+use foldhash::{HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, shown};
 use crate::rule::Context;

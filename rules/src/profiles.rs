@@ -3,12 +3,13 @@
 //! If several profiles have a recommendation for the same setting, only one applies: the platform takes precedence over the
 //! workload, and the workload over the fencing method.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::BTreeMap;
 
 use cib_model::facts::{self, Advice, AdvisedConstraint, AdvisedKind, Given, Layer, Topic};
 use cib_model::{
     Boolean, Cluster, ClusterResource, Duration, Integer, SapRole, Scalar as _, Setting, Span,
 };
+use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::Context;

@@ -1,8 +1,7 @@
 //! Shared by the rules about cluster options that are renamed, deprecated or removed.
 
-use std::collections::HashSet;
-
 use cib_model::RetiredOption;
+use foldhash::HashSet;
 
 use crate::rule::Context;
 

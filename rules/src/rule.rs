@@ -165,6 +165,8 @@ pub struct Context<'c> {
     pub profiles: &'c [&'static Profile],
     /// Whether the fire drill is done however large the cluster is.
     pub drills_all: bool,
+    /// Whether anybody reads more of a finding than its place, severity and message. If not, rules may leave out the rest.
+    pub advises: bool,
     findings: Vec<Finding>,
     /// What one rule after the other asks.
     pub(crate) answers: Arc<Answers<'c>>,
@@ -185,6 +187,7 @@ impl<'c> Context<'c> {
             now: None,
             profiles: &[],
             drills_all: false,
+            advises: true,
             findings: Vec::new(),
             answers: Arc::default(),
         }
@@ -203,6 +206,21 @@ impl<'c> Context<'c> {
     /// Keeps a finding.
     pub fn report(&mut self, finding: impl Into<Finding>) {
         self.findings.push(finding.into());
+    }
+
+    /// Keeps a finding with its other places, help and fix, which are worked out only if somebody reads them. For rules that
+    /// may report every element of a large configuration.
+    pub(crate) fn report_advised(
+        &mut self,
+        finding: Finding,
+        advise: impl FnOnce(Finding) -> Finding,
+    ) {
+        let finding = if self.advises {
+            advise(finding)
+        } else {
+            finding
+        };
+        self.findings.push(finding);
     }
 
     /// Keeps a finding, if there is one.

@@ -166,6 +166,14 @@ impl Table {
     }
 }
 
+/// The same lint with reports that have more than a line for each finding.
+fn formats(table: &Table, input: &Path) {
+    for format in ["json", "fancy"] {
+        let arguments = [LINT, "--format", format];
+        table.row(&format!("  as {format}"), "cib-lint", &arguments, input);
+    }
+}
+
 fn compare(folders: &[&OsString]) -> Outcome<()> {
     let temporary = tempfile::tempdir()?;
     let file = |name: &str, text: &str| -> Outcome<PathBuf> {
@@ -199,6 +207,7 @@ fn compare(folders: &[&OsString]) -> Outcome<()> {
             table.row("  drill", "cib-lint", &["drill"], &healthy);
         }
         if resources == 600 {
+            formats(&table, &path);
             let fix = [LINT, "--unsafe-fixes", "--diff"];
             table.row("  --fix", "cib-lint", &fix, &path);
             table.row("  fencing", "cib-lint", &["fencing"], &path);
@@ -216,6 +225,11 @@ fn compare(folders: &[&OsString]) -> Outcome<()> {
         );
         if matches!(shape, Shape::OwnDevices | Shape::SharedDevices) {
             table.row("  fencing", "cib-lint", &["fencing"], &path);
+            let picture = ["fencing", "--format", "svg"];
+            table.row("  fencing as a picture", "cib-lint", &picture, &path);
+        }
+        if shape == Shape::OwnDevices {
+            formats(&table, &path);
         }
     }
     let guests: Vec<_> = (0..1_000).map(|at| format!("\"n{at}\"")).collect();

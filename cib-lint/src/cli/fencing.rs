@@ -22,8 +22,8 @@ pub(super) fn show(args: &FencingArgs, color: Color) -> u8 {
         let cluster = Cluster::new(parsed, args.cluster.pacemaker);
         let name = || plain(parsed.source.name()).into_owned();
         let report = match args.format {
-            FencingFormat::Table => FencingReport::for_table(&cluster, companions),
-            _ => FencingReport::new(&cluster, companions),
+            FencingFormat::Json => FencingReport::new(&cluster, companions),
+            _ => FencingReport::to_be_shown(&cluster, companions),
         };
         Ok(report.ok_or_else(|| NoNodes { name: name() })?)
     });

@@ -1,6 +1,6 @@
 //! How the nodes of a cluster are fenced, from its files.
 
-use cib_model::{Companions, FileKind, SourceFile, Version};
+use cib_model::{Cluster, Companions, FileKind, SourceFile, Version};
 
 use super::FencingReport;
 use crate::cluster;
@@ -11,15 +11,31 @@ use crate::cluster;
 /// Of several CIBs each is a cluster of its own, which the other files say nothing about.
 #[cold]
 pub fn of_files(sources: &[SourceFile], pacemaker: Option<Version>) -> Vec<Option<FencingReport>> {
+    each(sources, pacemaker, FencingReport::new)
+}
+
+/// The same for pictures.
+#[cfg(feature = "cli")]
+#[cold]
+pub(crate) fn of_files_to_be_shown(
+    sources: &[SourceFile],
+    pacemaker: Option<Version>,
+) -> Vec<Option<FencingReport>> {
+    each(sources, pacemaker, FencingReport::to_be_shown)
+}
+
+fn each(
+    sources: &[SourceFile],
+    pacemaker: Option<Version>,
+    report: fn(&Cluster<'_>, &Companions<'_>) -> Option<FencingReport>,
+) -> Vec<Option<FencingReport>> {
     let mut cibs = sources.iter().filter(|it| FileKind::is_read_as_cib(it));
     let beside = match (cibs.next(), cibs.next()) {
         (Some(_), None) => Companions::read(sources),
         _ => Companions::default(),
     };
-    let reports = sources.iter().map(|source| {
-        cluster::of_file(source, pacemaker, |cluster| {
-            FencingReport::new(cluster, &beside)
-        })
-    });
+    let reports = sources
+        .iter()
+        .map(|source| cluster::of_file(source, pacemaker, |cluster| report(cluster, &beside)));
     reports.collect()
 }

@@ -9,6 +9,7 @@ use cib_model::{
     NodeFencing, NodeKind, SplitOutcome, StepDevice, Targets, Verdict, password_in_uri,
 };
 
+use super::lists::{Lists, counted_in_pictures};
 use super::words::{CANNOT_CONNECT, LEVEL_PRETENDS};
 use super::{
     Coverage, Delay, Device, Endpoint, Fault, FencedNode, FencingReport, Half, IdleDevice, Kind,
@@ -23,19 +24,27 @@ impl FencingReport {
         Self::with(cluster, companions, Lists::Whole)
     }
 
-    /// The same for a table alone, which shows no long list: in a large cluster the lists would take all the memory.
+    /// The same for a table or a picture, which show no long list: in a large cluster the lists would take all the memory.
     #[cfg(feature = "cli")]
-    pub(crate) fn for_table(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Option<Self> {
+    pub(crate) fn to_be_shown(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Option<Self> {
         Self::with(cluster, companions, Lists::Short)
     }
 
     fn with(cluster: &Cluster<'_>, companions: &Companions<'_>, lists: Lists) -> Option<Self> {
         let name = cluster.option("cluster-name");
         let name = name.filter(|name| !name.conditional && !name.is_hidden());
-        let nodes: Vec<FencedNode> = cluster
+        let mut nodes: Vec<FencedNode> = cluster
             .fencing()?
             .map(|node| fenced(&node, cluster, lists))
             .collect();
+        if lists == Lists::Short {
+            let counted = counted_in_pictures(&nodes);
+            for (at, (filled, node)) in nodes.iter_mut().zip(cluster.nodes()?).enumerate() {
+                if counted.contains(&at) {
+                    *filled = fenced(&cluster.fencing_of(node), cluster, Lists::Whole);
+                }
+            }
+        }
         let mut report = Self {
             cluster: name.map(|name| name.value.as_str().to_owned()),
             pacemaker: cluster.version.to_string(),
@@ -47,15 +56,6 @@ impl FencingReport {
         report.hide(&cluster.secrets());
         Some(report)
     }
-}
-
-/// How much of the members that can run a device is listed.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Lists {
-    /// All of them.
-    Whole,
-    /// Of all other members only so many as tell that it is all.
-    Short,
 }
 
 fn fenced<'c>(fencing: &NodeFencing<'_, 'c>, cluster: &Cluster<'c>, lists: Lists) -> FencedNode {

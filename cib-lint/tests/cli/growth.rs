@@ -52,6 +52,11 @@ fn few_and_many(
 /// The functions whose work for a lint grows faster than the configuration.
 fn too_fast(name: &str, few: usize, cib: impl Fn(usize) -> String) -> Vec<String> {
     let [few, many] = few_and_many(&["--no-config", "--format", "json", "-"], few, cib);
+    grown_too_fast(name, &few, &many)
+}
+
+/// The functions whose work has grown faster than the input.
+fn grown_too_fast(name: &str, few: &Instructions, many: &Instructions) -> Vec<String> {
     // What is generic is named by whom it is for, and is part of those that call it.
     let is_own = |function: &str| function.trim_start_matches('<').starts_with("cib_");
     let own = many.by_function.iter().filter(|(it, _)| is_own(it));
@@ -109,5 +114,24 @@ fn no_command_takes_the_square_of_its_input() {
             many < few * MOST,
             "{arguments:?} {shape:?}: {few} and {many}"
         );
+    }
+}
+
+#[test]
+fn no_format_takes_the_square_of_its_input() {
+    if !require("how the work of each format grows", &[Tool::Valgrind]) {
+        return;
+    }
+    let lint = |format| vec!["--no-config", "--commands", "pcs", "--format", format, "-"];
+    // Each configuration is one line.
+    for (arguments, shape) in [
+        (lint("fancy"), Shape::OwnDevices),
+        (lint("html"), Shape::OwnDevices),
+        (lint("json"), Shape::UnknownParameters),
+        (vec!["fencing", "--format", "svg", "-"], Shape::OwnDevices),
+    ] {
+        let [few, many] = few_and_many(&arguments, FEW, |size| shape.cib(size));
+        let wrong = grown_too_fast(&format!("{arguments:?}"), &few, &many);
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     }
 }

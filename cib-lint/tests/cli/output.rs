@@ -104,3 +104,15 @@ fn a_report_that_cannot_be_written_is_2() {
         said.stderr
     );
 }
+
+#[test]
+fn a_report_in_a_file_has_the_help_that_the_lines_beside_it_leave_out() {
+    let cib = r#"<resources><primitive id="r" class="ocf" provider="pacemaker" type="Dummy"/></resources>"#;
+    let place = Place::new(&[("cib.xml", cib.as_bytes())]);
+    let alone = place.run(&["cib.xml"]);
+    assert!(alone.stdout.contains("[resource-without-monitor]"));
+    let beside = place.run(&["cib.xml", "--output", "json:report.json"]);
+    assert_eq!(beside.stdout, alone.stdout);
+    let report = place.read("report.json");
+    assert!(report.contains("add a recurring monitor"), "{report}");
+}

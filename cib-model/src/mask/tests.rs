@@ -424,3 +424,18 @@ fn the_passwords_of_common_commands_are_hidden_and_their_other_options_shown() {
         shows(harmless, harmless);
     }
 }
+
+#[test]
+fn a_harmful_character_is_found_at_every_place_of_a_text() {
+    let characters = ('\0'..='\u{a0}').chain(['é', '\u{202e}', '\u{feff}']);
+    for (character, around) in characters.flat_map(|it| [(it, " "), (it, "~")]) {
+        for (before, behind) in (0..18).flat_map(|at| [(at, 0), (at, 3), (at, 9)]) {
+            let text = format!(
+                "{}{character}{}",
+                around.repeat(before),
+                around.repeat(behind)
+            );
+            assert_eq!(is_all_harmless(&text), is_harmless(character), "{text:?}");
+        }
+    }
+}

@@ -6,6 +6,7 @@ mod connection;
 mod coverage;
 mod delay;
 mod endpoint;
+mod fitness;
 mod guests;
 mod own_target;
 mod parameters;

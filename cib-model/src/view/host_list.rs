@@ -35,26 +35,29 @@ impl HostEntry<'_> {
 /// A name ends at the first character that is no letter, digit, `_`, `-` or `.`; the names `on` and `off` are
 /// skipped, and so is a line with the word `invalid` or `variable`.
 pub fn host_list_entries(text: &str) -> Vec<HostEntry<'_>> {
-    let mut entries = Vec::new();
+    each_host_list_entry(text).collect()
+}
+
+/// The same without a list of them.
+pub(super) fn each_host_list_entry(text: &str) -> impl Iterator<Item = HostEntry<'_>> {
     let lines = text.split('\n').flat_map(|line| line.split("\\n"));
-    for line in lines.filter(|line| !line.contains("invalid") && !line.contains("variable")) {
-        for word in line.split(|c: char| matches!(c, ',' | ';') || c.is_ascii_whitespace()) {
-            let end = word.find(|c: char| !is_host_list_character(c));
-            let host = &word[..end.unwrap_or(word.len())];
-            let skipped = host.is_empty()
-                || host.eq_ignore_ascii_case("on")
-                || host.eq_ignore_ascii_case("off");
-            if !skipped {
-                entries.push(HostEntry {
-                    host,
-                    plug: None,
-                    host_range: range_in(text, host),
-                    range: range_in(text, word),
-                });
-            }
-        }
-    }
-    entries
+    let lines = lines.filter(|line| !line.contains("invalid") && !line.contains("variable"));
+    let is_between = |c: char| matches!(c, ',' | ';') || c.is_ascii_whitespace();
+    let words = lines.flat_map(move |line| line.split(is_between));
+    words.filter_map(move |word| {
+        let end = word
+            .bytes()
+            .position(|byte| !is_host_list_character(byte.into()));
+        let host = &word[..end.unwrap_or(word.len())];
+        let skipped =
+            host.is_empty() || host.eq_ignore_ascii_case("on") || host.eq_ignore_ascii_case("off");
+        (!skipped).then(|| HostEntry {
+            host,
+            plug: None,
+            host_range: range_in(text, host),
+            range: range_in(text, word),
+        })
+    })
 }
 
 /// `pcmk_host_map`: `node:plug` or `node=plug` with semicolons or blanks between

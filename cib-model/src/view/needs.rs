@@ -100,8 +100,11 @@ impl<'c> Cluster<'c> {
             return Vec::new();
         }
         let supplies = self.supplies();
+        if supplies.is_empty() {
+            return Vec::new();
+        }
         let wishes = self.wishes();
-        if supplies.is_empty() || wishes.is_empty() {
+        if wishes.is_empty() {
             return Vec::new();
         }
         let known = Supplies::new(&supplies, &wishes);

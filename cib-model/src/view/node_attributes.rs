@@ -15,9 +15,10 @@ impl<'c> Cluster<'c> {
 
     /// Every value of an attribute that `<nodes>` lists for the node and that may be in force.
     pub fn node_attributes(&self, node: &ClusterNode<'_>) -> Vec<Setting<'c>> {
-        let element = self.nodes.element(&node.name).into_iter();
-        let sets = element.flat_map(|element| &element.instance_attributes);
-        Layers::new(sets, None, &self.references).all(&self.references)
+        let Some(element) = self.nodes.element(&node.name) else {
+            return Vec::new();
+        };
+        Layers::new(&element.instance_attributes, None, &self.references).all(&self.references)
     }
 
     /// Every value of node attributes that mean something to Pacemaker, of one kind, with its node; without those that are

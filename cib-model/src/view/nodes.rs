@@ -160,6 +160,9 @@ impl<'c> Nodes<'c> {
 
     /// The element of that node in `<nodes>`, for its attributes and capacity.
     pub(crate) fn element(&self, name: &str) -> Option<&'c Node<'c>> {
+        if self.elements.is_empty() {
+            return None;
+        }
         self.elements.get(&*any_case(name)).copied()
     }
 
@@ -169,7 +172,11 @@ impl<'c> Nodes<'c> {
 
     /// The place of the node of that name among all.
     pub(crate) fn place(&self, name: &str) -> Option<usize> {
-        self.by_name.get(&*any_case(name)).copied()
+        // The table has no capitals, and nor have most names.
+        let as_written = self.by_name.get(name);
+        as_written
+            .or_else(|| self.by_name.get(&*any_case(name)))
+            .copied()
     }
 }
 

@@ -1,7 +1,7 @@
 //! Regular expressions as Pacemaker reads them: extended POSIX ones.
 
 use crate::hash::HashMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Mutex, PoisonError};
 
 use regex_lite::Regex;
 use smallvec::SmallVec;
@@ -10,12 +10,15 @@ use smallvec::SmallVec;
 #[derive(Debug, Default)]
 pub(crate) struct Patterns {
     /// Those that stand for one name, as most do, by that name.
-    for_one: HashMap<String, SmallVec<[usize; 2]>>,
+    for_one: HashMap<String, Numbers>,
     others: Vec<(usize, Pattern)>,
     /// Those that only Pacemaker can read.
     unread: Vec<usize>,
-    asked: Mutex<HashMap<String, Arc<[usize]>>>,
+    asked: Mutex<HashMap<String, Numbers>>,
 }
+
+/// The numbers of some patterns.
+type Numbers = SmallVec<[usize; 2]>;
 
 /// What a pattern matches.
 #[derive(Debug)]
@@ -102,7 +105,7 @@ impl Patterns {
     }
 
     /// The numbers of those that are for a name.
-    pub(crate) fn matching(&self, name: &str) -> Arc<[usize]> {
+    pub(crate) fn matching(&self, name: &str) -> Numbers {
         let for_one = self.for_one.get(name).into_iter().flatten().copied();
         if self.others.is_empty() {
             return for_one.collect();
@@ -110,12 +113,12 @@ impl Patterns {
         // What is in it is whole after any panic: at worst an answer is missing.
         let mut asked = self.asked.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(known) = asked.get(name) {
-            return Arc::clone(known);
+            return known.clone();
         }
         let others = self.others.iter();
         let others = others.filter(|(_, pattern)| pattern.is_for(name) == Some(true));
-        let found: Arc<[usize]> = for_one.chain(others.map(|(number, _)| *number)).collect();
-        asked.insert(name.to_owned(), Arc::clone(&found));
+        let found: Numbers = for_one.chain(others.map(|(number, _)| *number)).collect();
+        asked.insert(name.to_owned(), found.clone());
         found
     }
 }

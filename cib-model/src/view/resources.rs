@@ -85,7 +85,7 @@ struct KnownAgents<'c, 'a> {
 }
 
 /// Class, provider and type.
-type AgentName<'c> = (&'c str, Option<&'c str>, &'c str);
+pub(super) type AgentName<'c> = (&'c str, Option<&'c str>, &'c str);
 
 impl<'c> KnownAgents<'c, '_> {
     /// Gives a primitive what is known of its agent, and the name that all primitives of that agent share.
@@ -183,6 +183,10 @@ impl<'c> ResolvedPrimitive<'c> {
             provider.map(Attr::as_str),
             self.agent().map_or("", Attr::as_str),
         )
+    }
+
+    pub(super) fn name_parts(&self) -> AgentName<'c> {
+        self.name
     }
 
     /// The id, or nothing for a primitive without one.

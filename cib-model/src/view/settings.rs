@@ -44,7 +44,8 @@ impl<'c> Setting<'c> {
     /// (`lrm://`). What is a secret under another name counts as hidden, too: nobody is to be told what it is.
     pub fn is_hidden(&self) -> bool {
         let own = self.pair.name.as_ref().map(Attr::as_str);
-        if own.is_some_and(|own| own != self.name && facts::is_secret(own)) {
+        let is_other = |own: &str| !std::ptr::eq(own, self.name) && own != self.name;
+        if own.is_some_and(|own| is_other(own) && facts::is_secret(own)) {
             return true;
         }
         is_hidden(self.value.as_str())

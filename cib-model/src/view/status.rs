@@ -6,6 +6,8 @@ mod history;
 pub use failures::FailCount;
 pub use history::{Failure, History};
 
+use std::cell::LazyCell;
+
 use super::settings::Layers;
 use super::{Cluster, ClusterNode, NodeKind, Setting};
 use crate::attr::Attr;
@@ -106,11 +108,13 @@ impl NodeState<'_> {
 impl<'c> Cluster<'c> {
     /// What the status section has of the nodes, in the order of the document.
     pub fn node_statuses(&self) -> Vec<NodeStatus<'c>> {
-        let names: HashMap<&str, &str> = self
-            .cib
-            .nodes()
-            .filter_map(|node| Some((node.id.as_ref()?.as_str(), node.uname.as_ref()?.as_str())))
-            .collect();
+        let names = LazyCell::new(|| -> HashMap<&str, &str> {
+            let nodes = self.cib.nodes();
+            let named = nodes.filter_map(|node| {
+                Some((node.id.as_ref()?.as_str(), node.uname.as_ref()?.as_str()))
+            });
+            named.collect()
+        });
         let states = self
             .cib
             .status

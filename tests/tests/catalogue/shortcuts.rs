@@ -1,9 +1,13 @@
 //! What saves time in large configurations gives the same answers as the long way.
 
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+
 use cib_lint::{Config, Linter};
 use cib_model::schema::Judgement;
 use cib_model::{
-    Cluster, Companions, Scalar as _, Score, SourceFile, Upgrade, Verdict, Weakness, parse,
+    Cluster, Companions, ResolvedPrimitive, Scalar as _, Score, SourceFile, Upgrade, Verdict,
+    Weakness, parse,
 };
 use cib_rules::{ALL, Context, Finding, Rule, Subject};
 use cib_tests::cases;
@@ -109,6 +113,83 @@ fn idle_rules_find_nothing_in_any_case_of_any_rule() {
         }
     }
     assert!(idle > 0);
+}
+
+#[test]
+fn without_advice_rules_find_and_say_the_same() {
+    let (companions, mut left_out) = (Companions::default(), 0);
+    for rule in ALL {
+        for example in cases::all(rule) {
+            let source = SourceFile::new("cib.xml", cases::unmark(example.xml).0);
+            let Ok(parsed) = parse(&source) else { continue };
+            let cluster = Cluster::new(&parsed, example.pacemaker);
+            let judgement = Judgement::new(&parsed, None, example.pacemaker);
+            let [brief, whole] = [false, true].map(|advises| {
+                let mut context = Context::new(&cluster, &judgement, &companions);
+                context.advises = advises;
+                (rule.check)(&mut context);
+                context.into_findings()
+            });
+            left_out += brief.iter().filter(|it| it.help.is_none()).count();
+            let [brief, whole] = [brief, whole].map(|found| {
+                let found = found.into_iter();
+                let said = found.map(|it| (it.primary.span, it.severity, it.subject, it.message));
+                said.collect::<Vec<_>>()
+            });
+            assert_eq!(brief, whole, "{}: {}", rule.id, example.title);
+        }
+    }
+    assert!(left_out > 0);
+}
+
+#[test]
+fn a_level_fails_where_a_device_of_its_step_cannot_be_used() {
+    let mut failing = 0;
+    with_each_case(|cluster, title| {
+        for node in cluster.nodes().unwrap_or_default() {
+            let Some(levels) = cluster.levels_for(node) else {
+                continue;
+            };
+            let steps = cluster.fencing_steps(node).unwrap();
+            let steps = steps.iter().filter(|step| step.level.is_some());
+            let mut devices = steps.flat_map(|step| &step.devices);
+            let fails = devices.any(|it| it.is_usable() == Some(false));
+            assert_eq!(cluster.has_failing_level(node, &levels), fails, "{title}");
+            failing += usize::from(fails);
+        }
+    });
+    assert!(failing > 0);
+}
+
+#[test]
+fn each_agent_and_each_name_of_its_parameters_is_asked_once() {
+    let mut repeated = 0;
+    with_each_case(|cluster, title| {
+        let (agents, names) = (RefCell::new(Vec::new()), RefCell::new(Vec::new()));
+        let agent = |it: &ResolvedPrimitive<'_>| (it.agent_name(), it.agent().is_some());
+        assert!(!cluster.has_agent(&|it| {
+            agents.borrow_mut().push(agent(it));
+            false
+        }));
+        assert!(!cluster.has_parameter(&|it, name| {
+            names.borrow_mut().push((agent(it), name));
+            false
+        }));
+        let (mut agents, mut names) = (agents.into_inner(), names.into_inner());
+        agents.sort();
+        names.sort();
+        let all = cluster.primitives().iter();
+        let all_agents: BTreeSet<_> = all.clone().map(agent).collect();
+        let all_names = all.flat_map(|it| {
+            let settings = cluster.parameters_given_to(it).into_iter();
+            settings.map(move |setting| (agent(it), setting.name))
+        });
+        let all_names: BTreeSet<_> = all_names.collect();
+        assert_eq!(agents, Vec::from_iter(all_agents), "{title}");
+        assert_eq!(names, Vec::from_iter(all_names), "{title}");
+        repeated += cluster.primitives().len() - agents.len();
+    });
+    assert!(repeated > 0);
 }
 
 #[test]

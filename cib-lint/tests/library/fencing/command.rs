@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 
 use tempfile::TempDir;
 
-use crate::fencing::{cib, libvirt};
+use crate::fencing::{cib, libvirt, report};
 
 /// What the command says to a file: exit code, stdout, stderr.
 fn said(content: &str, args: &[&str]) -> (i32, String, String) {
@@ -147,7 +147,7 @@ fn a_level_that_stops_nothing_does_not_work_and_hides_the_next() {
         let args = ["fencing", "--pacemaker", "2.1.11", "cib.xml"];
         let (code, table, _) = said(&text, &args);
         let says = table.split_whitespace().collect::<Vec<_>>().join(" ");
-        let works = crate::fencing::report(&text).nodes[0]
+        let works = report(&text).nodes[0]
             .ways
             .iter()
             .map(|way| way.works)
@@ -257,4 +257,23 @@ fn corosync_conf_says_who_keeps_quorum() {
     }
     let two = run(folder.path(), &["fencing", "cib.xml", "cib.xml"], "");
     assert_eq!((two.0, &*two.1), (2, ""));
+}
+
+#[test]
+fn a_picture_counts_all_nodes_that_can_run_a_device() {
+    let nodes = ["n1", "n2", "n3", "n4", "n5", "n6"];
+    for (hosts, banned, words) in [
+        ("n1 n2", "n1", "runs on 5 of 6 nodes"),
+        ("n1 n2", "n2", "runs on 5 of 6 nodes"),
+        ("n1 n2", "n7", "runs on all nodes"),
+        ("n1", "n1", "runs on all other nodes"),
+    ] {
+        let ban = format!(
+            r#"<constraints><rsc_location id="l" rsc="f" node="{banned}" score="-INFINITY"/></constraints>"#
+        );
+        let text = cib(&nodes, &libvirt("f", hosts, "hv"), &ban);
+        let (_, stdout, _) = said(&text, &["fencing", "--format", "svg", "cib.xml"]);
+        assert!(stdout.contains(words), "{hosts}, {banned}: {stdout}");
+        assert_eq!(stdout, cib_lint::fencing::svg(&report(&text)));
+    }
 }

@@ -8,8 +8,10 @@ impl<'c> Cluster<'c> {
     /// The nodes that have an [only board](Self::only_board_of) and no watchdog, each with that board, in the order of the
     /// document. A board that is the only one of several nodes is not in each of them: these are left out.
     pub fn own_boards(&self) -> Vec<(&ClusterNode<'c>, Endpoint<'c>)> {
-        let mut boards = Vec::new();
+        let most = self.devices.len();
+        let mut boards = Vec::with_capacity(most);
         let mut is_shared: HashMap<String, bool> = HashMap::default();
+        is_shared.reserve(most);
         let mut is_any_shared = false;
         for node in self.nodes().unwrap_or_default() {
             // The other devices of such a node need not be looked at.
@@ -26,7 +28,9 @@ impl<'c> Cluster<'c> {
                 boards.push((node, board));
             }
         }
-        boards.retain(|(_, board)| is_shared.get(&board.host) == Some(&false));
+        if is_any_shared {
+            boards.retain(|(_, board)| is_shared.get(&board.host) == Some(&false));
+        }
         boards
     }
 }

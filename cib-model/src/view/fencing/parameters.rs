@@ -3,7 +3,7 @@
 use super::FenceDevice;
 use crate::hash::HashSet;
 use crate::value::Version;
-use crate::view::{Cluster, Setting};
+use crate::view::{Cluster, ResolvedPrimitive, Setting};
 
 /// The first release in which the fencer is called `pacemaker-fenced`.
 const RENAMED_FENCER: Version = Version::new(2, 0, 0);
@@ -25,11 +25,27 @@ impl<'c> Cluster<'c> {
         };
         let repeated = self.repeated_fence_parameters.get_or_init(|| {
             let mut seen = HashSet::default();
+            seen.reserve(all().count());
             let repeated = all().filter(|(_, (_, it))| !seen.insert(std::ptr::from_ref(it.pair)));
             repeated.map(|(number, _)| number).collect()
         });
         let first = all().filter(|(number, _)| !repeated.contains(number));
         first.map(|(_, (device, setting))| (device, *setting))
+    }
+
+    /// Those of them that have such a name.
+    pub fn fence_parameters_named(
+        &self,
+        is_meant: fn(&str) -> bool,
+    ) -> Vec<(&FenceDevice<'c>, Setting<'c>)> {
+        let is_of_device = |primitive: &ResolvedPrimitive<'c>, name| {
+            primitive.class() == "stonith" && is_meant(name)
+        };
+        if self.devices.is_empty() || !self.has_parameter(&is_of_device) {
+            return Vec::new();
+        }
+        let all = self.each_fence_parameter();
+        all.filter(|(_, setting)| is_meant(setting.name)).collect()
     }
 
     /// Every parameter of a device that may be in force.

@@ -1,5 +1,7 @@
 //! One way to fence a node: a level of its topology, or all devices together where it has none.
 
+use smallvec::SmallVec;
+
 use super::runners::Party;
 use super::{Connection, Endpoint, FenceDevice};
 use crate::Span;
@@ -207,8 +209,8 @@ impl<'c> Cluster<'c> {
     /// What the first device fences through that works for a node or might. None for a node with levels.
     pub(super) fn first_endpoint_for(&self, node: &ClusterNode<'c>) -> Option<Endpoint<'c>> {
         self.levels_for(node).filter(Vec::is_empty)?;
-        let mut devices = self.devices_without_level(node);
-        devices.find(|it| it.is_usable() != Some(false))?.endpoint
+        let mut devices = self.devices_meant_for(&node.name).into_iter();
+        self.endpoint(devices.find(|it| !self.fitness(it.id(), Some(it), node).fails())?)
     }
 
     fn devices_without_level(
@@ -224,7 +226,7 @@ impl<'c> Cluster<'c> {
         level: &'c FencingLevel<'c>,
         node: &ClusterNode<'c>,
     ) -> FencingStep<'_, 'c> {
-        let names: Vec<_> = level.device_names().collect();
+        let names: SmallVec<[_; 4]> = level.device_names().collect();
         let together = names.len() > 1;
         let device = |(name, span)| {
             let device = self.fence_device(name);
@@ -245,18 +247,15 @@ impl<'c> Cluster<'c> {
         node: &ClusterNode<'c>,
         together: bool,
     ) -> StepDevice<'v, 'c> {
-        let is_watchdog = device.is_none() && name == WATCHDOG && self.has_watchdog_fencing();
         let told = self.told(device, together);
-        let mut found = StepDevice {
+        let fitness = self.fitness(name, device, node);
+        StepDevice {
             name,
             span,
             device,
-            is_watchdog,
-            can_fence: match device {
-                Some(device) => self.can_be_fenced_by(&node.name, device),
-                None => Some(is_watchdog),
-            },
-            is_stopped: device.is_some_and(|device| self.is_stopped(&device.resource).is_some()),
+            is_watchdog: fitness.is_watchdog,
+            can_fence: fitness.can_fence,
+            is_stopped: fitness.is_stopped,
             delay: match device {
                 Some(device) => self.delay_with_agent(device, &node.name),
                 None => Some((Duration::ZERO, Duration::ZERO)),
@@ -264,21 +263,8 @@ impl<'c> Cluster<'c> {
             timeout: told.as_ref().and_then(|told| told.timeout),
             action: told.map(|told| told.action),
             endpoint: device.and_then(|device| self.endpoint(device)),
-            connection: device.map_or(Connection::Possible, |device| self.connection(device)),
-            usable: [Some(is_watchdog); 2],
-        };
-        if let Some(device) = device {
-            let reaches = match found.connection {
-                Connection::Refused => Some(false),
-                Connection::OfOneUser => None,
-                Connection::Possible | Connection::Pretended => Some(true),
-            };
-            let able = all([Some(!found.is_stopped), found.can_fence, reaches]);
-            let by = self.may_be_used_by(device, node);
-            found.usable = by.map(|by| all([able, by]));
-        } else if !is_watchdog && !self.knows_resources() {
-            found.usable = [None; 2];
+            connection: fitness.connection,
+            usable: fitness.usable,
         }
-        found
     }
 }

@@ -51,8 +51,10 @@ impl<'c> TargetSource<'_, 'c> {
 
     fn static_targets(&self, list: Option<Setting<'c>>, map: Option<Setting<'c>>) -> Targets<'c> {
         let in_list = |list: Setting<'c>| {
-            let entries = host_list::host_list_entries(list.value.as_str());
-            entries.iter().map(|entry| target(list, entry)).collect()
+            let entries = host_list::each_host_list_entry(list.value.as_str());
+            let mut targets: Vec<_> = entries.map(|entry| target(list, &entry)).collect();
+            targets.shrink_to_fit();
+            targets
         };
         let mut targets: Vec<Target<'c>> = list.map_or_else(Vec::new, in_list);
         if let Some(map) = map {

@@ -1,8 +1,11 @@
 //! Which levels of the fencing topology are in force for a node.
 
+use std::borrow::Cow;
+
 use super::FenceDevice;
 use crate::cib::{Cib, FencingLevel};
 use crate::hash::HashMap;
+use crate::view::nodes::any_case;
 use crate::view::pattern::{Pattern, Patterns};
 use crate::view::settings::is_hidden;
 use crate::view::{Cluster, ClusterNode};
@@ -11,7 +14,7 @@ use crate::{Attr, Integer, Span};
 /// The levels of the document as the fencer sorts them: entries by what they are for, each with its levels by index.
 #[derive(Debug, Default)]
 pub(crate) struct Topology<'c> {
-    by_name: HashMap<String, Entry<'c>>,
+    by_name: HashMap<Cow<'c, str>, Entry<'c>>,
     /// By the name and the value of an attribute.
     by_attribute: HashMap<(&'c str, &'c str), Entry<'c>>,
     /// By the text of a pattern.
@@ -21,12 +24,13 @@ pub(crate) struct Topology<'c> {
     patterns: Patterns,
     /// All levels by the devices that they name, those with an index out of range included.
     naming: HashMap<&'c str, Vec<&'c FencingLevel<'c>>>,
-    /// All levels by the words that say whom they are for.
-    alike: HashMap<Words, Vec<&'c FencingLevel<'c>>>,
+    /// All levels, together where the same words say whom they are for.
+    alike: Vec<Vec<&'c FencingLevel<'c>>>,
+    by_words: HashMap<Words<'c>, usize>,
 }
 
 /// The words of a level that say whom it is for.
-type Words = [Option<String>; 4];
+type Words<'w> = (Option<Cow<'w, str>>, [Option<&'w str>; 3]);
 
 /// The levels of one entry by their index. Of two with the same index the last one counts.
 type Entry<'c> = Vec<(u8, &'c FencingLevel<'c>)>;
@@ -34,6 +38,9 @@ type Entry<'c> = Vec<(u8, &'c FencingLevel<'c>)>;
 impl<'c> Topology<'c> {
     pub(crate) fn new(cib: &'c Cib<'c>) -> Self {
         let mut topology = Self::default();
+        let levels = cib.fencing_levels().count();
+        topology.naming.reserve(levels);
+        topology.by_words.reserve(levels);
         for level in cib.fencing_levels() {
             for (name, _) in level.device_names() {
                 let levels = topology.naming.entry(name).or_default();
@@ -41,7 +48,12 @@ impl<'c> Topology<'c> {
                     levels.push(level);
                 }
             }
-            topology.alike.entry(words(level)).or_default().push(level);
+            let next = topology.alike.len();
+            let at = *topology.by_words.entry(words(level)).or_insert(next);
+            match topology.alike.get_mut(at) {
+                Some(alike) => alike.push(level),
+                None => topology.alike.push(vec![level]),
+            }
             let Some(index) = level.valid_index() else {
                 continue;
             };
@@ -58,8 +70,7 @@ impl<'c> Topology<'c> {
     /// The entry that a level is of: by the target's name, else by pattern, else by attribute.
     fn entry(&mut self, level: &'c FencingLevel<'c>) -> Option<&mut Entry<'c>> {
         if let Some(name) = &level.target {
-            let name = name.as_str().to_ascii_lowercase();
-            return Some(self.by_name.entry(name).or_default());
+            return Some(self.by_name.entry(any_case(name.as_str())).or_default());
         }
         let Some(pattern) = &level.target_pattern else {
             return Some(self.by_attribute.entry(attribute(level)?).or_default());
@@ -81,14 +92,16 @@ fn attribute<'c>(level: &'c FencingLevel<'c>) -> Option<(&'c str, &'c str)> {
     Some((name.as_str(), level.target_value.as_ref()?.as_str()))
 }
 
-fn words(level: &FencingLevel<'_>) -> Words {
-    let text = |attr: Option<&Attr<'_>>| attr.map(|attr| attr.as_str().to_owned());
-    [
-        text(level.target.as_ref()).map(|name| name.to_ascii_lowercase()),
-        text(level.target_pattern.as_ref()),
-        text(level.target_attribute.as_ref()),
-        text(level.target_value.as_ref()),
-    ]
+fn words<'w>(level: &'w FencingLevel<'_>) -> Words<'w> {
+    let others = [
+        &level.target_pattern,
+        &level.target_attribute,
+        &level.target_value,
+    ];
+    (
+        level.target.as_ref().map(|name| any_case(name.as_str())),
+        others.map(|attr| attr.as_ref().map(Attr::as_str)),
+    )
 }
 
 impl<'c> FencingLevel<'c> {
@@ -141,8 +154,7 @@ impl<'c> Cluster<'c> {
             return Some(Vec::new());
         }
         let levels = |entry: &Entry<'c>| entry.iter().map(|(_, level)| *level).collect();
-        let name = node.name.to_ascii_lowercase();
-        if let Some(entry) = self.topology.by_name.get(&name) {
+        if let Some(entry) = self.topology.by_name.get(&*any_case(&node.name)) {
             return Some(levels(entry));
         }
         let patterns = &self.topology.patterns;
@@ -182,7 +194,8 @@ impl<'c> Cluster<'c> {
     /// The levels that are for the same nodes as this one by the same words, itself included, in the order of the
     /// document.
     pub fn levels_like(&self, level: &FencingLevel<'c>) -> &[&'c FencingLevel<'c>] {
-        let levels = self.topology.alike.get(&words(level));
+        let at = self.topology.by_words.get(&words(level)).copied();
+        let levels = at.and_then(|at| self.topology.alike.get(at));
         levels.map_or(&[], Vec::as_slice)
     }
 

@@ -59,18 +59,25 @@ impl<'c> Usable<'c> {
         let named = named.into_iter().flatten();
         named.chain(&self.against_any).copied()
     }
+
+    /// Those of them that are not told to stay stopped. None where the targets of such a device are not known.
+    fn started_against(&self, node: &str) -> Option<impl Iterator<Item = usize>> {
+        let is_started = |at: &usize| !self.stopped.contains(at);
+        let are_known = !self.unknown.iter().any(is_started);
+        are_known.then(|| self.against(node).filter(is_started))
+    }
 }
 
 impl<'c> Cluster<'c> {
     /// The devices that can be used against this node: it is a target of theirs, and they are not told to stay
     /// stopped. None where some device's targets are not known.
     pub fn devices_for(&self, node: &str) -> Option<Vec<&FenceDevice<'c>>> {
-        let is_started = |at: &usize| !self.usable.stopped.contains(at);
-        if self.usable.unknown.iter().any(is_started) {
-            return None;
-        }
-        let found = self.usable.against(node).filter(is_started);
-        Some(self.devices_at(found.collect()))
+        Some(self.devices_at(self.usable.started_against(node)?.collect()))
+    }
+
+    /// Whether [`Cluster::devices_for`] has any.
+    pub fn has_device_for(&self, node: &str) -> Option<bool> {
+        Some(self.usable.started_against(node)?.next().is_some())
     }
 
     /// The devices that can fence this node or might, those that are told to stay stopped included.
@@ -102,11 +109,13 @@ impl<'c> Cluster<'c> {
         self.usable.by_id.get(id).copied()
     }
 
-    /// The place of this very device among all devices; none for a copy, and for one whose id another has too.
+    /// The place of this very device among all devices; none for a copy.
     pub(super) fn place_of_device(&self, device: &FenceDevice<'c>) -> Option<usize> {
-        let at = self.device_at(device.id())?;
-        let known = self.devices.get(at)?;
-        std::ptr::eq(known, device).then_some(at)
+        let offset = std::ptr::from_ref(device)
+            .addr()
+            .checked_sub(self.devices.as_ptr().addr())?;
+        let at = offset / size_of::<FenceDevice<'_>>();
+        std::ptr::eq(self.devices.get(at)?, device).then_some(at)
     }
 
     /// [`FenceDevice::can_fence`], without a look at every target of the device.

@@ -1,8 +1,7 @@
 //! `acl-permission-overridden`: an ACL role allows and denies access to the same element
 
-use std::collections::HashMap;
-
 use cib_model::{AclPermission, Attr};
+use foldhash::HashMap;
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

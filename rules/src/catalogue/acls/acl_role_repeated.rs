@@ -1,8 +1,7 @@
 //! `acl-role-repeated`: a user or group has the same ACL role twice
 
-use std::collections::HashMap;
-
 use cib_model::Attr;
+use foldhash::{HashMap, HashMapExt as _};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

@@ -1,8 +1,7 @@
 //! `acl-role-unused`: an ACL role is not assigned to any user or group
 
-use std::collections::HashSet;
-
 use cib_model::Attr;
+use foldhash::HashSet;
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

@@ -1,8 +1,7 @@
 //! `acl-user-without-role`: a user or group in the ACLs has no permissions
 
-use std::collections::HashMap;
-
 use cib_model::AclRole;
+use foldhash::{HashMap, HashMapExt as _};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

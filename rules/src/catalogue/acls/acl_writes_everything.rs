@@ -1,8 +1,7 @@
 //! `acl-writes-everything`: an ACL role can write everything, which gives its users root access
 
-use std::collections::{HashMap, HashSet};
-
 use cib_model::{AclPermission, AclRole, Attr, xpath_steps};
+use foldhash::{HashMap, HashMapExt as _, HashSet};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

@@ -1,8 +1,7 @@
 //! `alert-recipient-repeated`: an alert has the same recipient twice
 
-use std::collections::HashMap;
-
 use cib_model::Attr;
+use foldhash::{HashMap, HashMapExt as _};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

@@ -1,8 +1,7 @@
 //! `bundle-control-port-shared`: two programs that listen on the same port of a node
 
-use std::collections::{HashMap, HashSet};
-
 use cib_model::{Cluster, ClusterResource, Score, facts};
+use foldhash::{HashMap, HashMapExt as _, HashSet};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

@@ -1,8 +1,7 @@
 //! `bundle-mapping-reserved`: a mapping that Pacemaker adds itself
 
-use std::collections::HashMap;
-
 use cib_model::{Span, facts};
+use foldhash::{HashMap, HashMapExt as _};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

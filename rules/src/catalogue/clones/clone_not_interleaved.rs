@@ -1,8 +1,7 @@
 //! `clone-not-interleaved`: instances that wait for those on all nodes
 
-use std::collections::HashSet;
-
 use cib_model::{Boolean, Change, Order, Scalar as _, Score, Values};
+use foldhash::{HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

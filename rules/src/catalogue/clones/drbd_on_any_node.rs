@@ -1,9 +1,9 @@
 //! `drbd-on-any-node`: a DRBD clone is allowed on more nodes than it has instances
 
 use std::cell::LazyCell;
-use std::collections::HashSet;
 
 use cib_model::{Boolean, Cluster, ClusterNode, Scalar as _};
+use foldhash::HashSet;
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

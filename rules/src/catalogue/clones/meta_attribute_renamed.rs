@@ -1,9 +1,8 @@
 //! `meta-attribute-renamed`: a meta-attribute under its old name
 
-use std::collections::HashMap;
-
 use cib_model::facts::{self, MetaOf};
 use cib_model::{SetKind, Version};
+use foldhash::{HashMap, HashMapExt as _};
 
 use crate::finding::{Finding, shown, shown_holder};
 use crate::fix::{Fix, Safety};

@@ -1,6 +1,6 @@
 //! `two-primaries-under-local-filesystem`: DRBD is promoted on two nodes for a file system that works on one
 
-use std::collections::HashSet;
+use foldhash::{HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

@@ -1,11 +1,10 @@
 //! `colocation-attribute-undefined`: a colocation uses a node attribute that no node has
 
-use std::collections::HashMap;
-
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 use cib_model::{Attr, ClusterNode, Score};
+use foldhash::{HashMap, HashMapExt as _};
 
 pub(crate) const RULE: Rule = Rule {
     id: "colocation-attribute-undefined",

@@ -1,11 +1,10 @@
 //! `colocation-with-itself`: a colocation combines a resource with itself
 
-use std::collections::{HashMap, HashSet};
-
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 use cib_model::{Attr, Colocation, IdRef, Role, Scalar as _, Score};
+use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
 pub(crate) const RULE: Rule = Rule {
     id: "colocation-with-itself",

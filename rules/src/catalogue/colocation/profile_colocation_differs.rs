@@ -1,9 +1,8 @@
 //! `profile-colocation-differs`: a colocation is missing, or not as the profile recommends
 
-use std::collections::{HashMap, HashSet};
-
 use cib_model::facts::{AdvisedConstraint, ConstraintKind};
 use cib_model::{Attr, ClusterResource, Colocation, Integer, Role, Scalar as _};
+use foldhash::{HashMap, HashMapExt as _, HashSet};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::profiles::{Advised, InForce, advisors, pages};

@@ -1,11 +1,10 @@
 //! `resources-apart-outnumber-nodes`: more resources must run apart than the cluster has nodes
 
-use std::collections::{HashMap, HashSet};
-
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 use cib_model::{Attr, Colocation};
+use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
 pub(crate) const RULE: Rule = Rule {
     id: "resources-apart-outnumber-nodes",

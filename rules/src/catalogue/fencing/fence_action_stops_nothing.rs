@@ -55,7 +55,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for (device, setting) in cx.cluster.each_fence_parameter() {
+    for (device, setting) in cluster.fence_parameters_named(|name| name.ends_with("action")) {
         let mut replaced = replaced_by(cluster, device, &setting);
         if replaced.is_empty() {
             continue;

@@ -1,9 +1,8 @@
 //! `fence-board-shared`: a fence device uses one management board for several nodes
 
-use std::collections::{HashMap, HashSet};
-
 use cib_model::facts::{FenceAction, FenceAgent};
 use cib_model::{Cluster, Endpoint, FenceDevice, Target, Targets, host_name};
+use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

@@ -52,12 +52,9 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for (device, setting) in cx.cluster.each_fence_parameter() {
-        let is_map = match setting.name {
-            "pcmk_delay_base" => true,
-            "pcmk_delay_max" => false,
-            _ => continue,
-        };
+    let is_delay = |name: &str| matches!(name, "pcmk_delay_base" | "pcmk_delay_max");
+    for (device, setting) in cluster.fence_parameters_named(is_delay) {
+        let is_map = setting.name == "pcmk_delay_base";
         let text = setting.value.as_str();
         if setting.is_hidden()
             || (is_map && base_delay_is_read(text, cluster.version))

@@ -1,9 +1,9 @@
 //! `fence-device-stops-nothing`: a fence device does not stop its target, but counts as fencing
 
 use std::cell::LazyCell;
-use std::collections::HashSet;
 
 use cib_model::{Cluster, FenceDevice, Weakness};
+use foldhash::HashSet;
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

@@ -61,21 +61,21 @@ fn check(cx: &mut Context<'_>) {
     for (device, target, _) in on_own.filter(|(.., relation)| matches!(relation, OnOwnTarget::Free))
     {
         let (id, name) = (shown(device.id()), shown(target.name));
-        cx.report(
-            Finding::of_device(
-                device,
-                device.span(),
-                format!("the fence device {id} can run on its own target {name}: its monitor then does not test the connection from other nodes"),
-            )
-            .related(target.span, "its only target")
-            .help(format!(
-                "add a location constraint for {id} on {name} with the score -INFINITY"
-            ))
-            .change(Change::Location {
-                resource: device.id().to_owned(),
-                node: target.name.to_owned(),
-                allowed: false,
-            }),
+        let message = format!(
+            "the fence device {id} can run on its own target {name}: its monitor then does not test the connection from other nodes"
         );
+        let finding = Finding::of_device(device, device.span(), message);
+        cx.report_advised(finding, |finding| {
+            finding
+                .related(target.span, "its only target")
+                .help(format!(
+                    "add a location constraint for {id} on {name} with the score -INFINITY"
+                ))
+                .change(Change::Location {
+                    resource: device.id().to_owned(),
+                    node: target.name.to_owned(),
+                    allowed: false,
+                })
+        });
     }
 }

@@ -1,7 +1,7 @@
 //! `fence-device-without-monitor`: a fence device has no recurring monitor
 
 use cib_model::facts::FenceAgent;
-use cib_model::{Change, FenceDevice};
+use cib_model::{Change, Cluster, FenceDevice};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
@@ -57,20 +57,24 @@ fn check(cx: &mut Context<'_>) {
         let message = format!(
             "the fence device {id} has no recurring monitor: Pacemaker does not notice when the device stops working"
         );
-        let mut finding = Finding::of_device(device, device.span(), message)
-            .help("add a recurring monitor to the operations of the device")
-            .change(Change::Monitor {
-                resource: device.id().to_owned(),
-                role: None,
-                interval: "60s".to_owned(),
-                timeout: None,
-            });
-        let operations = cluster.operations(&device.resource);
-        let mut monitors = operations.iter().filter(|it| it.action() == "monitor");
-        if let Some(monitor) = monitors.next() {
-            finding = finding.related(monitor.place.tag, "runs only once");
-        }
-        cx.report(finding);
+        let finding = Finding::of_device(device, device.span(), message);
+        cx.report_advised(finding, |finding| advised(cluster, device, finding));
+    }
+}
+
+fn advised<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, finding: Finding) -> Finding {
+    let finding = finding
+        .help("add a recurring monitor to the operations of the device")
+        .change(Change::Monitor {
+            resource: device.id().to_owned(),
+            role: None,
+            interval: "60s".to_owned(),
+            timeout: None,
+        });
+    let operations = cluster.operations(&device.resource);
+    match operations.iter().find(|it| it.action() == "monitor") {
+        Some(monitor) => finding.related(monitor.place.tag, "runs only once"),
+        None => finding,
     }
 }
 

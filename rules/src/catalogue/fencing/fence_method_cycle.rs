@@ -51,12 +51,11 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for (device, setting) in cx.cluster.each_fence_parameter() {
+    for (device, setting) in cluster.fence_parameters_named(|name| name == "method") {
         // SBD reads the message on the disk, and stops the node in only one way.
         let ignores_method =
             |agent: &FenceAgent| agent.heuristic || agent.through == Some(Through::Disk);
-        let is_cycle = setting.name == "method" && setting.value.as_str() == "cycle";
-        if !is_cycle
+        if setting.value.as_str() != "cycle"
             || !device.agent().starts_with("fence_")
             || device.known.is_some_and(ignores_method)
         {

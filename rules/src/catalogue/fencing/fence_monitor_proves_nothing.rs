@@ -49,13 +49,15 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for (device, setting) in cx.cluster.each_fence_parameter() {
-        let is_monitor = setting.name == "pcmk_monitor_action";
+    for (device, setting) in cx
+        .cluster
+        .fence_parameters_named(|name| name == "pcmk_monitor_action")
+    {
         let action = setting.value.as_str();
         // If no monitor of the agent checks anything, this one is not worse.
         let agent = device.resource.known_agent();
         let is_never_checked = agent.is_some_and(|agent| agent.unmonitored);
-        if !is_monitor || !facts::is_answered_by_agent(action) || is_never_checked {
+        if !facts::is_answered_by_agent(action) || is_never_checked {
             continue;
         }
         let id = shown(device.id());

@@ -1,7 +1,7 @@
 //! `fence-parameter-ignored`: a fence device has a parameter that Pacemaker and its agent ignore
 
 use cib_model::facts::{self, FenceAction};
-use cib_model::{Attr, Cluster, FenceDevice, Setting, Span, Version};
+use cib_model::{Attr, Cluster, FenceDevice, ResolvedPrimitive, Setting, Span, Version};
 
 use crate::finding::{Finding, shown};
 use crate::fix::{Fix, Safety};
@@ -57,7 +57,14 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for (device, setting) in cx.cluster.each_fence_parameter() {
+    let is_ignored = |primitive: &ResolvedPrimitive<'_>, name: &str| {
+        let agent = primitive.agent().map_or("", Attr::as_str);
+        primitive.class() == "stonith" && facts::ignored_fence_parameter(name, agent).is_some()
+    };
+    if !cluster.has_parameter(&is_ignored) {
+        return;
+    }
+    for (device, setting) in cluster.each_fence_parameter() {
         let Some(ignored) = facts::ignored_fence_parameter(setting.name, device.agent()) else {
             continue;
         };

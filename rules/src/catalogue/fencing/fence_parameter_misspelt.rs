@@ -49,16 +49,17 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+/// Whether a name looks like that of a parameter of the fencer, and never was one.
+fn is_misspelt(name: &str) -> bool {
+    facts::looks_like_fence_parameter(name)
+        && !facts::fence_parameters().contains(&name)
+        && facts::retired_fence_parameter(name).is_none()
+}
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for (device, setting) in cx.cluster.each_fence_parameter() {
+    for (device, setting) in cx.cluster.fence_parameters_named(is_misspelt) {
         let written = setting.name;
-        if !facts::looks_like_fence_parameter(written)
-            || facts::fence_parameters().contains(&written)
-            || facts::retired_fence_parameter(written).is_some()
-        {
-            continue;
-        }
         let name = written.to_ascii_lowercase().replace('-', "_");
         let (id, shown_name) = (shown(device.id()), shown(written));
         let message = format!(

@@ -1,9 +1,8 @@
 //! `fence-plug-shared`: two nodes have the same plug
 
-use std::collections::HashMap;
-
 use cib_model::facts::{FenceAgent, Through};
 use cib_model::{Cluster, FenceDevice, Plug, host_name};
+use foldhash::{HashMap, HashMapExt as _};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

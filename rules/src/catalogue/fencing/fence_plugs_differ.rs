@@ -1,8 +1,7 @@
 //! `fence-plugs-differ`: two fence devices name different domains for one node
 
-use std::collections::HashMap;
-
 use cib_model::Plug;
+use foldhash::{HashMap, HashMapExt as _};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
@@ -58,8 +57,8 @@ fn check(cx: &mut Context<'_>) {
     // The plugs of each node at each hypervisor, with their devices.
     let mut seen: HashMap<_, Vec<(Plug<'_>, &str)>> = HashMap::new();
     for device in cluster.fence_devices() {
-        let is_libvirt = device.known.is_some_and(|agent| agent.libvirt);
-        let Some(endpoint) = cluster.endpoint(device).filter(|_| is_libvirt) else {
+        let libvirt = device.known.filter(|agent| agent.libvirt);
+        let Some(endpoint) = libvirt.and_then(|_| cluster.endpoint(device)) else {
             continue;
         };
         // Only the host knows the name for a UUID or a number.

@@ -1,6 +1,6 @@
 //! `fence-target-not-in-hostlist`: a fence device has a target that is not in its `hostlist`
 
-use std::collections::HashSet;
+use foldhash::HashSet;
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

@@ -1,8 +1,7 @@
 //! `fence-target-unknown`: a target of a fence device is not a cluster node
 
-use std::collections::HashSet;
-
 use cib_model::{Change, Cluster, FenceDevice, HostEntry, Span, Values, nearest};
+use foldhash::HashSet;
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

@@ -74,13 +74,14 @@ fn check(cx: &mut Context<'_>) {
 
 /// A finding if the waits of the agent add up to more than its timeout.
 fn slow_action<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
-    let told = cluster.told_everywhere(device)?;
-    let limit = told.timeout?;
     let delay = cluster.agent_seconds(device, "delay");
     let wait = cluster.agent_seconds(device, "power_wait");
     let timeout = cluster
         .agent_seconds(device, "power_timeout")
         .filter(|_| cluster.agent_limits_itself(device));
+    delay.or(wait).or(timeout)?;
+    let told = cluster.told_everywhere(device)?;
+    let limit = told.timeout?;
     let method = cluster.device_parameter(device, "method");
     let cycles = method.is_some_and(|method| method.value.as_str() == "cycle");
     let switches = if told.action == "reboot" && !cycles {

@@ -49,8 +49,11 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for (device, setting) in cx.cluster.each_fence_parameter() {
-        if setting.name != "pcmk_host_check" || setting.is_hidden() {
+    for (device, setting) in cx
+        .cluster
+        .fence_parameters_named(|name| name == "pcmk_host_check")
+    {
+        if setting.is_hidden() {
             continue;
         }
         let text = setting.value.as_str();

@@ -60,8 +60,11 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for (device, setting) in cx.cluster.each_fence_parameter() {
-        if setting.name != "pcmk_host_list" || setting.is_hidden() {
+    for (device, setting) in cx
+        .cluster
+        .fence_parameters_named(|name| name == "pcmk_host_list")
+    {
+        if setting.is_hidden() {
             continue;
         }
         let text = setting.value.as_str();
@@ -104,11 +107,12 @@ fn check(cx: &mut Context<'_>) {
 
 /// Whether Pacemaker reads every word of the list whole, as in nearly all lists.
 fn is_plain(text: &str) -> bool {
-    let is_name = |word: &str| {
-        word.chars().all(is_host_list_character)
-            && !["on", "off"].iter().any(|it| word.eq_ignore_ascii_case(it))
-    };
-    text.split(' ').all(is_name) && !spoils_its_line(text)
+    let is_skipped =
+        |word: &[u8]| word.eq_ignore_ascii_case(b"on") || word.eq_ignore_ascii_case(b"off");
+    text.bytes()
+        .all(|byte| byte == b' ' || is_host_list_character(byte.into()))
+        && !text.as_bytes().split(|byte| *byte == b' ').any(is_skipped)
+        && !spoils_its_line(text)
 }
 
 fn spoils_its_line(text: &str) -> bool {

@@ -52,8 +52,11 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for (device, setting) in cx.cluster.each_fence_parameter() {
-        if setting.name != "pcmk_host_map" || setting.is_hidden() {
+    for (device, setting) in cx
+        .cluster
+        .fence_parameters_named(|name| name == "pcmk_host_map")
+    {
+        if setting.is_hidden() {
             continue;
         }
         let (text, id) = (setting.value.as_str(), shown(device.id()));

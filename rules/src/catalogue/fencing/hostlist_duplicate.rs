@@ -1,6 +1,6 @@
 //! `hostlist-duplicate`: a `hostlist` names a host twice
 
-use std::collections::HashMap;
+use foldhash::{HashMap, HashMapExt as _};
 
 use crate::finding::{Finding, shown};
 use crate::fix::{Fix, Safety};

@@ -66,17 +66,11 @@ fn check(cx: &mut Context<'_>) {
         if needs_none || cluster.is_fenced_by_watchdog(node) {
             continue;
         }
-        let has_levels = cluster
-            .levels_for(node)
-            .is_none_or(|levels| !levels.is_empty());
-        let finding = if has_levels {
-            without_level(cluster, node)
-        } else {
-            without_device(cluster, node, &mut suggestions)
-        };
-        if let Some(finding) = finding {
-            cx.report(finding);
-        }
+        cx.report_if(match cluster.levels_for(node).as_deref() {
+            Some([]) => without_device(cluster, node, &mut suggestions),
+            Some(levels) if cluster.has_failing_level(node, levels) => without_level(cluster, node),
+            _ => None,
+        });
     }
 }
 
@@ -86,7 +80,7 @@ fn without_device(
     node: &ClusterNode<'_>,
     suggestions: &mut Suggestions,
 ) -> Option<Finding> {
-    if !cluster.devices_for(&node.name)?.is_empty() {
+    if cluster.has_device_for(&node.name)? {
         return None;
     }
     let name = shown(&node.name);

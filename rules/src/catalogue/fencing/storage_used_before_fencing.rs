@@ -1,8 +1,7 @@
 //! `storage-used-before-fencing`: storage may start before a lost node is fenced
 
-use std::collections::HashSet;
-
 use cib_model::{ResolvedPrimitive, facts};
+use foldhash::{HashSet, HashSetExt as _};
 
 use crate::alone::is_alone;
 use crate::finding::{Finding, Subject, shown};

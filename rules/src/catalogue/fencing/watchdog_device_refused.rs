@@ -62,6 +62,9 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for device in cluster.fence_devices() {
         let (id, is_watchdog) = (device.id(), device.agent() == "fence_watchdog");
+        if !is_watchdog && id != ID {
+            continue;
+        }
         let shown_id = shown(id);
         let (message, help) = if is_watchdog && id != ID {
             (

@@ -52,6 +52,10 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
+    let mut agents = cluster.fence_devices().iter().filter_map(|it| it.known);
+    if !agents.any(|agent| agent.through == Some(Through::Switch)) {
+        return;
+    }
     for level in cluster.cib.fencing_levels() {
         let through = |name: &str| cluster.fence_device(name)?.known?.through;
         let names: Vec<_> = level.device_names().collect();

@@ -1,9 +1,8 @@
 //! `fencing-level-device-spent`: a fencing level needs a device that an earlier level has already used
 
-use std::collections::{HashMap, HashSet};
-
 use cib_model::facts::FenceAction;
 use cib_model::{Attr, Cluster, ClusterNode, FencingLevel, Span, StepDevice};
+use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
@@ -62,6 +61,14 @@ fn check(cx: &mut Context<'_>) {
     let Some(action) = cluster.fencing_action() else {
         return;
     };
+    let mut indices = cluster
+        .cib
+        .fencing_levels()
+        .filter_map(FencingLevel::valid_index);
+    let first = indices.next();
+    if indices.all(|index| Some(index) == first) {
+        return;
+    }
     let mut seen = HashSet::new();
     let nodes = cluster.nodes().unwrap_or_default().iter();
     let has_later_level =

@@ -51,6 +51,10 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
+    let mut agents = cluster.fence_devices().iter().filter_map(|it| it.known);
+    if !agents.any(|agent| agent.heuristic) {
+        return;
+    }
     for level in cluster.cib.fencing_levels() {
         let agent = |name: &str| cluster.fence_device(name).and_then(|device| device.known);
         let devices: Vec<_> = level

@@ -1,8 +1,7 @@
 //! `fencing-level-replaced`: two fencing levels of one target have the same index
 
-use std::collections::HashMap;
-
 use cib_model::{Attr, FencingLevel};
+use foldhash::HashMap;
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
@@ -44,15 +43,16 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     // Levels of one target share the same list in the view.
     let at = |level| {
-        Some((
-            cluster.levels_like(level).as_ptr(),
-            FencingLevel::valid_index(level)?,
-        ))
+        let alike = Some(cluster.levels_like(level)).filter(|alike| alike.len() > 1)?;
+        Some((alike.as_ptr(), FencingLevel::valid_index(level)?))
     };
     let levels = cluster.cib.fencing_levels();
     let last: HashMap<_, _> = levels
         .filter_map(|level| Some((at(level)?, level)))
         .collect();
+    if last.is_empty() {
+        return;
+    }
     for level in cluster.cib.fencing_levels() {
         let (Some(at), Some(index)) = (at(level), &level.index) else {
             continue;

@@ -1,9 +1,9 @@
 //! `fencing-level-unknown-device`: a fencing level needs a device that does not exist
 
 use std::cell::LazyCell;
-use std::collections::HashSet;
 
 use cib_model::{Attr, FenceDevice, ResolvedPrimitive, WATCHDOG, nearest};
+use foldhash::HashSet;
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

@@ -52,12 +52,16 @@ fn check(cx: &mut Context<'_>) {
     };
     let mut suggestions = Suggestions::new();
     for level in cluster.cib.fencing_levels() {
+        let meant = cluster.meant_by(level);
+        if meant.as_ref().is_some_and(|nodes| !nodes.is_empty()) {
+            continue;
+        }
         let Some((place, words)) = target(level) else {
             continue;
         };
         let id = level.id.as_ref().map_or("", Attr::as_str);
-        let message = match cluster.meant_by(level) {
-            Some(nodes) if nodes.is_empty() => {
+        let message = match meant {
+            Some(_) => {
                 format!("the fencing level {} is never used: {words}", shown(id))
             }
             None if !is_balanced(place.as_str()) => format!(
@@ -65,7 +69,7 @@ fn check(cx: &mut Context<'_>) {
                 shown(id),
                 shown(place.as_str())
             ),
-            _ => continue,
+            None => continue,
         };
         let subject = Subject::new("fencing-level", id);
         let names = nodes.iter().map(|node| node.name.as_ref());

@@ -1,8 +1,7 @@
 //! `group-apart`: a group without the properties of a group
 
-use std::collections::HashSet;
-
 use cib_model::{Boolean, ResourceElement, Scalar as _, Version};
+use foldhash::{HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

@@ -1,10 +1,9 @@
 //! `constraint-on-group-member`: a constraint names a group member instead of the group
 
-use std::collections::HashSet;
-
 use cib_model::{
     Apart, Attr, Cluster, ClusterResource, ColocationConflict, Location, Rule as Conditions,
 };
+use foldhash::{HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

@@ -1,12 +1,12 @@
 //! `constraint-repeated`: a constraint repeats another one
 
-use std::collections::HashMap;
 use std::collections::hash_map::Entry;
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 use cib_model::{Attr, Colocation, Id, Location, Role, Score, Span, facts};
+use foldhash::{HashMap, HashMapExt as _};
 
 pub(crate) const RULE: Rule = Rule {
     id: "constraint-repeated",

@@ -1,11 +1,10 @@
 //! `constraint-role-never-held`: a constraint applies to a role that the resource never has
 
-use std::collections::HashSet;
-
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 use cib_model::{Attr, Cluster, IdRef, Role, Scalar as _, Span, Ticket};
+use foldhash::{HashSet, HashSetExt as _};
 
 pub(crate) const RULE: Rule = Rule {
     id: "constraint-role-never-held",

@@ -1,11 +1,10 @@
 //! `location-contradicted`: a constraint bans a resource from the node that another one prefers
 
-use std::collections::HashMap;
-
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 use cib_model::{Attr, Location, Role, Score};
+use foldhash::{HashMap, HashMapExt as _};
 
 pub(crate) const RULE: Rule = Rule {
     id: "location-contradicted",
@@ -48,6 +47,11 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
+    let mut locations = cx.cluster.cib.locations();
+    let is_must = |score: &Attr<'_, Score>| score.get() == Ok(Score::INFINITY);
+    if !locations.any(|it| it.score.as_ref().is_some_and(is_must)) {
+        return;
+    }
     let mut bans: HashMap<(&str, String, bool), &Location<'_>> = HashMap::new();
     for location in cx.cluster.cib.locations() {
         if let Some((key, Score::MINUS_INFINITY)) = key(location) {

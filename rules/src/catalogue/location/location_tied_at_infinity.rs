@@ -1,11 +1,10 @@
 //! `location-tied-at-infinity`: a resource prefers two nodes with INFINITY
 
-use std::collections::{HashMap, HashSet};
-
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 use cib_model::{Attr, Location, ResourceElement, Score};
+use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
 pub(crate) const RULE: Rule = Rule {
     id: "location-tied-at-infinity",

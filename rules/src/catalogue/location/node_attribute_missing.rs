@@ -1,10 +1,9 @@
 //! `node-attribute-missing`: a resource runs nowhere, because no node has the attribute that its rule asks for
 
-use std::collections::HashSet;
-
 use cib_model::{
     Attr, Cluster, ClusterNode, Condition, Expression, Location, NodeKind, Rule as NodeRule, Score,
 };
+use foldhash::{HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

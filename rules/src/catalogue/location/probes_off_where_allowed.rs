@@ -3,9 +3,9 @@
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
-use std::collections::HashSet;
 
 use cib_model::{Attr, Location};
+use foldhash::HashSet;
 
 pub(crate) const RULE: Rule = Rule {
     id: "probes-off-where-allowed",

@@ -1,9 +1,8 @@
 //! `profile-location-differs`: a location constraint differs from the recommendation of the profile
 
-use std::collections::HashSet;
-
 use cib_model::facts::ConstraintKind;
 use cib_model::{Attr, ClusterResource, Integer, Location, Rule as Condition, Scalar as _};
+use foldhash::HashSet;
 
 use crate::finding::{Finding, Subject, shown};
 use crate::profiles::{Advised, advisors, pages};

@@ -1,11 +1,10 @@
 //! `score-attribute-without-score`: `score-attribute` has no valid score on some nodes
 
-use std::collections::HashSet;
-
 use crate::finding::{Finding, Subject, shown, shown_of};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 use cib_model::{Attr, NodeKind, Scalar as _, Score, Setting, Span, Version};
+use foldhash::{HashSet, HashSetExt as _};
 
 pub(crate) const RULE: Rule = Rule {
     id: "score-attribute-without-score",

@@ -1,6 +1,6 @@
 //! `capacity-unused`: a capacity that no resource needs
 
-use std::collections::HashSet;
+use foldhash::HashSet;
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

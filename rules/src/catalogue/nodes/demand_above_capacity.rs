@@ -1,8 +1,7 @@
 //! `demand-above-capacity`: a resource that fits on no node
 
-use std::collections::{HashMap, HashSet};
-
 use cib_model::{Amount, Boolean, Cluster, ClusterResource, ResourceElement, Scalar as _, Setting};
+use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, Subject, shown, shown_of};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

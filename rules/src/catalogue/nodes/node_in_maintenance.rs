@@ -1,8 +1,7 @@
 //! `node-in-maintenance`: a node in maintenance mode
 
-use std::collections::HashSet;
-
 use cib_model::{Boolean, Scalar as _, Setting};
+use foldhash::{HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::fix::Safety;

@@ -1,8 +1,7 @@
 //! `node-in-standby`: a node that runs no resources
 
-use std::collections::HashSet;
-
 use cib_model::{Boolean, Scalar as _, Setting};
+use foldhash::{HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::fix::Safety;

@@ -1,6 +1,8 @@
 //! `node-name-repeated`: two nodes with the same name
 
-use std::collections::HashMap;
+use std::borrow::Cow;
+
+use foldhash::{HashMap, HashMapExt as _};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
@@ -56,7 +58,7 @@ fn check(cx: &mut Context<'_>) {
         .nodes()
         .filter_map(|node| node.uname.as_ref())
     {
-        let Some(first) = known.insert(name.as_str().to_lowercase(), name) else {
+        let Some(first) = known.insert(in_lower_case(name.as_str()), name) else {
             continue;
         };
         let same = if first.as_str() == name.as_str() {
@@ -73,6 +75,17 @@ fn check(cx: &mut Context<'_>) {
                 .related(first.span(), "the other node")
                 .help("remove the entry whose `id` is not the node id from corosync"),
         );
-        known.insert(first.as_str().to_lowercase(), first);
+        known.insert(in_lower_case(first.as_str()), first);
+    }
+}
+
+fn in_lower_case(name: &str) -> Cow<'_, str> {
+    if name
+        .bytes()
+        .any(|byte| byte.is_ascii_uppercase() || !byte.is_ascii())
+    {
+        name.to_lowercase().into()
+    } else {
+        name.into()
     }
 }

@@ -1,8 +1,7 @@
 //! `default-timeout-below-advised`: a default timeout that is shorter than the agent recommends
 
-use std::collections::HashSet;
-
 use cib_model::{Change, Cluster, ClusterResource, Duration, ResolvedPrimitive, Values};
+use foldhash::{HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

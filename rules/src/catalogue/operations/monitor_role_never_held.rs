@@ -1,8 +1,7 @@
 //! `monitor-role-never-held`: a monitor for a role that the resource never has
 
-use std::collections::HashMap;
-
 use cib_model::{Attr, Cluster, Duration, Operation, ResolvedPrimitive, Role};
+use foldhash::{HashMap, HashMapExt as _};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

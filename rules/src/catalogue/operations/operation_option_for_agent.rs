@@ -1,12 +1,12 @@
 //! `operation-option-for-agent`: an option of an operation among the parameters for the agent
 
 use std::cell::LazyCell;
-use std::collections::HashMap;
 
 use cib_model::{
     Attr, AttributeSet, Cluster, HeldSet, Holder, NvPair, Operation, SetKind, Upgrade, Version,
     facts,
 };
+use foldhash::{HashMap, HashMapExt as _};
 
 use crate::finding::{Finding, shown, shown_holder};
 use crate::fix::{Fix, Safety};

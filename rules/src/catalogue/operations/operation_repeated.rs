@@ -1,8 +1,9 @@
 //! `operation-repeated`: two operations that Pacemaker cannot distinguish
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::BTreeMap;
 
 use cib_model::{Attr, Change, Duration, Operation, ResolvedPrimitive, Span};
+use foldhash::{HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

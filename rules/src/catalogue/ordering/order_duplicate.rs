@@ -1,8 +1,7 @@
 //! `order-duplicate`: two order constraints order the same actions
 
-use std::collections::HashMap;
-
 use cib_model::{Attr, Change, OrderKind, Ordering};
+use foldhash::{HashMap, HashMapExt as _};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

@@ -1,9 +1,8 @@
 //! `profile-order-differs`: an order constraint is missing, or not as the profile recommends
 
-use std::collections::HashSet;
-
 use cib_model::facts::ConstraintKind;
 use cib_model::{Attr, Boolean, ClusterResource, Order, Scalar as _};
+use foldhash::HashSet;
 
 use crate::finding::{Finding, Subject, shown};
 use crate::profiles::{Advised, advisors, pages};

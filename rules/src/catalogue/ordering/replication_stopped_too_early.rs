@@ -1,8 +1,7 @@
 //! `replication-stopped-too-early`: SAP enqueue replication stops before the central services have read its locks
 
-use std::collections::HashSet;
-
 use cib_model::{Attr, Cluster, ClusterResource, OrderAction, OrderedAction, Ordering, SapRole};
+use foldhash::HashSet;
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

@@ -1,8 +1,7 @@
 //! `agent-misspelt`: an unknown agent whose name is similar to a known one
 
-use std::collections::HashSet;
-
 use cib_model::{AgentMeant, Attr, ResolvedPrimitive};
+use foldhash::{HashSet, HashSetExt as _};
 
 use crate::agents::{self, Used};
 use crate::finding::{Finding, shown};

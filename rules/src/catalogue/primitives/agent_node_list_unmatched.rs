@@ -52,6 +52,9 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
+    if !cluster.has_agent(&|it| facts::node_list(&it.agent_name()).is_some()) {
+        return;
+    }
     for primitive in cluster.primitives() {
         // A container has a node name of its own.
         let is_bundled = matches!(primitive.container, Some(Resource::Bundle(_)));

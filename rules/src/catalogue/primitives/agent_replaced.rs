@@ -48,6 +48,10 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
+    let is_former = |it: &ResolvedPrimitive<'_>| facts::former_agent(&it.agent_name()).is_some();
+    if !cx.cluster.has_agent(&is_former) {
+        return;
+    }
     for primitive in cx.cluster.primitives() {
         cx.report_if(finding(cx.cluster, cx.upgrade, primitive));
     }

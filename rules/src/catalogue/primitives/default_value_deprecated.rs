@@ -1,8 +1,7 @@
 //! `default-value-deprecated`: a deprecated value that means "not set"
 
-use std::collections::HashMap;
-
 use cib_model::{SetKind, Version, facts};
+use foldhash::{HashMap, HashMapExt as _};
 
 use crate::finding::{Finding, shown, shown_holder};
 use crate::fix::Safety;

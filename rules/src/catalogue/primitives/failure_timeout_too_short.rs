@@ -1,8 +1,7 @@
 //! `failure-timeout-too-short`: failures that expire before Pacemaker reacts to them
 
-use std::collections::HashSet;
-
 use cib_model::{Attr, Change, Duration, Scalar as _, Values};
+use foldhash::{HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

@@ -1,8 +1,7 @@
 //! `failure-timeout-with-block`: a failure timeout without effect, because failures block the resource
 
-use std::collections::HashSet;
-
 use cib_model::{Attr, Duration, Scalar as _};
+use foldhash::{HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

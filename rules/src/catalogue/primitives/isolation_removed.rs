@@ -1,9 +1,9 @@
 //! `isolation-removed`: a resource in a container of Pacemaker 1.1
 
 use std::cell::LazyCell;
-use std::collections::HashSet;
 
 use cib_model::{Attr, SetKind, Version, facts};
+use foldhash::HashSet;
 
 use crate::finding::{Finding, shown, shown_holder};
 use crate::fix::Safety;

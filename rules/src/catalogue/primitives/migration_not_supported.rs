@@ -1,8 +1,7 @@
 //! `migration-not-supported`: live migration with an agent that does not support it
 
-use std::collections::HashSet;
-
 use cib_model::{Change, Values};
+use foldhash::{HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

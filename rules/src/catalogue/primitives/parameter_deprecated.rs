@@ -1,10 +1,9 @@
 //! `parameter-deprecated`: a parameter with an old name
 
-use std::collections::HashSet;
-
 use cib_model::{
     AgentParameter, Attr, Cluster, KnownParameter, ResolvedPrimitive, Setting, Version, facts,
 };
+use foldhash::{HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::fix::{Fix, Safety};

@@ -1,8 +1,7 @@
 //! `parameter-empty`: a parameter with an empty value
 
-use std::collections::HashSet;
-
 use cib_model::{Attr, Cluster, NvPair, SetKind, Setting};
+use foldhash::{HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, shown, shown_holder};
 use crate::fix::Safety;

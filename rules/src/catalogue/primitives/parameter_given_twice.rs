@@ -1,8 +1,7 @@
 //! `parameter-given-twice`: one parameter under two names
 
-use std::collections::HashSet;
-
 use cib_model::{Attr, KnownParameter, Setting};
+use foldhash::{HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::fix::Safety;

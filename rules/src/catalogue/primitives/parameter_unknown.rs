@@ -1,10 +1,12 @@
 //! `parameter-unknown`: a parameter that the agent does not know
 
-use std::collections::{BTreeMap, HashSet};
+use std::cell::OnceCell;
+use std::collections::BTreeMap;
 
 use cib_model::{
     Agent, Attr, Change, Cluster, GivenParameter, ResolvedPrimitive, Setting, Values, facts,
 };
+use foldhash::HashSet;
 
 use crate::finding::{Finding, Subject, in_command, shown};
 use crate::fix::{Fix, Safety};
@@ -53,82 +55,154 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-fn check(cx: &mut Context<'_>) {
-    let cluster = cx.cluster;
-    // What the one unknown parameter of a resource stands for, by the place of the resource.
-    let mut stand_ins = BTreeMap::new();
-    let mut valid_names = ValidNames::default();
-    let is_unread = |primitive: &ResolvedPrimitive<'_>, setting: Setting<'_>| {
-        let name = setting.name;
-        primitive.reads(name) == Some(false) && !parameters::has_own_rule(primitive, name)
-    };
-    for given in &cluster.given_parameters_where(is_unread) {
-        let name = given.setting.name;
-        let is_read = |to: &&ResolvedPrimitive<'_>| !is_unread(to, given.setting);
-        if name.is_empty() || given.to.len() > 1 && given.to.iter().any(is_read) {
-            continue;
-        }
-        let Some(first) = given.to.first() else {
-            continue;
-        };
-        if !cx.is_parameter_in_rules(name) {
-            let place = first.primitive.place.whole;
-            let stand_in = stand_ins
-                .entry(place)
-                .or_insert_with(|| parameters::in_its_place(cx, first));
-            let stand_in = stand_in.filter(|(unknown, _)| *unknown == name);
-            let stands_for = stand_in.map(|(_, missing)| missing);
-            cx.report_if(finding(cluster, given, stands_for, &mut valid_names));
-        }
+/// What is the same for all unknown parameters of one primitive.
+struct OfPrimitive<'c> {
+    /// Its one unknown parameter, and the missing one that this stands for.
+    stand_in: Option<(&'c str, &'c str)>,
+    lacks_parameter: bool,
+    /// What is said of a parameter that it alone has.
+    words: String,
+}
+
+/// An unknown parameter, and what was probably meant.
+struct Unknown<'g, 'v, 'c> {
+    given: &'g GivenParameter<'v, 'c>,
+    agent: &'v Agent,
+    /// The missing parameter that it stands for.
+    stands_for: Option<&'c str>,
+    slip: OnceCell<Option<&'v str>>,
+}
+
+impl<'v> Unknown<'_, 'v, '_> {
+    /// The parameter of which its name is a slip.
+    fn slip(&self) -> Option<&'v str> {
+        let find = || self.agent.meant_by(self.given.setting.name);
+        *self.slip.get_or_init(find)
+    }
+
+    fn meant(&self) -> Option<&str> {
+        self.slip().or(self.stands_for)
     }
 }
 
-/// `stands_for` is the missing parameter that the unknown one is probably meant to be.
-fn finding<'a>(
-    cluster: &Cluster<'_>,
-    given: &GivenParameter<'a, '_>,
-    stands_for: Option<&str>,
-    valid_names: &mut ValidNames<'a>,
-) -> Option<Finding> {
-    let first = given.to.first()?;
-    let agent = first.known_agent()?;
-    let setting = given.setting;
-    let is_set = |name: &str| given.to.iter().any(|to| is_set(cluster, to, name));
-    let slip = agent.meant_by(setting.name);
-    let meant = slip.or(stands_for);
-    if cluster.version < parameters::OF_KNOWN_AGENTS && meant.is_none() {
-        return None;
+fn check(cx: &mut Context<'_>) {
+    let cluster = cx.cluster;
+    if !cluster.has_parameter(&is_unread) {
+        return;
     }
-    let needed = meant.filter(|meant| {
-        let missing = given.to.iter().map(|to| cluster.missing_parameters(to));
+    // By the places of the primitives.
+    let mut primitives = BTreeMap::new();
+    let mut valid_names = ValidNames::default();
+    for given in &cluster.given_parameters_where(|to, setting| is_unread(to, setting.name)) {
+        let name = given.setting.name;
+        let is_shared = given.to.len() > 1;
+        if name.is_empty()
+            || is_shared && !given.to.iter().all(|to| is_unread(to, name))
+            || cx.is_parameter_in_rules(name)
+        {
+            continue;
+        }
+        let Some((first, agent)) = given
+            .to
+            .first()
+            .and_then(|it| Some((*it, it.known_agent()?)))
+        else {
+            continue;
+        };
+        let of_first = primitives.entry(first.primitive.place.whole);
+        let of_first = of_first.or_insert_with(|| OfPrimitive {
+            stand_in: parameters::in_its_place(cx, first),
+            lacks_parameter: !cluster.missing_parameters(first).is_empty(),
+            words: words(&[first]),
+        });
+        let stand_in = of_first.stand_in.filter(|(unknown, _)| *unknown == name);
+        let unknown = Unknown {
+            given,
+            agent,
+            stands_for: stand_in.map(|(_, missing)| missing),
+            slip: OnceCell::new(),
+        };
+        if cluster.version < parameters::OF_KNOWN_AGENTS && unknown.meant().is_none() {
+            continue;
+        }
+        let needed = (is_shared || of_first.lacks_parameter).then(|| needed(cluster, &unknown));
+        let finding = if is_shared {
+            finding(given, first, &words(&given.to), needed.flatten())
+        } else {
+            finding(given, first, &of_first.words, needed.flatten())
+        };
+        cx.report_advised(finding, |finding| {
+            advised(cluster, &unknown, finding, &mut valid_names)
+        });
+    }
+}
+
+fn is_unread(primitive: &ResolvedPrimitive<'_>, name: &str) -> bool {
+    primitive.reads(name) == Some(false) && !parameters::has_own_rule(primitive, name)
+}
+
+/// The parameter that was meant, if an agent requires it and it is missing.
+fn needed<'u, 'c>(cluster: &Cluster<'c>, unknown: &'u Unknown<'_, '_, 'c>) -> Option<&'u str> {
+    unknown.meant().filter(|meant| {
+        let missing = unknown
+            .given
+            .to
+            .iter()
+            .map(|to| cluster.missing_parameters(to));
         missing.flatten().flatten().any(|name| name == *meant)
-    });
+    })
+}
+
+/// What stands behind the name in the message.
+fn words(users: &[&ResolvedPrimitive<'_>]) -> String {
+    let (users, agents) = (shown_users(users), shown_agents(users));
+    format!(" of {users} is not a parameter of {agents}")
+}
+
+fn finding(
+    given: &GivenParameter<'_, '_>,
+    first: &ResolvedPrimitive<'_>,
+    words: &str,
+    needed: Option<&str>,
+) -> Finding {
     let (effect, what, severity) = match needed {
         Some(needed) => (", which requires ", shown(needed), Severity::Error),
         None => (": it has no effect", String::new(), Severity::Warning),
     };
-    let it = shown(setting.name);
-    let (users, agents) = (shown_users(&given.to), shown_agents(&given.to));
-    let message = format!("{it} of {users} is not a parameter of {agents}{effect}{what}");
-    let help = correction(setting.name, &it, meant, meant.is_some_and(is_set));
-    let help = help.unwrap_or_else(|| ["remove ", &it, ": ", valid_names.of(agent)].concat());
+    let setting = given.setting;
+    let message = [&shown(setting.name), words, effect, &what].concat();
     let place = setting.pair.name.as_ref();
     let span = place.map_or(setting.pair.place.tag, Attr::span);
-    let finding = Finding::new(Subject::new("primitive", first.id()), span, message)
-        .severity(severity)
-        .help(help);
-    let Some((place, meant)) = place.zip(slip.filter(|slip| !is_set(slip))) else {
-        return Some(match given.to.as_slice() {
+    Finding::new(Subject::new("primitive", first.id()), span, message).severity(severity)
+}
+
+fn advised<'v, 'c>(
+    cluster: &Cluster<'c>,
+    unknown: &Unknown<'_, 'v, 'c>,
+    finding: Finding,
+    valid_names: &mut ValidNames<'v>,
+) -> Finding {
+    let (given, meant) = (unknown.given, unknown.meant());
+    let setting = given.setting;
+    let is_set = |name: &str| given.to.iter().any(|to| is_set(cluster, to, name));
+    let it = shown(setting.name);
+    let help = correction(setting.name, &it, meant, meant.is_some_and(is_set));
+    let help =
+        help.unwrap_or_else(|| ["remove ", &it, ": ", valid_names.of(unknown.agent)].concat());
+    let finding = finding.help(help);
+    let slip = unknown.slip().filter(|slip| !is_set(slip));
+    let Some((place, meant)) = setting.pair.name.as_ref().zip(slip) else {
+        return match given.to.as_slice() {
             [only] => changes(only.id(), &setting)
                 .into_iter()
                 .fold(finding, Finding::change),
             _ => finding,
-        });
+        };
     };
     let mut edits = cluster.edits();
     edits.set(place, meant);
-    let title = format!("rename {} to {}", shown(setting.name), shown(meant));
-    Some(finding.fix(Fix::new(Safety::Unsafe, title, edits)))
+    let title = format!("rename {it} to {}", shown(meant));
+    finding.fix(Fix::new(Safety::Unsafe, title, edits))
 }
 
 /// The parameter goes, or to where it belongs.

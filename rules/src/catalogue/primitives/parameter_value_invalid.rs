@@ -1,12 +1,12 @@
 //! `parameter-value-invalid`: a value that the agent does not accept
 
 use std::borrow::Cow;
-use std::collections::HashSet;
 
 use cib_model::{
     Agent, AgentParameter, Cluster, ParameterKind, ReadBoolean, ResolvedPrimitive, Setting, Unfit,
     facts, nearest,
 };
+use foldhash::{HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, Subject, shown, shown_of};
 use crate::fix::{Fix, Safety};
@@ -79,8 +79,11 @@ struct Misfit<'v, 'c> {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let of_resources =
-        cluster.given_parameters_where(|to, setting| misfit(&[to], setting).is_some());
+    let of_resources = if cluster.has_parameter(&may_be_invalid) {
+        cluster.given_parameters_where(|to, setting| misfit(&[to], setting).is_some())
+    } else {
+        Vec::new()
+    };
     let of_resources = of_resources.iter();
     let of_resources = of_resources.filter_map(|given| misfit(&given.to, given.setting));
     let mut found: Vec<_> = of_resources.collect();
@@ -95,6 +98,14 @@ fn check(cx: &mut Context<'_>) {
     for misfit in found {
         cx.report(finding(cluster, &misfit));
     }
+}
+
+/// Whether the agent knows a parameter, and does not take every text for it.
+fn may_be_invalid(primitive: &ResolvedPrimitive<'_>, name: &str) -> bool {
+    let parameter = primitive
+        .known_agent()
+        .and_then(|agent| parameter_of(agent, name));
+    parameter.is_some_and(|it| it.kind != ParameterKind::String)
 }
 
 /// The value, if it is invalid for all agents that get the parameter. The first of them gives the reason.

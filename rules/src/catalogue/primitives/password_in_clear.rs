@@ -1,8 +1,7 @@
 //! `password-in-clear`: a password in clear text
 
-use std::collections::HashMap;
-
 use cib_model::{Cluster, Holder, NvPair, Resource, SetKind, facts};
+use foldhash::{HashMap, HashMapExt as _};
 
 use crate::finding::{Finding, Subject, shown, shown_holder};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

@@ -1,8 +1,7 @@
 //! `resource-stickiness-unset`: a resource that moves back as soon as its preferred node returns
 
-use std::collections::HashMap;
-
 use cib_model::{Change, Cluster, ClusterResource, Location, ResourceElement, Score, Values};
+use foldhash::{HashMap, HashMapExt as _};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

@@ -1,6 +1,6 @@
 //! `resource-without-monitor`: a resource without a recurring monitor
 
-use cib_model::{Attr, Change, Duration, Operation, ResolvedPrimitive, nearest};
+use cib_model::{Attr, Change, Cluster, Duration, Operation, ResolvedPrimitive, nearest};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
@@ -78,22 +78,33 @@ fn check(cx: &mut Context<'_>) {
             shown(resource.id())
         );
         let subject = Subject::new("primitive", resource.id());
-        let agent = resource.known_agent();
-        let interval = agent.and_then(|agent| agent.advised_interval(None, None));
-        let timeout = agent.and_then(|agent| agent.advised_timeout("monitor", None, None));
-        let mut finding = Finding::new(subject, place, message)
-            .help("add a recurring monitor to the operations of the resource")
-            .change(Change::Monitor {
-                resource: resource.id().to_owned(),
-                role: None,
-                interval: interval.unwrap_or(USUAL).to_string(),
-                timeout: timeout.map(|timeout| timeout.to_string()),
-            });
-        let mut operations = cluster.operations(resource).into_iter();
-        if let Some(monitor) = operations.find(|operation| is_monitor(operation)) {
-            finding = finding.related(monitor.place.tag, "does not monitor the running resource");
+        let finding = Finding::new(subject, place, message);
+        cx.report_advised(finding, |finding| advised(cluster, resource, finding));
+    }
+}
+
+fn advised<'c>(
+    cluster: &Cluster<'c>,
+    resource: &ResolvedPrimitive<'c>,
+    finding: Finding,
+) -> Finding {
+    let agent = resource.known_agent();
+    let interval = agent.and_then(|agent| agent.advised_interval(None, None));
+    let timeout = agent.and_then(|agent| agent.advised_timeout("monitor", None, None));
+    let finding = finding
+        .help("add a recurring monitor to the operations of the resource")
+        .change(Change::Monitor {
+            resource: resource.id().to_owned(),
+            role: None,
+            interval: interval.unwrap_or(USUAL).to_string(),
+            timeout: timeout.map(|timeout| timeout.to_string()),
+        });
+    let mut operations = cluster.operations(resource).into_iter();
+    match operations.find(|operation| is_monitor(operation)) {
+        Some(monitor) => {
+            finding.related(monitor.place.tag, "does not monitor the running resource")
         }
-        cx.report(finding);
+        None => finding,
     }
 }
 

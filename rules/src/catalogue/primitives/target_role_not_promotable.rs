@@ -1,8 +1,7 @@
 //! `target-role-not-promotable`: a target role that the resource cannot have
 
-use std::collections::HashSet;
-
 use cib_model::{ResourceElement, Role, Scalar as _};
+use foldhash::{HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

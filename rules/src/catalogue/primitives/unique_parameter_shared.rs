@@ -1,10 +1,10 @@
 //! `unique-parameter-shared`: two resources with the same value of a unique parameter
 
 use std::borrow::Cow;
-use std::collections::HashMap;
 use std::collections::hash_map::Entry;
 
 use cib_model::{Agent, Cluster, ResolvedPrimitive, Setting, Span};
+use foldhash::{HashMap, HashMapExt as _};
 
 use crate::finding::{Finding, Subject, shown, shown_of};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

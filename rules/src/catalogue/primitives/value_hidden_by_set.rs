@@ -1,8 +1,7 @@
 //! `value-hidden-by-set`: a value that another one overrides
 
-use std::collections::HashSet;
-
 use cib_model::{HeldSet, Holder, NvPair, Score, SetKind, Upgrade, Version};
+use foldhash::HashSet;
 
 use crate::finding::{Finding, shown, shown_holder};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

@@ -1,8 +1,7 @@
 //! `guest-ordered-with-contents`: a guest node that is ordered with a resource that may run on it
 
-use std::collections::HashMap;
-
 use cib_model::{Attr, Cluster, Meant, Order, Setting};
+use foldhash::HashMap;
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

@@ -1,8 +1,7 @@
 //! `remote-address-shared`: two remote nodes on one host
 
-use std::collections::HashMap;
-
 use cib_model::{NodeKind, Span};
+use foldhash::{HashMap, HashMapExt as _};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

@@ -1,8 +1,7 @@
 //! `remote-connection-in-constraint`: the connection to a remote node depends on another resource
 
-use std::collections::HashSet;
-
 use cib_model::ClusterResource;
+use foldhash::HashSet;
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

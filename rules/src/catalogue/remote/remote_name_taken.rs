@@ -1,9 +1,9 @@
 //! `remote-name-taken`: a remote node with the name of another node or resource
 
 use std::cell::LazyCell;
-use std::collections::HashMap;
 
 use cib_model::{ClusterResource, Node, Span};
+use foldhash::{HashMap, HashMapExt as _};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

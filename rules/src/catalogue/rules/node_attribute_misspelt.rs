@@ -1,8 +1,7 @@
 //! `node-attribute-misspelt`: a rule misspells a built-in node attribute
 
-use std::collections::HashSet;
-
 use cib_model::{Attr, facts, nearest};
+use foldhash::HashSet;
 
 use crate::finding::{Finding, Subject, shown};
 use crate::fix::{Fix, Safety};

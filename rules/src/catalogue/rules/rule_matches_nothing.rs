@@ -1,11 +1,10 @@
 //! `rule-matches-nothing`: a rule names an agent or operation that the cluster does not have
 
-use std::collections::HashSet;
-
 use cib_model::{
     Attr, Cluster, Condition, Duration, HeldRule, OpExpression, RscExpression, Scalar as _, Span,
     facts, nearest,
 };
+use foldhash::{HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

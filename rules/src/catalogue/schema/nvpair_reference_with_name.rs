@@ -1,9 +1,9 @@
 //! `nvpair-reference-with-name`: an `<nvpair>` that refers to another one and has its own name
 
 use std::cell::LazyCell;
-use std::collections::HashMap;
 
 use cib_model::{Attr, NvPair, Version, facts, is_ncname};
+use foldhash::{HashMap, HashMapExt as _};
 
 use crate::finding::{Finding, shown, shown_holder};
 use crate::fix::{Fix, Safety};

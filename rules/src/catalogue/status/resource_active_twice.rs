@@ -1,8 +1,7 @@
 //! `resource-active-twice`: a resource that is active on several nodes
 
-use std::collections::{HashMap, HashSet};
-
 use cib_model::{History, Membership};
+use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

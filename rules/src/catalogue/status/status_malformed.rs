@@ -1,8 +1,7 @@
 //! `status-malformed`: a status that Pacemaker cannot read
 
-use std::collections::HashSet;
-
 use cib_model::{LrmOperation, LrmResource, NodeStatus, Span, facts};
+use foldhash::{HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

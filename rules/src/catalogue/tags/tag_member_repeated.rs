@@ -1,8 +1,7 @@
 //! `tag-member-repeated`: a tag lists the same id twice, or its own id
 
-use std::collections::HashMap;
-
 use cib_model::Attr;
+use foldhash::{HashMap, HashMapExt as _};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

@@ -1,9 +1,8 @@
 //! `tag-member-unknown`: a tag lists an id that does not exist
 
-use std::collections::{HashMap, HashSet};
-
 use cib_model::schema::Problem;
 use cib_model::{Attr, Cluster, nearest};
+use foldhash::{HashMap, HashSet};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};

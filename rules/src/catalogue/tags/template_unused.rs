@@ -1,8 +1,7 @@
 //! `template-unused`: no resource uses a template
 
-use std::collections::HashSet;
-
 use cib_model::{Attr, Cluster, Id, Template};
+use foldhash::HashSet;
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
