@@ -24,8 +24,9 @@ use cib_tests::grown::{self, Shape};
 use cib_tests::run::Invocation;
 use nix::sys::resource::{UsageWho, getrusage};
 
-/// How often a program runs, and after how much time it runs no more.
+/// How often a program runs at most and at least, and after how much time it runs no more.
 const RUNS: usize = 25;
+const FEWEST_RUNS: usize = 5;
 const ENOUGH: Duration = Duration::from_secs(8);
 /// `crm_verify` takes the square of the size.
 const MOST_FOR_CRM_VERIFY: u64 = 2 << 20;
@@ -125,9 +126,9 @@ fn cost((program, arguments): &Call<'_>) -> Option<Cost> {
 /// The least of several runs of each. They take turns, so that a slow moment of the machine does not change their ratios.
 fn costs(calls: &[Option<Call<'_>>]) -> Vec<Option<Cost>> {
     let mut runs: Vec<Vec<Cost>> = vec![Vec::new(); calls.len()];
-    for _ in 0..RUNS {
+    for run in 0..RUNS {
         for (call, runs) in calls.iter().zip(&mut runs) {
-            if runs.iter().map(|it| it.elapsed).sum::<Duration>() < ENOUGH {
+            if run < FEWEST_RUNS || runs.iter().map(|it| it.elapsed).sum::<Duration>() < ENOUGH {
                 runs.extend(call.as_ref().and_then(cost));
             }
         }
