@@ -3,9 +3,12 @@
 //! These types are a promise to whoever reads the report; they change only by additions. So they are apart from those
 //! that hold a report in memory.
 
+mod indented;
+
 use std::io::{self, Write};
 
 use cib_model::Position;
+use serde::ser::SerializeSeq as _;
 use serde::{Serialize, Serializer};
 
 use super::TOOL;
@@ -13,15 +16,13 @@ use crate::{Counts, FileReport, Location, Report, ReportedFinding, ReportedFix, 
 
 /// Writes the report as JSON, in the shape in which it serialises.
 pub fn json(report: &Report, out: &mut dyn Write) -> io::Result<()> {
-    serde_json::to_writer_pretty(&mut *out, report)?;
-    writeln!(out)
+    indented::write(report, out)
 }
 
 /// Writes what there is to do as [`json`] does, and beside it what is accepted, in `allowed`.
 #[cold]
 pub fn json_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    serde_json::to_writer_pretty(&mut *out, review)?;
-    writeln!(out)
+    indented::write(review, out)
 }
 
 impl Serialize for Review {
@@ -52,7 +53,8 @@ struct JsonReport<'a> {
     schema: u32,
     tool: JsonTool,
     files: Vec<JsonFile<'a>>,
-    findings: Vec<JsonFinding<'a>>,
+    #[serde(serialize_with = "findings")]
+    findings: &'a Report,
     summary: JsonCounts,
     #[serde(skip_serializing_if = "Option::is_none")]
     allowed: Option<Vec<JsonAllowed<'a>>>,
@@ -88,7 +90,8 @@ struct JsonFinding<'a> {
     help: Option<&'a str>,
     subject: JsonSubject<'a>,
     primary: JsonLocation<'a>,
-    related: Vec<JsonLocation<'a>>,
+    #[serde(serialize_with = "locations")]
+    related: &'a [Location],
     url: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     fix: Option<JsonFix<'a>>,
@@ -137,13 +140,23 @@ struct JsonCounts {
     infos: usize,
 }
 
+/// One after the other: a copy of all would take as much memory as the report.
+fn findings<S: Serializer>(report: &Report, serializer: S) -> Result<S::Ok, S::Error> {
+    let mut list = serializer.serialize_seq(Some(report.findings().count()))?;
+    for file in &report.files {
+        for finding in &file.findings {
+            list.serialize_element(&JsonFinding::new(file, finding))?;
+        }
+    }
+    list.end()
+}
+
+fn locations<S: Serializer>(locations: &[Location], serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_seq(locations.iter().map(JsonLocation::new))
+}
+
 impl<'a> JsonReport<'a> {
     fn new(report: &'a Report) -> Self {
-        let findings = report.files.iter().flat_map(|file| {
-            file.findings
-                .iter()
-                .map(|finding| JsonFinding::new(file, finding))
-        });
         Self {
             schema: 1,
             tool: JsonTool {
@@ -151,7 +164,7 @@ impl<'a> JsonReport<'a> {
                 version: TOOL.1,
             },
             files: report.files.iter().map(JsonFile::new).collect(),
-            findings: findings.collect(),
+            findings: report,
             summary: JsonCounts::new(report.counts()),
             allowed: None,
         }
@@ -182,7 +195,7 @@ impl<'a> JsonFinding<'a> {
                 id: &finding.subject.id,
             },
             primary: JsonLocation::new(&finding.primary),
-            related: finding.related.iter().map(JsonLocation::new).collect(),
+            related: &finding.related,
             // The pages of the rules are not on the web yet.
             url: None,
             fix: finding.fix.as_ref().map(JsonFix::new),

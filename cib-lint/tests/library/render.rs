@@ -268,7 +268,10 @@ fn json_is_as_its_schema_says() {
     for (_, report) in reports() {
         let value = json(&report);
         valid(&schema, &value);
-        assert_eq!(serde_json::to_value(&report).unwrap(), value);
+        let mut written = Vec::new();
+        render::json(&report, &mut written).unwrap();
+        let pretty = serde_json::to_string_pretty(&report).unwrap() + "\n";
+        assert_eq!(String::from_utf8(written).unwrap(), pretty);
     }
 }
 
