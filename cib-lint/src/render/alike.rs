@@ -1,73 +1,116 @@
 //! Findings that say the same of different objects: people read one of them, and where the others are.
 
-use std::collections::BTreeMap;
+use std::hash::Hash;
+use std::iter;
+
+use foldhash::HashMap;
+use memchr::memchr_iter;
 
 use crate::{Report, ReportedFinding, advice};
 
-/// So many findings are worth a list of places.
+/// So many findings that differ in one name are worth a list of places.
 const FEWEST: usize = 3;
+/// Nobody reads so many that differ in nothing but names, although a list cannot show all of these.
+const FLOOD: usize = 50;
 
 /// A finding that is shown, and those that say the same.
 pub(super) struct Alike<'r> {
-    pub(super) first: &'r ReportedFinding,
-    /// The file that it is in, by its place in the report.
-    pub(super) home: usize,
-    pub(super) others: Vec<Other<'r>>,
+    pub(super) first: Found<'r>,
+    pub(super) others: Vec<Found<'r>>,
 }
 
-/// Where something is found, too.
-pub(super) struct Other<'r> {
-    /// What the message names instead.
-    pub(super) name: &'r str,
+/// A finding of a report.
+#[derive(Clone, Copy)]
+pub(super) struct Found<'r> {
+    /// The file that it is in, by its place in the report.
     pub(super) home: usize,
     pub(super) finding: &'r ReportedFinding,
 }
 
-/// What findings that say the same have in common: the rule, and the texts around the name of the object.
-type Key<'r> = (&'static str, [&'r str; 2], String);
+impl<'r> Found<'r> {
+    /// The first name that the message has and that of the other has not in its place, else its first name.
+    pub(super) fn name_beside(self, other: Self) -> &'r str {
+        let names = |it: Self| it.finding.message.split('`').skip(1).step_by(2);
+        let mut pairs = names(self).zip(names(other));
+        let differing = pairs.find_map(|(own, other)| (own != other).then_some(own));
+        differing.or(names(self).next()).unwrap_or_default()
+    }
+}
 
 /// The findings of a report in their order, those that say the same as one.
 pub(super) fn alike(report: &Report) -> Vec<Alike<'_>> {
-    let mut groups: Vec<Alike<'_>> = Vec::new();
-    let all = report.files.iter().enumerate();
-    let all = all.flat_map(|(home, file)| file.findings.iter().map(move |it| (home, it)));
-    let all: Vec<_> = all.collect();
-    let mut counts: BTreeMap<Key<'_>, (usize, Option<usize>)> = BTreeMap::new();
-    for (_, finding) in &all {
-        if let Some((_, key)) = key(finding) {
-            counts.entry(key).or_default().0 += 1;
-        }
-    }
-    for (home, finding) in all {
-        let known = key(finding).and_then(|(name, key)| Some((name, counts.get_mut(&key)?)));
-        if let Some((name, (count, shown))) = known
-            && *count >= FEWEST
-        {
-            if let Some(group) = shown.and_then(|at| groups.get_mut(at)) {
-                group.others.push(Other {
-                    name,
-                    home,
-                    finding,
-                });
-                continue;
-            }
-            *shown = Some(groups.len());
-        }
-        groups.push(Alike {
-            first: finding,
-            home,
+    let files = report.files.iter().enumerate();
+    let each = files.flat_map(|(home, file)| {
+        file.findings.iter().map(move |finding| Alike {
+            first: Found { home, finding },
             others: Vec::new(),
-        });
-    }
-    groups
+        })
+    });
+    let groups = joined(each.collect(), FEWEST, without_first_name);
+    joined(groups, FLOOD, without_names)
 }
 
-/// The name of the object in the message, and the rest. Only the first name in a message may differ: a list could not show
-/// more.
-fn key(finding: &ReportedFinding) -> Option<(&str, Key<'_>)> {
+/// Where at least so many groups have the same key, the first of them takes the others in.
+fn joined<'r, K: Hash + Eq>(
+    groups: Vec<Alike<'r>>,
+    fewest: usize,
+    key: fn(&'r ReportedFinding) -> Option<K>,
+) -> Vec<Alike<'r>> {
+    if groups.len() < fewest {
+        return groups;
+    }
+    // For each group the first that has its key, and for that one how many have it.
+    let mut first_with = HashMap::default();
+    let mut firsts = Vec::with_capacity(groups.len());
+    let mut counts = vec![0; groups.len()];
+    for (at, group) in groups.iter().enumerate() {
+        let first = key(group.first.finding).map_or(at, |key| *first_with.entry(key).or_insert(at));
+        firsts.push(first);
+        counts[first] += 1;
+    }
+    let mut kept: Vec<Option<Alike<'r>>> = groups.into_iter().map(Some).collect();
+    for (at, first) in firsts.into_iter().enumerate() {
+        if first < at
+            && counts[first] >= fewest
+            && let Some(group) = kept[at].take()
+            && let Some(first) = &mut kept[first]
+        {
+            let members = iter::once(group.first).chain(group.others);
+            first.others.extend(members);
+        }
+    }
+    kept.into_iter().flatten().collect()
+}
+
+/// The rule, the message around its first name, and the help without that name.
+fn without_first_name(finding: &ReportedFinding) -> Option<([&str; 3], String)> {
     let (before, rest) = finding.message.split_once('`')?;
     let (name, after) = rest.split_once('`')?;
-    let help = advice::split(finding.help.as_deref().unwrap_or_default()).0;
-    let help = help.replace(&format!("`{name}`"), "``");
-    Some((name, (finding.rule.id, [before, after], help)))
+    let help = without(help(finding), |it| it == name);
+    Some(([finding.rule.id, before, after], help))
+}
+
+/// The rule, the severity, and the message and the help without any name.
+fn without_names(finding: &ReportedFinding) -> Option<([&str; 2], [String; 2])> {
+    let texts = [&finding.message, help(finding)].map(|text| without(text, |_| true));
+    let kind = [finding.rule.id, finding.severity.name()];
+    finding.message.contains('`').then_some((kind, texts))
+}
+
+fn help(finding: &ReportedFinding) -> &str {
+    advice::split(finding.help.as_deref().unwrap_or_default()).0
+}
+
+/// A text with nothing between the backticks of some names.
+fn without(text: &str, is_left_out: impl Fn(&str) -> bool) -> String {
+    let mut kept = String::with_capacity(text.len());
+    let mut backticks = memchr_iter(b'`', text.as_bytes());
+    let mut from = 0;
+    while let Some((open, close)) = backticks.next().zip(backticks.next()) {
+        if is_left_out(&text[open + 1..close]) {
+            kept.push_str(&text[from..=open]);
+            from = close;
+        }
+    }
+    kept + &text[from..]
 }

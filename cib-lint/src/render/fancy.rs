@@ -13,7 +13,7 @@ use cib_model::SourceFile;
 use cib_rules::Severity;
 use miette::{Diagnostic, GraphicalReportHandler, GraphicalTheme, LabeledSpan};
 
-use super::alike::{Alike, Other, alike};
+use super::alike::{Alike, Found, alike};
 use super::first::first;
 use super::summary::{left_out, total};
 use super::{hint, plain};
@@ -67,26 +67,22 @@ fn findings(
         .with_width(look.width.max(40))
         .with_urls(false);
     let sources = Sources::new(sources);
-    for Alike {
-        first,
-        home,
-        others,
-    } in alike(report)
-    {
+    for group in alike(report) {
+        let Found { home, finding } = group.first;
         let mut text = String::new();
         // Writing to a string does not fail.
-        let _ = handler.render_report(&mut text, &Shown::new(first, home, &sources));
+        let _ = handler.render_report(&mut text, &Shown::new(finding, home, &sources));
         write!(out, "{text}")?;
         // miette would break it into lines, and nobody could copy it.
-        let help = first.help.as_deref().unwrap_or_default();
+        let help = finding.help.as_deref().unwrap_or_default();
         if let Some(command) = advice::split(help).1 {
             writeln!(out, "  run: {}", plain(command))?;
         }
-        if let Some(ReportedFix { title, safety, .. }) = &first.fix {
+        if let Some(ReportedFix { title, safety, .. }) = &finding.fix {
             writeln!(out, "  fix: {} ({safety})", plain(title))?;
         }
-        if !others.is_empty() {
-            writeln!(out, "  also: {}", places_of(report, home, &others))?;
+        if !group.others.is_empty() {
+            writeln!(out, "  also: {}", places_of(report, &group))?;
         }
         writeln!(out)?;
     }
@@ -94,14 +90,15 @@ fn findings(
 }
 
 /// "`db` (line 31), `app` (line 40) and 4 more"
-fn places_of(report: &Report, home: usize, others: &[Other<'_>]) -> String {
+fn places_of(report: &Report, Alike { first, others }: &Alike<'_>) -> String {
     const MOST: usize = 5;
     let places = others.iter().take(MOST).map(|other| {
         let line = other.finding.primary.start.line;
-        let file = report.files.get(other.home).filter(|_| other.home != home);
-        match file {
-            Some(file) => format!("`{}` ({}:{line})", plain(other.name), plain(&file.name)),
-            None => format!("`{}` (line {line})", plain(other.name)),
+        let name = plain(other.name_beside(*first));
+        let file = report.files.get(other.home);
+        match file.filter(|_| other.home != first.home) {
+            Some(file) => format!("`{name}` ({}:{line})", plain(&file.name)),
+            None => format!("`{name}` (line {line})"),
         }
     });
     let places = places.collect::<Vec<_>>().join(", ");

@@ -1,5 +1,6 @@
 //! The library: reports, formats and fixes.
 
+mod alike;
 mod bad_input;
 mod commands;
 mod crm;
