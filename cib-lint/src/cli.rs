@@ -144,14 +144,22 @@ fn linter(config: Config, args: &LintArgs, inputs: &Inputs) -> Linter {
     if is_alone {
         linter = linter.for_one_report();
     }
-    let shown = args
-        .format
-        .unwrap_or_else(|| output::default_format(Stream::Stdout));
-    let mut formats = args.output.iter().map(|(format, _)| *format).chain([shown]);
-    if formats.all(|format| format == Format::Concise) {
+    if formats(args, Stream::Stdout).all(|format| format == Format::Concise) {
         linter = linter.brief();
     }
     linter
+}
+
+/// The format of the report on this stream.
+fn shown_format(args: &LintArgs, stream: Stream) -> Format {
+    args.format
+        .unwrap_or_else(|| output::default_format(stream))
+}
+
+/// The formats of all reports of a run.
+fn formats(args: &LintArgs, stream: Stream) -> impl Iterator<Item = Format> {
+    let of_files = args.output.iter().map(|(format, _)| *format);
+    of_files.chain([shown_format(args, stream)])
 }
 
 /// Reports what is wrong, after fixing it where that is asked for.
@@ -174,8 +182,6 @@ fn report(
     } else {
         Stream::Stdout
     };
-    let format = args.format;
-    let format = format.unwrap_or_else(|| output::default_format(stream));
     let mut texts = |cluster: Vec<Read>| {
         let texts = cluster.into_iter().filter_map(|read| {
             let text = text(linter, read, args, stream);
@@ -193,12 +199,7 @@ fn report(
     for note in clusters.iter().filter_map(|sources| apart(sources)) {
         output::complain(&note);
     }
-    let mut formats = args
-        .output
-        .iter()
-        .map(|(format, _)| *format)
-        .chain([format]);
-    let fencing = if formats.any(|format| format == Format::Html) {
+    let fencing = if formats(args, stream).any(|format| format == Format::Html) {
         let clusters = clusters.iter();
         clusters
             .flat_map(|sources| fencing_of_files(sources, args.pacemaker))
@@ -224,7 +225,7 @@ fn report(
             is_complete = false;
         }
     }
-    if let Err(error) = output::report(stream, &reported, format, color) {
+    if let Err(error) = output::report(stream, &reported, shown_format(args, stream), color) {
         output::complain(&error);
         return TROUBLE;
     }

@@ -18,8 +18,6 @@ pub struct Commands<'v, 'c> {
     pub(super) cluster: &'v Cluster<'c>,
     language: Language,
     written: OnceCell<Written<'c>>,
-    /// How often each name is in each set, by the address of the set.
-    times: OnceCell<HashMap<(usize, &'c str), usize>>,
     /// By the ids of their members.
     containers: OnceCell<HashMap<&'c str, Container<'c>>>,
 }
@@ -76,7 +74,6 @@ impl<'v, 'c> Commands<'v, 'c> {
             cluster,
             language,
             written: OnceCell::new(),
-            times: OnceCell::new(),
             containers: OnceCell::new(),
         }
     }
@@ -121,7 +118,7 @@ impl<'v, 'c> Commands<'v, 'c> {
     /// Whether the tools, which know neither rules nor several sets, change the value that counts: the name is once in the first
     /// set, or in none where it is to come.
     pub(super) fn finds(&self, among: &Values, name: &str, is_to_go: bool) -> bool {
-        let times = |held: &HeldSet<'_>| self.times(held, name);
+        let times = |held: &HeldSet<'_>| self.written().times(held, name);
         let is_plain = |held: &HeldSet<'_>| held.set.rules.is_empty() && held.set.id_ref.is_none();
         match self.written().sets(among) {
             [] => !is_to_go,
@@ -138,23 +135,8 @@ impl<'v, 'c> Commands<'v, 'c> {
     /// The id of the set that has the name.
     pub(super) fn set_of(&self, among: &Values, name: &str) -> Option<&'c str> {
         let mut sets = self.written().sets(among).iter();
-        let held = sets.find(|held| self.times(held, name) > 0)?;
+        let held = sets.find(|held| self.written().times(held, name) > 0)?;
         held.set.id.as_ref().map(Attr::as_str)
-    }
-
-    /// How many pairs of a set have that name.
-    fn times(&self, held: &HeldSet<'_>, name: &str) -> usize {
-        let address = |held: &HeldSet<'_>| std::ptr::from_ref(held.set).addr();
-        let times = self.times.get_or_init(|| {
-            let mut times = HashMap::default();
-            for held in self.cluster.held_sets() {
-                for name in held.set.pairs.iter().filter_map(|pair| pair.name.as_ref()) {
-                    *times.entry((address(&held), name.as_str())).or_default() += 1;
-                }
-            }
-            times
-        });
-        times.get(&(address(held), name)).copied().unwrap_or(0)
     }
 
     /// Whether there is a resource of that id, which is no template.

@@ -18,6 +18,8 @@ pub(super) struct Written<'c> {
     /// All names and values, in the order of the text.
     pieces: Vec<Piece<'c>>,
     sets: HashMap<Values, Vec<HeldSet<'c>>>,
+    /// How often each name is in each set, by the address of the set.
+    times: HashMap<(usize, &'c str), usize>,
     operations: HashMap<&'c str, (Holder<'c>, &'c Operation<'c>)>,
 }
 
@@ -31,8 +33,12 @@ impl<'c> Written<'c> {
     pub(super) fn new(cib: &'c Cib<'c>) -> Self {
         let mut pieces = Vec::new();
         let mut sets: HashMap<_, Vec<_>> = HashMap::new();
+        let mut times = HashMap::new();
         for held in cib.held_sets() {
             if let Some(among) = Values::of(held) {
+                for name in held.set.pairs.iter().filter_map(|pair| pair.name.as_ref()) {
+                    *times.entry((address(&held), name.as_str())).or_default() += 1;
+                }
                 let pairs = held.set.pairs.iter();
                 pieces.extend(pairs.map(|pair| Piece {
                     among: among.clone(),
@@ -47,6 +53,7 @@ impl<'c> Written<'c> {
         Self {
             pieces,
             sets,
+            times,
             operations: operations.collect(),
         }
     }
@@ -54,6 +61,11 @@ impl<'c> Written<'c> {
     /// The sets that have these values, in the order of the text.
     pub(super) fn sets(&self, among: &Values) -> &[HeldSet<'c>] {
         self.sets.get(among).map_or(&[], Vec::as_slice)
+    }
+
+    /// How many pairs of one of these sets have that name.
+    pub(super) fn times(&self, held: &HeldSet<'_>, name: &str) -> usize {
+        self.times.get(&(address(held), name)).copied().unwrap_or(0)
     }
 
     /// The operation of that id, and what it belongs to.
@@ -105,6 +117,10 @@ impl Piece<'_> {
         let comes = Change::set(among.clone(), new_name, new_value);
         Some(goes.into_iter().chain([comes]).collect())
     }
+}
+
+fn address(held: &HeldSet<'_>) -> usize {
+    std::ptr::from_ref(held.set).addr()
 }
 
 fn is_within(span: Span, place: Span) -> bool {

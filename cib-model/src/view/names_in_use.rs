@@ -7,6 +7,7 @@ use foldhash::HashSetExt as _;
 
 use super::resources::AgentName;
 use super::{Cluster, ResolvedPrimitive};
+use crate::facts::FenceAgent;
 use crate::hash::{HashMap, HashSet};
 
 /// Where each name stands first.
@@ -46,6 +47,12 @@ impl<'c> Cluster<'c> {
         first
             .filter_map(|at| self.primitives.get(*at))
             .any(is_meant)
+    }
+
+    /// Whether this is true of what is known of the agent of some fence device.
+    pub fn has_fence_agent(&self, is_meant: fn(&FenceAgent) -> bool) -> bool {
+        let mut agents = self.fence_devices().iter().filter_map(|it| it.known);
+        agents.any(is_meant)
     }
 
     /// Whether this is true of some primitive and the name of a parameter that may be in force for it. It may depend on nothing

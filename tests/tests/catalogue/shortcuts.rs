@@ -43,6 +43,19 @@ fn the_only_board_of_a_node_is_that_of_its_weakness() {
 }
 
 #[test]
+fn a_node_has_a_device_if_the_list_of_its_devices_has_one() {
+    let mut answers = BTreeSet::new();
+    with_each_case(|cluster, title| {
+        for node in ["node1", "node2"] {
+            let expected = cluster.devices_for(node).map(|all| !all.is_empty());
+            assert_eq!(cluster.has_device_for(node), expected, "{title}");
+            answers.insert(expected);
+        }
+    });
+    assert_eq!(answers, [None, Some(false), Some(true)].into());
+}
+
+#[test]
 fn own_boards_are_the_only_boards_that_no_other_node_has() {
     let (mut own, mut shared) = (0, 0);
     with_each_case(|cluster, title| {

@@ -61,37 +61,26 @@ const ID: &str = "watchdog";
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for device in cluster.fence_devices() {
-        let (id, is_watchdog) = (device.id(), device.agent() == "fence_watchdog");
-        if !is_watchdog && id != ID {
-            continue;
-        }
-        let shown_id = shown(id);
-        let (message, help) = if is_watchdog && id != ID {
-            (
-                format!(
-                    "the fence device {shown_id} cannot fence: a `fence_watchdog` device must have the id `{ID}`"
-                ),
+        let id = device.id();
+        let (cause, help) = match (device.agent() == "fence_watchdog", id == ID) {
+            (true, false) => (
+                format!("a `fence_watchdog` device must have the id `{ID}`"),
                 "rename the device to `watchdog`; only one can exist",
-            )
-        } else if !is_watchdog && id == ID {
-            (
+            ),
+            (false, true) => (
                 format!(
-                    "the fence device {shown_id} cannot fence: this id is reserved for \
-                     `fence_watchdog`, and its agent is {}",
+                    "this id is reserved for `fence_watchdog`, and its agent is {}",
                     shown(device.agent())
                 ),
                 "give the device another id",
-            )
-        } else if is_watchdog && cluster.knows_options() && !cluster.sets_watchdog_timeout() {
-            (
-                format!(
-                    "the fence device {shown_id} cannot fence: `stonith-watchdog-timeout` is not set"
-                ),
+            ),
+            (true, true) if cluster.knows_options() && !cluster.sets_watchdog_timeout() => (
+                "`stonith-watchdog-timeout` is not set".to_owned(),
                 "set `stonith-watchdog-timeout` to twice `SBD_WATCHDOG_TIMEOUT`, or remove the device",
-            )
-        } else {
-            continue;
+            ),
+            _ => continue,
         };
+        let message = format!("the fence device {} cannot fence: {cause}", shown(id));
         cx.report(Finding::of_device(device, device.span(), message).help(help));
     }
 }

@@ -52,8 +52,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let mut agents = cluster.fence_devices().iter().filter_map(|it| it.known);
-    if !agents.any(|agent| agent.through == Some(Through::Switch)) {
+    if !cluster.has_fence_agent(|agent| agent.through == Some(Through::Switch)) {
         return;
     }
     for level in cluster.cib.fencing_levels() {

@@ -51,8 +51,8 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let mut agents = cluster.fence_devices().iter().filter_map(|it| it.known);
-    if cluster.fencing_enabled() == Some(false) || !agents.any(|agent| agent.heuristic) {
+    if cluster.fencing_enabled() == Some(false) || !cluster.has_fence_agent(|agent| agent.heuristic)
+    {
         return;
     }
     for level in cluster.cib.fencing_levels() {
