@@ -35,44 +35,68 @@ const SIZES: [usize; 2] = [120, 600];
 const LARGE: usize = Shape::ALL.len() + SIZES.len();
 const WEIGHT_OF_LARGE: usize = 16;
 
+/// How many files one run checks: valgrind takes a second to start.
+const MISTAKES_TOGETHER: usize = 40;
+const REAL_TOGETHER: usize = 16;
+
 /// The files that one run checks.
 type Files = Vec<Vec<u8>>;
 
 fn main() -> Result<(), Box<dyn Error>> {
     let house = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let program = house.join("target/release/cib-lint");
-    let changing = Regex::new(CHANGING)?;
-    let mut runs: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
-    for (number, files) in configurations(&house)?.iter().enumerate() {
-        let folder = tempfile::tempdir()?;
-        // Checks with and without a file of settings are both usual.
-        let mut arguments = Vec::from_iter((number % 2 == 0).then(|| "--no-config".into()));
-        for (at, bytes) in files.iter().enumerate() {
-            let file = folder.path().join(format!("{at}.xml"));
-            fs::write(&file, bytes)?;
-            arguments.push(file);
-        }
-        let functions = instructions::functions(&program, arguments)?;
-        for pattern in functions.iter().filter_map(|it| pattern(it, &changing)) {
-            runs.entry(pattern).or_default().insert(number);
-        }
-    }
-    let mut runs = Vec::from_iter(runs);
-    // What runs most often comes first, and functions that run together become neighbours.
-    runs.sort_by_cached_key(|(_, numbers)| {
-        let large = numbers.range(..LARGE).count();
-        let weight = numbers.len() + (WEIGHT_OF_LARGE - 1) * large;
-        (Reverse(weight), numbers.clone())
-    });
+    let own = configurations(&house)?;
+    let real = corpus::files("the order of functions")?.unwrap_or_default();
+    let real: Files = real.into_iter().map(|it| it.bytes).collect();
+    let real = real.chunks(REAL_TOGETHER).map(Files::from);
+    let all: Vec<_> = own.iter().cloned().chain(real).collect();
     let mut script = format!("{HEAD}SECTIONS {{\n  .text.often : {{\n    {START}\n");
-    for (pattern, _) in runs {
-        writeln!(script, "    *(.text.*{pattern})")?;
+    let mut placed = BTreeSet::new();
+    // Each format needs most of what those before it need.
+    for (format, runs) in [(None, &all), (Some("json"), &own), (Some("fancy"), &own)] {
+        for pattern in patterns(&program, format, runs)? {
+            if placed.insert(pattern.clone()) {
+                writeln!(script, "    *(.text.*{pattern})")?;
+            }
+        }
     }
     script.push_str("  }\n} INSERT AFTER .plt;\n");
     Ok(fs::write(house.join("cib-lint/often.ld"), script)?)
 }
 
-/// Large clusters, which get threads and long lists; those from guides; a mistake for each rule; and real ones.
+/// The functions of these runs. What runs most often comes first, and functions that run together become neighbours.
+fn patterns(
+    program: &Path,
+    format: Option<&str>,
+    runs: &[Files],
+) -> Result<Vec<String>, Box<dyn Error>> {
+    let changing = Regex::new(CHANGING)?;
+    let mut numbers: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
+    for (number, files) in runs.iter().enumerate() {
+        let folder = tempfile::tempdir()?;
+        // Checks with and without a file of settings are both usual.
+        let mut arguments = Vec::from_iter((number % 2 == 0).then(|| "--no-config".into()));
+        arguments.extend(format.map(|it| format!("--format={it}").into()));
+        for (at, bytes) in files.iter().enumerate() {
+            let file = folder.path().join(format!("{at}.xml"));
+            fs::write(&file, bytes)?;
+            arguments.push(file);
+        }
+        let functions = instructions::functions(program, arguments)?;
+        for pattern in functions.iter().filter_map(|it| pattern(it, &changing)) {
+            numbers.entry(pattern).or_default().insert(number);
+        }
+    }
+    let mut numbers = Vec::from_iter(numbers);
+    numbers.sort_by_cached_key(|(_, numbers)| {
+        let large = numbers.range(..LARGE).count();
+        let weight = numbers.len() + (WEIGHT_OF_LARGE - 1) * large;
+        (Reverse(weight), numbers.clone())
+    });
+    Ok(numbers.into_iter().map(|(pattern, _)| pattern).collect())
+}
+
+/// Large clusters, which get threads and long lists; those from guides; and a mistake for each rule.
 fn configurations(house: &Path) -> Result<Vec<Files>, Box<dyn Error>> {
     let mut single = Vec::from(Shape::ALL.map(|shape| shape.cib(1_000)));
     single.extend(SIZES.map(grown::cib));
@@ -88,10 +112,7 @@ fn configurations(house: &Path) -> Result<Vec<Files>, Box<dyn Error>> {
     let examples = examples.map(|it| cases::unmark(it.xml).0);
     let mistakes = examples.filter(|it| it.starts_with('<'));
     let mistakes: Files = mistakes.map(String::into_bytes).collect();
-    let real = corpus::files("the order of functions")?.unwrap_or_default();
-    let real: Files = real.into_iter().map(|it| it.bytes).collect();
-    // valgrind takes a second to start.
-    let together = mistakes.chunks(40).chain(real.chunks(16)).map(Files::from);
+    let together = mistakes.chunks(MISTAKES_TOGETHER).map(Files::from);
     let single = single.into_iter().map(|it| vec![it.into_bytes()]);
     Ok(single.chain(together).collect())
 }
