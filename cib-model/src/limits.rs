@@ -21,7 +21,7 @@ pub const NAMESPACES: usize = 500;
 const ARCHIVE: usize = u32::MAX as usize;
 
 /// How much is looked at to see whether the rest is worth reading.
-const START: u64 = 4096;
+const START: u16 = 4096;
 
 /// The bytes of a file or a stream, as many as [`SourceFile::from_bytes`] needs: of a device or an image of a disk only the
 /// start, and no more of a text than tells that it is too large.
@@ -40,8 +40,8 @@ const START: u64 = 4096;
 ///
 /// What the reader says.
 pub fn read(mut reader: impl io::Read) -> io::Result<Vec<u8>> {
-    let mut bytes = Vec::new();
-    reader.by_ref().take(START).read_to_end(&mut bytes)?;
+    let mut bytes = Vec::with_capacity(START.into());
+    reader.by_ref().take(START.into()).read_to_end(&mut bytes)?;
     let most = match SourceFile::from_bytes("", bytes.clone()) {
         Err(SourceError::Binary) => return Ok(bytes),
         Err(SourceError::Archive | SourceError::Damaged(_)) => ARCHIVE,

@@ -245,15 +245,15 @@ pub(crate) enum Form {
 impl Form {
     /// By its first bytes, unpacked.
     pub(crate) fn of(file: impl io::Read) -> Option<Self> {
-        const START: u64 = 1 << 14;
+        const START: u16 = 1 << 14;
         const MAGIC: (usize, &[u8]) = (257, b"ustar");
-        let mut start = Vec::new();
+        let mut start = Vec::with_capacity(START.into());
         // What was read before an error is kept.
-        let _ = unpacked(file).and_then(|file| file.take(START).read_to_end(&mut start));
+        let _ = unpacked(file).and_then(|file| file.take(START.into()).read_to_end(&mut start));
         let magic = start.get(MAGIC.0..);
         if magic.is_some_and(|magic| magic.starts_with(MAGIC.1)) {
             return Some(Self::Tar);
         }
-        supportconfig::recognises(&String::from_utf8_lossy(&start)).then_some(Self::Supportconfig)
+        supportconfig::recognises(&start).then_some(Self::Supportconfig)
     }
 }

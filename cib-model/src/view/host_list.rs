@@ -42,13 +42,7 @@ pub fn host_list_entries(text: &str) -> Vec<HostEntry<'_>> {
 pub(super) fn each_host_list_entry(text: &str) -> impl Iterator<Item = HostEntry<'_>> {
     let lines = text.split('\n').flat_map(|line| line.split("\\n"));
     let lines = lines.filter(|line| !line.contains("invalid") && !line.contains("variable"));
-    let is_between = |c: char| matches!(c, ',' | ';') || c.is_ascii_whitespace();
-    let words = lines.flat_map(move |line| line.split(is_between));
-    words.filter_map(move |word| {
-        let end = word
-            .bytes()
-            .position(|byte| !is_host_list_character(byte.into()));
-        let host = &word[..end.unwrap_or(word.len())];
+    lines.flat_map(words).filter_map(move |(word, host)| {
         let skipped =
             host.is_empty() || host.eq_ignore_ascii_case("on") || host.eq_ignore_ascii_case("off");
         (!skipped).then(|| HostEntry {
@@ -57,6 +51,20 @@ pub(super) fn each_host_list_entry(text: &str) -> impl Iterator<Item = HostEntry
             host_range: range_in(text, host),
             range: range_in(text, word),
         })
+    })
+}
+
+/// The words of a line of hosts, each with the name that it begins with.
+fn words(mut line: &str) -> impl Iterator<Item = (&str, &str)> {
+    let is_between = |byte: u8| matches!(byte, b',' | b';') || byte.is_ascii_whitespace();
+    std::iter::from_fn(move || {
+        line = &line[line.bytes().position(|byte| !is_between(byte))?..];
+        let is_of_name = |byte: &u8| is_host_list_character((*byte).into());
+        let name = line.bytes().take_while(is_of_name).count();
+        let cut = line[name..].bytes().take_while(|byte| !is_between(*byte));
+        let word;
+        (word, line) = line.split_at(name + cut.count());
+        Some((word, &word[..name]))
     })
 }
 

@@ -16,8 +16,9 @@ use super::member::Role;
 const HEADING: &str = "#==[ ";
 
 /// Whether a text has such headings.
-pub(super) fn recognises(text: &str) -> bool {
-    text.lines().any(|line| line.starts_with(HEADING))
+pub(super) fn recognises(text: &[u8]) -> bool {
+    let mut headings = memchr::memmem::find_iter(text, HEADING);
+    headings.any(|at| text[..at].last().is_none_or(|before| *before == b'\n'))
 }
 
 /// The parts that tell of the cluster. Each is a text in which the rest is blank, so that its places are those of the whole.
@@ -113,7 +114,7 @@ totem {
     #[test]
     fn each_part_is_where_it_was() {
         let whole = SourceFile::new("ha.txt", HA);
-        assert!(recognises(HA));
+        assert!(recognises(HA.as_bytes()));
         let parts = parts(&whole);
         let found: Vec<_> = parts
             .iter()
@@ -135,7 +136,7 @@ totem {
     #[test]
     fn what_has_no_such_headings_is_something_else() {
         for text in ["", "# notes\n", "<cib/>\n", "x #==[ Command ]==#\n"] {
-            assert!(!recognises(text), "{text}");
+            assert!(!recognises(text.as_bytes()), "{text}");
             assert!(parts(&SourceFile::new("", text)).is_empty());
         }
         let cut = SourceFile::new("", "#==[ Command ]==#\n# /usr/sbin/cibadmin -Q");

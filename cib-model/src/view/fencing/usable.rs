@@ -80,6 +80,13 @@ impl<'c> Cluster<'c> {
         Some(self.usable.started_against(node)?.next().is_some())
     }
 
+    /// Whether all known targets of devices, and all plugs of `pcmk_host_map`, are nodes. Each name is looked up once, however many
+    /// devices have it.
+    pub fn devices_name_only_nodes(&self) -> bool {
+        let mut names = self.usable.by_target.keys();
+        names.all(|name| self.node(name).is_some())
+    }
+
     /// The devices that can fence this node or might, those that are told to stay stopped included.
     pub(super) fn devices_meant_for(&self, node: &str) -> Vec<&FenceDevice<'c>> {
         let unknown = self.usable.unknown.iter().copied();

@@ -54,7 +54,7 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for (device, setting) in cx.cluster.each_fence_parameter() {
         let text = setting.value.as_str();
-        let Some(at) = text.bytes().position(|byte| MARKS.contains(&byte.into())) else {
+        let Some(at) = MARKS.iter().filter_map(|mark| text.find(*mark)).min() else {
             continue;
         };
         let own_list = device.known.and_then(|agent| agent.targets);

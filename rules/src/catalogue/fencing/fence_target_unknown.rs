@@ -55,6 +55,9 @@ fn check(cx: &mut Context<'_>) {
     let Some(nodes) = cluster.nodes() else {
         return;
     };
+    if cluster.devices_name_only_nodes() {
+        return;
+    }
     let lists = cluster.host_domain_lists();
     let detached: HashSet<_> = lists
         .filter(|(_, _, entries)| entries.iter().any(HostEntry::is_cut))
