@@ -24,10 +24,11 @@ use cib_tests::grown::{self, Shape};
 use cib_tests::run::Invocation;
 use nix::sys::resource::{UsageWho, getrusage};
 
-/// How often a program runs at most and at least, and after how much time it runs no more.
-const RUNS: usize = 25;
+/// How often a program runs at most and at least, and after how much time it runs no more. The host of a virtual machine can be
+/// busy for seconds: a few quick runs may all fall into that time.
+const RUNS: usize = 400;
 const FEWEST_RUNS: usize = 5;
-const ENOUGH: Duration = Duration::from_secs(8);
+const ENOUGH: Duration = Duration::from_secs(3);
 /// `crm_verify` takes the square of the size.
 const MOST_FOR_CRM_VERIFY: u64 = 2 << 20;
 /// With this alone, a file is linted.
