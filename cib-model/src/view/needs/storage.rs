@@ -1,5 +1,7 @@
 //! What may be used only once: devices, and addresses that belong to a promoted instance.
 
+use std::cell::LazyCell;
+
 use super::together::Neighbours;
 use super::{NeedPlace, paths};
 use crate::constraint::Location;
@@ -89,7 +91,7 @@ impl<'c> Cluster<'c> {
         if !self.knows_constraints() || self.has_one_node() {
             return Vec::new();
         }
-        let neighbours = Neighbours::new(self);
+        let neighbours = LazyCell::new(|| Neighbours::new(self));
         let orderings = self.orderings().into_iter();
         let pairs = orderings.filter_map(|ordering| {
             let (promotion, then) = ordering.pair().filter(|_| !ordering.is_inverse)?;

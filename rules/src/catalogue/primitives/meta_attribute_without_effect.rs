@@ -69,7 +69,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         // Rules about upgrades cover removed names.
-        if known.by_cluster || known.removed.is_some() || is_used_elsewhere(cluster, &meta) {
+        if known.by_cluster || known.removed.is_some() {
             continue;
         }
         let resource = match meta.held.holder {
@@ -80,6 +80,7 @@ fn check(cx: &mut Context<'_>) {
             .or_else(|| wrong_kind(cluster, &meta, known, resource))
             .or_else(|| wrong_member(cluster, &meta, resource?))
             .or_else(|| missing(cluster, known, resource?))
+            .filter(|_| !is_used_elsewhere(cluster, &meta))
         else {
             continue;
         };

@@ -1,5 +1,7 @@
 //! `tag-member-unknown`: a tag lists an id that does not exist
 
+use std::cell::LazyCell;
+
 use cib_model::schema::Problem;
 use cib_model::{Attr, Cluster, nearest};
 use foldhash::{HashMap, HashSet};
@@ -67,7 +69,7 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.knows_resources() || !cluster.knows_constraints() || members.peek().is_none() {
         return;
     }
-    let named_in_constraints = cluster.named_in_constraints();
+    let named_in_constraints = LazyCell::new(|| cluster.named_in_constraints());
     let said: HashSet<&str> = cx
         .judgement
         .violations

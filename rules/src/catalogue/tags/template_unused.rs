@@ -1,5 +1,7 @@
 //! `template-unused`: no resource uses a template
 
+use std::cell::LazyCell;
+
 use cib_model::{Attr, Cluster, Id, Template};
 use foldhash::HashSet;
 
@@ -48,7 +50,7 @@ fn check(cx: &mut Context<'_>) {
     let shared = lists.filter_map(|list| list.id_ref.as_ref());
     let shared: HashSet<&str> = shared.map(Attr::as_str).collect();
     // Another rule reports constraints that name an unused template.
-    let constrained = cluster.named_in_constraints();
+    let constrained = LazyCell::new(|| cluster.named_in_constraints());
     for template in cluster.cib.templates() {
         let Some(id) = &template.id else { continue };
         let is_used = !cluster.made_from(id.as_str()).is_empty()
