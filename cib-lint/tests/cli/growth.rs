@@ -124,13 +124,19 @@ fn no_format_takes_the_square_of_its_input() {
     }
     let lint = |format| vec!["--no-config", "--commands", "pcs", "--format", format, "-"];
     // Each configuration is one line.
-    for (arguments, shape) in [
-        (lint("fancy"), Shape::OwnDevices),
-        (lint("html"), Shape::OwnDevices),
-        (lint("json"), Shape::UnknownParameters),
-        (vec!["fencing", "--format", "svg", "-"], Shape::OwnDevices),
+    for (arguments, shape, few) in [
+        // From 50 on, findings that are alike share an excerpt: two sizes below that, and two that reach it.
+        (lint("fancy"), Shape::OwnDevices, 11),
+        (lint("fancy"), Shape::OwnDevices, 50),
+        (lint("html"), Shape::OwnDevices, FEW),
+        (lint("json"), Shape::UnknownParameters, FEW),
+        (
+            vec!["fencing", "--format", "svg", "-"],
+            Shape::OwnDevices,
+            FEW,
+        ),
     ] {
-        let [few, many] = few_and_many(&arguments, FEW, |size| shape.cib(size));
+        let [few, many] = few_and_many(&arguments, few, |size| shape.cib(size));
         let wrong = grown_too_fast(&format!("{arguments:?}"), &few, &many);
         assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     }
