@@ -56,8 +56,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let mut agents = cluster.fence_devices().iter().filter_map(|it| it.known);
-    if !agents.any(FenceAgent::is_onboard) || is_alone(cx) {
+    if !cluster.has_fence_agent(FenceAgent::is_onboard) || is_alone(cx) {
         return;
     }
     // `fence-board-shared` reports a board that is said to fence several nodes.
