@@ -2,6 +2,7 @@
 
 mod action;
 mod boards;
+mod by_target;
 mod connection;
 mod coverage;
 mod delay;

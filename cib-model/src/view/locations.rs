@@ -23,6 +23,8 @@ pub(crate) struct Locations<'c> {
 impl<'c> Locations<'c> {
     pub(crate) fn new(cib: &'c Cib<'c>) -> Self {
         let mut locations = Self::default();
+        let with_pattern = cib.locations().filter(|it| it.rsc_pattern.is_some());
+        locations.patterns.reserve(with_pattern.count());
         for location in cib.locations().filter(|location| is_for_starting(location)) {
             let at = locations.all.len();
             let mut sets = location.resource_sets.iter();

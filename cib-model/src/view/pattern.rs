@@ -90,6 +90,11 @@ impl Pattern {
 }
 
 impl Patterns {
+    /// Makes room for so many.
+    pub(crate) fn reserve(&mut self, patterns: usize) {
+        self.for_one.reserve(patterns);
+    }
+
     /// Adds a pattern under a number, which is greater than those before it.
     pub(crate) fn add(&mut self, number: usize, pattern: Pattern) {
         match pattern {

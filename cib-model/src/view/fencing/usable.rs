@@ -1,19 +1,15 @@
 //! Devices found by their names and their targets.
 
-use std::borrow::Cow;
-
-use smallvec::SmallVec;
-
+use super::by_target::ByTarget;
 use super::{FenceDevice, Targets};
 use crate::hash::{HashMap, HashSet};
 use crate::view::Cluster;
-use crate::view::nodes::any_case;
 
 /// Which devices can be used against whom.
 #[derive(Debug, Default)]
 pub(crate) struct Usable<'c> {
     by_id: HashMap<&'c str, usize>,
-    by_target: HashMap<Cow<'c, str>, SmallVec<[usize; 2]>>,
+    by_target: ByTarget<'c>,
     against_any: Vec<usize>,
     /// Those of which only the agent can tell.
     unknown: Vec<usize>,
@@ -24,11 +20,11 @@ pub(crate) struct Usable<'c> {
 
 impl<'c> Usable<'c> {
     pub(crate) fn new(cluster: &Cluster<'c>) -> Self {
-        let mut usable = Self::default();
+        let mut usable = Self {
+            by_target: ByTarget::new(&cluster.devices, cluster.nodes.all().len()),
+            ..Self::default()
+        };
         usable.by_id.reserve(cluster.devices.len());
-        let targets = cluster.devices.iter().map(|it| it.known_targets().len());
-        let nodes = cluster.nodes.all().len();
-        usable.by_target.reserve(nodes.min(targets.sum()));
         for (at, device) in cluster.devices.iter().enumerate() {
             usable.by_id.entry(device.id()).or_insert(at);
             if cluster.is_stopped(&device.resource).is_some() {
@@ -38,14 +34,7 @@ impl<'c> Usable<'c> {
                 usable.watchdog.get_or_insert(at);
             }
             match &device.targets {
-                Targets::Known(_) => {
-                    for name in device.known_names() {
-                        let devices = usable.by_target.entry(any_case(name)).or_default();
-                        if devices.last() != Some(&at) {
-                            devices.push(at);
-                        }
-                    }
-                }
+                Targets::Known(_) => {}
                 Targets::Any => usable.against_any.push(at),
                 Targets::Unknown => usable.unknown.push(at),
             }
@@ -55,9 +44,8 @@ impl<'c> Usable<'c> {
 
     /// The places of the devices that are known to be for this node.
     fn against(&self, node: &str) -> impl Iterator<Item = usize> {
-        let named = self.by_target.get(&*any_case(node));
-        let named = named.into_iter().flatten();
-        named.chain(&self.against_any).copied()
+        let against_any = self.against_any.iter().copied();
+        self.by_target.devices(node).chain(against_any)
     }
 
     /// Those of them that are not told to stay stopped. None where the targets of such a device are not known.
@@ -83,7 +71,7 @@ impl<'c> Cluster<'c> {
     /// Whether all known targets of devices, and all plugs of `pcmk_host_map`, are nodes. Each name is looked up once, however many
     /// devices have it.
     pub fn devices_name_only_nodes(&self) -> bool {
-        let mut names = self.usable.by_target.keys();
+        let mut names = self.usable.by_target.names();
         names.all(|name| self.node(name).is_some())
     }
 
@@ -129,10 +117,7 @@ impl<'c> Cluster<'c> {
     pub(super) fn can_be_fenced_by(&self, node: &str, device: &FenceDevice<'c>) -> Option<bool> {
         let at = self.place_of_device(device);
         match (&device.targets, at) {
-            (Targets::Known(_), Some(at)) => {
-                let named = self.usable.by_target.get(&*any_case(node));
-                Some(named.is_some_and(|devices| devices.binary_search(&at).is_ok()))
-            }
+            (Targets::Known(_), Some(at)) => Some(self.usable.by_target.has(node, at)),
             _ => device.can_fence(node),
         }
     }
