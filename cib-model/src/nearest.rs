@@ -20,32 +20,63 @@ pub fn nearest<'c>(word: &str, candidates: impl Iterator<Item = &'c str>) -> Opt
     let distances = candidates
         .filter_map(|candidate| Some((distance_up_to(MOST_SLIPS, &word, candidate)?, candidate)));
     let (distance, candidate) = distances.min_by_key(|(distance, _)| *distance)?;
-    (distance <= slips_of(candidate)).then_some(candidate)
+    (distance <= slips_by_length(candidate.chars().count())).then_some(candidate)
 }
 
-/// How many changes still make a slip of this word.
-fn slips_of(word: &str) -> usize {
-    (word.chars().count() / 3).clamp(1, MOST_SLIPS)
+/// How many changes still make a slip of a word with so many letters.
+fn slips_by_length(length: usize) -> usize {
+    (length / 3).clamp(1, MOST_SLIPS)
 }
 
-/// Whether a word in lower case is near enough to another in any case for [`nearest`] to choose that. False only if it is sure.
-pub(crate) fn may_be_slip(word: &str, of: &str) -> bool {
-    let has_case = |byte: u8| byte.is_ascii_uppercase() || !byte.is_ascii();
-    of.bytes().any(has_case) || distance_up_to(slips_of(of), word, of).is_some()
+/// Which letters a word has and how many, whatever their case and without dashes.
+#[derive(Clone, Copy)]
+pub(crate) struct Outline {
+    letters: u64,
+    length: usize,
+    slips: usize,
+}
+
+impl Outline {
+    /// None for a word that is not ASCII.
+    pub(crate) fn of(word: &str) -> Option<Self> {
+        let (mut letters, mut length) = (0, 0);
+        for byte in word.bytes() {
+            match byte {
+                b'-' | b'_' => continue,
+                0x80.. => return None,
+                _ => letters |= 1 << (byte.to_ascii_uppercase() % 64),
+            }
+            length += 1;
+        }
+        Some(Self {
+            letters,
+            length,
+            slips: slips_by_length(word.len()),
+        })
+    }
+
+    /// Whether it is sure that the word is not the known one, and that [`nearest`] does not choose that for it.
+    pub(crate) fn is_far_from(self, known: Self) -> bool {
+        self.length.abs_diff(known.length) > known.slips
+            || lacking(self.letters, known.letters) > known.slips
+    }
+}
+
+/// How many letters one set has at most that the other has not: each of them is a change.
+fn lacking(one: u64, other: u64) -> usize {
+    (one & !other).count_ones().max((other & !one).count_ones()) as usize
 }
 
 /// How many letters are wrong, missing, too many or swapped, unless that is more than `most`.
 pub(crate) fn distance_up_to(most: usize, one: &str, other: &str) -> Option<usize> {
-    // Each letter that only one word has is a change. That rules out nearly all words, in a fraction of the time.
+    // The letters alone rule out nearly all words, in a fraction of the time.
     let letters = |word: &str| {
         let bits = word.chars().map(|letter| 1 << (u32::from(letter) % 64));
         bits.fold(0_u64, |all, bit| all | bit)
     };
-    let (own, others) = (letters(one), letters(other));
-    let lacking = (own & !others)
-        .count_ones()
-        .max((others & !own).count_ones());
-    if lacking as usize > most || one.chars().count().abs_diff(other.chars().count()) > most {
+    if lacking(letters(one), letters(other)) > most
+        || one.chars().count().abs_diff(other.chars().count()) > most
+    {
         return None;
     }
     Some(strsim::damerau_levenshtein(one, other)).filter(|distance| *distance <= most)
@@ -53,7 +84,7 @@ pub(crate) fn distance_up_to(most: usize, one: &str, other: &str) -> Option<usiz
 
 #[cfg(test)]
 mod tests {
-    use super::{distance_up_to, nearest};
+    use super::{Outline, distance_up_to, nearest};
 
     #[test]
     fn letters_rule_out_no_word_that_is_near() {
@@ -67,6 +98,44 @@ mod tests {
                 assert_eq!(distance_up_to(most, one, other), expected, "{one} {other}");
             }
         }
+    }
+
+    #[test]
+    fn outlines_rule_out_no_slip() {
+        let words = [
+            "a",
+            "ip",
+            "pi",
+            "i_p",
+            "IP",
+            "-",
+            "nic",
+            "ni-",
+            "login",
+            "logn",
+            "lgo_in",
+            "use_ssl",
+            "use-ssl",
+            "usessl",
+            "use__ssl",
+            "power_timeout",
+            "pwr_timeout",
+            "POWERTIMEOUT",
+        ];
+        let is_far = |word, known| {
+            let (word, known) = Outline::of(word).zip(Outline::of(known)).unwrap();
+            word.is_far_from(known)
+        };
+        let bare = |word: &str| word.to_lowercase().replace(['-', '_'], "");
+        for (word, known) in words
+            .iter()
+            .flat_map(|one| words.map(|other| (*one, other)))
+        {
+            let is_slip = nearest(word, [&*known.to_lowercase()].into_iter()).is_some();
+            let is_near = is_slip || bare(word) == bare(known);
+            assert!(!(is_near && is_far(word, known)), "{word} {known}");
+        }
+        assert!(is_far("colour", "state") && is_far("p", "passwd"));
     }
 
     #[test]

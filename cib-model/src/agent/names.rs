@@ -3,7 +3,7 @@
 use std::cell::LazyCell;
 
 use super::{Agent, AgentParameter};
-use crate::nearest::may_be_slip;
+use crate::nearest::Outline;
 use crate::{facts, nearest};
 
 impl Agent {
@@ -100,28 +100,37 @@ impl Agent {
     /// assert_eq!(agent.meant_by("disk_zone"), None);
     /// ```
     pub fn meant_by(&self, name: &str) -> Option<&str> {
-        if facts::meta_attribute(name).is_some() || facts::is_option_of_operations(name) {
-            return None;
-        }
-        let lower_name = name.to_lowercase();
-        let written: String = letters(&lower_name).collect();
-        let is_same = |own: &str| has_letters(own, &written);
         let own = || {
             self.parameters
                 .iter()
                 .map(|parameter| parameter.name.as_ref())
         };
+        // Agents of cluster-glue name hosts in parameters of their own; for others Pacemaker reads them.
+        let of_cluster = || {
+            let all = (self.class() == "stonith").then(facts::fence_parameters);
+            let all = all.into_iter().flatten();
+            all.filter_map(|name| Some((*name, name.strip_prefix("pcmk")?)))
+        };
+        let outline = Outline::of(name);
+        let is_far = |known: &str| {
+            let both = outline.zip(Outline::of(known));
+            both.is_some_and(|(name, known)| name.is_far_from(known))
+        };
+        if own().all(is_far) && of_cluster().all(|(_, end)| is_far(end))
+            || facts::meta_attribute(name).is_some()
+            || facts::is_option_of_operations(name)
+        {
+            return None;
+        }
+        let lower_name = name.to_lowercase();
+        let written: String = letters(&lower_name).collect();
+        let is_same = |own: &str| has_letters(own, &written);
         if let Some(same) = own().find(|own| is_same(own)) {
             return self.present_name(same);
         }
-        // Agents of cluster-glue name hosts in parameters of their own; for others Pacemaker reads them.
-        let mut of_cluster = facts::fence_parameters().iter().copied();
-        if self.class() == "stonith"
-            && let Some(same) = of_cluster.find(|own| own.strip_prefix("pcmk").is_some_and(is_same))
-        {
+        if let Some((same, _)) = of_cluster().find(|(_, end)| is_same(end)) {
             return Some(same);
         }
-        own().find(|own| may_be_slip(&lower_name, own))?;
         let lower = own().map(str::to_lowercase);
         let lower: Vec<_> = lower
             .filter(|own| is_one_word_off(&lower_name, own))
