@@ -246,6 +246,10 @@ impl Linter {
             schema, pacemaker, ..
         } = self.config;
         let judge = || judgement.get_or_init(|| Judgement::of(text.clone(), schema, pacemaker));
+        if threads == 1 {
+            // The model then gets the memory that this needs for a while.
+            judge();
+        }
         let own = || {
             let parsed = text.clone().parse();
             if parsed.root == Root::Unknown {
@@ -287,6 +291,7 @@ impl Linter {
         context.profiles = &self.config.profiles;
         context.drills_all = self.config.drill;
         context.advises = !self.is_brief;
+        context.shows_commands = language != Language::Xml;
         let rules = &self.config.rules;
         let mut found = threads::each(self.threads(parsed.source), rules, || {
             let mut context = context.another();

@@ -167,6 +167,8 @@ pub struct Context<'c> {
     pub drills_all: bool,
     /// Whether anybody reads more of a finding than its place, severity and message. If not, rules may leave out the rest.
     pub advises: bool,
+    /// Whether the help shows commands of crmsh or pcs. If not, rules may leave out the changes that only a command shows.
+    pub shows_commands: bool,
     findings: Vec<Finding>,
     /// What one rule after the other asks.
     pub(crate) answers: Arc<Answers<'c>>,
@@ -188,6 +190,7 @@ impl<'c> Context<'c> {
             profiles: &[],
             drills_all: false,
             advises: true,
+            shows_commands: true,
             findings: Vec::new(),
             answers: Arc::default(),
         }

@@ -65,17 +65,21 @@ fn check(cx: &mut Context<'_>) {
             "the fence device {id} can run on its own target {name}: its monitor then does not test the connection from other nodes"
         );
         let finding = Finding::of_device(device, device.span(), message);
+        let shows_commands = cx.shows_commands;
         cx.report_advised(finding, |finding| {
-            finding
+            let finding = finding
                 .related(target.span, "its only target")
                 .help(format!(
                     "add a location constraint for {id} on {name} with the score -INFINITY"
-                ))
-                .change(Change::Location {
-                    resource: device.id().to_owned(),
-                    node: target.name.to_owned(),
-                    allowed: false,
-                })
+                ));
+            if !shows_commands {
+                return finding;
+            }
+            finding.change(Change::Location {
+                resource: device.id().to_owned(),
+                node: target.name.to_owned(),
+                allowed: false,
+            })
         });
     }
 }

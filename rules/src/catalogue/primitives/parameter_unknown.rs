@@ -131,8 +131,14 @@ fn check(cx: &mut Context<'_>) {
         } else {
             finding(given, first, &of_first.words, needed.flatten())
         };
+        let shows_commands = cx.shows_commands;
         cx.report_advised(finding, |finding| {
-            advised(cluster, &unknown, finding, &mut valid_names)
+            let finding = advised(cluster, &unknown, finding, &mut valid_names);
+            if !shows_commands || is_shared || finding.fix.is_some() {
+                return finding;
+            }
+            let changes = changes(first.id(), &given.setting);
+            changes.into_iter().fold(finding, Finding::change)
         });
     }
 }
@@ -192,12 +198,7 @@ fn advised<'v, 'c>(
     let finding = finding.help(help);
     let slip = unknown.slip().filter(|slip| !is_set(slip));
     let Some((place, meant)) = setting.pair.name.as_ref().zip(slip) else {
-        return match given.to.as_slice() {
-            [only] => changes(only.id(), &setting)
-                .into_iter()
-                .fold(finding, Finding::change),
-            _ => finding,
-        };
+        return finding;
     };
     let mut edits = cluster.edits();
     edits.set(place, meant);
