@@ -7,8 +7,8 @@ use std::sync::OnceLock;
 use cib_model::facts::{Platform, Profile, Schema};
 use cib_model::schema::Judgement;
 use cib_model::{
-    Agent, Cluster, Commands, Companions, DateTime, FileId, FileKind, Language, Parsed, Root,
-    Salvage, Secrets, SourceFile, Span, Translation, Upgrade, Version, WellFormed, parse,
+    Agent, Cluster, Commands, Companions, DateTime, FileId, FileKind, Language, Layout, Parsed,
+    Root, Salvage, Secrets, SourceFile, Span, Translation, Upgrade, Version, WellFormed, parse,
 };
 use cib_rules::{Context, Finding, Rule, Severity, reading};
 
@@ -277,10 +277,7 @@ impl Linter {
             let finding = malformed_companion(&malformed.it).in_file(malformed.file);
             self.keep(&mut findings, reading::XML_SYNTAX, finding);
         }
-        let Config {
-            pacemaker, agents, ..
-        } = &self.config;
-        let cluster = Cluster::with_agents(parsed, *pacemaker, agents);
+        let cluster = self.view(parsed);
         let language = self.config.commands.unwrap_or(language);
         let platform = self.config.platform;
         let target = self.config.target.or(platform.map(|it| it.release));
@@ -315,6 +312,19 @@ impl Linter {
         self.let_go(parsed.source, &found, context);
         self.let_go(parsed.source, &found, cluster);
         found
+    }
+
+    /// The configuration as Pacemaker understands it. Another thread may still be at its schema.
+    fn view<'c>(&self, parsed: &'c Parsed<'c>) -> Cluster<'c> {
+        let Config {
+            pacemaker, agents, ..
+        } = &self.config;
+        let size = parsed.source.text().len();
+        threads::ahead(
+            self.processors.threads_beside_others(size),
+            |layout| Cluster::with_layout(parsed, *pacemaker, agents, layout),
+            || Layout::of(&parsed.cib),
+        )
     }
 
     /// Frees what is not needed any more. When the program ends, the system does that at once: a large model has a million parts.

@@ -3,6 +3,7 @@
 //! Rules ask this view; they do not derive Pacemaker's semantics themselves. What it says of fencing and placement
 //! is tested against the real fencer and scheduler.
 
+mod alike_operations;
 mod alone;
 mod bundles;
 mod clones;
@@ -13,6 +14,7 @@ mod dates;
 mod dropped;
 mod fencing;
 mod host_list;
+mod layout;
 mod locations;
 mod machines;
 mod names_in_use;
@@ -57,6 +59,7 @@ pub use host_list::{
     HostEntry, host_domain_entries, host_list_entries, host_map_entries, host_map_has_escapes,
     is_host_list_character,
 };
+pub use layout::Layout;
 pub use locations::PatternMatch;
 pub use machines::FencedMachine;
 pub use needs::{AddressApart, MountedTwice, Need, NeedOrder, NeedPlace};
@@ -160,6 +163,7 @@ pub struct Cluster<'c> {
     held_rules: Vec<HeldRule<'c>>,
     // Each with the place of the first primitive that has it.
     operations_in_use: Vec<(usize, &'c Operation<'c>)>,
+    alike_operations: OnceLock<alike_operations::AlikeOperations>,
     resource_defaults: Defaults<'c>,
     operation_defaults: Defaults<'c>,
     nodes: Nodes<'c>,
@@ -190,6 +194,16 @@ impl<'c> Cluster<'c> {
     /// The same view, where agents as they are installed take the place of what is known of them
     /// ([`facts::agent`]), and add to it.
     pub fn with_agents(parsed: &'c Parsed<'c>, version: Option<Version>, agents: &[Agent]) -> Self {
+        Self::with_layout(parsed, version, agents, || Layout::of(&parsed.cib))
+    }
+
+    /// The same view, where another thread may work out the [`Layout`] of the same document. It is asked for as late as possible.
+    pub fn with_layout(
+        parsed: &'c Parsed<'c>,
+        version: Option<Version>,
+        agents: &[Agent],
+        layout: impl FnOnce() -> Layout<'c>,
+    ) -> Self {
         let cib = &parsed.cib;
         let references = References::new(cib);
         let known = version.or_else(|| options::writer_version(cib));
@@ -200,8 +214,8 @@ impl<'c> Cluster<'c> {
         let devices = fencing::devices(&primitives, version);
         let options = options::layers(cib, &references);
         let option_values = Defaults::new(&options, &references);
-        let held_sets = cib.held_sets();
         let runners = devices.iter().map(|_| OnceLock::new()).collect();
+        let layout = layout();
         let mut cluster = Self {
             cib,
             version,
@@ -219,22 +233,23 @@ impl<'c> Cluster<'c> {
             has_health_strategy: OnceLock::new(),
             is_symmetric: OnceLock::new(),
             candidates: OnceLock::new(),
-            held_rules: cib.held_rules_in(&held_sets),
-            held_sets,
+            held_rules: layout.held_rules,
+            held_sets: layout.held_sets,
             operations_in_use: Vec::new(),
+            alike_operations: OnceLock::new(),
             resource_defaults: resources::defaults(cib, &references),
             operation_defaults: operations::defaults(cib, &references),
             references,
             nodes,
             primitives,
             names_in_use: OnceLock::new(),
-            tree: Tree::new(cib),
-            locations: Locations::new(cib),
+            tree: layout.tree,
+            locations: layout.locations,
             devices,
             usable: Usable::default(),
             repeated_fence_parameters: OnceLock::new(),
             runners,
-            topology: Topology::new(cib),
+            topology: layout.topology,
             address_holders: OnceLock::new(),
             endpoint_of_all: OnceLock::new(),
         };

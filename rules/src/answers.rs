@@ -6,8 +6,8 @@ use std::sync::{Arc, OnceLock};
 use cib_model::Cluster;
 use cib_model::drill::Drill;
 use cib_model::{
-    ColocationConflict, FenceDevice, KnownParameter, Need, OnOwnTarget, Order, Ordering,
-    ResolvedPrimitive, Target, WithoutNode,
+    ColocatedPair, ColocationConflict, FenceDevice, KnownParameter, Need, OnOwnTarget, Order,
+    Ordering, ResolvedPrimitive, Target, WithoutNode,
 };
 use foldhash::HashSet;
 
@@ -29,6 +29,7 @@ type WithOrderings<'c> = (&'c Order<'c>, Option<Vec<Ordering<'c, 'c>>>);
 /// The answers that are known by now.
 #[derive(Debug, Default)]
 pub(crate) struct Answers<'c> {
+    colocations: OnceLock<Shared<ColocatedPair<'c, 'c>>>,
     conflicts: OnceLock<Vec<ColocationConflict<'c, 'c>>>,
     stranded: OnceLock<Vec<WithoutNode<'c, 'c>>>,
     agents_meant: OnceLock<Shared<Used<'c, 'c>>>,
@@ -41,7 +42,19 @@ pub(crate) struct Answers<'c> {
     drill: OnceLock<Arc<Drill<'c, 'c>>>,
 }
 
+/// What is in a list, for a rule that reports in the meantime.
+fn each<T: Copy>(list: &Shared<T>) -> impl Iterator<Item = T> + use<T> {
+    let list = Arc::clone(list);
+    (0..list.len()).filter_map(move |at| list.get(at).copied())
+}
+
 impl<'c> Context<'c> {
+    /// [`Cluster::colocations`].
+    pub(crate) fn colocations(&self) -> impl Iterator<Item = ColocatedPair<'c, 'c>> + use<'c> {
+        let known = &self.answers.colocations;
+        each(known.get_or_init(|| self.cluster.colocations().into()))
+    }
+
     /// [`Cluster::colocation_conflicts`].
     pub(crate) fn colocation_conflicts(&self) -> Vec<ColocationConflict<'c, 'c>> {
         let known = &self.answers.conflicts;
@@ -72,8 +85,7 @@ impl<'c> Context<'c> {
             });
             on_target.collect::<Vec<_>>().into()
         });
-        let known = Arc::clone(known);
-        (0..known.len()).filter_map(move |at| known.get(at).copied())
+        each(known)
     }
 
     /// [`Cluster::needs`].

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use cib_model::facts::Profile;
 use cib_model::schema::Judgement;
-use cib_model::{Cluster, Companions, DateTime, Upgrade, Version};
+use cib_model::{Cluster, Companions, DateTime, Operation, ResolvedPrimitive, Upgrade, Version};
 
 use crate::answers::Answers;
 use crate::finding::Finding;
@@ -224,6 +224,20 @@ impl<'c> Context<'c> {
             finding
         };
         self.findings.push(finding);
+    }
+
+    /// Keeps what is found in each operation in use. Whether there is a finding may depend only on what
+    /// [`Cluster::operations_where`] allows.
+    pub(crate) fn report_operations(
+        &mut self,
+        find: fn(&Cluster<'c>, &ResolvedPrimitive<'c>, &'c Operation<'c>) -> Option<Finding>,
+    ) {
+        let cluster = self.cluster;
+        let wrong =
+            cluster.operations_where(&|of, operation| find(cluster, of, operation).is_some());
+        for (primitive, operation) in wrong {
+            self.report_if(find(cluster, primitive, operation));
+        }
     }
 
     /// Keeps a finding, if there is one.

@@ -6,8 +6,8 @@ use std::collections::BTreeSet;
 use cib_lint::{Config, Linter};
 use cib_model::schema::Judgement;
 use cib_model::{
-    Cluster, Companions, ResolvedPrimitive, Scalar as _, Score, SourceFile, Upgrade, Verdict,
-    Weakness, parse,
+    Cluster, Commands, Companions, FenceDevice, Language, ResolvedPrimitive, Scalar as _, Score,
+    SourceFile, Upgrade, Verdict, Weakness, parse,
 };
 use cib_rules::{ALL, Context, Finding, Rule, Subject};
 use cib_tests::cases;
@@ -53,6 +53,100 @@ fn a_node_has_a_device_if_the_list_of_its_devices_has_one() {
         }
     });
     assert_eq!(answers, [None, Some(false), Some(true)].into());
+}
+
+#[test]
+fn the_devices_for_a_node_are_those_that_can_fence_it_each_once() {
+    let lists = ["n1 N1 n2 n1", "n3", "", "N2 other n1"];
+    let devices = lists.iter().enumerate().map(|(at, hosts)| {
+        format!(
+            r#"<primitive id="f{at}" class="stonith" type="fence_ipmilan"><instance_attributes id="p{at}">
+            <nvpair id="h{at}" name="pcmk_host_list" value="{hosts}"/></instance_attributes></primitive>"#
+        )
+    });
+    let text = format!("<resources>{}</resources>", devices.collect::<String>());
+    let source = SourceFile::new("cib.xml", text);
+    let parsed = parse(&source).unwrap();
+    let cluster = Cluster::new(&parsed, None);
+    let found = ["n1", "N2", "n3", "other", "n4"].map(|node| {
+        let devices = cluster.devices_for(node).unwrap().into_iter();
+        devices.map(FenceDevice::id).collect::<Vec<_>>().join(" ")
+    });
+    assert_eq!(found, ["f0 f3", "f0 f3", "f1", "f3", ""]);
+}
+
+#[test]
+fn operations_that_differ_in_anything_are_asked_apart() {
+    let attributes = [
+        "name",
+        "interval",
+        "timeout",
+        "role",
+        "on-fail",
+        "enabled",
+        "start-delay",
+        "interval-origin",
+        "record-pending",
+        "requires",
+    ];
+    let sets = ["meta_attributes", "instance_attributes"];
+    let plain = attributes.map(|name| format!(r#"<op {name}="1"/><op {name}="2"/>"#));
+    let nested = sets.map(|tag| format!("<op><{tag}/></op>"));
+    let operations = plain.concat() + &nested.concat() + "<op/>";
+    let primitives = ["Dummy", "Stateful", "Dummy"]
+        .iter()
+        .enumerate()
+        .map(|(at, agent)| {
+            format!(
+                r#"<primitive id="r{at}" class="ocf" provider="pacemaker" type="{agent}">
+            <operations>{operations}</operations></primitive>"#
+            )
+        });
+    let text = format!("<resources>{}</resources>", primitives.collect::<String>());
+    let source = SourceFile::new("cib.xml", text);
+    let parsed = parse(&source).unwrap();
+    let cluster = Cluster::new(&parsed, None);
+    let asked = RefCell::new(Vec::new());
+    let found = cluster.operations_where(&|primitive, operation| {
+        asked.borrow_mut().push(primitive.id());
+        operation.action() == "2" && primitive.agent_name().ends_with("Dummy")
+    });
+    let found: Vec<_> = found
+        .iter()
+        .map(|(of, it)| (of.id(), it.action()))
+        .collect();
+    assert_eq!(found, [("r0", "2"), ("r2", "2")]);
+    let asked = ["r0", "r1", "r2"].map(|id| asked.borrow().iter().filter(|it| **it == id).count());
+    let all = 2 * attributes.len() + sets.len() + 1;
+    assert_eq!(asked, [all, all, sets.len()]);
+}
+
+#[test]
+fn without_commands_rules_leave_out_only_changes_that_xml_does_not_show() {
+    let (companions, mut left_out) = (Companions::default(), 0);
+    for rule in ALL {
+        for example in cases::all(rule) {
+            let source = SourceFile::new("cib.xml", cases::unmark(example.xml).0);
+            let Ok(parsed) = parse(&source) else { continue };
+            let cluster = Cluster::new(&parsed, example.pacemaker);
+            let judgement = Judgement::new(&parsed, None, example.pacemaker);
+            let commands = Commands::new(&cluster, Language::Xml);
+            let [fewer, all] = [false, true].map(|shows_commands| {
+                let mut context = Context::new(&cluster, &judgement, &companions);
+                context.shows_commands = shows_commands;
+                (rule.check)(&mut context);
+                context.take_findings()
+            });
+            left_out += usize::from(fewer != all);
+            let [fewer, all] = [fewer, all].map(|found| {
+                let found = found.into_iter();
+                let shown = found.map(|it| (commands.of(&it.changes), Finding::from(it)));
+                shown.collect::<Vec<_>>()
+            });
+            assert_eq!(fewer, all, "{}: {}", rule.id, example.title);
+        }
+    }
+    assert!(left_out > 0);
 }
 
 #[test]

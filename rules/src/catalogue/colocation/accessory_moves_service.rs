@@ -71,7 +71,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     // Most clusters have none of these, and are not drilled.
-    let pairs = cluster.colocations().into_iter().filter(|pair| {
+    let pairs = cx.colocations().filter(|pair| {
         pair.is_together()
             && !is_all(cluster, pair.dependent.resource, facts::is_reporter)
             && accessories(cluster, pair.dependent.resource)

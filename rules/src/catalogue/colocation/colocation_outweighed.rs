@@ -79,7 +79,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let pairs = cluster.colocations().into_iter().filter(|pair| {
+    let pairs = cx.colocations().filter(|pair| {
         let is_weak = pair.score.is_some_and(|score| score < Score::ZERO);
         let ends = [pair.dependent.resource, pair.primary.resource];
         is_weak

@@ -50,7 +50,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for pair in cluster.colocations() {
+    for pair in cx.colocations() {
         let (exporter, service) = (pair.dependent.resource, pair.primary.resource);
         if !pair.is_together()
             || !reports_only(cluster, exporter)

@@ -87,7 +87,7 @@ fn check(cx: &mut Context<'_>) {
     if !is_affordable(cx) {
         return;
     }
-    let pairs = cluster.colocations().into_iter();
+    let pairs = cx.colocations();
     // Only a ban leaves something behind, and only where both could run on some node.
     let pairs = pairs.filter(|pair| pair.is_together() && is_limited(cluster, pair));
     let pairs: Vec<ColocatedPair<'_, '_>> = pairs.collect();

@@ -76,7 +76,7 @@ fn check(cx: &mut Context<'_>) {
     let mut apart: HashMap<*const Colocation<'_>, (&Colocation<'_>, HashSet<&str>)> =
         HashMap::new();
     let mut order = Vec::new();
-    for pair in cluster.colocations() {
+    for pair in cx.colocations() {
         let is_one_set = pair.colocation.resource_sets.len() == 1;
         if !pair.is_apart() || !is_one_set {
             continue;

@@ -1,6 +1,6 @@
 //! `custom-operation-unheeded`: a custom recurring operation whose failures are ignored
 
-use cib_model::{Duration, Version, facts, nearest};
+use cib_model::{Cluster, Duration, Operation, ResolvedPrimitive, Version, facts, nearest};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
@@ -51,32 +51,32 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    let cluster = cx.cluster;
-    if cluster.version < Version::new(3, 0, 0) {
-        return;
+    if cx.cluster.version >= Version::new(3, 0, 0) {
+        cx.report_operations(finding);
     }
-    for (primitive, operation) in cluster.operations_in_use() {
-        let Some(name) = &operation.name else {
-            continue;
-        };
-        let known = facts::actions().iter().map(|action| action.name);
-        // Another rule reports an action that the agent does not have.
-        let agent = primitive.known_agent();
-        let is_missing = agent.is_some_and(|agent| !agent.can(name.as_str()));
-        if is_missing
-            || operation.period() == Duration::ZERO
-            || nearest(name.as_str(), known).is_some()
-        {
-            continue;
-        }
-        let message = format!(
-            "failures of the operation {} of {} are ignored in Pacemaker 3.0 and later",
-            shown(name.as_str()),
-            shown(primitive.id())
-        );
-        cx.report(
-            Finding::of_operation(operation, name.span(), message)
-                .help("use a second `monitor` with another interval instead"),
-        );
+}
+
+fn finding<'c>(
+    _: &Cluster<'c>,
+    primitive: &ResolvedPrimitive<'c>,
+    operation: &'c Operation<'c>,
+) -> Option<Finding> {
+    let name = operation.name.as_ref()?;
+    let known = facts::actions().iter().map(|action| action.name);
+    // Another rule reports an action that the agent does not have.
+    let agent = primitive.known_agent();
+    let is_missing = agent.is_some_and(|agent| !agent.can(name.as_str()));
+    if is_missing || operation.period() == Duration::ZERO || nearest(name.as_str(), known).is_some()
+    {
+        return None;
     }
+    let message = format!(
+        "failures of the operation {} of {} are ignored in Pacemaker 3.0 and later",
+        shown(name.as_str()),
+        shown(primitive.id())
+    );
+    Some(
+        Finding::of_operation(operation, name.span(), message)
+            .help("use a second `monitor` with another interval instead"),
+    )
 }

@@ -64,13 +64,9 @@ fn check(cx: &mut Context<'_>) {
     let ignores = |value: &OperationValue<'_>| {
         facts::on_fail_value(value.text).is_some_and(|value| value.name == "ignore")
     };
-    for (primitive, operation) in cluster.operations_in_use() {
-        let value = cluster.operation_value(operation, "on-fail");
-        let Some(value) = value.filter(ignores) else {
-            continue;
-        };
+    for (primitive, operation, value) in cluster.operations_with("on-fail") {
         // A fence device can be used whether it runs or not.
-        if primitive.class() == "stonith" || operation.is_off() {
+        if !ignores(&value) || primitive.class() == "stonith" || operation.is_off() {
             continue;
         }
         let is_stop = operation.action() == "stop";

@@ -60,10 +60,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for (_, operation) in cluster.operations_in_use() {
-        let Some(origin) = cluster.operation_value(operation, "interval-origin") else {
-            continue;
-        };
+    for (_, operation, origin) in cluster.operations_with("interval-origin") {
         let delay = cluster.operation_value(operation, "start-delay");
         // The schema rejects both as attributes.
         let is_attribute = operation.interval_origin.is_some();

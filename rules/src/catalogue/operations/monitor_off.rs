@@ -48,8 +48,8 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for (primitive, operation) in cluster.operations_in_use() {
-        let Some(enabled) = operation.enabled.as_ref().filter(|_| operation.is_off()) else {
+    for (primitive, operation) in cluster.operations_where(&|_, it| it.is_off()) {
+        let Some(enabled) = &operation.enabled else {
             continue;
         };
         // Another rule reports a resource without any monitor.

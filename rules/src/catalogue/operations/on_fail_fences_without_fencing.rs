@@ -74,9 +74,8 @@ fn check(cx: &mut Context<'_>) {
         }
     };
     let fences = |value: &OperationValue<'_>| value.text.eq_ignore_ascii_case("fence");
-    for (_, operation) in cluster.operations_in_use() {
-        let value = cluster.operation_value(operation, "on-fail");
-        if let Some(value) = value.filter(fences) {
+    for (_, operation, value) in cluster.operations_with("on-fail") {
+        if fences(&value) {
             cx.report(complain(Subject::new("op", operation.id()), value));
         }
     }

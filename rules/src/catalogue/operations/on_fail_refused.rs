@@ -60,10 +60,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for (primitive, operation) in cluster.operations_in_use() {
-        let Some(on_fail) = cluster.operation_value(operation, "on-fail") else {
-            continue;
-        };
+    for (primitive, operation, on_fail) in cluster.operations_with("on-fail") {
         let Some(value) = facts::on_fail_value(on_fail.text) else {
             continue;
         };

@@ -1,6 +1,6 @@
 //! `operation-cannot-recur`: an interval for an operation that cannot recur
 
-use cib_model::{Duration, facts};
+use cib_model::{Cluster, Duration, Operation, ResolvedPrimitive, facts};
 
 use crate::finding::{Finding, shown};
 use crate::fix::{Fix, Safety};
@@ -47,26 +47,29 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    let cluster = cx.cluster;
-    for (primitive, operation) in cluster.operations_in_use() {
-        let action = facts::action(operation.action());
-        let Some(interval) = &operation.interval else {
-            continue;
-        };
-        if operation.period() == Duration::ZERO || action.is_none_or(|action| action.recurs) {
-            continue;
-        }
-        let message = format!(
-            "the operation {} of {} cannot recur: Pacemaker ignores it and its timeout",
-            shown(operation.action()),
-            shown(primitive.id())
-        );
-        let mut edits = cluster.edits();
-        edits.set(interval, "0");
-        cx.report(
-            Finding::of_operation(operation, interval.span(), message)
-                .help("write `interval=\"0\"`")
-                .fix(Fix::new(Safety::Unsafe, "write `0`", edits)),
-        );
+    cx.report_operations(finding);
+}
+
+fn finding<'c>(
+    cluster: &Cluster<'c>,
+    primitive: &ResolvedPrimitive<'c>,
+    operation: &'c Operation<'c>,
+) -> Option<Finding> {
+    let action = facts::action(operation.action());
+    let interval = operation.interval.as_ref()?;
+    if operation.period() == Duration::ZERO || action.is_none_or(|action| action.recurs) {
+        return None;
     }
+    let message = format!(
+        "the operation {} of {} cannot recur: Pacemaker ignores it and its timeout",
+        shown(operation.action()),
+        shown(primitive.id())
+    );
+    let mut edits = cluster.edits();
+    edits.set(interval, "0");
+    Some(
+        Finding::of_operation(operation, interval.span(), message)
+            .help("write `interval=\"0\"`")
+            .fix(Fix::new(Safety::Unsafe, "write `0`", edits)),
+    )
 }

@@ -52,7 +52,8 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let fast: Vec<_> = cluster
-        .operations_in_use()
+        .operations_where(&|of, operation| Fast::new(cluster, of, operation).is_some())
+        .into_iter()
         .filter_map(|(primitive, operation)| Fast::new(cluster, primitive, operation))
         .collect();
     // Several monitors of one resource are reported once.

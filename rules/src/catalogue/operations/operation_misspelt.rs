@@ -1,6 +1,6 @@
 //! `operation-misspelt`: a misspelt operation
 
-use cib_model::{facts, nearest};
+use cib_model::{Cluster, Operation, ResolvedPrimitive, facts, nearest};
 
 use crate::finding::{Finding, shown};
 use crate::fix::{Fix, Safety};
@@ -62,31 +62,32 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    let cluster = cx.cluster;
-    for (primitive, operation) in cluster.operations_in_use() {
-        let Some(name) = &operation.name else {
-            continue;
-        };
-        // Old agents use one action for both directions.
-        if facts::action(name.as_str()).is_some() || name.as_str() == "migrate" {
-            continue;
-        }
-        let known = facts::actions().iter().map(|action| action.name);
-        let Some(meant) = nearest(name.as_str(), known) else {
-            continue;
-        };
-        let message = format!(
-            "{} of {} is not a known operation: it does not configure {}",
-            shown(name.as_str()),
-            shown(primitive.id()),
-            shown(meant)
-        );
-        let mut edits = cluster.edits();
-        edits.set(name, meant);
-        cx.report(
-            Finding::of_operation(operation, name.span(), message)
-                .help(format!("did you mean `{meant}`?"))
-                .fix(Fix::new(Safety::Unsafe, format!("write `{meant}`"), edits)),
-        );
+    cx.report_operations(finding);
+}
+
+fn finding<'c>(
+    cluster: &Cluster<'c>,
+    primitive: &ResolvedPrimitive<'c>,
+    operation: &'c Operation<'c>,
+) -> Option<Finding> {
+    let name = operation.name.as_ref()?;
+    // Old agents use one action for both directions.
+    if facts::action(name.as_str()).is_some() || name.as_str() == "migrate" {
+        return None;
     }
+    let known = facts::actions().iter().map(|action| action.name);
+    let meant = nearest(name.as_str(), known)?;
+    let message = format!(
+        "{} of {} is not a known operation: it does not configure {}",
+        shown(name.as_str()),
+        shown(primitive.id()),
+        shown(meant)
+    );
+    let mut edits = cluster.edits();
+    edits.set(name, meant);
+    Some(
+        Finding::of_operation(operation, name.span(), message)
+            .help(format!("did you mean `{meant}`?"))
+            .fix(Fix::new(Safety::Unsafe, format!("write `{meant}`"), edits)),
+    )
 }

@@ -1,6 +1,6 @@
 //! `operation-not-supported`: an operation that the agent does not support
 
-use cib_model::{Duration, Version, facts, nearest};
+use cib_model::{Cluster, Duration, Operation, ResolvedPrimitive, Version, facts, nearest};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
@@ -57,39 +57,44 @@ pub(crate) const RULE: Rule = Rule {
 const OF_ANY: [&str; 5] = ["start", "stop", "monitor", "meta-data", "validate-all"];
 
 fn check(cx: &mut Context<'_>) {
-    let cluster = cx.cluster;
-    let counts = cluster.version < Version::new(3, 0, 0);
-    for (primitive, operation) in cluster.operations_in_use() {
-        let (Some(agent), Some(name)) = (primitive.known_agent(), &operation.name) else {
-            continue;
-        };
-        let action = name.as_str();
-        let repeats = operation.period() > Duration::ZERO;
-        // Tools copy operations from the metadata, and those without an interval are harmless.
-        let is_idle = || !repeats && agent.advertises(action);
-        if OF_ANY.contains(&action) || agent.can(action) || operation.is_off() || is_idle() {
-            continue;
-        }
-        // Another rule reports misspelt names.
-        let known = facts::actions().iter().map(|known| known.name);
-        if facts::action(action).is_none() && nearest(action, known).is_some() {
-            continue;
-        }
-        let (severity, consequence) = match (repeats, counts) {
-            (true, true) => (Severity::Warning, "the resource restarts again and again"),
-            (true, false) => (Severity::Warning, "nothing is checked"),
-            (false, _) => (Severity::Info, "it never runs"),
-        };
-        let message = format!(
-            "the agent {} of {} does not support the action {}: {consequence}",
-            shown(&agent.name),
-            shown(primitive.id()),
-            shown(action),
-        );
-        cx.report(
-            Finding::of_operation(operation, name.span(), message)
-                .severity(severity)
-                .help("remove the operation, or use an agent that supports it"),
-        );
+    cx.report_operations(finding);
+}
+
+fn finding<'c>(
+    cluster: &Cluster<'c>,
+    primitive: &ResolvedPrimitive<'c>,
+    operation: &'c Operation<'c>,
+) -> Option<Finding> {
+    let (Some(agent), Some(name)) = (primitive.known_agent(), &operation.name) else {
+        return None;
+    };
+    let action = name.as_str();
+    let repeats = operation.period() > Duration::ZERO;
+    // Tools copy operations from the metadata, and those without an interval are harmless.
+    let is_idle = || !repeats && agent.advertises(action);
+    if OF_ANY.contains(&action) || agent.can(action) || operation.is_off() || is_idle() {
+        return None;
     }
+    // Another rule reports misspelt names.
+    let known = facts::actions().iter().map(|known| known.name);
+    if facts::action(action).is_none() && nearest(action, known).is_some() {
+        return None;
+    }
+    let counts = cluster.version < Version::new(3, 0, 0);
+    let (severity, consequence) = match (repeats, counts) {
+        (true, true) => (Severity::Warning, "the resource restarts again and again"),
+        (true, false) => (Severity::Warning, "nothing is checked"),
+        (false, _) => (Severity::Info, "it never runs"),
+    };
+    let message = format!(
+        "the agent {} of {} does not support the action {}: {consequence}",
+        shown(&agent.name),
+        shown(primitive.id()),
+        shown(action),
+    );
+    Some(
+        Finding::of_operation(operation, name.span(), message)
+            .severity(severity)
+            .help("remove the operation, or use an agent that supports it"),
+    )
 }

@@ -1,6 +1,6 @@
 //! `operation-role-ignored`: a role on an operation that is not a recurring monitor
 
-use cib_model::facts;
+use cib_model::{Cluster, Operation, ResolvedPrimitive, facts};
 
 use crate::finding::{Finding, shown};
 use crate::fix::Safety;
@@ -45,24 +45,27 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    let cluster = cx.cluster;
-    for (primitive, operation) in cluster.operations_in_use() {
-        let action = facts::action(operation.action());
-        let Some(role) = &operation.role else {
-            continue;
-        };
-        if action.is_none_or(|action| action.recurs) {
-            continue;
-        }
-        let message = format!(
-            "the `role` of the operation {} of {} has no effect: it applies only to recurring monitors",
-            shown(operation.action()),
-            shown(primitive.id())
-        );
-        cx.report(
-            Finding::of_operation(operation, role.name_span(), message)
-                .help("remove `role`")
-                .fix_by_removing_attribute(cluster, role, Safety::Unsafe),
-        );
+    cx.report_operations(finding);
+}
+
+fn finding<'c>(
+    cluster: &Cluster<'c>,
+    primitive: &ResolvedPrimitive<'c>,
+    operation: &'c Operation<'c>,
+) -> Option<Finding> {
+    let action = facts::action(operation.action());
+    let role = operation.role.as_ref()?;
+    if action.is_none_or(|action| action.recurs) {
+        return None;
     }
+    let message = format!(
+        "the `role` of the operation {} of {} has no effect: it applies only to recurring monitors",
+        shown(operation.action()),
+        shown(primitive.id())
+    );
+    Some(
+        Finding::of_operation(operation, role.name_span(), message)
+            .help("remove `role`")
+            .fix_by_removing_attribute(cluster, role, Safety::Unsafe),
+    )
 }

@@ -1,6 +1,6 @@
 //! `operation-time-invalid`: a time that Pacemaker cannot parse
 
-use cib_model::{Duration, OperationValue, Scalar as _, Span, Timeout};
+use cib_model::{Cluster, Duration, Operation, OperationValue, Scalar as _, Span, Timeout};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
@@ -61,29 +61,9 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for (_, operation) in cluster.operations_in_use() {
-        let interval = operation.interval.as_ref();
-        if let Some(interval) = interval.filter(|interval| interval.get().is_err()) {
-            let then = match operation.action() {
-                "monitor" => "it becomes 0, and the monitor does not recur",
-                _ => "it becomes 0",
-            };
-            let message = format!(
-                "the interval {} of {} is invalid: {then}",
-                shown(interval.as_str()),
-                shown(operation.id())
-            );
-            cx.report(
-                Finding::of_operation(operation, interval.span(), message)
-                    .help("write a number with a unit, such as `30s` or `5min`"),
-            );
-        }
-        for name in TIMES {
-            let value = cluster.operation_value(operation, name);
-            let of = || shown(operation.id());
-            if let Some((span, message)) = value.and_then(|value| complaint(name, value, of)) {
-                cx.report(Finding::of_operation(operation, span, message).help(HELP));
-            }
+    for (_, operation) in cluster.operations_where(&|_, it| !findings(cluster, it).is_empty()) {
+        for finding in findings(cluster, operation) {
+            cx.report(finding);
         }
     }
     for name in TIMES {
@@ -94,6 +74,34 @@ fn check(cx: &mut Context<'_>) {
             cx.report(Finding::new(subject, span, message).help(HELP));
         }
     }
+}
+
+fn findings<'c>(cluster: &Cluster<'c>, operation: &'c Operation<'c>) -> Vec<Finding> {
+    let mut found = Vec::new();
+    let interval = operation.interval.as_ref();
+    if let Some(interval) = interval.filter(|interval| interval.get().is_err()) {
+        let then = match operation.action() {
+            "monitor" => "it becomes 0, and the monitor does not recur",
+            _ => "it becomes 0",
+        };
+        let message = format!(
+            "the interval {} of {} is invalid: {then}",
+            shown(interval.as_str()),
+            shown(operation.id())
+        );
+        found.push(
+            Finding::of_operation(operation, interval.span(), message)
+                .help("write a number with a unit, such as `30s` or `5min`"),
+        );
+    }
+    for name in TIMES {
+        let value = cluster.operation_value(operation, name);
+        let of = || shown(operation.id());
+        if let Some((span, message)) = value.and_then(|value| complaint(name, value, of)) {
+            found.push(Finding::of_operation(operation, span, message).help(HELP));
+        }
+    }
+    found
 }
 
 const TIMES: [&str; 2] = ["timeout", "start-delay"];

@@ -1,6 +1,6 @@
 //! `operation-timeout-below-advised`: a timeout that is shorter than the agent recommends
 
-use cib_model::{Change, Scalar as _, Timeout};
+use cib_model::{Change, Cluster, Operation, ResolvedPrimitive, Scalar as _, Timeout};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
@@ -51,37 +51,38 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    let cluster = cx.cluster;
-    for (primitive, operation) in cluster.operations_in_use() {
-        let action = operation.action();
-        // Pacemaker generates this part of the metadata of fence devices.
-        let is_own = primitive.class() == "stonith" && matches!(action, "start" | "stop");
-        let agent = primitive.known_agent();
-        let Some(agent) = agent.filter(|_| !is_own && !operation.is_off()) else {
-            continue;
-        };
-        let written = cluster.operation_value(operation, "timeout");
-        let Some(written) = written.filter(|written| !written.conditional) else {
-            continue;
-        };
-        let depth = cluster.monitor_depth(operation);
-        let advised = agent.advised_timeout(action, operation.for_role(), depth);
-        let (Ok(given), Some(advised)) = (Timeout::read(written.text), advised) else {
-            continue;
-        };
-        if given >= advised {
-            continue;
-        }
-        let message = format!(
-            "the {} of {} has a timeout of {given}: its agent {} recommends at least {advised}",
-            shown(action),
-            shown(primitive.id()),
-            shown(&agent.name),
-        );
-        let finding = Finding::of_operation(operation, written.span, message)
-            .label(format!("at least {advised} for {}", shown(action)))
-            .help(format!("write {advised} or more"))
-            .change(Change::operation(operation, "timeout", advised.to_string()));
-        cx.report(finding);
+    cx.report_operations(finding);
+}
+
+fn finding<'c>(
+    cluster: &Cluster<'c>,
+    primitive: &ResolvedPrimitive<'c>,
+    operation: &'c Operation<'c>,
+) -> Option<Finding> {
+    let action = operation.action();
+    // Pacemaker generates this part of the metadata of fence devices.
+    let is_own = primitive.class() == "stonith" && matches!(action, "start" | "stop");
+    let agent = primitive.known_agent();
+    let agent = agent.filter(|_| !is_own && !operation.is_off())?;
+    let written = cluster.operation_value(operation, "timeout");
+    let written = written.filter(|written| !written.conditional)?;
+    let depth = cluster.monitor_depth(operation);
+    let advised = agent.advised_timeout(action, operation.for_role(), depth);
+    let (Ok(given), Some(advised)) = (Timeout::read(written.text), advised) else {
+        return None;
+    };
+    if given >= advised {
+        return None;
     }
+    let message = format!(
+        "the {} of {} has a timeout of {given}: its agent {} recommends at least {advised}",
+        shown(action),
+        shown(primitive.id()),
+        shown(&agent.name),
+    );
+    let finding = Finding::of_operation(operation, written.span, message)
+        .label(format!("at least {advised} for {}", shown(action)))
+        .help(format!("write {advised} or more"))
+        .change(Change::operation(operation, "timeout", advised.to_string()));
+    Some(finding)
 }

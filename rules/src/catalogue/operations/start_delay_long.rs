@@ -49,10 +49,7 @@ const LONGEST: Duration = Duration::from_seconds(5 * 60);
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for (primitive, operation) in cluster.operations_in_use() {
-        let Some(delay) = cluster.operation_value(operation, "start-delay") else {
-            continue;
-        };
+    for (primitive, operation, delay) in cluster.operations_with("start-delay") {
         if Timeout::read(delay.text).is_ok_and(|delay| delay > LONGEST) {
             let message = format!(
                 "the operation {} of {} is delayed by {}: until then Pacemaker treats it as successful",

@@ -49,14 +49,16 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for (primitive, operation) in cluster.operations_in_use() {
+    let stray_searches = cluster.operations_where(&|_, operation| {
+        operation.for_role() == Some(Role::Stopped)
+            && operation.action() == "monitor"
+            && operation.period() > Duration::ZERO
+    });
+    for (primitive, operation) in stray_searches {
         let Some(role) = &operation.role else {
             continue;
         };
-        let is_stray_search = operation.for_role() == Some(Role::Stopped)
-            && operation.action() == "monitor"
-            && operation.period() > Duration::ZERO;
-        if !is_stray_search || !is_anonymous(cluster, primitive) {
+        if !is_anonymous(cluster, primitive) {
             continue;
         }
         let message = format!(

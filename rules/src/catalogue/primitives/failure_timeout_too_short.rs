@@ -1,5 +1,7 @@
 //! `failure-timeout-too-short`: failures that expire before Pacemaker reacts to them
 
+use std::cell::LazyCell;
+
 use cib_model::{Attr, Change, Duration, Scalar as _, Values};
 use foldhash::{HashSet, HashSetExt as _};
 
@@ -55,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let (longest, operation) = cluster.longest_timeout();
+    let longest_of_all = LazyCell::new(|| cluster.longest_timeout());
     let mut reported = HashSet::new();
     for resource in cluster.primitives() {
         let Some(setting) = cluster.meta(resource, "failure-timeout") else {
@@ -64,6 +66,7 @@ fn check(cx: &mut Context<'_>) {
         let Ok(timeout) = Duration::read(setting.value.as_str()) else {
             continue;
         };
+        let (longest, operation) = *longest_of_all;
         if timeout == Duration::ZERO || timeout > longest || resource.class() == "stonith" {
             continue;
         }
