@@ -10,6 +10,8 @@ use std::{env, fs};
 const SCRIPTS: [&str; 2] = ["often.ld", "seldom.ld"];
 /// The list of the addresses in the program then takes 10 KB instead of 500 KB. This needs glibc 2.36.
 const PACKED_ADDRESSES: &str = "-Wl,-z,pack-relative-relocs";
+/// What a backtrace needs of `libgcc_s` becomes a part of the program, which then starts without that library.
+const OWN_UNWINDER: &str = "-Wl,--whole-archive,-lgcc_eh,--no-whole-archive";
 
 fn main() {
     for script in SCRIPTS {
@@ -21,8 +23,9 @@ fn main() {
         && is("CARGO_FEATURE_CLI", "1")
     {
         let order = joined_scripts().filter(|it| linked(it).is_some());
-        let packing = may_pack_addresses().then_some(PACKED_ADDRESSES);
-        for argument in [order.as_deref(), packing].into_iter().flatten() {
+        let for_this_machine = [PACKED_ADDRESSES, OWN_UNWINDER].into_iter();
+        let for_this_machine = for_this_machine.filter(|it| runs_here_with(it));
+        for argument in order.as_deref().into_iter().chain(for_this_machine) {
             println!("cargo::rustc-link-arg-bins={argument}");
         }
     }
@@ -36,8 +39,9 @@ fn joined_scripts() -> Option<String> {
     Some(format!("-Wl,-T,{joined}"))
 }
 
-/// Only a program for this machine may: another linker or target is for systems whose glibc is not known here.
-fn may_pack_addresses() -> bool {
+/// Whether a program runs that is linked with the argument. Another linker or target is for systems whose libraries are not known
+/// here.
+fn runs_here_with(argument: &str) -> bool {
     let runs = |program| {
         Command::new(program)
             .output()
@@ -45,7 +49,7 @@ fn may_pack_addresses() -> bool {
     };
     env::var_os("HOST") == env::var_os("TARGET")
         && env::var_os("RUSTC_LINKER").is_none()
-        && linked(PACKED_ADDRESSES).is_some_and(runs)
+        && linked(argument).is_some_and(runs)
 }
 
 /// An empty program that was linked with the argument.

@@ -25,9 +25,9 @@ SECTIONS {
   }
 } INSERT AFTER .text;
 
-/* Tables for other encodings, for archives, for the width of letters and for numbers with a point. */
+/* Tables for other encodings, for archives and for numbers with a point. */
 SECTIONS {
   .rodata.seldom : {
-    *(.rodata.*encoding_rs* .rodata.*crc32fast* .rodata.*unicode_width* .rodata.*dec2flt* .rodata.*flt2dec*)
+    *(.rodata.*encoding_rs* .rodata.*crc32fast* .rodata.*dec2flt* .rodata.*flt2dec*)
   }
 } INSERT AFTER .eh_frame;

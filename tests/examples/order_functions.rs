@@ -10,7 +10,7 @@ use std::error::Error;
 use std::fmt::Write as _;
 use std::fs;
 use std::io;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use cib_tests::grown::{self, Shape};
 use cib_tests::{cases, corpus, instructions};
@@ -25,6 +25,9 @@ const HEAD: &str = "\
 
 /// What every program runs that is not written in Rust.
 const START: &str = "*crt1.o(.text) *crtbegin*.o(.text) *(.text.main .text.roundf)";
+
+/// What runs only if threads meet, which they never do under valgrind.
+const WAITING: &str = "*(.text.*lock_contended*)";
 
 /// In a mangled name: the hash of a crate, a reference to an earlier byte, and what the optimizer adds.
 const CHANGING: &str = r"(Cs[0-9A-Za-z]{8,11}_|B[0-9A-Za-z]{0,2}_)+|\.[\w.]+$";
@@ -50,33 +53,35 @@ fn main() -> Result<(), Box<dyn Error>> {
     let real: Files = real.into_iter().map(|it| it.bytes).collect();
     let real = real.chunks(REAL_TOGETHER).map(Files::from);
     let all: Vec<_> = own.iter().cloned().chain(real).collect();
-    let mut script = format!("{HEAD}SECTIONS {{\n  .text.often : {{\n    {START}\n");
-    let mut placed = BTreeSet::new();
+    let mut script = format!("{HEAD}SECTIONS {{\n  .text.often : {{\n    {START}\n    {WAITING}\n");
     // Each format needs most of what those before it need.
-    for (format, runs) in [(None, &all), (Some("json"), &own), (Some("fancy"), &own)] {
-        for pattern in patterns(&program, format, runs)? {
-            if placed.insert(pattern.clone()) {
-                writeln!(script, "    *(.text.*{pattern})")?;
-            }
+    let mut functions = Vec::new();
+    for (format, runs) in [("concise", &all), ("json", &own), ("fancy", &own)] {
+        functions.extend(weighed(&program, format, runs)?);
+    }
+    // What one format always runs must not lie among what another seldom runs.
+    functions.sort_by_key(|(_, weight)| *weight < WEIGHT_OF_LARGE);
+    let mut placed = BTreeSet::new();
+    for (pattern, _) in &functions {
+        if placed.insert(pattern) {
+            writeln!(script, "    *(.text.*{pattern})")?;
         }
     }
     script.push_str("  }\n} INSERT AFTER .plt;\n");
     Ok(fs::write(house.join("cib-lint/often.ld"), script)?)
 }
 
-/// The functions of these runs. What runs most often comes first, and functions that run together become neighbours.
-fn patterns(
+/// The functions of these runs, each with how often it runs. What runs most often comes first, and functions that run together become neighbours.
+fn weighed(
     program: &Path,
-    format: Option<&str>,
+    format: &str,
     runs: &[Files],
-) -> Result<Vec<String>, Box<dyn Error>> {
+) -> Result<Vec<(String, usize)>, Box<dyn Error>> {
     let changing = Regex::new(CHANGING)?;
     let mut numbers: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
     for (number, files) in runs.iter().enumerate() {
         let folder = tempfile::tempdir()?;
-        // Checks with and without a file of settings are both usual.
-        let mut arguments = Vec::from_iter((number % 2 == 0).then(|| "--no-config".into()));
-        arguments.extend(format.map(|it| format!("--format={it}").into()));
+        let mut arguments = options(format, number);
         for (at, bytes) in files.iter().enumerate() {
             let file = folder.path().join(format!("{at}.xml"));
             fs::write(&file, bytes)?;
@@ -87,13 +92,31 @@ fn patterns(
             numbers.entry(pattern).or_default().insert(number);
         }
     }
+    let weight = |numbers: &BTreeSet<usize>| {
+        numbers.len() + (WEIGHT_OF_LARGE - 1) * numbers.range(..LARGE).count()
+    };
     let mut numbers = Vec::from_iter(numbers);
-    numbers.sort_by_cached_key(|(_, numbers)| {
-        let large = numbers.range(..LARGE).count();
-        let weight = numbers.len() + (WEIGHT_OF_LARGE - 1) * large;
-        (Reverse(weight), numbers.clone())
-    });
-    Ok(numbers.into_iter().map(|(pattern, _)| pattern).collect())
+    numbers.sort_by_cached_key(|(_, numbers)| (Reverse(weight(numbers)), numbers.clone()));
+    let weighed = numbers.into_iter();
+    Ok(weighed
+        .map(|(it, numbers)| (it, weight(&numbers)))
+        .collect())
+}
+
+/// The usual ways to ask for a format, with and without a file of settings, in turn.
+fn options(format: &str, run: usize) -> Vec<PathBuf> {
+    let settings = if run.is_multiple_of(2) {
+        "--no-config"
+    } else {
+        ""
+    };
+    let format = match run % 3 {
+        0 if format == "concise" => String::new(),
+        1 => format!("--format={format}"),
+        _ => format!("--format {format}"),
+    };
+    let words = settings.split_whitespace().chain(format.split_whitespace());
+    words.map(PathBuf::from).collect()
 }
 
 /// Large clusters, which get threads and long lists; those from guides; and a mistake for each rule.
