@@ -193,6 +193,7 @@ fn compare(folders: &[&OsString]) -> Outcome<()> {
     let uri = "qemu+ssh://root@host/system";
     let small = house.join("tests/fixtures/healthy/postgresql-pgsql.xml");
     table.row("a cluster from a guide", "cib-lint", &[LINT], &small);
+    formats(&table, &small);
     for resources in [64, 120, 600, 1_000, 10_000, 100_000] {
         let path = file(&format!("{resources}.xml"), &grown::cib(resources))?;
         table.row(
@@ -225,15 +226,17 @@ fn compare(folders: &[&OsString]) -> Outcome<()> {
             &[LINT],
             &path,
         );
+        formats(&table, &path);
         if matches!(shape, Shape::OwnDevices | Shape::SharedDevices) {
             table.row("  fencing", "cib-lint", &["fencing"], &path);
             let picture = ["fencing", "--format", "svg"];
             table.row("  fencing as a picture", "cib-lint", &picture, &path);
         }
-        if shape == Shape::OwnDevices {
-            formats(&table, &path);
-        }
     }
+    // A finding for each 75 bytes: the JSON report is ten times as large as the file.
+    let path = file("findings.xml", &Shape::UnknownParameters.cib(4_000))?;
+    table.row("4000 unknown parameters", "cib-lint", &[LINT], &path);
+    formats(&table, &path);
     let guests: Vec<_> = (0..1_000).map(|at| format!("\"n{at}\"")).collect();
     let guests = guests.join(",");
     let specification = format!("[[hypervisor]]\nuri = \"{uri}\"\nguests = [{guests}]\n");
