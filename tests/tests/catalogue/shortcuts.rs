@@ -9,7 +9,7 @@ use cib_model::{
     Cluster, Commands, Companions, FenceDevice, Language, ResolvedPrimitive, Scalar as _, Score,
     SourceFile, Upgrade, Verdict, Weakness, parse,
 };
-use cib_rules::{ALL, Context, Finding, Rule, Subject};
+use cib_rules::{ALL, AdvisedFinding, Context, Finding, Rule, Subject};
 use cib_tests::cases;
 use cib_tests::repeated::{self, Nodes};
 
@@ -19,6 +19,29 @@ fn with_each_case(mut check: impl FnMut(&Cluster<'_>, &str)) {
         let source = SourceFile::new("cib.xml", cases::unmark(example.xml).0);
         if let Ok(parsed) = parse(&source) {
             check(&Cluster::new(&parsed, example.pacemaker), example.title);
+        }
+    }
+}
+
+/// Does something with what each rule finds in each of its cases, with a switch of the context off and then on.
+fn with_both_settings(
+    set: fn(&mut Context<'_>, bool),
+    mut check: impl FnMut(&Cluster<'_>, [Vec<AdvisedFinding>; 2], &str),
+) {
+    let companions = Companions::default();
+    for rule in ALL {
+        for example in cases::all(rule) {
+            let source = SourceFile::new("cib.xml", cases::unmark(example.xml).0);
+            let Ok(parsed) = parse(&source) else { continue };
+            let cluster = Cluster::new(&parsed, example.pacemaker);
+            let judgement = Judgement::new(&parsed, None, example.pacemaker);
+            let found = [false, true].map(|is_on| {
+                let mut context = Context::new(&cluster, &judgement, &companions);
+                set(&mut context, is_on);
+                (rule.check)(&mut context);
+                context.take_findings()
+            });
+            check(&cluster, found, &format!("{}: {}", rule.id, example.title));
         }
     }
 }
@@ -123,29 +146,18 @@ fn operations_that_differ_in_anything_are_asked_apart() {
 
 #[test]
 fn without_commands_rules_leave_out_only_changes_that_xml_does_not_show() {
-    let (companions, mut left_out) = (Companions::default(), 0);
-    for rule in ALL {
-        for example in cases::all(rule) {
-            let source = SourceFile::new("cib.xml", cases::unmark(example.xml).0);
-            let Ok(parsed) = parse(&source) else { continue };
-            let cluster = Cluster::new(&parsed, example.pacemaker);
-            let judgement = Judgement::new(&parsed, None, example.pacemaker);
-            let commands = Commands::new(&cluster, Language::Xml);
-            let [fewer, all] = [false, true].map(|shows_commands| {
-                let mut context = Context::new(&cluster, &judgement, &companions);
-                context.shows_commands = shows_commands;
-                (rule.check)(&mut context);
-                context.take_findings()
-            });
-            left_out += usize::from(fewer != all);
-            let [fewer, all] = [fewer, all].map(|found| {
-                let found = found.into_iter();
-                let shown = found.map(|it| (commands.of(&it.changes), Finding::from(it)));
-                shown.collect::<Vec<_>>()
-            });
-            assert_eq!(fewer, all, "{}: {}", rule.id, example.title);
-        }
-    }
+    let mut left_out = 0;
+    let set = |context: &mut Context<'_>, is_on| context.shows_commands = is_on;
+    with_both_settings(set, |cluster, [fewer, all], title| {
+        left_out += usize::from(fewer != all);
+        let commands = Commands::new(cluster, Language::Xml);
+        let [fewer, all] = [fewer, all].map(|found| {
+            let found = found.into_iter();
+            let shown = found.map(|it| (commands.of(&it.changes), Finding::from(it)));
+            shown.collect::<Vec<_>>()
+        });
+        assert_eq!(fewer, all, "{title}");
+    });
     assert!(left_out > 0);
 }
 
@@ -224,28 +236,17 @@ fn idle_rules_find_nothing_in_any_case_of_any_rule() {
 
 #[test]
 fn without_advice_rules_find_and_say_the_same() {
-    let (companions, mut left_out) = (Companions::default(), 0);
-    for rule in ALL {
-        for example in cases::all(rule) {
-            let source = SourceFile::new("cib.xml", cases::unmark(example.xml).0);
-            let Ok(parsed) = parse(&source) else { continue };
-            let cluster = Cluster::new(&parsed, example.pacemaker);
-            let judgement = Judgement::new(&parsed, None, example.pacemaker);
-            let [brief, whole] = [false, true].map(|advises| {
-                let mut context = Context::new(&cluster, &judgement, &companions);
-                context.advises = advises;
-                (rule.check)(&mut context);
-                context.into_findings()
-            });
-            left_out += brief.iter().filter(|it| it.help.is_none()).count();
-            let [brief, whole] = [brief, whole].map(|found| {
-                let found = found.into_iter();
-                let said = found.map(|it| (it.primary.span, it.severity, it.subject, it.message));
-                said.collect::<Vec<_>>()
-            });
-            assert_eq!(brief, whole, "{}: {}", rule.id, example.title);
-        }
-    }
+    let mut left_out = 0;
+    let set = |context: &mut Context<'_>, is_on| context.advises = is_on;
+    with_both_settings(set, |_, [brief, whole], title| {
+        left_out += brief.iter().filter(|it| it.help.is_none()).count();
+        let [brief, whole] = [brief, whole].map(|found| {
+            let found = found.into_iter();
+            let said = found.map(|it| (it.primary.span, it.severity, it.subject, it.message));
+            said.collect::<Vec<_>>()
+        });
+        assert_eq!(brief, whole, "{title}");
+    });
     assert!(left_out > 0);
 }
 
