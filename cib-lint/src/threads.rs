@@ -40,8 +40,8 @@ impl Processors {
     }
 }
 
-/// What `own` makes of the answer of `other`. It asks when it needs that; where there are several threads, another one has begun
-/// by then.
+/// Runs `own`, which gets the result of `other` by calling its argument. With several threads, `other` starts at once in another
+/// thread. With one, it runs at that call.
 pub(crate) fn ahead<T, A: Send>(
     threads: usize,
     own: impl FnOnce(&mut dyn FnMut() -> A) -> T,

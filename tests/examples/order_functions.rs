@@ -71,7 +71,8 @@ fn main() -> Result<(), Box<dyn Error>> {
     Ok(fs::write(house.join("cib-lint/often.ld"), script)?)
 }
 
-/// The functions of these runs, each with how often it runs. What runs most often comes first, and functions that run together become neighbours.
+/// The functions of these runs, each with how often it runs. What runs most often comes first, and functions that run together
+/// become neighbours.
 fn weighed(
     program: &Path,
     format: &str,

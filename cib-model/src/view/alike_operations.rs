@@ -1,6 +1,6 @@
 //! Operations that are the same but for their ids, of primitives with the same agent.
 //!
-//! A large configuration has few kinds of operations, and each many times. Who looks for some asks one of each kind, and need not
+//! A large configuration has few kinds of operations, and each many times. A search tests one operation of each kind, and does not
 //! read the others.
 
 use super::resources::AgentName;
@@ -60,8 +60,8 @@ fn kind<'c>(primitive: &ResolvedPrimitive<'c>, operation: &'c Operation<'c>) -> 
 }
 
 impl<'c> Cluster<'c> {
-    /// Those of [`Cluster::operations_in_use`] of which this is true. It may depend on nothing but the agent and what the operation
-    /// sets, its id and description aside: of operations that agree in these, only one is asked.
+    /// The [`Cluster::operations_in_use`] that pass a test. The test may read only the agent and the settings of the operation, not
+    /// its id or description: it runs once for all operations that agree in these.
     pub fn operations_where(
         &self,
         is_meant: &dyn Fn(&ResolvedPrimitive<'c>, &'c Operation<'c>) -> bool,

@@ -85,7 +85,7 @@ impl Lines<'_> {
 /// Whether JSON has an escape for some byte of a text. Looks at eight bytes at a time.
 fn needs_escapes(text: &str) -> bool {
     const EACH: u64 = u64::MAX / 0xff;
-    // To take away more than a byte has sets its highest bit.
+    // The subtraction sets the highest bit of a byte that is below the limit.
     let below = |word: u64, limit: u8| word.wrapping_sub(EACH * u64::from(limit)) & !word;
     let equal = |word: u64, byte: u8| below(word ^ (EACH * u64::from(byte)), 1);
     let (words, rest) = text.as_bytes().as_chunks();
@@ -108,7 +108,7 @@ macro_rules! by_serde_json {
     )*};
 }
 
-/// Methods for shapes that no report has.
+/// Methods for kinds of values that no report has. They return an error.
 macro_rules! refused {
     ($($method:ident$(<$any:ident>)?($($argument:ty),*) -> $done:ty;)*) => {$(
         fn $method$(<$any: Serialize + ?Sized>)?(self, $(_: $argument),*) -> Result<$done, Failure> {
@@ -245,7 +245,8 @@ mod tests {
         let values = [
             json!(null),
             json!([]),
-            json!({"a": [], "b": {}, "c": [[], [1, {"\"": true}], {}], "e": [{"f": [{"g": -1}]}]}),
+            json!({"a": [], "b": {}, "c": [[], [1, {"d": "\"\n"}], {}], "e": [{"f": [{"g": 1}]}]}),
+            json!({"\"": true, "h": -1}),
         ];
         values.iter().for_each(assert_as_serde_json);
     }

@@ -16,7 +16,7 @@ pub(super) struct ByTarget<'c> {
 }
 
 impl<'c> ByTarget<'c> {
-    /// Most targets are among so many nodes.
+    /// The number of nodes only sets the first size of the table.
     pub(super) fn new(devices: &[FenceDevice<'c>], nodes: usize) -> Self {
         let targets = devices.iter().map(|it| it.known_targets().len());
         let mut parts: HashMap<_, Range<u32>> = HashMap::default();
