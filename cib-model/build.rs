@@ -2,6 +2,8 @@
 
 #[path = "build/agents/mod.rs"]
 mod agents;
+#[path = "build/connections.rs"]
+mod connections;
 #[path = "build/constraints.rs"]
 mod constraints;
 #[path = "build/corosync.rs"]
@@ -277,6 +279,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     replacements(&mut code)?;
     libvirt(&mut code)?;
     libvirtd::write(&mut code)?;
+    connections::write(&mut code)?;
     fence_agents(&mut code)?;
     fence_parameters(&mut code)?;
     secrets(&mut code)?;

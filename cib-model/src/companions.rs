@@ -1,5 +1,8 @@
 //! The files of a cluster: its configuration, and those that stand beside it.
 
+use std::net::IpAddr;
+
+use crate::Span;
 use crate::corosync::CorosyncConf;
 use crate::domain::Domain;
 use crate::kind::FileKind;
@@ -39,6 +42,23 @@ pub struct InFile<T> {
 }
 
 impl<'c> Companions<'c> {
+    /// Returns the file and span of the link address `host` of a node, if `corosync.conf` gives the node that address.
+    pub fn link_address(&self, node: &str, host: &str) -> Option<(FileId, Span)> {
+        let ip = host.parse::<IpAddr>().ok();
+        let is_host = |address: &str| {
+            address.eq_ignore_ascii_case(host) || ip.is_some() && address.parse().ok() == ip
+        };
+        self.corosync.iter().find_map(|conf| {
+            let mut members = conf.it.members().into_iter();
+            let member = members.find(|member| member.label().eq_ignore_ascii_case(node))?;
+            let link = member
+                .links()
+                .into_iter()
+                .find(|link| is_host(link.address.value))?;
+            Some((conf.file, link.address.value_span))
+        })
+    }
+
     /// What stands in these files; a CIB among them is passed over.
     pub fn read(sources: &'c [SourceFile]) -> Self {
         let mut companions = Self::default();

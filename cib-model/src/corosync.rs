@@ -7,6 +7,7 @@ mod nodes;
 mod parse;
 mod quorum;
 mod totem;
+mod votes;
 
 use std::collections::HashMap;
 

@@ -1,6 +1,7 @@
 //! Pacemaker's and libvirt's vocabulary as static tables, made from `facts/*.toml` when this crate is built.
 
 mod agents;
+mod connections;
 mod corosync;
 mod direct;
 mod libvirtd;
@@ -18,6 +19,10 @@ mod status;
 
 pub(crate) use agents::{AgentCorrection, agent_corrections};
 pub use agents::{ReadByAnyAgent, agent, agent_names, packages_of_agent, read_by_any_agent};
+pub(crate) use connections::{
+    ConnectionParameter, ConnectionType, UriParameterFact, UriValueType, connection_type,
+    service_on, uri_parameters,
+};
 pub use corosync::{
     CorosyncKey, CorosyncSection, CorosyncValue, Otherwise, corosync_section, corosync_sections,
 };

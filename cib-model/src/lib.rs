@@ -13,6 +13,7 @@ mod cib;
 mod comments;
 mod companions;
 mod compression;
+pub mod connection;
 mod constraint;
 pub mod corosync;
 mod crmsh;
@@ -119,10 +120,11 @@ pub use view::{
     OrderKind, OrderedAction, OrderedName, Ordering, OrderingLoop, OrderingStep, PatternMatch,
     Placement, Plug, Reason, RefusedAddress, RemoteHost, ResolvedPrimitive, ResourceElement,
     RetiredOption, SapRole, Setting, SharedStorage, SpecPart, Split, SplitOutcome, StepBy,
-    StepDevice, Target, Targets, Tie, TimeSpan, Told, Upgrade, UrisTo, Verdict, WATCHDOG,
-    WatchdogTimeout, Weakness, WithoutNode, base_delay, base_delay_is_read, base_delay_may_be_map,
-    delay_is_read, delay_uses_up_timeout, host_domain_entries, host_list_entries, host_map_entries,
-    host_map_has_escapes, host_name, is_host_list_character, pattern_groups, pattern_refusal,
+    StepDevice, Target, TargetCondition, Targets, Tie, TimeSpan, Told, Upgrade, UrisTo, Verdict,
+    WATCHDOG, WatchdogTimeout, Weakness, WithoutNode, base_delay, base_delay_is_read,
+    base_delay_may_be_map, delay_is_read, delay_uses_up_timeout, host_domain_entries,
+    host_list_entries, host_map_entries, host_map_has_escapes, host_name, is_host_list_character,
+    pattern_groups, pattern_refusal,
 };
 pub use xml::XmlError;
 pub use xpath::{XpathProblem, xpath_problem, xpath_steps};

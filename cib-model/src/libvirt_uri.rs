@@ -4,11 +4,14 @@
 //! makes of a URI that those do not speak of was tried with virsh and libvirtd 9.0.
 
 mod loopback;
+mod query;
 
+use std::net::{Ipv4Addr, Ipv6Addr};
 use std::ops::Range;
 
 use crate::facts::{self, DirectDriver, LibvirtDriver, LibvirtTransport};
 pub use loopback::is_loopback;
+pub(crate) use loopback::short_ipv4;
 
 /// `driver[+transport]://[user@][host][:port]/[path][?name=value&...]`
 ///
@@ -120,7 +123,44 @@ pub enum UriErrorKind {
     /// A port that is no number from 1 to 65535, nor 0, which libvirt takes for none.
     #[error("has a port that is no number from 1 to 65535")]
     Port,
+    /// Quotation marks around the URI, which the agent passes on to libvirt.
+    #[error("has quotation marks around it")]
+    Quoted,
+    /// A placeholder such as `<host>` or `${HOST}`.
+    #[error("has a placeholder that was not filled in")]
+    Placeholder,
+    /// An IPv6 address that is not in brackets.
+    #[error("has an IPv6 address without brackets")]
+    UnbracketedAddress,
 }
+
+impl UriError {
+    /// Returns the text to write instead of [`UriError::range`], if there is an obvious one. `uri` is the text that was
+    /// parsed.
+    pub fn replacement(&self, uri: &str) -> Option<String> {
+        let wrong = uri.get(self.range.clone())?;
+        match self.kind {
+            UriErrorKind::Quoted => Some(wrong.trim_matches(QUOTES).to_owned()),
+            UriErrorKind::UnbracketedAddress => Some(format!("[{wrong}]")),
+            _ => None,
+        }
+    }
+}
+
+impl UriErrorKind {
+    /// Returns the action that corrects this kind of error, if it is more specific than the syntax of a URI.
+    pub fn help(self) -> Option<&'static str> {
+        match self {
+            Self::Quoted => Some("remove the quotation marks"),
+            Self::Placeholder => Some("replace the placeholder with its value"),
+            Self::UnbracketedAddress => Some("put the address in brackets, as in `[2001:db8::1]`"),
+            _ => None,
+        }
+    }
+}
+
+/// Straight and typographic quotation marks.
+const QUOTES: [char; 6] = ['"', '\'', '“', '”', '‘', '’'];
 
 impl<'a> LibvirtUri<'a> {
     /// Takes a URI apart.
@@ -146,7 +186,7 @@ impl<'a> LibvirtUri<'a> {
         } else {
             query
         };
-        let parameters = parameters(text, (query + 1).min(end)..end);
+        let parameters = query::parameters(text, (query + 1).min(end)..end);
         let (user, authority) = user(text, authority)?;
         check_brackets(text, &authority, end)?;
         let (host, port) = host_and_port(text, authority)?;
@@ -193,14 +233,19 @@ impl<'a> LibvirtUri<'a> {
         }
     }
 
-    /// Whether the URI leads to the machine that it is used on: over a local socket, or to a loopback address.
+    /// Whether the URI leads to the machine that it is used on: over the default socket, or to a loopback address.
     pub fn is_local(&self) -> bool {
-        self.is_socket()
+        self.is_socket() && self.local_socket().is_none()
             || !self.is_command()
                 && self
                     .host
                     .as_ref()
                     .is_some_and(|host| is_loopback(host.text))
+    }
+
+    /// Returns the `socket` parameter of a URI with the transport `unix`. A container can have its host's socket there.
+    pub fn local_socket(&self) -> Option<&UriParameter<'a>> {
+        self.parameter("socket").filter(|_| self.is_socket())
     }
 
     /// Whether the transport is a socket of the local machine.
@@ -236,18 +281,21 @@ impl<'a> LibvirtUri<'a> {
 
     /// Whether the transport is a command, and none is named.
     pub fn lacks_command(&self) -> bool {
-        // Case does not count here, as in libvirt.
-        let is_command = |parameter: &UriParameter<'_>| {
-            parameter.name.text.eq_ignore_ascii_case("command") && !parameter.value.text.is_empty()
-        };
-        self.is_command() && !self.parameters.iter().any(is_command)
+        let command = self.parameter("command");
+        self.is_command() && command.is_none_or(|command| command.value.text.is_empty())
     }
 
     /// The driver, if it does not accept the path, or reaches only the domains of one user by it.
+    ///
+    /// The parameter `name` replaces the path, and `socket` selects the daemon of a session on purpose.
     pub fn path_refused_by(&self) -> Option<&'static LibvirtDriver> {
-        let path = self.path.text;
+        let path = &*self.path.decoded();
+        let has = |name| self.effective_parameter(name).is_some();
         self.known_driver().filter(|driver| {
-            let accepts = driver.paths.contains(&path) || driver.late_paths.contains(&path);
+            let accepts = driver.paths.contains(&path)
+                || driver.late_paths.contains(&path)
+                || driver.session.contains(&path) && has("socket")
+                || has("name");
             driver.hypervisor && !driver.paths.is_empty() && !accepts
         })
     }
@@ -291,6 +339,16 @@ fn find(text: &str, from: usize, ends: &[char]) -> usize {
 fn check_characters(text: &str) -> Result<(), UriError> {
     if text.is_empty() {
         return Err(error(UriErrorKind::Empty, 0..0));
+    }
+    if text.starts_with(QUOTES) || text.ends_with(['"', '”', '’']) {
+        return Err(error(UriErrorKind::Quoted, 0..text.len()));
+    }
+    for (open, close) in [("<", '>'), ("${", '}'), ("{", '}')] {
+        if let Some(start) = text.find(open)
+            && let Some(end) = text.rfind(close).filter(|end| *end > start)
+        {
+            return Err(error(UriErrorKind::Placeholder, start..end + 1));
+        }
     }
     let mut fragment = false;
     for (at, c) in text.char_indices() {
@@ -405,11 +463,23 @@ type HostAndPort<'a> = (Option<UriPart<'a>>, Option<UriPart<'a>>);
 
 fn host_and_port(text: &str, authority: Range<usize>) -> Result<HostAndPort<'_>, UriError> {
     let whole = &text[authority.clone()];
+    if whole.parse::<Ipv6Addr>().is_ok() {
+        return Err(error(UriErrorKind::UnbracketedAddress, authority));
+    }
     let (host, rest) = if whole.starts_with('[') {
         let Some(close) = whole.find(']') else {
             return Err(error(UriErrorKind::Bracket, authority));
         };
         let close = authority.start + close;
+        if whole[1..close - authority.start]
+            .parse::<Ipv4Addr>()
+            .is_ok()
+        {
+            return Err(error(
+                UriErrorKind::StrayBracket,
+                authority.start..close + 1,
+            ));
+        }
         (authority.start + 1..close, close + 1)
     } else {
         let end = whole
@@ -433,21 +503,6 @@ fn host_and_port(text: &str, authority: Range<usize>) -> Result<HostAndPort<'_>,
     };
     let host = Some(part(text, host)).filter(|host| !host.text.is_empty());
     Ok((host, port))
-}
-
-fn parameters(text: &str, query: Range<usize>) -> Vec<UriParameter<'_>> {
-    let mut parameters = Vec::new();
-    let mut from = query.start;
-    while from < query.end {
-        let end = find(text, from, &['&', ';']).min(query.end);
-        let equals = find(text, from, &['=']).min(end);
-        parameters.push(UriParameter {
-            name: part(text, from..equals),
-            value: part(text, (equals + 1).min(end)..end),
-        });
-        from = end + 1;
-    }
-    parameters
 }
 
 #[cfg(test)]

@@ -51,9 +51,9 @@ pub use dates::{SpecPart, TimeSpan};
 pub use dropped::{DroppedWith, Reason};
 pub use fencing::{
     Connection, CutDelay, Endpoint, FenceDevice, FencingStep, Half, HypervisorUri, NodeFencing,
-    OnOwnTarget, Plug, RefusedAddress, Split, SplitOutcome, StepDevice, Target, Targets, Told,
-    Verdict, WATCHDOG, Weakness, base_delay, base_delay_is_read, base_delay_may_be_map,
-    delay_is_read, delay_uses_up_timeout,
+    OnOwnTarget, Plug, RefusedAddress, Split, SplitOutcome, StepDevice, Target, TargetCondition,
+    Targets, Told, Verdict, WATCHDOG, Weakness, base_delay, base_delay_is_read,
+    base_delay_may_be_map, delay_is_read, delay_uses_up_timeout,
 };
 pub use host_list::{
     HostEntry, host_domain_entries, host_list_entries, host_map_entries, host_map_has_escapes,
@@ -265,6 +265,11 @@ impl<'c> Cluster<'c> {
         let schema = named.and_then(|name| facts::schema(name.as_str()));
         self.known.is_some_and(|version| version >= release)
             || self.known.is_none() && schema.is_some_and(|schema| schema.release >= release)
+    }
+
+    /// Returns the document that this is a view of.
+    pub fn parsed(&self) -> &'c Parsed<'c> {
+        self.parsed
     }
 
     /// Whether the document has the section with the cluster options, so that an option which is not there has its

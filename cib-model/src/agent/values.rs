@@ -52,6 +52,17 @@ impl Agent {
         is_true.then_some(unfit)
     }
 
+    /// Whether the agent refuses to work if a parameter has such a value. All fence agents check numbers and words
+    /// (`fencing.py`, `_validate_input`; tried, also with those in C).
+    pub fn refuses(&self, parameter: &AgentParameter, unfit: Unfit) -> bool {
+        let is_checked = match unfit {
+            Unfit::Number | Unfit::Seconds => true,
+            Unfit::Word => parameter.otherwise.is_none(),
+            Unfit::Boolean(_) => false,
+        };
+        parameter.refuses || is_checked && self.kind().starts_with("fence_")
+    }
+
     fn misfit(&self, parameter: &AgentParameter, value: &str) -> Option<Unfit> {
         match &parameter.kind {
             ParameterKind::String => None,

@@ -40,7 +40,7 @@ pub fn is_loopback(host: &str) -> bool {
 
 /// An IPv4 address of fewer than four numbers, or of octal or hexadecimal ones, as the resolver takes it
 /// (`inet_aton(3)`): `127.1`.
-fn short_ipv4(text: &str) -> Option<IpAddr> {
+pub(crate) fn short_ipv4(text: &str) -> Option<IpAddr> {
     let number = |text: &str| match text.strip_prefix("0x").or(text.strip_prefix("0X")) {
         Some(digits) => u32::from_str_radix(digits, 16).ok(),
         None if text.len() > 1 && text.starts_with('0') => u32::from_str_radix(text, 8).ok(),

@@ -56,6 +56,15 @@ fn without_at(value: &str, closed: bool) -> Option<Range<usize>> {
             from = authority.end;
             continue;
         };
+        // The colons of an IPv6 address whose brackets were forgotten.
+        let host = value[authority.clone()]
+            .rsplit('@')
+            .next()
+            .unwrap_or_default();
+        if closed && host.parse::<std::net::Ipv6Addr>().is_ok() {
+            from = authority.end;
+            continue;
+        }
         if is_port(&value[colon..], closed) {
             from = colon;
             continue;

@@ -4,20 +4,37 @@ use super::{Cluster, ClusterNode, NodeKind};
 use crate::attributes::{Condition, Expression, Rule};
 use crate::{Attr, NodeState};
 
+/// The node attributes that a rule is evaluated with.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(super) enum Attributes {
+    /// Permanent and transient attributes, as in the scheduler. The running cluster may have more than the document.
+    #[default]
+    All,
+    /// Only those in `<nodes>`. The fencer does not read the status section (`lib/pengine/status.c`, `cluster_status`).
+    Permanent,
+}
+
 impl<'c> Cluster<'c> {
     /// Whether a rule of a location constraint holds on a node; None where only the running cluster can tell.
     pub fn rule_holds_on(&self, rule: &'c Rule<'c>, node: &ClusterNode<'_>) -> Option<bool> {
-        self.rule_holds(self.references.rule(rule), node)
+        self.rule_holds(self.references.rule(rule), node, Attributes::All)
     }
 
     /// Whether a rule holds on a node.
-    pub(super) fn rule_holds(&self, rule: &Rule<'_>, node: &ClusterNode<'_>) -> Option<bool> {
+    pub(super) fn rule_holds(
+        &self,
+        rule: &Rule<'_>,
+        node: &ClusterNode<'_>,
+        attributes: Attributes,
+    ) -> Option<bool> {
         let any = rule.is_any();
         let mut undecided = rule.conditions.is_empty();
         for condition in &rule.conditions {
             let holds = match condition {
-                Condition::Expression(expression) => self.expression_holds(expression, node),
-                Condition::Rule(rule) => self.rule_holds(rule, node),
+                Condition::Expression(expression) => {
+                    self.expression_holds(expression, node, attributes)
+                }
+                Condition::Rule(rule) => self.rule_holds(rule, node, attributes),
                 Condition::Date(_) | Condition::Resource(_) | Condition::Operation(_) => None,
             };
             match holds {
@@ -33,9 +50,18 @@ impl<'c> Cluster<'c> {
         &self,
         expression: &Expression<'_>,
         node: &ClusterNode<'_>,
+        attributes: Attributes,
     ) -> Option<bool> {
-        let actual = self.value_on(text(expression.attribute.as_ref())?, node)?;
+        let attribute = text(expression.attribute.as_ref())?;
         let operation = text(expression.operation.as_ref())?;
+        if attributes == Attributes::Permanent && self.lacks_permanent(attribute, node) {
+            return match operation {
+                "not_defined" => Some(true),
+                "defined" => Some(false),
+                _ => expression.literal().map(|_| operation == "ne"),
+            };
+        }
+        let actual = self.value_on(attribute, node, attributes)?;
         match operation {
             "defined" => return Some(true),
             "not_defined" => return Some(false),
@@ -52,7 +78,12 @@ impl<'c> Cluster<'c> {
 
     /// The value of an attribute on a node, if it has one for sure: a node's name and kind, and what `<nodes>` lists.
     /// The running cluster may set attributes that the document does not have, and set others for a while.
-    fn value_on<'s>(&'s self, attribute: &str, node: &'s ClusterNode<'_>) -> Option<&'s str> {
+    pub(super) fn value_on<'s>(
+        &'s self,
+        attribute: &str,
+        node: &'s ClusterNode<'_>,
+        attributes: Attributes,
+    ) -> Option<&'s str> {
         match attribute {
             "#uname" => return Some(node.name.as_ref()),
             "#kind" => {
@@ -67,9 +98,16 @@ impl<'c> Cluster<'c> {
         let lasting = self.node_attribute(node, attribute)?;
         let is_certain = !lasting.conditional
             && !lasting.is_hidden()
-            && !self.is_transient(attribute, node)
+            && (attributes == Attributes::Permanent || !self.is_transient(attribute, node))
             && !attribute.starts_with('#');
         is_certain.then(|| lasting.value.as_str())
+    }
+
+    /// Whether the document lists the node, but not this attribute for it.
+    fn lacks_permanent(&self, attribute: &str, node: &ClusterNode<'_>) -> bool {
+        self.nodes().is_some()
+            && !attribute.starts_with('#')
+            && self.node_attribute(node, attribute).is_none()
     }
 
     /// Whether any node was last seen with a transient attribute of that name.

@@ -3,6 +3,7 @@
 mod action;
 mod boards;
 mod by_target;
+mod condition;
 mod connection;
 mod coverage;
 mod delay;
@@ -29,6 +30,7 @@ use crate::facts::{self, FenceAction, FenceAgent, TargetSyntax};
 use crate::libvirt_uri::{LibvirtUri, UriError};
 use crate::value::{Duration, Version};
 pub use action::Told;
+pub use condition::TargetCondition;
 pub use connection::{Connection, RefusedAddress};
 pub use coverage::{NodeFencing, Verdict};
 pub use delay::{

@@ -7,7 +7,7 @@ use crate::attributes::AttributeSet;
 use crate::cib::Cib;
 use crate::facts::{self, ClusterOption};
 use crate::hash::HashMap;
-use crate::value::{Boolean, Duration, Scalar as _, Score, Version};
+use crate::value::{Boolean, DateTime, Duration, Scalar as _, Score, Version};
 
 /// The set whose options win over those of all others (`lib/common/nvpair.c`).
 pub const BOOTSTRAP_OPTIONS: &str = "cib-bootstrap-options";
@@ -57,8 +57,16 @@ impl<'c> Cluster<'c> {
     /// The policy that is set, and where. None where none is, or one that this release does not know and takes for
     /// [`NoQuorumPolicy::Stop`].
     pub fn no_quorum_policy(&self) -> Option<(NoQuorumPolicy, Setting<'c>)> {
+        self.no_quorum_policy_at(None)
+    }
+
+    /// Returns the policy like [`Cluster::no_quorum_policy`], but skips sets whose rule has expired by `now`.
+    pub fn no_quorum_policy_at(
+        &self,
+        now: Option<DateTime>,
+    ) -> Option<(NoQuorumPolicy, Setting<'c>)> {
         let option = facts::cluster_option("no-quorum-policy")?;
-        let setting = self.option(option.name)?;
+        let setting = self.option_at(option.name, now)?;
         let known = option
             .values
             .iter()
@@ -80,6 +88,23 @@ impl<'c> Cluster<'c> {
     /// wins. None where it is not set.
     pub fn option(&self, name: &str) -> Option<Setting<'c>> {
         self.spelt_options.get(name).copied()
+    }
+
+    /// Returns a cluster option like [`Cluster::option`], but skips sets whose rule has expired by `now`.
+    pub fn option_at(&self, name: &str, now: Option<DateTime>) -> Option<Setting<'c>> {
+        let first = self.option(name)?;
+        let Some(now) = now.filter(|_| first.conditional) else {
+            return Some(first);
+        };
+        let has_expired = |set: &AttributeSet<'c>| {
+            let mut rules = set.rules.iter().map(|rule| self.resolved_rule(rule));
+            !set.rules.is_empty() && rules.all(|rule| self.span_of_rule(rule).until < now)
+        };
+        facts::spellings(name, self.version).find_map(|option| {
+            let mut settings = self.options.settings(&self.references);
+            let found = settings.find(|(set, it)| it.name == option.name && !has_expired(set));
+            found.map(|(_, setting)| setting)
+        })
     }
 
     /// An option that Pacemaker does not know: agents keep what they have to remember among the options.

@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
+use super::conditions::Attributes;
 use super::nodes::any_case;
 use super::resources::ResolvedPrimitive;
 use super::{Cluster, ClusterNode, NodeKind};
@@ -45,6 +46,7 @@ pub(super) struct ConstraintsOn<'c> {
     /// Their places among `locations` by the node that they name, in lower case.
     by_node: OnceCell<HashMap<Option<Cow<'c, str>>, Vec<usize>>>,
     needs_ticket: bool,
+    attributes: Attributes,
 }
 
 impl<'c> ConstraintsOn<'c> {
@@ -108,6 +110,11 @@ impl<'c> Cluster<'c> {
             locations,
             by_node: OnceCell::new(),
             needs_ticket: self.locations.needs_ticket(&names),
+            // The fencer decides which nodes can use a device.
+            attributes: match of.class() {
+                "stonith" => Attributes::Permanent,
+                _ => Attributes::All,
+            },
         }
     }
 
@@ -129,7 +136,7 @@ impl<'c> Cluster<'c> {
     ) -> Placement<'c> {
         let mut reasons = Vec::new();
         for (location, certain) in locations {
-            if let Some(score) = self.location_score(location, node) {
+            if let Some(score) = self.location_score(location, node, on.attributes) {
                 let score = score.filter(|_| *certain);
                 reasons.push(LocationScore { location, score });
             }
@@ -139,7 +146,7 @@ impl<'c> Cluster<'c> {
             reasons,
         };
         // A ban that is certain decides, whatever else is not known.
-        let is_excluded = self.is_excluded(&on.exclusive, node);
+        let is_excluded = self.is_excluded(on, node);
         placement.score = if placement.is_banned() || is_excluded == Some(true) {
             Some(Score::MINUS_INFINITY)
         } else if is_excluded.is_none() || on.needs_ticket || self.is_health_counted(node) {
@@ -187,14 +194,10 @@ impl<'c> Cluster<'c> {
 
     /// Whether other nodes have the resource for themselves (`resource-discovery="exclusive"`): it may run nowhere but
     /// on the nodes of such constraints, if there are any of those (tried with `crm_simulate` and a live fencer).
-    fn is_excluded(
-        &self,
-        exclusive: &[(&'c Location<'c>, bool)],
-        node: &ClusterNode<'_>,
-    ) -> Option<bool> {
+    fn is_excluded(&self, on: &ConstraintsOn<'c>, node: &ClusterNode<'_>) -> Option<bool> {
         let mut for_others = Some(false);
-        for (location, certain) in exclusive {
-            match self.location_score(location, node) {
+        for (location, certain) in &on.exclusive {
+            match self.location_score(location, node, on.attributes) {
                 // For the node too, or only perhaps.
                 Some(score) => return score.filter(|_| *certain).map(|_| false),
                 None if !certain => for_others = None,
@@ -258,6 +261,7 @@ impl<'c> Cluster<'c> {
         &self,
         location: &'c Location<'c>,
         node: &ClusterNode<'_>,
+        attributes: Attributes,
     ) -> Option<Option<Score>> {
         if location.lifetime.is_some() {
             let other = location
@@ -277,11 +281,10 @@ impl<'c> Cluster<'c> {
             if is_for_another_role(rule) {
                 continue;
             }
-            match self.rule_holds(rule, node) {
+            match self.rule_holds(rule, node, attributes) {
                 Some(false) => {}
                 Some(true) => {
-                    let score =
-                        read_score(rule.score.as_ref()).filter(|_| rule.score_attribute.is_none());
+                    let score = self.rule_score(rule, node, attributes);
                     sum = Some(match (sum, score) {
                         (None, score) => score,
                         (Some(Some(sum)), Some(score)) => Some(Score::plus(sum, score)),
@@ -292,6 +295,23 @@ impl<'c> Cluster<'c> {
             }
         }
         sum
+    }
+
+    /// Returns the score of a rule that is true on a node. A `score-attribute` is known only for the fencer: for the
+    /// scheduler, an agent may override it at any time.
+    fn rule_score(
+        &self,
+        rule: &Rule<'_>,
+        node: &ClusterNode<'_>,
+        attributes: Attributes,
+    ) -> Option<Score> {
+        match (&rule.score_attribute, &rule.score, attributes) {
+            (None, score, _) => read_score(score.as_ref()),
+            (Some(name), None, Attributes::Permanent) => {
+                Score::read(self.value_on(name.as_str(), node, attributes)?).ok()
+            }
+            _ => None,
+        }
     }
 }
 

@@ -296,8 +296,8 @@ fn small_clusters_do_what_the_scheduler_decides() {
 /// Two nodes with a device for each, a database with a promoted instance, and a shop that follows it.
 const SHOP: &str = r#"<cib validate-with="pacemaker-3.9"><configuration><crm_config/>
 <nodes><node id="1" uname="web1"/><node id="2" uname="web2"/></nodes><resources>
-<primitive id="fence-web1" class="stonith" type="fence_ipmilan"><instance_attributes id="f1"><nvpair id="f1-l" name="pcmk_host_list" value="web1"/></instance_attributes></primitive>
-<primitive id="fence-web2" class="stonith" type="fence_ipmilan"><instance_attributes id="f2"><nvpair id="f2-l" name="pcmk_host_list" value="web2"/></instance_attributes></primitive>
+<primitive id="fence-web1" class="stonith" type="fence_ipmilan"><instance_attributes id="f1"><nvpair id="f1-l" name="pcmk_host_list" value="web1"/><nvpair id="f1-ip" name="ip" value="bmc-web1"/></instance_attributes></primitive>
+<primitive id="fence-web2" class="stonith" type="fence_ipmilan"><instance_attributes id="f2"><nvpair id="f2-l" name="pcmk_host_list" value="web2"/><nvpair id="f2-ip" name="ip" value="bmc-web2"/></instance_attributes></primitive>
 <clone id="db-clone"><meta_attributes id="c-m"><nvpair id="c-p" name="promotable" value="true"/></meta_attributes><primitive id="db" class="ocf" provider="heartbeat" type="pgsql"/></clone>
 <primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2"/>
 <primitive id="shop" class="systemd" type="shop">OPERATIONS</primitive>

@@ -113,6 +113,15 @@ fn device(id: &str, agent: &str, pairs: &[(&str, &str)]) -> String {
 }
 
 /// A device of an agent that nothing is known of.
+fn with_login(id: &str, agent: &str, ip: &str, hosts: &str) -> String {
+    let login = [("username", "root"), ("identity_file", "/key")];
+    device(
+        id,
+        agent,
+        &[login, [("ip", ip), ("pcmk_host_list", hosts)]].concat(),
+    )
+}
+
 fn plain(id: &str, hosts: &str) -> String {
     device(id, "fence_x", &[("pcmk_host_list", hosts)])
 }
@@ -372,7 +381,7 @@ fn a_node_whose_only_device_waits_for_a_message_is_not_covered() {
 
 #[test]
 fn what_would_stop_it_is_named() {
-    let virsh = |id, ip, host| device(id, "fence_virsh", &[("ip", ip), ("pcmk_host_list", host)]);
+    let virsh = |id, ip, host| with_login(id, "fence_virsh", ip, host);
     let address = format!(
         r#"<primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2">{}</primitive>"#,
         parameters("vip", &[("ip", "10.0.0.9")])
@@ -383,7 +392,11 @@ fn what_would_stop_it_is_named() {
             "",
             "f is for tests",
         ),
-        (virsh("f", "A", "a"), "", "through itself, a"),
+        (
+            with_login("f", "fence_apc", "A", "a"),
+            "",
+            "through itself, a",
+        ),
         (
             virsh("f", "10.0.0.9", "a") + &address,
             "",
@@ -424,7 +437,7 @@ fn a_second_way_takes_a_weakness_away() {
         "fence_idrac",
         &[("ip", "bmc"), ("pcmk_host_list", "a")],
     );
-    let resources = onboard + &device("g", "fence_apc", &[("ip", "pdu"), ("pcmk_host_list", "a")]);
+    let resources = onboard + &with_login("g", "fence_apc", "pdu", "a");
     let document = Document {
         resources: &resources,
         ..EMPTY
@@ -576,7 +589,7 @@ fn a_device_with_company_in_its_levels_is_told_to_switch_off() {
 #[test]
 fn a_device_whose_action_stops_nothing_fences_nobody() {
     let told = |id: &str, parameter, action| {
-        let parameters = [("pcmk_host_list", "a"), (parameter, action)];
+        let parameters = [("ip", id), ("pcmk_host_list", "a"), (parameter, action)];
         device(id, "fence_ipmilan", &parameters)
     };
     let document = Document {
@@ -661,7 +674,17 @@ fn a_device_reaches_what_its_address_allows() {
             Connection::Possible,
         ),
         // Another agent resolves names.
-        (("fence_virsh", "ip", "hv"), Connection::Possible),
+        (("fence_ipmilan", "ip", "bmc"), Connection::Possible),
+        (("fence_ipmilan", "ip", "bmc:623"), Connection::Refused),
+        (
+            ("fence_ipmilan", "username", "no host"),
+            Connection::Refused,
+        ),
+        (uri("lxc+ssh://root@hv/?no_tty=yes"), Connection::Refused),
+        (
+            uri("lxc+ssh://root@hv/?key_file=/key"),
+            Connection::Possible,
+        ),
     ] {
         let targets = ("pcmk_host_list", "a");
         let resources = device(
@@ -745,7 +768,13 @@ fn a_node_is_tried_first_with_the_first_level_that_may_work() {
 
 #[test]
 fn levels_that_only_find_something_out_shoot_nobody() {
-    let looks = |agent| device("look", agent, &[("pcmk_host_list", "a b")]);
+    let looks = |agent| {
+        device(
+            "look",
+            agent,
+            &[("pcmk_host_list", "a b"), ("ping_targets", "192.0.2.1")],
+        )
+    };
     let topology = r#"<fencing-level id="l1" target="a" index="1" devices="look"/>
         <fencing-level id="l2" target="a" index="2" devices="f"/>"#;
     let slow = device(

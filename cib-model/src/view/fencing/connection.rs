@@ -3,6 +3,7 @@
 use std::net::IpAddr;
 
 use super::FenceDevice;
+use crate::connection::{Defect, defects_with};
 use crate::libvirt_uri::{LibvirtUri, UriErrorKind};
 use crate::view::{Cluster, Setting};
 
@@ -22,7 +23,7 @@ pub enum RefusedAddress {
 pub enum Connection {
     /// Nothing in the parameters speaks against it.
     Possible,
-    /// Nothing: the agent or libvirt refuses the address.
+    /// Nothing: a required parameter is missing, or the agent or libvirt rejects one.
     Refused,
     /// The domains of one user, among which the node may be.
     OfOneUser,
@@ -62,10 +63,40 @@ impl<'c> Cluster<'c> {
         }
     }
 
+    /// Returns the defects in the connection parameters of a device, each with its parameter. Where rules choose between
+    /// sets of parameters, each value is checked alone.
+    pub fn connection_defects(&self, device: &FenceDevice<'c>) -> Vec<(Setting<'c>, Defect)> {
+        let all = device.resource.all_parameters().iter();
+        let (conditional, certain): (Vec<_>, Vec<_>) = all.partition(|setting| setting.conditional);
+        let mut found = Vec::new();
+        for settings in conditional.chunks(1).chain([&certain[..]]) {
+            let pairs: Vec<_> = settings
+                .iter()
+                .map(|it: &Setting<'c>| (it.name, it.value.as_str()))
+                .collect();
+            let defects = defects_with(device.agent(), device.resource.known_agent(), &pairs);
+            let defects = defects.into_iter().map(|it| (settings[it.parameter], it));
+            found.extend(defects.filter(|(setting, _)| !setting.is_hidden()));
+        }
+        found
+    }
+
     /// What the device reaches. What a rule decides, or the document hides, counts as possible.
     pub fn connection(&self, device: &FenceDevice<'c>) -> Connection {
+        let index = self.place_of_device(device);
+        match index.and_then(|index| self.usable.connections.get(index)) {
+            Some(cached) => *cached.get_or_init(|| self.find_connection(device)),
+            None => self.find_connection(device),
+        }
+    }
+
+    fn find_connection(&self, device: &FenceDevice<'c>) -> Connection {
         let refused = self.refused_addresses(device);
-        if refused.iter().any(|(setting, _)| !setting.conditional) {
+        let mut defects = self.connection_defects(device).into_iter();
+        if refused.iter().any(|(setting, _)| !setting.conditional)
+            || defects.any(|(setting, defect)| defect.is_fatal && !setting.conditional)
+            || !self.missing_parameters(&device.resource).is_empty()
+        {
             return Connection::Refused;
         }
         let takes_uri = device
@@ -83,7 +114,7 @@ impl<'c> Cluster<'c> {
 
 fn refused(setting: &Setting<'_>) -> Option<RefusedAddress> {
     let value = setting.value.as_str();
-    if setting.is_hidden() || value.starts_with('$') {
+    if setting.is_hidden() {
         return None;
     }
     // The agents read a line up to its first blank.

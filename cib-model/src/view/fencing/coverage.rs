@@ -3,6 +3,7 @@
 use super::Endpoint;
 use super::step::{FencingStep, StepDevice, any, shooting};
 use super::weakness::{Weakness, only_board};
+use crate::companions::Companions;
 use crate::view::{Cluster, ClusterNode, NodeKind};
 
 /// How one node is fenced.
@@ -28,7 +29,7 @@ pub enum Verdict {
     Uncovered,
     /// What can fence it may be used by the node itself alone, which it cannot when it has failed.
     OnlyByItself,
-    /// At least one way works and stops the node.
+    /// At least one way works and stops the node, possibly on a condition: see [`Cluster::fencing_condition`].
     Covered,
     /// A guest node: the resource that it runs in is stopped.
     WithItsHost,
@@ -38,13 +39,26 @@ pub enum Verdict {
     Undecided,
 }
 
+impl Verdict {
+    /// Whether the node can be fenced, or `None` if the document does not tell. The lint, the fencing report, the drill
+    /// and cib-gen all use this answer.
+    pub fn can_be_fenced(self) -> Option<bool> {
+        match self {
+            Self::Covered | Self::WithItsHost | Self::ByWatchdog => Some(true),
+            Self::Disabled | Self::Uncovered | Self::OnlyByItself => Some(false),
+            Self::Undecided => None,
+        }
+    }
+}
+
 impl<'v, 'c> NodeFencing<'v, 'c> {
     /// The devices that stop the node first where it lives: those of the first level that may work and does not only
     /// find something out; without topology all that can fence the node, of which any may be taken. None where only
     /// an agent can tell.
     pub fn tried_first(&self) -> Option<Vec<&StepDevice<'v, 'c>>> {
         let mut devices = self.first_step().into_iter().flat_map(|step| &step.devices);
-        let is_certain = devices.all(|device| device.can_fence.is_some());
+        let is_certain =
+            devices.all(|device| device.can_fence.is_some() || device.is_usable().is_some());
         is_certain.then(|| self.expected_first())
     }
 
@@ -72,8 +86,43 @@ impl<'c> Cluster<'c> {
         Some(nodes.map(|node| self.fencing_of(node)))
     }
 
+    /// Returns the nodes that cannot be fenced. This is faster than filtering [`Cluster::fencing`].
+    pub fn unfenceable_nodes(&self, companions: &Companions<'_>) -> Vec<NodeFencing<'_, 'c>> {
+        let is_enabled = self.fencing_enabled() != Some(false);
+        let nodes = self.nodes().unwrap_or_default().iter();
+        nodes
+            .filter(|node| !is_enabled || !self.has_working_device(node, companions))
+            .map(|node| self.fencing_with(node, companions))
+            .filter(|fencing| fencing.verdict.can_be_fenced() == Some(false))
+            .collect()
+    }
+
+    /// Whether a node has no levels, and a device that stops it or might.
+    fn has_working_device(&self, node: &ClusterNode<'c>, companions: &Companions<'_>) -> bool {
+        let has_no_levels = self
+            .levels_for(node)
+            .is_some_and(|levels| levels.is_empty());
+        has_no_levels
+            && self.candidates_for(&node.name).any(|device| {
+                let device =
+                    self.step_device(device.id(), device.span(), Some(device), node, false);
+                device.is_usable() != Some(false)
+                    && !device.stops_nothing()
+                    && !device.connects_to(node, companions)
+            })
+    }
+
     /// How this node is fenced.
     pub fn fencing_of(&self, node: &ClusterNode<'c>) -> NodeFencing<'_, 'c> {
+        self.fencing_with(node, &Companions::default())
+    }
+
+    /// Returns how a node is fenced, and also uses its addresses from `corosync.conf`.
+    pub fn fencing_with(
+        &self,
+        node: &ClusterNode<'c>,
+        companions: &Companions<'_>,
+    ) -> NodeFencing<'_, 'c> {
         let is_guest = node.kind == NodeKind::Guest;
         let steps = if is_guest {
             Some(Vec::new())
@@ -85,12 +134,12 @@ impl<'c> Cluster<'c> {
         } else if self.fencing_enabled() == Some(false) {
             Verdict::Disabled
         } else {
-            self.verdict(steps.as_deref(), node)
+            self.verdict(steps.as_deref(), node, companions)
         };
         let steps = steps.unwrap_or_default();
         NodeFencing {
             node: node.clone(),
-            weaknesses: self.weaknesses(node, &steps),
+            weaknesses: self.weaknesses(node, &steps, companions),
             steps,
             verdict,
         }
@@ -107,27 +156,46 @@ impl<'c> Cluster<'c> {
             return None;
         }
         let steps = self.fencing_steps(node)?;
-        only_board(&steps).filter(|_| self.verdict(Some(&steps), node) == Verdict::Covered)
+        let verdict = || self.verdict(Some(&steps), node, &Companions::default());
+        only_board(&steps).filter(|_| verdict() == Verdict::Covered)
     }
 
-    fn verdict(&self, steps: Option<&[FencingStep<'_, 'c>]>, node: &ClusterNode<'c>) -> Verdict {
+    fn verdict(
+        &self,
+        steps: Option<&[FencingStep<'_, 'c>]>,
+        node: &ClusterNode<'c>,
+        companions: &Companions<'_>,
+    ) -> Verdict {
         let Some(steps) = steps else {
             return Verdict::Undecided;
         };
         let unsure = |step: &FencingStep<'_, '_>| step.only_pretends() && step.works().is_none();
+        // A hypervisor that is the node itself fails with it.
+        let steps: Vec<_> = steps
+            .iter()
+            .map(|step| step.without_host(node, companions))
+            .collect();
+        let steps = &steps[..];
         match any(shooting(steps).map(FencingStep::stops)) {
             Some(true) => Verdict::Covered,
             None => Verdict::Undecided,
             // A way behind one that may end the search.
             Some(false) if steps.iter().any(unsure) && stops_by_any(steps) => Verdict::Undecided,
-            Some(false) if self.is_fenced_by_watchdog(node) => Verdict::ByWatchdog,
+            // Pacemaker does not wait for the watchdog after a device has reported success.
+            Some(false)
+                if self.is_fenced_by_watchdog(node)
+                    && !steps.iter().any(FencingStep::only_pretends) =>
+            {
+                Verdict::ByWatchdog
+            }
             // Whether it can be fenced at all may not be known; that nobody else may do it is.
             Some(false)
                 if any(shooting(steps).map(FencingStep::works_by_target)) != Some(false) =>
             {
                 Verdict::OnlyByItself
             }
-            Some(false) if !self.knows_resources() => Verdict::Undecided,
+            // The document may lack a device, or the option that enables watchdog fencing.
+            Some(false) if !self.knows_resources() || !self.knows_options() => Verdict::Undecided,
             Some(false) => Verdict::Uncovered,
         }
     }

@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use super::FenceDevice;
 use crate::Span;
+use crate::companions::Companions;
 use crate::facts::Through;
 use crate::libvirt_uri::LibvirtUri;
 use crate::view::{Cluster, Setting};
@@ -27,6 +28,13 @@ impl Endpoint<'_> {
         self.setting.value.part(&self.range)
     }
 
+    /// Whether the host is this node: it has the node's name, or one of its addresses in `corosync.conf`.
+    pub fn is_node(&self, node: &str, companions: &Companions<'_>) -> bool {
+        // A dot at the end only marks the name as complete.
+        let host = self.host.trim().trim_end_matches('.');
+        host.eq_ignore_ascii_case(node) || companions.link_address(node, host).is_some()
+    }
+
     /// Whether this is the same thing as another.
     pub fn is_same_as(&self, other: &Endpoint<'_>) -> bool {
         self.through == other.through && self.host == other.host
@@ -44,7 +52,8 @@ impl<'c> Cluster<'c> {
             .filter(|setting| !setting.conditional && !setting.is_hidden())?;
         let text = setting.value.as_str();
         let range = if setting.name == "hypervisor_uri" {
-            LibvirtUri::parse(text).ok()?.host?.range
+            let uri = LibvirtUri::parse(text).ok();
+            uri.filter(|uri| !uri.is_command())?.host?.range
         } else {
             0..text.len()
         };

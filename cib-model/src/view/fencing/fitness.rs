@@ -59,7 +59,9 @@ impl<'c> Cluster<'c> {
             Connection::OfOneUser => None,
             Connection::Possible | Connection::Pretended => Some(true),
         };
-        let able = all([Some(!is_stopped), can_fence, reaches]);
+        let is_presumed = can_fence.is_none() && self.target_condition(device).is_some();
+        let is_target = can_fence.or(is_presumed.then_some(true));
+        let able = all([Some(!is_stopped), is_target, reaches]);
         Fitness {
             is_watchdog: false,
             can_fence,

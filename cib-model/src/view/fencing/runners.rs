@@ -73,6 +73,8 @@ impl<'c> Cluster<'c> {
     }
 
     /// Whether a device can be used by the node itself, and by another member. None where the members are not known.
+    ///
+    /// The only member of a cluster counts as both: it is fenced only after a failed stop, and then fences itself.
     pub(super) fn may_be_used_by(
         &self,
         device: &FenceDevice<'c>,
@@ -83,6 +85,9 @@ impl<'c> Cluster<'c> {
         }
         let runners = self.runners_of(device);
         let itself = self.member_place(node);
+        if let Some(place) = itself.filter(|_| self.member_places().len() == 1) {
+            return [runners.may(place); 2];
+        }
         let others = [Some(true), None]
             .into_iter()
             .find(|answer| runners.count_beside(itself, *answer) > 0);

@@ -6,7 +6,8 @@ use super::runners::Party;
 use super::{Connection, Endpoint, FenceDevice};
 use crate::Span;
 use crate::cib::FencingLevel;
-use crate::facts;
+use crate::companions::Companions;
+use crate::facts::{self, Through};
 use crate::value::Duration;
 use crate::view::{Cluster, ClusterNode};
 
@@ -105,6 +106,13 @@ impl<'c> StepDevice<'_, 'c> {
         all([self.is_usable(), may])
     }
 
+    /// Whether the device's hypervisor is the node itself, by name or by an address in `corosync.conf`.
+    pub fn connects_to(&self, node: &ClusterNode<'_>, companions: &Companions<'_>) -> bool {
+        self.endpoint.as_ref().is_some_and(|endpoint| {
+            endpoint.through == Through::Hypervisor && endpoint.is_node(&node.name, companions)
+        })
+    }
+
     /// Whether the node itself is the only one that may use it, which it cannot when it has failed.
     pub fn runs_only_on_target(&self) -> bool {
         self.usable[0] == Some(true) && self.usable[1] == Some(false)
@@ -142,6 +150,17 @@ impl<'v, 'c> FencingStep<'v, 'c> {
 
     pub(super) fn works_for_party(&self, party: &Party, cluster: &Cluster<'c>) -> Option<bool> {
         self.combine(|device| device.is_usable_by_party(party, cluster))
+    }
+
+    /// Returns the step with the devices marked unusable whose hypervisor is this node.
+    pub(super) fn without_host(&self, node: &ClusterNode<'_>, companions: &Companions<'_>) -> Self {
+        let mut step = self.clone();
+        for device in &mut step.devices {
+            if device.connects_to(node, companions) {
+                device.usable = [Some(false); 2];
+            }
+        }
+        step
     }
 
     /// Whether this way would work if the node could fence itself.
@@ -239,7 +258,7 @@ impl<'c> Cluster<'c> {
         }
     }
 
-    fn step_device<'v>(
+    pub(super) fn step_device<'v>(
         &'v self,
         name: &'c str,
         span: Span,

@@ -181,7 +181,7 @@ impl<'c> Cluster<'c> {
     }
 
     /// The levels that name the device, whatever their index.
-    pub(super) fn levels_with(&self, device: &FenceDevice<'c>) -> &[&'c FencingLevel<'c>] {
+    pub fn levels_with(&self, device: &FenceDevice<'c>) -> &[&'c FencingLevel<'c>] {
         let levels = self.topology.naming.get(device.id());
         levels.map_or(&[], Vec::as_slice)
     }

@@ -1,7 +1,9 @@
 //! Devices found by their names and their targets.
 
+use std::sync::OnceLock;
+
 use super::by_target::ByTarget;
-use super::{FenceDevice, Targets};
+use super::{Connection, FenceDevice, Targets};
 use crate::hash::{HashMap, HashSet};
 use crate::view::Cluster;
 
@@ -16,12 +18,15 @@ pub(crate) struct Usable<'c> {
     stopped: HashSet<usize>,
     /// The first of the agent `fence_watchdog`.
     watchdog: Option<usize>,
+    /// The cached result of [`Cluster::connection`] for each device.
+    pub(super) connections: Vec<OnceLock<Connection>>,
 }
 
 impl<'c> Usable<'c> {
     pub(crate) fn new(cluster: &Cluster<'c>) -> Self {
         let mut usable = Self {
             by_target: ByTarget::new(&cluster.devices, cluster.nodes.all().len()),
+            connections: vec![OnceLock::new(); cluster.devices.len()],
             ..Self::default()
         };
         usable.by_id.reserve(cluster.devices.len());
@@ -79,6 +84,13 @@ impl<'c> Cluster<'c> {
     pub(super) fn devices_meant_for(&self, node: &str) -> Vec<&FenceDevice<'c>> {
         let unknown = self.usable.unknown.iter().copied();
         self.devices_at(self.usable.against(node).chain(unknown).collect())
+    }
+
+    /// The devices of [`Cluster::devices_meant_for`] in any order, for callers that stop at the first match.
+    pub(super) fn candidates_for(&self, node: &str) -> impl Iterator<Item = &FenceDevice<'c>> {
+        let unknown = self.usable.unknown.iter();
+        let unknown = unknown.filter_map(|index| self.devices.get(*index));
+        self.devices_known_for(node).chain(unknown)
     }
 
     /// The devices that can fence this node for sure, those that are told to stay stopped included.

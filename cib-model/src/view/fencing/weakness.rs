@@ -3,6 +3,7 @@
 use super::step::{FencingStep, StepDevice};
 use super::{Endpoint, FenceDevice};
 use crate::Attr;
+use crate::companions::Companions;
 use crate::facts::Through;
 use crate::hash::HashMap;
 use crate::view::{Cluster, ClusterNode, ResolvedPrimitive};
@@ -14,7 +15,7 @@ pub enum Weakness<'v, 'c> {
     FencesNothing(&'v FenceDevice<'c>),
     /// Every way that works needs the node's or a person's help, or only pretends.
     ForTestsOnly(&'v FenceDevice<'c>),
-    /// Every way that works leads through the node itself: the endpoint has its name.
+    /// Every way that works leads through the node itself: the endpoint has its name or address.
     EndpointIsTarget(Endpoint<'c>),
     /// Every way that works leads through an address that this resource of the cluster holds.
     EndpointIsClusterResource(Endpoint<'c>, &'v ResolvedPrimitive<'c>),
@@ -34,6 +35,7 @@ impl<'c> Cluster<'c> {
         &'v self,
         node: &ClusterNode<'c>,
         steps: &[FencingStep<'v, 'c>],
+        companions: &Companions<'_>,
     ) -> Vec<Weakness<'v, 'c>> {
         let working = working(steps);
         // Most nodes have one at most, and a list by itself makes room for four.
@@ -54,7 +56,8 @@ impl<'c> Cluster<'c> {
         let working = stopping(steps);
         let through = |leads: &dyn Fn(&Endpoint<'c>) -> bool| needed(&working, leads);
         found.extend(
-            through(&|endpoint| node.is_named(&endpoint.host)).map(Weakness::EndpointIsTarget),
+            through(&|endpoint| endpoint.is_node(&node.name, companions))
+                .map(Weakness::EndpointIsTarget),
         );
         let held = |endpoint: &Endpoint<'c>| self.holder_of(endpoint).is_some();
         found.extend(through(&held).and_then(|endpoint| {
@@ -160,7 +163,9 @@ type Way<'s, 'v, 'c> = &'s [StepDevice<'v, 'c>];
 
 /// The ways that work or might, and stop the node; where there are none, those that only seem to.
 fn stopping<'s, 'v, 'c>(steps: &'s [FencingStep<'v, 'c>]) -> Vec<Way<'s, 'v, 'c>> {
-    let stopping = working(steps.iter().filter(|step| !step.only_pretends()));
+    let mut stopping = working(steps.iter().filter(|step| !step.only_pretends()));
+    // `fence_kdump` confirms a crash, but does not help if the node hangs or has no power.
+    stopping.retain(|way| !way.iter().all(StepDevice::is_heuristic));
     if stopping.is_empty() {
         working(steps)
     } else {

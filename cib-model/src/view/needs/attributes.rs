@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::attributes::{Condition, Rule};
 use crate::facts;
 use crate::hash::HashSet;
+use crate::view::conditions::Attributes;
 use crate::view::{Cluster, ClusterNode};
 
 /// The node attributes that resources may set.
@@ -100,7 +101,9 @@ impl<'c> Cluster<'c> {
                         _ => None,
                     }
                 }
-                Condition::Expression(expression) => self.expression_holds(expression, node),
+                Condition::Expression(expression) => {
+                    self.expression_holds(expression, node, Attributes::All)
+                }
                 Condition::Date(_) | Condition::Resource(_) | Condition::Operation(_) => None,
             };
             match holds {

@@ -1,0 +1,190 @@
+//! Checks of the parameters with which a fence agent connects: hosts, ports, key files, times and libvirt URIs.
+//!
+//! cib-lint reports these defects, and cib-gen refuses the fatal ones. Each check belongs to a type, and
+//! `facts/connections.toml` gives the type of each parameter.
+//!
+//! ```
+//! use cib_model::connection::{self, DefectKind};
+//!
+//! let defects = connection::defects("fence_virsh", &[("ip", "kvm1.example.net:2222")]);
+//! assert_eq!(defects[0].kind, DefectKind::Host);
+//! assert!(defects[0].is_fatal);
+//! assert_eq!(defects[0].help, "write `kvm1.example.net`, and set `ipport` to `2222`");
+//! ```
+
+mod conflicts;
+mod file;
+mod host;
+mod number;
+mod uri;
+
+use std::ops::Range;
+
+use crate::agent::Agent;
+use crate::facts::{self, ConnectionType};
+use crate::libvirt_uri::LibvirtUri;
+use crate::shown;
+use host::HostSyntax;
+
+/// A mistake in a connection parameter of a fence device.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Defect {
+    /// The index of the parameter among those that were checked; 0 for a URI that was checked alone.
+    pub parameter: usize,
+    /// The wrong bytes of the value.
+    pub range: Range<usize>,
+    /// The part of the connection that is wrong.
+    pub kind: DefectKind,
+    /// Whether the device is certain to fail.
+    pub is_fatal: bool,
+    /// The mistake and its consequence, to follow the name of the parameter: "has a relative path: ...".
+    pub problem: String,
+    /// The action that corrects it.
+    pub help: String,
+    /// The text to write instead of `range`, if that alone corrects it.
+    pub replacement: Option<String>,
+}
+
+/// The part of a connection that a [`Defect`] is in.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum DefectKind {
+    /// A host name or address.
+    Host,
+    /// A TCP or UDP port.
+    Port,
+    /// The path of a key, certificate or socket.
+    File,
+    /// The name of a libvirt domain.
+    Domain,
+    /// A number, or parameters that conflict.
+    Value,
+    /// A value that does not have the type given in the agent's metadata.
+    Metadata,
+    /// A URI parameter whose value libvirt rejects.
+    UriParameterInvalid,
+    /// A URI parameter that libvirt does not use.
+    UriParameterIgnored,
+    /// A password in a URI.
+    UriPassword,
+}
+
+impl Defect {
+    fn fatal(
+        kind: DefectKind,
+        range: Range<usize>,
+        problem: impl Into<String>,
+        help: impl Into<String>,
+    ) -> Self {
+        Self {
+            parameter: 0,
+            range,
+            kind,
+            is_fatal: true,
+            problem: problem.into(),
+            help: help.into(),
+            replacement: None,
+        }
+    }
+
+    /// Marks a defect with which the device may still work.
+    fn not_fatal(mut self) -> Self {
+        self.is_fatal = false;
+        self
+    }
+
+    fn replaced_by(mut self, text: impl Into<String>) -> Self {
+        self.replacement = Some(text.into());
+        self
+    }
+
+    /// Moves a defect that was found in a part of the value, which starts at `offset`.
+    fn shifted(mut self, offset: usize) -> Self {
+        self.range = self.range.start + offset..self.range.end + offset;
+        self
+    }
+}
+
+/// Checks the parameters of a device, given as names and values. `agent` is the `type` of the primitive.
+///
+/// The driver, transport and path of a URI are not checked here: see [`LibvirtUri`].
+pub fn defects(agent: &str, parameters: &[(&str, &str)]) -> Vec<Defect> {
+    let metadata = facts::agent(&format!("stonith:{agent}"));
+    defects_with(agent, metadata.as_ref(), parameters)
+}
+
+/// Checks the host, port, password and parameters of a libvirt URI.
+pub fn uri_defects(uri: &LibvirtUri<'_>) -> Vec<Defect> {
+    uri::check(uri)
+}
+
+/// [`defects`] with the metadata that the user supplied for the agent.
+pub(crate) fn defects_with(
+    agent: &str,
+    metadata: Option<&Agent>,
+    parameters: &[(&str, &str)],
+) -> Vec<Defect> {
+    let mut defects = Vec::new();
+    for (parameter, (name, value)) in parameters.iter().enumerate() {
+        let found = if agent == "external/libvirt" && *name == "hypervisor_uri" {
+            LibvirtUri::parse(value).map_or_else(|_| Vec::new(), |uri| uri::check(&uri))
+        } else {
+            Vec::from_iter(check_value(agent, metadata, name, value))
+        };
+        defects.extend(found.into_iter().map(|it| Defect { parameter, ..it }));
+    }
+    defects.extend(conflicts::check(agent, parameters));
+    defects
+}
+
+fn check_value(agent: &str, metadata: Option<&Agent>, name: &str, value: &str) -> Option<Defect> {
+    if let Some(defect) = metadata.and_then(|metadata| check_metadata(metadata, name, value)) {
+        return Some(defect);
+    }
+    let kind = facts::connection_type(agent, name)?;
+    let parameter = |name| metadata.and_then(|metadata| metadata.parameter(name));
+    let text = value.trim();
+    let offset = value.len() - value.trim_start().len();
+    if text.is_empty() {
+        return None;
+    }
+    let defect = match kind {
+        // net-snmp accepts a transport before the host: `udp6:[2001:db8::1]`.
+        ConnectionType::Host if parameter("community").is_some() && host::has_prefix(text) => None,
+        ConnectionType::Host => host::check(text, HostSyntax::Plain),
+        ConnectionType::SshHost => host::check(text, HostSyntax::Ssh),
+        ConnectionType::Port => {
+            let default = parameter(name).and_then(|it| it.default.as_deref()?.parse().ok());
+            number::check_port(text, default)
+        }
+        ConnectionType::File => file::check_path(text),
+        ConnectionType::PrivateKey => file::check_path(text).or_else(|| file::check_key(text)),
+        ConnectionType::Seconds => number::check_seconds(text, 0),
+        ConnectionType::Timeout => number::check_seconds(text, 1),
+        ConnectionType::Count => number::check_count(text),
+        ConnectionType::Domain => number::check_domain(text),
+        ConnectionType::UrlPath => file::check_url_path(text),
+        ConnectionType::Text => None,
+    };
+    defect.map(|defect| defect.shifted(offset))
+}
+
+/// Finds a value with which the agent refuses to work, according to its metadata.
+fn check_metadata(agent: &Agent, name: &str, value: &str) -> Option<Defect> {
+    let parameter = agent.parameter_for(name)?;
+    let unfit = agent.unfit(parameter, value)?;
+    let is_variable = value.starts_with('$');
+    (agent.refuses(parameter, unfit) && !is_variable).then(|| {
+        Defect::fatal(
+            DefectKind::Metadata,
+            0..value.len(),
+            "has a value that the agent rejects: the device cannot start",
+            format!(
+                "look up the values of {} with `{} -o metadata`",
+                shown(name),
+                agent.kind()
+            ),
+        )
+    })
+}

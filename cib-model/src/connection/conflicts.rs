@@ -1,0 +1,97 @@
+//! Checks of parameters that are valid alone, but not together.
+
+use std::net::IpAddr;
+
+use super::{Defect, DefectKind};
+use crate::facts::{self, ConnectionType};
+
+/// The names and values of a device's parameters.
+#[derive(Clone, Copy)]
+struct Parameters<'p>(&'p [(&'p str, &'p str)]);
+
+impl<'p> Parameters<'p> {
+    /// Returns the index and value of the first parameter that has one of these names.
+    fn find(self, names: &[&str]) -> Option<(usize, &'p str)> {
+        let mut all = self.0.iter().enumerate();
+        all.find_map(|(index, (name, value))| names.contains(name).then_some((index, *value)))
+    }
+
+    fn defect(self, parameter: usize, problem: String, help: String) -> Defect {
+        let length = self.0.get(parameter).map_or(0, |(_, value)| value.len());
+        Defect {
+            parameter,
+            ..Defect::fatal(DefectKind::Value, 0..length, problem, help)
+        }
+    }
+}
+
+pub(super) fn check(agent: &str, parameters: &[(&str, &str)]) -> impl Iterator<Item = Defect> {
+    let parameters = Parameters(parameters);
+    let defects = match agent {
+        "fence_virsh" => [missing_prompt(parameters), forced_family(parameters)],
+        "fence_xvm" => [
+            repeated_domain(agent, parameters),
+            multicast_family(parameters),
+        ],
+        "fence_virt" => [repeated_domain(agent, parameters), None],
+        _ => [None, None],
+    };
+    defects.into_iter().flatten()
+}
+
+/// The default `ssh_options` of `fence_virsh` start a shell with the prompt that the agent waits for.
+fn missing_prompt(parameters: Parameters<'_>) -> Option<Defect> {
+    let (index, options) = parameters.find(&["ssh_options"])?;
+    let has_own_prompt = parameters.find(&["command_prompt", "cmd_prompt"]).is_some();
+    (!has_own_prompt && !options.contains("EXPECT")).then(|| {
+        parameters.defect(
+            index,
+            "replaces the default that sets the shell prompt: the agent waits for the prompt until it times out"
+                .to_owned(),
+            "remove `ssh_options`, and put the options into `/root/.ssh/config` on every node"
+                .to_owned(),
+        )
+    })
+}
+
+/// `inet4_only` and `inet6_only` become the options `-4` and `-6` of ssh.
+fn forced_family(parameters: Parameters<'_>) -> Option<Defect> {
+    let (_, host) = parameters.find(&["ip", "ipaddr"])?;
+    let flag = match host.parse().ok()? {
+        IpAddr::V4(_) => "inet6_only",
+        IpAddr::V6(_) => "inet4_only",
+    };
+    let (index, value) = parameters.find(&[flag])?;
+    let is_on = ["1", "yes", "on", "true"].contains(&&*value.to_ascii_lowercase());
+    is_on.then(|| {
+        let problem = "excludes the address family of the host: the agent cannot connect";
+        parameters.defect(index, problem.to_owned(), format!("remove `{flag}`"))
+    })
+}
+
+fn multicast_family(parameters: Parameters<'_>) -> Option<Defect> {
+    let (_, address) = parameters.find(&["multicast_address"])?;
+    let (index, family) = parameters.find(&["ip_family"])?;
+    let (right, wrong) = match address.parse().ok()? {
+        IpAddr::V4(_) => ("ipv4", "ipv6"),
+        IpAddr::V6(_) => ("ipv6", "ipv4"),
+    };
+    family.eq_ignore_ascii_case(wrong).then(|| {
+        let problem = "does not match `multicast_address`: the agent cannot send a request";
+        let defect = parameters.defect(index, problem.to_owned(), format!("write `{right}`"));
+        defect.replaced_by(right)
+    })
+}
+
+/// The agents of fence-virt accept only one of the three names for the domain, even if the values are equal.
+fn repeated_domain(agent: &str, parameters: Parameters<'_>) -> Option<Defect> {
+    let names = parameters.0.iter().map(|(name, _)| *name).enumerate();
+    let mut domains = names
+        .filter(|(_, name)| facts::connection_type(agent, name) == Some(ConnectionType::Domain));
+    let ((_, first), (index, second)) = (domains.next()?, domains.next()?);
+    Some(parameters.defect(
+        index,
+        format!("names the domain a second time, after `{first}`: the agent refuses every action"),
+        format!("remove `{second}`"),
+    ))
+}

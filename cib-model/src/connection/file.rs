@@ -1,0 +1,46 @@
+//! Checks of paths. No shell expands them, and the agent runs in a directory of Pacemaker.
+
+use super::{Defect, DefectKind};
+use crate::shown;
+
+/// Finds a path that is not absolute.
+pub(super) fn check_path(path: &str) -> Option<Defect> {
+    if path.starts_with('/') {
+        return None;
+    }
+    let defect = |problem: &str, help: String| {
+        let problem = format!("{problem}: the file is not found");
+        Defect::fatal(DefectKind::File, 0..path.len(), problem, help)
+    };
+    let mut homes = ["~/", "~root/", "$HOME/"].into_iter();
+    Some(match homes.find_map(|home| path.strip_prefix(home)) {
+        // Pacemaker runs fence agents as root.
+        Some(rest) => {
+            let absolute = format!("/root/{rest}");
+            let help = format!("write {}", shown(&absolute));
+            defect("has a home directory that no shell expands", help).replaced_by(absolute)
+        }
+        None => defect("has a relative path", "write the absolute path".to_owned()),
+    })
+}
+
+/// Finds the path of a public key where ssh needs the private one.
+pub(super) fn check_key(path: &str) -> Option<Defect> {
+    let private = path.strip_suffix(".pub")?;
+    let defect = Defect::fatal(
+        DefectKind::File,
+        0..path.len(),
+        "names a public key: ssh cannot log in with it",
+        format!("write the private key, {}", shown(private)),
+    );
+    Some(defect.replaced_by(private))
+}
+
+/// Finds a path that does not form a URL when it is appended to `https://host:port`.
+pub(super) fn check_url_path(path: &str) -> Option<Defect> {
+    (!path.starts_with('/')).then(|| {
+        let problem = "does not start with `/`: the agent builds an invalid URL";
+        let help = "write only the path of the URL, with its first `/`";
+        Defect::fatal(DefectKind::Value, 0..path.len(), problem, help)
+    })
+}

@@ -1,0 +1,78 @@
+//! Checks of ports, times and other numbers.
+
+use super::{Defect, DefectKind};
+use crate::facts;
+use crate::value::{Scalar as _, Timeout};
+
+/// Finds a port that is out of range, or that belongs to another service than `default` does.
+pub(super) fn check_port(text: &str, default: Option<u16>) -> Option<Defect> {
+    let range = 0..text.len();
+    let port = parse(text).and_then(|number| u16::try_from(number).ok());
+    let Some(port) = port.filter(|port| *port > 0) else {
+        return Some(Defect::fatal(
+            DefectKind::Port,
+            range,
+            "has an invalid port: the agent cannot connect",
+            "write a number from 1 to 65535",
+        ));
+    };
+    let default = default.filter(|default| *default != port)?;
+    let (found, expected) = (facts::service_on(port)?, facts::service_on(default)?);
+    let defect = Defect::fatal(
+        DefectKind::Port,
+        range,
+        format!("has the port {port}, which is for {found}: the agent expects {expected} there"),
+        format!("write the port `{default}`"),
+    );
+    Some(defect.not_fatal().replaced_by(default.to_string()))
+}
+
+/// Finds a time that is not a whole number of seconds, or is below `minimum`.
+pub(super) fn check_seconds(text: &str, minimum: i64) -> Option<Defect> {
+    if parse(text).is_some_and(|seconds| seconds >= minimum) {
+        return None;
+    }
+    let seconds = Timeout::read(text).ok().map(|it| it.milliseconds() / 1000);
+    Some(match seconds.filter(|seconds| *seconds > 0) {
+        Some(seconds) => rejected(
+            text,
+            "is not a number of seconds",
+            format!("write `{seconds}`"),
+        )
+        .replaced_by(seconds.to_string()),
+        None => rejected(
+            text,
+            "is not a valid number of seconds",
+            format!("write a whole number of {minimum} or more, without a unit"),
+        ),
+    })
+}
+
+pub(super) fn check_count(text: &str) -> Option<Defect> {
+    let is_valid = parse(text).is_some_and(|count| count > 0);
+    let help = "write a whole number of 1 or more";
+    (!is_valid).then(|| rejected(text, "is not a positive number", help.to_owned()))
+}
+
+/// Finds a number where the name of a domain belongs.
+pub(super) fn check_domain(text: &str) -> Option<Defect> {
+    if !text.bytes().all(|byte| byte.is_ascii_digit()) {
+        return None;
+    }
+    let help = "write the name or UUID of the domain; the TCP port belongs in `ipport`";
+    let problem = "names the domain by a number: the ID of a domain changes at every start";
+    Some(Defect::fatal(DefectKind::Domain, 0..text.len(), problem, help).not_fatal())
+}
+
+fn rejected(text: &str, problem: &str, help: String) -> Defect {
+    let problem = format!("{problem}: the agent refuses every action");
+    Defect::fatal(DefectKind::Value, 0..text.len(), problem, help)
+}
+
+/// Parses a decimal number, or a hexadecimal one, which the agents of fence-virt also accept.
+fn parse(text: &str) -> Option<i64> {
+    match text.strip_prefix("0x") {
+        Some(digits) => i64::from_str_radix(digits, 16).ok(),
+        None => text.parse().ok(),
+    }
+}

@@ -1,0 +1,246 @@
+//! Checks of the host, port, password and parameters of a libvirt URI.
+
+use super::host::{self, HostSyntax};
+use super::{Defect, DefectKind, file, number};
+use crate::facts::{self, UriParameterFact, UriValueType};
+use crate::libvirt_uri::{LibvirtUri, UriParameter, UriPart};
+use crate::{nearest, shown};
+
+pub(super) fn check(uri: &LibvirtUri<'_>) -> Vec<Defect> {
+    let mut defects = Vec::new();
+    // The transport `ext` passes neither the host nor the port to its command.
+    if !uri.is_command() {
+        let check_host = |text: &str| host::check(text, HostSyntax::Uri);
+        defects.extend(uri.host.as_ref().and_then(|it| check_part(it, check_host)));
+        let default = uri.transport().and_then(|transport| transport.port);
+        // libvirt treats the port 0 as the default.
+        let port = uri.port.as_ref().filter(|port| port.text.parse() != Ok(0));
+        defects
+            .extend(port.and_then(|it| check_part(it, |port| number::check_port(port, default))));
+    }
+    defects.extend(check_password(uri));
+    // Without a known transport, it is unknown which parameters apply.
+    if uri.unknown_transport().is_none() {
+        let parameters = uri.parameters.iter().filter(|it| !it.name.text.is_empty());
+        defects.extend(parameters.filter_map(|parameter| check_parameter(uri, parameter)));
+        defects.extend(check_conflicts(uri));
+    }
+    defects
+}
+
+/// Runs a check on the decoded text of a part, and moves its defect into the URI.
+fn check_part(part: &UriPart<'_>, check: impl Fn(&str) -> Option<Defect>) -> Option<Defect> {
+    let decoded = part.decoded();
+    let defect = check(&decoded)?;
+    Some(if decoded == part.text {
+        defect.shifted(part.range.start)
+    } else {
+        Defect {
+            range: part.range.clone(),
+            replacement: None,
+            ..defect
+        }
+    })
+}
+
+fn check_password(uri: &LibvirtUri<'_>) -> Option<Defect> {
+    let password = uri.password()?;
+    let help = if uri.transport_name().contains("ssh") {
+        "remove the password from the URI, and log in with a key"
+    } else {
+        "remove the password from the URI, and write it into `/etc/libvirt/auth.conf` on every node"
+    };
+    let problem = "contains a password: libvirt does not use it, and everyone who can read the configuration sees it";
+    Some(Defect::fatal(DefectKind::UriPassword, password, problem, help).not_fatal())
+}
+
+fn check_parameter(uri: &LibvirtUri<'_>, parameter: &UriParameter<'_>) -> Option<Defect> {
+    let known = facts::uri_parameters(uri.direct().map(|driver| driver.name));
+    let Some(fact) = known.clone().find(|fact| parameter.is_named(fact.name)) else {
+        return Some(unknown(parameter, known.map(|fact| fact.name)));
+    };
+    let is_used = uri.uses(fact);
+    // Every number is parsed. Of other repeated parameters, the last one counts.
+    let is_last = uri.parameter(fact.name) == Some(parameter);
+    let is_parsed = fact.kind == UriValueType::Number || is_last;
+    if (is_used || fact.always_parsed) && is_parsed {
+        let defect = check_value(uri, fact, parameter);
+        if defect.is_some() {
+            return defect;
+        }
+    }
+    (!is_used && !fact.harmless).then(|| {
+        let (name, transport) = (fact.name, uri.transport_name());
+        ignored(
+            &parameter.name,
+            format!(
+                "has the parameter `{name}`: libvirt ignores it with the transport `{transport}`"
+            ),
+            format!("remove `{name}` from the URI"),
+        )
+    })
+}
+
+fn ignored(part: &UriPart<'_>, problem: String, help: String) -> Defect {
+    let kind = DefectKind::UriParameterIgnored;
+    Defect::fatal(kind, part.range.clone(), problem, help).not_fatal()
+}
+
+fn invalid(part: &UriPart<'_>, problem: &str, help: String) -> Defect {
+    let problem = format!("{problem}: libvirt rejects the URI");
+    let kind = DefectKind::UriParameterInvalid;
+    Defect::fatal(kind, part.range.clone(), problem, help)
+}
+
+fn unknown(parameter: &UriParameter<'_>, known: impl Iterator<Item = &'static str>) -> Defect {
+    let name = &parameter.name;
+    if name.text == "amp" || name.text.starts_with("amp;") {
+        let problem = "has an `&` that is escaped twice: libvirt can ignore the parameter after it";
+        return ignored(name, problem.to_owned(), "remove `amp;`".to_owned());
+    }
+    let problem = format!(
+        "has the unknown parameter {}: libvirt ignores it",
+        shown(name.text)
+    );
+    match nearest(name.text, known) {
+        Some(meant) => ignored(name, problem, format!("write `{meant}`")).replaced_by(meant),
+        None => ignored(
+            name,
+            problem,
+            format!("remove {} from the URI", shown(name.text)),
+        ),
+    }
+}
+
+fn check_value(
+    uri: &LibvirtUri<'_>,
+    fact: &UriParameterFact,
+    parameter: &UriParameter<'_>,
+) -> Option<Defect> {
+    let defect = match fact.kind {
+        UriValueType::Number => check_number(fact, parameter),
+        UriValueType::Word | UriValueType::Words => check_words(fact, parameter),
+        UriValueType::File | UriValueType::PrivateKey => check_file(uri, fact, parameter),
+        UriValueType::Text => None,
+    };
+    let Some(at) = parameter.value.text.find('?') else {
+        return defect;
+    };
+    let at = parameter.value.range.start + at;
+    let problem = format!(
+        "has a second `?`: the rest becomes part of the value of `{}`",
+        fact.name
+    );
+    let is_fatal = defect.is_some_and(|defect| defect.is_fatal);
+    let kind = DefectKind::UriParameterInvalid;
+    let defect = Defect::fatal(kind, at..at + 1, problem, "write `&` between parameters");
+    Some(Defect { is_fatal, ..defect }.replaced_by("&"))
+}
+
+fn check_number(fact: &UriParameterFact, parameter: &UriParameter<'_>) -> Option<Defect> {
+    if parameter.number().is_some() {
+        return None;
+    }
+    let name = fact.name;
+    let is_off = ["no", "false", "off"].contains(&&*parameter.value.text.to_ascii_lowercase());
+    // Never advise to turn off the verification of the host.
+    let number = if is_off || name == "no_verify" {
+        "0"
+    } else {
+        "1"
+    };
+    let problem = format!("has a value of `{name}` that is not a number");
+    let mut defect = invalid(
+        &parameter.value,
+        &problem,
+        format!("set `{name}` to `{number}`"),
+    );
+    defect.range.start = parameter.name.range.start;
+    Some(defect.replaced_by(format!("{name}={number}")))
+}
+
+fn check_words(fact: &UriParameterFact, parameter: &UriParameter<'_>) -> Option<Defect> {
+    let value = parameter.value.decoded();
+    let is_known = |word: &str| {
+        // `auth=sasl.gssapi` also selects the mechanism.
+        let word = match word.split_once('.') {
+            Some((sasl, _)) if sasl.eq_ignore_ascii_case("sasl") => sasl,
+            _ => word,
+        };
+        let mut values = fact.values.iter();
+        values.any(|known| *known == word || fact.any_case && known.eq_ignore_ascii_case(word))
+    };
+    let is_valid = match fact.kind {
+        UriValueType::Words => value.split(',').all(is_known),
+        _ => is_known(&value),
+    };
+    if is_valid {
+        return None;
+    }
+    let name = fact.name;
+    let values = fact.values.join("`, `");
+    let problem = format!("has an invalid value of `{name}`");
+    let help = format!("remove `{name}` from the URI, or write one of `{values}`");
+    let mut defect = invalid(&parameter.value, &problem, help);
+    defect.range.start = parameter.name.range.start;
+    Some(defect)
+}
+
+/// A missing file is not fatal here: ssh and libvirt have defaults to fall back on.
+fn check_file(
+    uri: &LibvirtUri<'_>,
+    fact: &UriParameterFact,
+    parameter: &UriParameter<'_>,
+) -> Option<Defect> {
+    let is_key = fact.kind == UriValueType::PrivateKey;
+    // The ssh command expands `~` in the key, and the hypervisor's shell in the socket.
+    let transport = uri.transport_name().to_ascii_lowercase();
+    let expands_home = is_key && transport == "ssh" || fact.name == "socket" && transport != "unix";
+    let check = |path: &str| {
+        let is_expanded = expands_home && path.starts_with('~');
+        let relative = file::check_path(path).filter(|_| !is_expanded);
+        relative.or_else(|| file::check_key(path).filter(|_| is_key))
+    };
+    let mut defect = check_part(&parameter.value, check)?.not_fatal();
+    defect.problem = format!("has a `{}` that {}", fact.name, defect.problem);
+    if defect.range.is_empty() {
+        defect.range = parameter.name.range.clone();
+    }
+    Some(defect)
+}
+
+/// Finds values that libvirt rejects only with ssh (`remoteGetUNIXSocket`, `virNetClientSSHHelperCommand`).
+fn check_conflicts(uri: &LibvirtUri<'_>) -> Option<Defect> {
+    if !uri.transport()?.name.contains("ssh") {
+        return None;
+    }
+    let with_value = |name, value| uri.parameter(name).filter(|it| it.value.decoded() == value);
+    if let Some(mode) = with_value("mode", "direct")
+        && uri.parameter("socket").is_none()
+    {
+        let problem = "has `mode=direct`, which works only with a local socket";
+        return Some(invalid(
+            &mode.value,
+            problem,
+            "remove `mode` from the URI".to_owned(),
+        ));
+    }
+    // virt-ssh-helper, which libvirt 6.9 and later prefer to netcat, needs to know the driver.
+    let avoids_helper = ["name", "socket", "netcat"]
+        .iter()
+        .any(|name| uri.parameter(name).is_some())
+        || with_value("proxy", "netcat").is_some();
+    if uri.known_driver().is_some_and(|driver| driver.pseudo) && !avoids_helper {
+        let problem =
+            "leaves the driver open, which does not work over ssh in libvirt 6.9 and later";
+        let help = "write the driver of the guests, such as `qemu` or `lxc`";
+        return Some(invalid(&uri.driver, problem, help.to_owned()));
+    }
+    let netcat = with_value("proxy", "native").and(uri.parameter("netcat"))?;
+    let problem = "has both `netcat` and `proxy=native`";
+    Some(invalid(
+        &netcat.name,
+        problem,
+        "remove `netcat` from the URI".to_owned(),
+    ))
+}
