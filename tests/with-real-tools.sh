@@ -14,7 +14,7 @@ PATH=$PATH:/usr/sbin:/sbin:${CARGO_HOME:-${HOME:-/root}/.cargo}/bin
 packages=(pacemaker pacemaker-cli-utils corosync cluster-glue resource-agents
     libvirt-daemon libvirt-daemon-driver-lxc libvirt-clients crmsh pcs fence-agents fence-virt fence-virtd
     booth-pacemaker resource-agents-paf sbd drbd-utils
-    openssh-client openssh-server libxml2-utils iproute2 procps util-linux graphviz chromium gcc libc6-dev valgrind)
+    openssh-client openssh-server netcat-openbsd libxml2-utils iproute2 procps util-linux graphviz chromium gcc libc6-dev valgrind)
 policy=/usr/sbin/policy-rc.d
 scratch=$(mktemp -d)
 made_policy=
@@ -32,7 +32,7 @@ say() { printf '%s: %s\n' "${0##*/}" "$*" >&2; }
 missing() {
     local program
     for program in pacemakerd crm_verify corosync stonith libvirtd virsh crm pcs fence_virsh fence_xvm fence_virtd xmllint \
-        ip pgrep unshare ssh sshd dot chromium cc sbd drbdadm boothd valgrind; do
+        ip pgrep unshare ssh sshd nc dot chromium cc sbd drbdadm boothd valgrind; do
         command -v "$program" >/dev/null || printf '%s ' "$program"
     done
     [[ -e /usr/lib/libvirt/libvirt_lxc ]] || printf 'libvirt-daemon-driver-lxc '

@@ -4,10 +4,11 @@ use std::sync::{Arc, OnceLock};
 
 #[cfg(doc)]
 use cib_model::Cluster;
+use cib_model::connection::Defect;
 use cib_model::drill::Drill;
 use cib_model::{
-    ColocatedPair, ColocationConflict, FenceDevice, KnownParameter, Need, OnOwnTarget, Order,
-    Ordering, ResolvedPrimitive, Target, WithoutNode,
+    ColocatedPair, ColocationConflict, FenceDevice, KnownParameter, Need, NodeFencing, OnOwnTarget,
+    Order, Ordering, ResolvedPrimitive, Setting, Target, WithoutNode,
 };
 use foldhash::HashSet;
 
@@ -19,6 +20,9 @@ type Shared<T> = Arc<Vec<T>>;
 
 /// A fence device, its only target, and whether it may run there.
 type OnTarget<'c> = (&'c FenceDevice<'c>, Target<'c>, OnOwnTarget<'c>);
+
+/// A fence device, one of its parameters, and a defect in that parameter.
+type DeviceDefect<'c> = (&'c FenceDevice<'c>, Setting<'c>, Defect);
 
 /// A primitive, and its parameters that its agent knows.
 type WithParameters<'c> = (&'c ResolvedPrimitive<'c>, Vec<KnownParameter<'c, 'c>>);
@@ -34,6 +38,8 @@ pub(crate) struct Answers<'c> {
     stranded: OnceLock<Vec<WithoutNode<'c, 'c>>>,
     agents_meant: OnceLock<Shared<Used<'c, 'c>>>,
     on_own_targets: OnceLock<Shared<OnTarget<'c>>>,
+    connection_defects: OnceLock<Shared<DeviceDefect<'c>>>,
+    unfenceable_nodes: OnceLock<Shared<NodeFencing<'c, 'c>>>,
     needs: OnceLock<Shared<Need<'c, 'c>>>,
     orders: OnceLock<Shared<WithOrderings<'c>>>,
     with_old_names: OnceLock<Shared<WithParameters<'c>>>,
@@ -86,6 +92,25 @@ impl<'c> Context<'c> {
             on_target.collect::<Vec<_>>().into()
         });
         each(known)
+    }
+
+    /// [`Cluster::connection_defects`], for all devices.
+    pub(crate) fn connection_defects(&self) -> Shared<DeviceDefect<'c>> {
+        let find = || {
+            let devices = self.cluster.fence_devices().iter();
+            let defects = devices.flat_map(|device| {
+                let defects = self.cluster.connection_defects(device).into_iter();
+                defects.map(move |(setting, defect)| (device, setting, defect))
+            });
+            defects.collect::<Vec<_>>().into()
+        };
+        Arc::clone(self.answers.connection_defects.get_or_init(find))
+    }
+
+    /// [`Cluster::unfenceable_nodes`].
+    pub(crate) fn unfenceable_nodes(&self) -> Shared<NodeFencing<'c, 'c>> {
+        let find = || self.cluster.unfenceable_nodes(self.companions).into();
+        Arc::clone(self.answers.unfenceable_nodes.get_or_init(find))
     }
 
     /// [`Cluster::needs`].

@@ -182,10 +182,13 @@ mod fencing {
     pub(super) mod fence_device_with_several_sets;
     pub(super) mod fence_device_without_ban;
     pub(super) mod fence_device_without_monitor;
+    pub(super) mod fence_domain_numeric;
     pub(super) mod fence_domain_of_another_node;
     pub(super) mod fence_domain_of_other_driver;
     pub(super) mod fence_domain_unknown;
+    pub(super) mod fence_endpoint_in_cluster;
     pub(super) mod fence_endpoint_on_target;
+    pub(super) mod fence_file_unusable;
     pub(super) mod fence_host_unverified;
     pub(super) mod fence_list_timeout_too_long;
     pub(super) mod fence_login_without_sudo;
@@ -194,11 +197,13 @@ mod fencing {
     pub(super) mod fence_parameter_ignored;
     pub(super) mod fence_parameter_misspelt;
     pub(super) mod fence_parameter_quoted;
+    pub(super) mod fence_parameter_rejected;
     pub(super) mod fence_parameter_renamed;
     pub(super) mod fence_parameter_repeated;
     pub(super) mod fence_plug_fixed;
     pub(super) mod fence_plug_shared;
     pub(super) mod fence_plugs_differ;
+    pub(super) mod fence_port_invalid;
     pub(super) mod fence_provides_unknown;
     pub(super) mod fence_race;
     pub(super) mod fence_scsi_without_devices;
@@ -210,6 +215,7 @@ mod fencing {
     pub(super) mod fence_virsh_default_driver;
     pub(super) mod fenced_by_own_board_only;
     pub(super) mod fencing_disabled;
+    pub(super) mod fencing_not_awaited;
     pub(super) mod host_check_invalid;
     pub(super) mod host_check_unanswered;
     pub(super) mod host_check_without_list;
@@ -229,6 +235,9 @@ mod fencing {
     pub(super) mod hypervisor_uri_local;
     pub(super) mod hypervisor_uri_malformed;
     pub(super) mod hypervisor_uri_on_target;
+    pub(super) mod hypervisor_uri_parameter_ignored;
+    pub(super) mod hypervisor_uri_parameter_invalid;
+    pub(super) mod hypervisor_uri_password;
     pub(super) mod hypervisor_uri_socket;
     pub(super) mod hypervisor_uri_test_driver;
     pub(super) mod hypervisor_uri_unencrypted;
@@ -450,6 +459,7 @@ mod quorum {
     pub(super) mod qdevice_votes_mismatch;
     pub(super) mod qdevice_without_model;
     pub(super) mod qnetd_on_member;
+    pub(super) mod quorum_depends_on_one_node;
     pub(super) mod quorum_provider_missing;
     pub(super) mod quorum_setting_ignored;
     pub(super) mod quorum_settings_refused;
@@ -744,10 +754,13 @@ pub static ALL: &[&Rule] = &[
     &fencing::fence_device_with_several_sets::RULE,
     &fencing::fence_device_without_ban::RULE,
     &fencing::fence_device_without_monitor::RULE,
+    &fencing::fence_domain_numeric::RULE,
     &fencing::fence_domain_of_another_node::RULE,
     &fencing::fence_domain_of_other_driver::RULE,
     &fencing::fence_domain_unknown::RULE,
+    &fencing::fence_endpoint_in_cluster::RULE,
     &fencing::fence_endpoint_on_target::RULE,
+    &fencing::fence_file_unusable::RULE,
     &fencing::fence_host_unverified::RULE,
     &fencing::fence_list_timeout_too_long::RULE,
     &fencing::fence_login_without_sudo::RULE,
@@ -756,11 +769,13 @@ pub static ALL: &[&Rule] = &[
     &fencing::fence_parameter_ignored::RULE,
     &fencing::fence_parameter_misspelt::RULE,
     &fencing::fence_parameter_quoted::RULE,
+    &fencing::fence_parameter_rejected::RULE,
     &fencing::fence_parameter_renamed::RULE,
     &fencing::fence_parameter_repeated::RULE,
     &fencing::fence_plug_fixed::RULE,
     &fencing::fence_plug_shared::RULE,
     &fencing::fence_plugs_differ::RULE,
+    &fencing::fence_port_invalid::RULE,
     &fencing::fence_provides_unknown::RULE,
     &fencing::fence_race::RULE,
     &fencing::fence_scsi_without_devices::RULE,
@@ -783,6 +798,7 @@ pub static ALL: &[&Rule] = &[
     &fencing_topology::fencing_level_unknown_device::RULE,
     &fencing_topology::fencing_level_unknown_target::RULE,
     &fencing_topology::fencing_level_wrong_device::RULE,
+    &fencing::fencing_not_awaited::RULE,
     &primitives::filesystem_type_removed::RULE,
     &schema::foreign_document::RULE,
     &schema::foreign_namespace::RULE,
@@ -814,6 +830,9 @@ pub static ALL: &[&Rule] = &[
     &fencing::hypervisor_uri_local::RULE,
     &fencing::hypervisor_uri_malformed::RULE,
     &fencing::hypervisor_uri_on_target::RULE,
+    &fencing::hypervisor_uri_parameter_ignored::RULE,
+    &fencing::hypervisor_uri_parameter_invalid::RULE,
+    &fencing::hypervisor_uri_password::RULE,
     &fencing::hypervisor_uri_socket::RULE,
     &fencing::hypervisor_uri_test_driver::RULE,
     &fencing::hypervisor_uri_unencrypted::RULE,
@@ -973,6 +992,7 @@ pub static ALL: &[&Rule] = &[
     &quorum::qdevice_votes_mismatch::RULE,
     &quorum::qdevice_without_model::RULE,
     &quorum::qnetd_on_member::RULE,
+    &quorum::quorum_depends_on_one_node::RULE,
     &status::quorum_lost::RULE,
     &quorum::quorum_provider_missing::RULE,
     &quorum::quorum_setting_ignored::RULE,

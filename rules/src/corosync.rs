@@ -25,7 +25,7 @@ pub(crate) fn confs<'c>(cx: &Context<'c>) -> Vec<&'c ConfFile<'c>> {
 
 /// Whether a quorum device decides which half of a split can fence, and the cluster does not ignore quorum loss.
 pub(crate) fn has_quorum_device(cx: &Context<'_>) -> bool {
-    let policy = cx.cluster.no_quorum_policy();
+    let policy = cx.cluster.no_quorum_policy_at(cx.now);
     let is_heeded = policy.is_none_or(|(policy, _)| policy != NoQuorumPolicy::Ignore);
     let confs = confs(cx);
     let mut devices = confs.iter().map(|conf| conf.it.quorum_device());

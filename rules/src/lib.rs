@@ -6,12 +6,15 @@
 mod agents;
 mod alone;
 mod answers;
+mod bans;
 mod belongs;
 mod catalogue;
+mod connection;
 mod corosync;
 mod drilled;
 mod finding;
 mod fix;
+mod guests;
 mod idle;
 mod incapable;
 mod needs;
@@ -22,6 +25,7 @@ mod retired;
 mod rule;
 mod schema;
 mod sources;
+mod storage;
 mod suggestions;
 
 pub use catalogue::{ALL, find};

@@ -1,5 +1,6 @@
 //! The rules against their promises, and against configurations that are known to be right or wrong.
 
+mod advice;
 mod article;
 mod corpus;
 mod damaged;

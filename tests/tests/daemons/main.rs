@@ -3,3 +3,4 @@
 mod corosync;
 mod harness;
 mod libvirtd;
+mod uris;

@@ -9,7 +9,7 @@ use super::{TOOLS, cib, devices_in, meta, wait_for_devices};
 
 /// Devices, each in what it may be in, with their constraints. `@` stands for the name of the device, `%` for what
 /// bans a resource from the node; the node has the attributes `site` and `rack`, and is in standby.
-const CASES: [&str; 27] = [
+const CASES: [&str; 33] = [
     "@",
     "@ target-role=Stopped",
     "@ target-role=stopped",
@@ -35,6 +35,13 @@ const CASES: [&str; 27] = [
     r##"@ <rsc_location id="@-l" rsc="@"><rule id="@-r" score="-INFINITY"><expression id="@-e" attribute="#kind" operation="ne" value="cluster"/></rule></rsc_location>"##,
     r#"@ <rsc_location id="@-l" rsc-pattern="^@$" %/>"#,
     r#"@ <rsc_location id="@-l" %><resource_set id="@-s"><resource_ref id="@"/></resource_set></rsc_location>"#,
+    // The fencer does not see the transient attribute `pingd`.
+    r#"@ <rsc_location id="@-l" rsc="@"><rule id="@-r" score="-INFINITY"><expression id="@-e" attribute="pingd" operation="not_defined"/></rule></rsc_location>"#,
+    r#"@ <rsc_location id="@-l" rsc="@"><rule id="@-r" score="-INFINITY"><expression id="@-e" attribute="pingd" operation="defined"/></rule></rsc_location>"#,
+    r#"@ <rsc_location id="@-l" rsc="@"><rule id="@-r" score="-INFINITY"><expression id="@-e" attribute="pingd" operation="lt" value="1"/></rule></rsc_location>"#,
+    r#"@ <rsc_location id="@-l" rsc="@"><rule id="@-r" score="-INFINITY"><expression id="@-e" attribute="pingd" operation="ne" value="1000"/></rule></rsc_location>"#,
+    r#"@ <rsc_location id="@-l" rsc="@"><rule id="@-r" score-attribute="rack"><expression id="@-e" attribute="site" operation="defined"/></rule></rsc_location>"#,
+    r#"@ <rsc_location id="@-l" rsc="@"><rule id="@-r" score-attribute="minus"><expression id="@-e" attribute="site" operation="defined"/></rule></rsc_location>"#,
     // What moves one resource by another is nothing to the fencer.
     r#"@ <rsc_colocation id="@-l" rsc="@" with-rsc="d0" score="-INFINITY"/>"#,
     r#"@ <rsc_colocation id="@-l" rsc="@" with-rsc="d1" score="INFINITY"/>"#,
@@ -42,6 +49,7 @@ const CASES: [&str; 27] = [
 
 const NODES: &str = r#"<nodes><node id="1" uname="node-a"><instance_attributes id="a">
 <nvpair id="a1" name="standby" value="on"/><nvpair id="a2" name="site" value="paris"/><nvpair id="a3" name="rack" value="9"/>
+<nvpair id="a4" name="minus" value="-5"/>
 </instance_attributes></node><node id="2" uname="x"/></nodes>"#;
 
 /// A document with the devices `d0`, `d1` and so on.
@@ -94,8 +102,24 @@ fn who_may_use_a_device_is_who_the_fencer_says() {
     });
     let ours: BTreeSet<String> = usable.map(|device| device.id().to_owned()).collect();
     wait_for_devices(&live, ours.len());
+    // A new device makes the fencer evaluate all constraints again, now that the attribute exists.
+    let pingd = [
+        "--type", "status", "--node", NODE, "--name", "pingd", "--update", "1000",
+    ];
+    assert_eq!(live.run("crm_attribute", &pingd, "").unwrap().code, 0);
+    let written = || {
+        live.run("cibadmin", &["--query", "--scope", "status"], "")
+            .unwrap()
+            .stdout
+    };
+    assert!((0..1000).any(|_| written().contains("pingd")));
+    let late = super::device("late", "null", "", &[("hostlist", "a")]);
+    let create = ["--create", "--scope", "resources", "--xml-pipe"];
+    assert_eq!(live.run("cibadmin", &create, late).unwrap().code, 0);
+    wait_for_devices(&live, ours.len() + 1);
     let ran = live.run("stonith_admin", &["--list-registered"], "");
-    let theirs = devices_in(&ran.unwrap().stdout);
+    let mut theirs = devices_in(&ran.unwrap().stdout);
+    assert!(theirs.remove("late"));
     let wrong = ours.symmetric_difference(&theirs);
     let wrong: Vec<_> = wrong
         .map(|id| CASES[id[1..].parse::<usize>().unwrap()])

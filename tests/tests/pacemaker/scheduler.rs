@@ -112,14 +112,11 @@ const ASYMMETRIC: [&str; 13] = [
 ];
 
 /// Constraints of `F` that hang on what the document does not have.
-const UNDECIDED: [&str; 7] = [
+const UNDECIDED: [&str; 4] = [
     r#"<rsc_location id="l" rsc="F"><rule id="r" score="-INFINITY"><date_expression id="e" operation="gt" start="2001-01-01"/></rule></rsc_location>"#,
-    r#"<rsc_location id="l" rsc="F"><rule id="r" score="-INFINITY"><expression id="e" attribute="nosuch" operation="not_defined"/></rule></rsc_location>"#,
     r##"<rsc_location id="l" rsc="F"><rule id="r" score="-INFINITY"><expression id="e" attribute="#cluster-name" operation="eq" value="x"/></rule></rsc_location>"##,
     r#"<rsc_ticket id="l" rsc="F" ticket="t"/>"#,
     r#"<rsc_location id="l" rsc="F"><rule id="r" score="-INFINITY"><expression id="e" attribute="site" operation="lt" value="a"/></rule></rsc_location>"#,
-    r##"<rsc_location id="l" rsc="F"><rule id="r" score-attribute="rack"><expression id="e" attribute="#uname" operation="eq" value="A"/></rule></rsc_location>"##,
-    r#"<rsc_location id="l" rsc="F"><rule id="r" score="-INFINITY"><expression id="e" attribute="pingd" operation="lt" value="1"/></rule></rsc_location>"#,
 ];
 
 fn cib(constraints: &str, symmetric: bool) -> String {

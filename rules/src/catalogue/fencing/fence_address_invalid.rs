@@ -1,7 +1,9 @@
-//! `fence-address-invalid`: `fence_virt` or `fence_xvm` cannot use the address of a device
+//! `fence-address-invalid`: the host of a fence device is invalid
 
+use cib_model::connection::DefectKind;
 use cib_model::{FenceDevice, RefusedAddress, Setting};
 
+use crate::connection::report_defects;
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
@@ -12,16 +14,31 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "`fence_virt` or `fence_xvm` cannot use the address of a device",
-    why: "These two agents do not resolve host names: they need an IP address, and `fence_xvm` needs a \
-          multicast address. With any other value they send no request. The device fails to start, and its \
-          targets are not fenced.",
-    remedy: "Write the IP address of the host where `fence_virtd` runs. For `multicast_address`, write the \
-          address from `fence_virt.conf`, by default `225.0.0.12`.",
+    summary: "The host of a fence device is invalid",
+    why: "An agent needs one host name or IP address, without a scheme, user, port or prefix length. \
+          `fence_virt` and `fence_xvm` do not resolve names: they need an IP address, and `fence_xvm` a \
+          multicast address. With any other value, the device fails to start and cannot fence.",
+    remedy: "Write the host alone, the port in `ipport` and the user in `username`. For `multicast_address`, \
+          write the address from `fence_virt.conf`, by default `225.0.0.12`.",
     references: &[sources::FENCE_VIRT, sources::FENCING],
-    bad: &[Example::new(
-        "A host name as the address",
-        r#"<resources>
+    bad: &[
+        Example::new(
+            "A port after the host",
+            r#"<resources>
+  <primitive id="f" class="stonith" type="fence_virsh">
+    <instance_attributes id="f-params">
+      <nvpair id="f-ip" name="ip" value="«kvm1.example.com:2222»"/>
+      <nvpair id="f-username" name="username" value="root"/>
+      <nvpair id="f-identity_file" name="identity_file" value="/root/.ssh/id_ed25519"/>
+      <nvpair id="f-pcmk_host_list" name="pcmk_host_list" value="node1"/>
+    </instance_attributes>
+  </primitive>
+</resources>
+"#,
+        ),
+        Example::new(
+            "A host name as the address",
+            r#"<resources>
   <primitive id="f" class="stonith" type="fence_virt">
     <instance_attributes id="f-params">
       <nvpair id="f-ipaddr" name="ipaddr" value="«host1.example.com»"/>
@@ -31,7 +48,8 @@ pub(crate) const RULE: Rule = Rule {
   </primitive>
 </resources>
 "#,
-    )],
+        ),
+    ],
     good: &[Example::new(
         "A multicast address",
         r#"<resources>
@@ -49,6 +67,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
+    report_defects(cx, DefectKind::Host);
     let cluster = cx.cluster;
     for device in cluster.fence_devices() {
         for (setting, refused) in cluster.refused_addresses(device) {

@@ -11,8 +11,8 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     since: "0.1.0",
     summary: "The distribution of the cluster does not ship a fence agent",
-    why: "Agents whose names do not start with `fence_` belong to cluster-glue. Red Hat Enterprise Linux and \
-          its derivatives ship neither this package nor a Pacemaker that can run its agents. The device does \
+    why: "Agents whose names do not start with `fence_` belong to cluster-glue. Red Hat Enterprise Linux, \
+          its derivatives and SLES 16 do not ship a Pacemaker that can run these agents. The device does \
           not start, and cannot fence any node. The cluster option `dc-version` shows that the cluster runs on \
           such a system.",
     remedy: "Use the agent from the fence-agents package for the same hardware: `fence_virsh` or `fence_xvm` for \
@@ -54,9 +54,9 @@ fn check(cx: &mut Context<'_>) {
     let Some(version) = cluster.option("dc-version") else {
         return;
     };
-    if !is_enterprise_linux(version.value.as_str()) {
+    let Some(distribution) = distribution_without_cluster_glue(version.value.as_str()) else {
         return;
-    }
+    };
     for device in cluster.fence_devices() {
         let Some(agent) = device.resource.agent() else {
             continue;
@@ -66,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
         }
         let (id, name) = (shown(device.id()), shown(agent.as_str()));
         let message = format!(
-            "the fence device {id} cannot start: Enterprise Linux does not ship its agent {name}"
+            "the fence device {id} cannot start: {distribution} does not ship its agent {name}"
         );
         cx.report(
             Finding::of_device(device, agent.span(), message)
@@ -76,8 +76,18 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether a package release such as `2.1.7-5.el9-0f7f88312` is for Enterprise Linux.
-fn is_enterprise_linux(version: &str) -> bool {
-    let mut ends = version.split(".el").skip(1);
-    ends.any(|end| end.starts_with(|c: char| c.is_ascii_digit()))
+/// Recognizes a distribution by the package release in `dc-version`: `2.1.10-2.el9`, `3.0.0+20250218.64cd85422c-160000.4.1`.
+fn distribution_without_cluster_glue(version: &str) -> Option<&'static str> {
+    let mut after_el = version.split(".el").skip(1);
+    let is_sles_16 = |release: &str| {
+        let number = release.split('.').next().unwrap_or_default();
+        number
+            .parse()
+            .is_ok_and(|number: u32| (160_000..170_000).contains(&number))
+    };
+    if after_el.any(|rest| rest.starts_with(|c: char| c.is_ascii_digit())) {
+        Some("Enterprise Linux")
+    } else {
+        version.split('-').any(is_sles_16).then_some("SLES 16")
+    }
 }

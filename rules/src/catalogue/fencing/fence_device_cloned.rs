@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     id: "fence-device-cloned",
     area: Area::Fencing,
     category: Category::Correctness,
-    severity: Severity::Warning,
+    severity: Severity::Info,
     since: "0.1.0",
     summary: "A fence device is cloned, which has no benefit",
     why: "Every node that is allowed to use a fence device can use it, even if the device runs elsewhere. A \

@@ -1,7 +1,8 @@
 //! `fence-device-unusable`: no node is allowed to use a fence device
 
-use cib_model::{Cluster, ClusterNode, FenceDevice, NodeKind, Score, Targets};
+use cib_model::{ClusterNode, Score};
 
+use crate::bans::is_banned_everywhere;
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
@@ -14,8 +15,9 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "No node is allowed to use a fence device",
     why: "A node can use a fence device only if the score of the device for this node is not negative, even if \
-          the device runs elsewhere. A device without such a node cannot fence, and its targets may stay \
-          without fencing.",
+          the device runs elsewhere. A device without such a node cannot fence. This is only a warning if \
+          other devices can fence every node. In rules, only permanent node attributes count: the fencer does \
+          not see those that agents such as `ping` set.",
     remedy: "Remove a ban: at least one node other than the target must be able to use the device. With \
           `symmetric-cluster=false`, allow the device on a node with a score of 0 or more.",
     references: &[sources::FENCING, sources::CONSTRAINTS],
@@ -59,18 +61,12 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    if !cluster.knows_constraints() {
-        return;
-    }
     for device in cluster.fence_devices() {
-        let members = cluster.telling_members(&device.resource);
-        let placement = |node: &&ClusterNode<'_>| cluster.placement(&device.resource, node);
-        let nowhere = members
-            .iter()
-            .all(|node| placement(node).is_allowed() == Some(false));
-        if !nowhere || members.is_empty() || waits_for_members(cluster, device) {
+        if !is_banned_everywhere(cluster, device) {
             continue;
         }
+        let members = cluster.telling_members(&device.resource);
+        let placement = |node: &&ClusterNode<'_>| cluster.placement(&device.resource, node);
         let placements: Vec<_> = members.iter().map(placement).collect();
         let id = shown(device.id());
         let mut finding = Finding::of_device(
@@ -94,23 +90,11 @@ fn check(cx: &mut Context<'_>) {
                 "resources run only where a constraint allows them",
             );
         }
-        cx.report(finding);
-    }
-}
-
-/// Whether the device is only for the single member of the cluster, from which it must be banned: the next member can use
-/// it. Remote nodes cannot use it, and need it now.
-fn waits_for_members(cluster: &Cluster<'_>, device: &FenceDevice<'_>) -> bool {
-    let members = cluster.members().unwrap_or_default();
-    let [only] = members[..] else {
-        return false;
-    };
-    match &device.targets {
-        Targets::Known(targets) => targets.iter().all(|target| only.is_named(target.name)),
-        Targets::Any => {
-            let mut nodes = cluster.nodes().unwrap_or_default().iter();
-            !nodes.any(|node| node.kind == NodeKind::Remote)
+        // Without this device, other devices may still fence every node.
+        if cx.unfenceable_nodes().is_empty() && cluster.knows_resources() && cluster.knows_options()
+        {
+            finding = finding.severity(Severity::Warning);
         }
-        Targets::Unknown => true,
+        cx.report(finding);
     }
 }

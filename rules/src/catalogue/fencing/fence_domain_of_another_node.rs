@@ -18,9 +18,24 @@ pub(crate) const RULE: Rule = Rule {
           elsewhere.",
     remedy: "Give each node the domain that it runs in.",
     references: &[sources::FENCING, sources::EXTERNAL_LIBVIRT],
-    bad: &[Example::with_files(
-        "`node2` is mapped to the domain of `node1`",
-        r#"<configuration>
+    bad: &[
+        Example::new(
+            "The domain has the name of the other node",
+            r#"<configuration>
+  <nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes>
+  <resources>
+    <primitive id="f" class="stonith" type="fence_xvm">
+      <instance_attributes id="f-params">
+        <nvpair id="f-pcmk_host_map" name="pcmk_host_map" value="node1:«node2»"/>
+      </instance_attributes>
+    </primitive>
+  </resources>
+</configuration>
+"#,
+        ),
+        Example::with_files(
+            "`node2` is mapped to the domain of `node1`",
+            r#"<configuration>
   <nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes>
   <resources>
     <primitive id="f" class="stonith" type="fence_xvm">
@@ -31,17 +46,18 @@ pub(crate) const RULE: Rule = Rule {
   </resources>
 </configuration>
 "#,
-        &[
-            (
-                "node1.xml",
-                "<domain type=\"lxc\"><name>node1</name></domain>\n",
-            ),
-            (
-                "node2.xml",
-                "<domain type=\"lxc\"><name>node2</name></domain>\n",
-            ),
-        ],
-    )],
+            &[
+                (
+                    "node1.xml",
+                    "<domain type=\"lxc\"><name>node1</name></domain>\n",
+                ),
+                (
+                    "node2.xml",
+                    "<domain type=\"lxc\"><name>node2</name></domain>\n",
+                ),
+            ],
+        ),
+    ],
     good: &[Example::with_files(
         "`node2` is mapped to its own domain",
         r#"<resources>
@@ -64,12 +80,14 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for machine in cluster.fenced_machines() {
         let is_other = !machine.domain.eq_ignore_ascii_case(machine.node);
-        if is_other
-            && cluster.node(machine.domain).is_some()
-            && let Some(finding) = finding(cx, &machine)
-        {
-            cx.report(finding);
+        if !is_other || cluster.node(machine.domain).is_none() {
+            continue;
         }
+        cx.report_if(if cx.companions.domains.is_empty() {
+            cluster.node(machine.node).map(|_| by_name(&machine))
+        } else {
+            finding(cx, &machine)
+        });
     }
 }
 
@@ -101,4 +119,16 @@ fn finding(cx: &Context<'_>, machine: &FencedMachine<'_, '_>) -> Option<Finding>
             )
             .help(format!("write {}", shown(own.it.name()?))),
     )
+}
+
+/// Without the definitions of the domains, only the name suggests the mistake.
+fn by_name(machine: &FencedMachine<'_, '_>) -> Finding {
+    let (node, domain) = (shown(machine.node), shown(machine.domain));
+    let message = format!(
+        "the fence device {} stops the domain {domain} to fence {node}: {domain} is the name of another node",
+        shown(machine.device.id())
+    );
+    Finding::of_device(machine.device, machine.span, message)
+        .severity(Severity::Warning)
+        .help(format!("write the domain in which {node} runs"))
 }

@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     since: "0.1.0",
     summary: "A fence device connects to the node that it fences",
-    why: "The address of the device is the name of its own target. A failed node does not answer there, so \
+    why: "The host of the device is the name or address of its own target. A failed node does not answer there, so \
           fencing fails. While the node works, the agent talks to the wrong machine.",
     remedy: "Write the address of the hypervisor, management board or power supply of the node.",
     references: &[sources::FENCING],
@@ -54,7 +54,7 @@ fn check(cx: &mut Context<'_>) {
         let is_host = !matches!(endpoint.through, Through::Disk | Through::Cloud)
             && endpoint.setting.name != "hypervisor_uri";
         let mut targets = device.known_targets().iter();
-        let target = targets.find(|target| target.is(&endpoint.host));
+        let target = targets.find(|target| endpoint.is_node(target.name, cx.companions));
         let Some(target) = target.filter(|_| is_host) else {
             continue;
         };

@@ -1,6 +1,6 @@
 //! `fence-host-unverified`: a fence device does not check the identity of its host
 
-use cib_model::{FenceDevice, Span, UriParameter};
+use cib_model::{FenceDevice, LibvirtUri, Span, UriParameter};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
@@ -50,7 +50,7 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for found in cluster.hypervisor_uris() {
         let Ok(uri) = &found.uri else { continue };
-        let Some(skips) = uri.parameters.iter().find(|it| skips_check(it)) else {
+        let Some(skips) = skipped_check(uri) else {
             continue;
         };
         let range = skips.name.range.start..skips.value.range.end;
@@ -73,6 +73,13 @@ fn check(cx: &mut Context<'_>) {
                 );
             }
         }
+        // The agents of fence-virt and their daemon authenticate each other with a shared key.
+        let auth = cluster.device_parameter(device, "auth");
+        if let Some(auth) = auth.filter(|auth| auth.value.as_str().eq_ignore_ascii_case("none"))
+            && matches!(device.agent(), "fence_xvm" | "fence_virt")
+        {
+            report(cx, device, auth.value.span(), auth.name, Severity::Warning);
+        }
         if let Some(flag) = cluster.agent_flag(device, &["ssl_insecure", "ssl-insecure"]) {
             // Management boards and managers often have a certificate that cannot be checked.
             report(cx, device, flag.value.span(), flag.name, Severity::Info);
@@ -80,13 +87,12 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether a parameter of a URI makes libvirt skip the check of keys or certificates (libvirt `docs/remote.rst`).
-fn skips_check(parameter: &UriParameter<'_>) -> bool {
-    match parameter.name.text {
-        "no_verify" => !matches!(parameter.value.text, "" | "0"),
-        "known_hosts_verify" => parameter.value.text == "ignore",
-        _ => false,
-    }
+/// Returns the parameter that makes libvirt skip the check of keys or certificates (libvirt `docs/uri.rst`).
+fn skipped_check<'u, 'c>(uri: &'u LibvirtUri<'c>) -> Option<&'u UriParameter<'c>> {
+    let no_verify = uri.effective_parameter("no_verify");
+    let no_verify = no_verify.filter(|it| it.number().is_some_and(|number| number != 0));
+    let known_hosts = uri.effective_parameter("known_hosts_verify");
+    no_verify.or(known_hosts.filter(|it| it.value.text.eq_ignore_ascii_case("ignore")))
 }
 
 fn report(

@@ -18,7 +18,7 @@ pub(crate) const RULE: Rule = Rule {
           value, the device stops the same machine for every target: a healthy node can go down, while the \
           failed node keeps running and its resources start elsewhere.",
     remedy: "Remove the parameter, and map each node to its plug: `pcmk_host_map=\"node1:plug1;node2:plug2\"`. Or \
-          create one device per node.",
+          create one device per node, each with its plug and its node in `pcmk_host_list`.",
     references: &[sources::FENCING],
     bad: &[Example::new(
         "One plug for two nodes",
@@ -64,7 +64,10 @@ fn check(cx: &mut Context<'_>) {
         let (message, help) = if device.fences_several() {
             (
                 format!("the fence device {id} always {does}, whichever node must be fenced"),
-                "map each node to its plug in `pcmk_host_map`",
+                format!(
+                    "remove `{}` and map each node to its plug in `pcmk_host_map`",
+                    plug.name
+                ),
             )
         } else if has_no_target(cluster, device)
             && !is_for_the_other(cluster, device, plug.value.as_str())
@@ -73,12 +76,14 @@ fn check(cx: &mut Context<'_>) {
                 format!(
                     "the fence device {id} has no target list and always {does}, whichever node must be fenced"
                 ),
-                "set `pcmk_host_list` to its only node, or map each node to its plug in `pcmk_host_map`",
+                format!(
+                    "keep `{}`, and set `pcmk_host_list` to the node that it belongs to",
+                    plug.name
+                ),
             )
         } else {
             continue;
         };
-        let help = format!("remove `{}` and {help}", plug.name);
         let mut finding = Finding::of_device(device, plug.value.span(), message).help(help);
         for target in device.known_targets().iter().take(3) {
             finding = finding.related(target.span, "a target");

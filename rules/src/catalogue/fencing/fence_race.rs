@@ -1,6 +1,6 @@
 //! `fence-race`: two nodes can fence each other at once in a split
 
-use cib_model::{Change, Duration, FenceDevice, NodeFencing, Values};
+use cib_model::{Change, Cluster, Duration, FenceDevice, NodeFencing, StepDevice, Values};
 
 use crate::corosync::race_of_two;
 use crate::finding::{Finding, Subject, shown};
@@ -65,29 +65,36 @@ fn check(cx: &mut Context<'_>) {
     let (Some(of_one), Some(of_other)) = (of_one, of_other) else {
         return;
     };
-    let (Some(first), Some(second)) = (of_one.first(), of_other.first()) else {
+    let (Some(first), Some(second)) = (
+        immediate(cluster, &fencing[0], &of_one),
+        immediate(cluster, &fencing[1], &of_other),
+    ) else {
         return;
     };
-    for shot in of_one.iter().chain(&of_other) {
-        let waits = shot.delay.is_none_or(|(_, most)| most > Duration::ZERO);
-        let known = shot.device.and_then(|device| device.known);
-        // `fence-delay-unreadable` reports a delay that Pacemaker cannot parse.
-        let is_meant = shot
-            .device
-            .is_some_and(|device| cluster.has_unread_delay(device));
-        if waits || is_meant || shot.is_watchdog || known.is_some_and(|agent| agent.storage) {
-            return;
-        }
-    }
+    let mut devices = of_one.iter().chain(&of_other);
+    let reason = if devices.all(|device| !waits(cluster, device)) {
+        "no fence device has a delay"
+    } else {
+        "without fencing levels, Pacemaker can choose devices that have no delay"
+    };
     let message = format!(
-        "the nodes {} and {} fence each other at once in a split: no fence device has a delay",
+        "the nodes {} and {} fence each other at once in a split: {reason}",
         shown(&one.name),
         shown(&other.name)
     );
     let mut finding = Finding::new(Subject::new("cluster", ""), first.device.map_or(first.span, FenceDevice::span), message)
         .label(format!("fences {} without a delay", shown(&one.name)))
-        .help("set `pcmk_delay_base` on the device that fences the more important node, or set `priority-fencing-delay`");
-    if second.name != first.name {
+        .help("set `pcmk_delay_base` on each device that fences the more important node, or set `priority-fencing-delay`");
+    if second.name == first.name {
+        // A fixed delay on a shared device would delay both nodes equally.
+        let parameters = Values::Parameters(first.name.to_owned());
+        finding = finding
+            .help(format!(
+                "set `pcmk_delay_max` of {} to `15s`, or set `priority-fencing-delay`",
+                shown(first.name)
+            ))
+            .change(Change::set(parameters, "pcmk_delay_max", "15s"));
+    } else {
         let parameters = Values::Parameters(first.name.to_owned());
         finding = finding.change(Change::set(parameters, "pcmk_delay_base", "5s"));
         finding = finding.related(
@@ -96,4 +103,33 @@ fn check(cx: &mut Context<'_>) {
         );
     }
     cx.report(finding);
+}
+
+/// Returns a device that can fence the node at once. All devices of a level run one after the other; without levels,
+/// Pacemaker uses any one of them.
+fn immediate<'d, 'v, 'c>(
+    cluster: &Cluster<'c>,
+    fencing: &NodeFencing<'v, 'c>,
+    devices: &[&'d StepDevice<'v, 'c>],
+) -> Option<&'d StepDevice<'v, 'c>> {
+    let is_level = fencing.steps.iter().any(|step| step.level.is_some());
+    if is_level && devices.iter().any(|device| waits(cluster, device)) {
+        return None;
+    }
+    devices
+        .iter()
+        .copied()
+        .find(|device| !waits(cluster, device))
+}
+
+/// Whether the device has a delay, or is not known to race.
+fn waits<'c>(cluster: &Cluster<'c>, device: &StepDevice<'_, 'c>) -> bool {
+    let known = device.device.and_then(|device| device.known);
+    device.delay.is_none_or(|(_, most)| most > Duration::ZERO)
+        // `fence-delay-unreadable` reports a delay that Pacemaker cannot parse.
+        || device.device.is_some_and(|device| cluster.has_unread_delay(device))
+        || device.is_watchdog
+        // A disk or cloud without a host list may not know both nodes.
+        || device.can_fence.is_none()
+        || known.is_some_and(|agent| agent.storage)
 }

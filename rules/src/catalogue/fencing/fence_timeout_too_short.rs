@@ -1,6 +1,8 @@
 //! `fence-timeout-too-short`: a fence device needs more time than its timeout allows
 
-use cib_model::{Cluster, Duration, FenceDevice, Told};
+use std::collections::HashSet;
+
+use cib_model::{Cluster, Duration, FenceDevice, Scalar as _, Timeout, Told};
 
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
@@ -17,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           switch, and with `disable_timeout=no` up to `power_timeout` for the new state. Pacemaker does not \
           know this. It stops the agent after `pcmk_reboot_timeout` or `pcmk_off_timeout`, by default after \
           `stonith-timeout` (60 seconds), and considers fencing failed. Delays of Pacemaker itself, such as \
-          `pcmk_delay_max`, are not part of this time.",
+          `pcmk_delay_max`, are not part of this time. No agent finishes reliably within 5 seconds.",
     remedy: "Set `pcmk_reboot_timeout`, `pcmk_off_timeout` or `stonith-timeout` to the sum of these waits plus \
           some seconds. For a delay, use `pcmk_delay_base`.",
     references: &[
@@ -61,7 +63,15 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
+    let mut reported = HashSet::new();
     for device in cluster.fence_devices() {
+        if let Some(finding) = below_minimum(cluster, device) {
+            // A cluster option is reported once, not for every device.
+            if reported.insert(finding.primary.span) {
+                cx.report(finding);
+            }
+            continue;
+        }
         if !device.agent().starts_with("fence_") {
             continue;
         }
@@ -70,6 +80,29 @@ fn check(cx: &mut Context<'_>) {
             cx.report(finding);
         }
     }
+}
+
+/// A finding if the timeout is too short for any agent. `external/libvirt`, for example, sleeps 2 seconds during a reset,
+/// which takes about 5 seconds on an idle host.
+fn below_minimum<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
+    const MINIMUM: Duration = Duration::from_seconds(5);
+    let requested = cluster.told_everywhere(device)?;
+    let (timeout, setting) = (requested.timeout?, requested.limit?);
+    let is_real = device
+        .known
+        .is_none_or(|agent| !agent.testing && !agent.heuristic);
+    // `fence-timeout-unit` reports a value that Pacemaker reads differently.
+    let is_as_written = Timeout::read(setting.value.as_str()) == Ok(timeout);
+    let is_short = Duration::ZERO < timeout && timeout <= MINIMUM;
+    (is_short && is_real && is_as_written).then(|| {
+        let message = format!(
+            "`{}` gives the fence device {} only {timeout}: Pacemaker stops the agent before it has fenced the node",
+            setting.name,
+            shown(device.id())
+        );
+        Finding::of_device(device, setting.value.span(), message)
+            .help(format!("set `{}` to `60`, or remove it", setting.name))
+    })
 }
 
 /// A finding if the waits of the agent add up to more than its timeout.

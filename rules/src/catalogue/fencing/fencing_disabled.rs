@@ -44,7 +44,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    let Some(setting) = cx.cluster.option("fencing-enabled") else {
+    let Some(setting) = cx.cluster.option_at("fencing-enabled", cx.now) else {
         return;
     };
     if Boolean::read(setting.value.as_str()) != Ok(false) {

@@ -68,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
             "the fence device {id} cannot fence any node: its `pcmk_host_check` {value} is invalid"
         );
         let mut finding = Finding::of_device(device, setting.value.span(), message);
-        finding = match nearest(text, ways.iter().copied()) {
+        finding = match abbreviated(text).or_else(|| nearest(text, ways.iter().copied())) {
             Some(meant) => {
                 let mut edits = cluster.edits();
                 edits.set(setting.value, meant);
@@ -84,4 +84,10 @@ fn check(cx: &mut Context<'_>) {
         };
         cx.report(finding);
     }
+}
+
+/// Returns the value of which `text` is one word: `static` means `static-list`, although it is closer to `status`.
+fn abbreviated(text: &str) -> Option<&'static str> {
+    let mut checks = facts::host_checks().iter().copied();
+    checks.find(|check| check.split('-').any(|word| word.eq_ignore_ascii_case(text)))
 }

@@ -61,7 +61,10 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
-        if uri.is_local() {
+        let is_deliberate = ["pkipath", "tls_priority"]
+            .iter()
+            .any(|name| uri.parameter(name).is_some());
+        if uri.is_local() || is_deliberate {
             continue;
         }
         let id = shown(found.device.id());

@@ -1,8 +1,7 @@
 //! `hypervisor-uri-local`: a `hypervisor_uri` points to the node that runs the device
 
-use cib_model::{Cluster, FenceDevice, NodeKind};
-
 use crate::finding::{Finding, shown, shown_uri};
+use crate::guests::fences_guests_only;
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
@@ -55,10 +54,23 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let hypervisor = uri.known_driver().is_none_or(|driver| driver.hypervisor);
-        if !uri.is_local() || !hypervisor || fences_guests_only(cluster, found.device) {
+        if !hypervisor || fences_guests_only(cluster, found.device) {
             continue;
         }
         let id = shown(found.device.id());
+        if let Some(socket) = uri.local_socket() {
+            let message = format!(
+                "the fence device {id} connects to a local socket: it works only on nodes where this is the socket of the hypervisor"
+            );
+            let span = found.setting.value.part(&socket.value.range);
+            let finding = Finding::of_device(found.device, span, message).severity(Severity::Info);
+            cx.report(
+                finding.help("check that every node has the socket of the hypervisor at this path"),
+            );
+        }
+        if !uri.is_local() {
+            continue;
+        }
         let text = shown_uri(found.setting.value.as_str());
         let message = format!(
             "the `hypervisor_uri` of the fence device {id}, {text}, points to the node that runs \
@@ -76,15 +88,4 @@ fn check(cx: &mut Context<'_>) {
             Finding::of_device(found.device, found.setting.value.part(&place), message).help(help),
         );
     }
-}
-
-/// Whether every target is a guest of the cluster, whose hypervisor is a cluster node.
-fn fences_guests_only(cluster: &Cluster<'_>, device: &FenceDevice<'_>) -> bool {
-    let targets = device.known_targets();
-    let is_guest = |name: &str| {
-        cluster
-            .node(name)
-            .is_some_and(|node| node.kind != NodeKind::Member)
-    };
-    !targets.is_empty() && targets.iter().all(|target| is_guest(target.name))
 }

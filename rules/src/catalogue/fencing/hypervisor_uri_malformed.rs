@@ -3,6 +3,7 @@
 use cib_model::UriErrorKind;
 
 use crate::finding::{Finding, shown, shown_uri};
+use crate::fix::{Fix, Safety};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
@@ -63,13 +64,15 @@ fn check(cx: &mut Context<'_>) {
             shown_uri(text),
             error.kind
         );
-        cx.report(
-            Finding::of_device(
-                found.device,
-                found.setting.value.part(&error.range),
-                message,
-            )
-            .help("write the URI as `driver+transport://user@host/path`"),
-        );
+        let help = error.kind.help();
+        let help = help.unwrap_or("write the URI as `driver+transport://user@host/path`");
+        let span = found.setting.value.part(&error.range);
+        let mut finding = Finding::of_device(found.device, span, message).help(help);
+        if let Some(replacement) = error.replacement(text) {
+            let mut edits = cluster.edits();
+            edits.set_part(found.setting.value, &error.range, &replacement);
+            finding = finding.fix(Fix::new(Safety::Unsafe, help, edits));
+        }
+        cx.report(finding);
     }
 }

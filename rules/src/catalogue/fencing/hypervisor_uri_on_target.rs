@@ -1,6 +1,8 @@
 //! `hypervisor-uri-on-target`: a `hypervisor_uri` points to the node that the device fences
 
-use crate::finding::{Finding, shown, shown_uri_part};
+use cib_model::Target;
+
+use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
@@ -56,23 +58,28 @@ fn check(cx: &mut Context<'_>) {
         };
         // A dot at the end only marks the name as complete.
         let name = host.text.trim_end_matches('.');
+        let address = |target: &Target<'_>| cx.companions.link_address(target.name, name);
         let mut targets = found.device.known_targets().iter();
-        let Some(target) = targets.find(|target| target.name.eq_ignore_ascii_case(name)) else {
+        let Some(target) = targets.find(|target| target.is(name) || address(target).is_some())
+        else {
             continue;
         };
         let id = shown(found.device.id());
-        let name = shown_uri_part(found.setting.value.as_str(), &host.range);
+        let name = shown(target.name);
         let message = format!(
             "the `hypervisor_uri` of the fence device {id} points to its own target {name}: fencing fails if that node hangs"
         );
         let (driver, path) = (uri.driver.text, uri.expected_path());
         let transport = if uri.direct().is_some() { "" } else { "+ssh" };
-        cx.report(
+        let mut finding =
             Finding::of_device(found.device, found.setting.value.part(&host.range), message)
                 .related(target.span, "the target")
                 .help(format!(
                     "write the hypervisor of the node: `{driver}{transport}://root@HOST{path}`"
-                )),
-        );
+                ));
+        if let Some((file, span)) = address(target) {
+            finding = finding.related_in(file, span, "an address of the target");
+        }
+        cx.report(finding);
     }
 }

@@ -1,5 +1,7 @@
 //! `hypervisor-uri-socket`: a `hypervisor_uri` names the socket of libvirtd, which the host may not have
 
+use cib_model::UriParameter;
+
 use crate::finding::{Finding, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
@@ -44,12 +46,16 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+const DEFAULT_SOCKETS: [&str; 2] = ["/run/libvirt/libvirt-sock", "/var/run/libvirt/libvirt-sock"];
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for found in cluster.hypervisor_uris() {
         let Ok(uri) = &found.uri else { continue };
-        let socket = uri.parameters.iter().find(|it| it.name.text == "socket");
-        let Some(socket) = socket.filter(|it| it.value.text.ends_with("/libvirt-sock")) else {
+        // libvirt does not find a socket that is mounted into a container, or that of another user's session.
+        let is_default = |it: &&UriParameter<'_>| DEFAULT_SOCKETS.contains(&it.value.text);
+        let socket = uri.effective_parameter("socket").filter(is_default);
+        let Some(socket) = socket.filter(|_| uri.local_socket().is_none()) else {
             continue;
         };
         let (id, path) = (shown(found.device.id()), shown(socket.value.text));

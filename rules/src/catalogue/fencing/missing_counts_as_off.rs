@@ -1,5 +1,8 @@
 //! `missing-counts-as-off`: a fence device reports a machine that it does not find as switched off
 
+use cib_model::facts::Through;
+use cib_model::{Cluster, FenceDevice};
+
 use crate::finding::{Finding, shown};
 use crate::fix::Safety;
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
@@ -16,7 +19,8 @@ pub(crate) const RULE: Rule = Rule {
           also happens if a plug is misspelt, a domain was renamed or migrated to another host, \
           or the map is outdated: the node counts as fenced but still runs, while its resources \
           start elsewhere.",
-    remedy: "Remove `missing_as_off`, unless machines really disappear when they stop. `cib-lint --fix \
+    remedy: "Remove `missing_as_off`, unless machines really disappear when they stop, or one \
+          fencing level asks all hosts of a guest that migrates. `cib-lint --fix \
           --unsafe-fixes` removes it; fencing then fails if the machine is not found.",
     references: &[sources::FENCING],
     bad: &[Example::new(
@@ -60,6 +64,16 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let id = shown(device.id());
+        if covers_migration(cluster, device) {
+            let message = format!(
+                "the fence device {id} skips domains that its host does not have: a misspelt domain counts as fenced"
+            );
+            let finding = Finding::of_device(device, flag.value.span(), message);
+            let help =
+                "check the name of each domain, and that the level has a device for every host";
+            cx.report(finding.severity(Severity::Info).help(help));
+            continue;
+        }
         let message = format!(
             "the fence device {id} reports success even if it does not find its target: `missing_as_off` is set"
         );
@@ -69,4 +83,24 @@ fn check(cx: &mut Context<'_>) {
                 .fix_by_removing(cluster, flag.pair, Safety::Unsafe),
         );
     }
+}
+
+/// Whether the device is used only in levels that ask several hypervisors. Guests that migrate are fenced this way, and
+/// the level would fail on each host that does not have the domain.
+fn covers_migration<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> bool {
+    let hypervisor = |device: &FenceDevice<'c>| {
+        let endpoint = cluster.endpoint(device)?;
+        (endpoint.through == Through::Hypervisor).then_some(endpoint.host)
+    };
+    let Some(own) = hypervisor(device) else {
+        return false;
+    };
+    let levels = cluster.levels_with(device);
+    !levels.is_empty()
+        && levels.iter().all(|level| {
+            let others = level
+                .device_names()
+                .filter_map(|(name, _)| cluster.fence_device(name));
+            others.filter_map(hypervisor).any(|host| host != own)
+        })
 }

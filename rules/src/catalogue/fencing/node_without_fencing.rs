@@ -1,9 +1,11 @@
 //! `node-without-fencing`: no fence device can fence a node
 
 use cib_model::{
-    Cluster, ClusterNode, Connection, FenceDevice, FencingStep, NodeKind, StepDevice, Target,
+    Cluster, ClusterNode, Connection, FenceDevice, NodeFencing, NodeKind, StepDevice, Target,
+    Verdict,
 };
 
+use crate::bans::is_banned_everywhere;
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
@@ -17,10 +19,11 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "No fence device can fence a node",
     why: "When this node fails, the cluster cannot fence it. It then waits indefinitely and \
-          recovers none of the node's resources, because they may still run. A common cause is a \
-          different name: the full host name in the device, the short one in the cluster.",
+          recovers none of the node's resources, because they may still run. Common causes are a \
+          different name, such as the full host name in the device, and location constraints that \
+          allow the device only on its own target.",
     remedy: "Add the node to `hostlist`, `pcmk_host_list` or `pcmk_host_map` of a device that can \
-          stop it, spelt as in `<node uname=\"...\">`.",
+          stop it, spelt as in `<node uname=\"...\">`. Allow the device on at least one other node.",
     references: &[sources::FENCING],
     bad: &[Example::new(
         "No device has the target `node2`",
@@ -57,80 +60,105 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    if cluster.fencing_enabled() != Some(true) || cluster.fence_devices().is_empty() {
+    // `fencing-disabled` and `no-fence-device` report these.
+    if cluster.fencing_enabled() == Some(false) || cluster.fence_devices().is_empty() {
         return;
     }
     let mut suggestions = Suggestions::new();
-    for node in cluster.nodes().unwrap_or_default() {
-        let needs_none = matches!(node.kind, NodeKind::Guest | NodeKind::Leftover);
-        if needs_none || cluster.is_fenced_by_watchdog(node) {
+    for fencing in cx.unfenceable_nodes().iter() {
+        if fencing.node.kind == NodeKind::Leftover || has_error_at_cause(cx, fencing) {
             continue;
         }
-        cx.report_if(match cluster.levels_for(node).as_deref() {
-            Some([]) => without_device(cluster, node, &mut suggestions),
-            Some(levels) if cluster.has_failing_level(node, levels) => without_level(cluster, node),
-            _ => None,
-        });
-    }
-}
-
-/// A node without fencing levels that no device has as a target.
-fn without_device(
-    cluster: &Cluster<'_>,
-    node: &ClusterNode<'_>,
-    suggestions: &mut Suggestions,
-) -> Option<Finding> {
-    if cluster.has_device_for(&node.name)? {
-        return None;
-    }
-    let name = shown(&node.name);
-    let message = format!(
-        "no fence device can fence the node {name}: if the node fails, its resources are not recovered"
-    );
-    let mut finding = Finding::new(Subject::new("node", node.name.as_ref()), node.span, message)
-        .help(format!(
-            "add {name} to the targets of a device that can stop it"
-        ));
-    if let Some((device, target)) = suggestions.find(|| namesake(cluster, node)) {
-        let words = format!("{} has a target with a similar name", shown(device.id()));
-        finding = finding.related(target.span, words);
-    }
-    Some(finding)
-}
-
-/// A node whose levels all fail, so that other devices do not help.
-fn without_level<'c>(cluster: &Cluster<'c>, node: &ClusterNode<'c>) -> Option<Finding> {
-    let steps = cluster.fencing_steps(node)?;
-    // `fence-address-invalid` reports an address that the agent rejects.
-    let fails = |step: &FencingStep<'_, '_>| {
-        let mut devices = step.devices.iter();
-        devices.any(|it| it.is_usable() == Some(false) && it.connection != Connection::Refused)
-    };
-    let stops_nothing = |step: &FencingStep<'_, '_>| {
-        !step.only_pretends() && step.devices.iter().all(StepDevice::is_heuristic)
-    };
-    let (failing, rest): (Vec<_>, Vec<_>) = steps.iter().partition(|step| fails(step));
-    // `fencing-level-fences-nothing` reports nodes that have only such levels.
-    if failing.is_empty() || !rest.iter().all(|step| stops_nothing(step)) {
-        return None;
-    }
-    let name = shown(&node.name);
-    let words = if rest.is_empty() {
-        "fails"
-    } else {
-        "fails or stops nothing"
-    };
-    let message =
-        format!("every fencing level of the node {name} {words}: Pacemaker tries no other devices");
-    let mut finding = Finding::new(Subject::new("node", node.name.as_ref()), node.span, message)
-        .help("correct one level: all its devices must exist and be able to fence the node");
-    for step in &steps {
-        let mut devices = step.devices.iter();
-        if let Some(device) = devices.find(|device| device.is_usable() == Some(false)) {
+        let node = &fencing.node;
+        let name = shown(&node.name);
+        let devices = || fencing.steps.iter().flat_map(|step| &step.devices);
+        let (problem, help) = if fencing.verdict == Verdict::OnlyByItself {
+            only_by_itself(fencing)
+        } else if fencing.steps.iter().any(|step| step.level.is_some()) {
+            (
+                format!("every fencing level of the node {name} fails or stops nothing"),
+                "correct one level: all its devices must exist and be able to fence the node"
+                    .to_owned(),
+            )
+        } else if let Some(device) = devices().next() {
+            (
+                format!("no fence device of the node {name} can be used"),
+                repair(cx, device, node),
+            )
+        } else {
+            (
+                format!("no fence device can fence the node {name}"),
+                format!("add {name} to the targets of a device that can stop it"),
+            )
+        };
+        let message = format!("{problem}: if the node fails, its resources are not recovered");
+        let mut finding =
+            Finding::new(Subject::new("node", node.name.as_ref()), node.span, message).help(help);
+        for device in devices().filter(|device| device.is_usable() == Some(false)) {
             finding = finding.related(device.span, "fails for this node");
         }
+        if devices().next().is_none()
+            && let Some((device, target)) = suggestions.find(|| namesake(cluster, node))
+        {
+            let label = format!("{} has a target with a similar name", shown(device.id()));
+            finding = finding.related(target.span, label);
+        }
+        cx.report(finding);
     }
-    Some(finding)
+}
+
+/// Whether another rule reports an error for a device without which the node could be fenced. One mistake in a shared
+/// device then gives one finding, not one for each node.
+fn has_error_at_cause<'c>(cx: &Context<'c>, fencing: &NodeFencing<'_, 'c>) -> bool {
+    let has_error = |step: &StepDevice<'_, 'c>| {
+        let Some(device) = step.device else {
+            return false;
+        };
+        let is_own_hypervisor = step.connects_to(&fencing.node, cx.companions)
+            && device.agent() == "external/libvirt"
+            && device.target(&fencing.node.name).is_some();
+        let is_idle = step.stops_nothing() && !step.is_heuristic();
+        step.connection == Connection::Refused
+            || is_own_hypervisor
+            || is_idle
+            || is_banned_everywhere(cx.cluster, device)
+    };
+    let mut devices = fencing.steps.iter().flat_map(|step| &step.devices);
+    let only_heuristics = devices
+        .clone()
+        .all(|device| device.is_heuristic() && device.is_usable() != Some(false));
+    devices.any(has_error) || only_heuristics && !fencing.steps.is_empty()
+}
+
+/// Returns the problem and the help for a node whose devices can run only on itself.
+fn only_by_itself(fencing: &NodeFencing<'_, '_>) -> (String, String) {
+    let name = shown(&fencing.node.name);
+    let mut devices = fencing.steps.iter().flat_map(|step| &step.devices);
+    let device = devices.find(|device| device.runs_only_on_target());
+    let id = device.map_or_else(
+        || "its fence device".to_owned(),
+        |device| shown(device.name),
+    );
+    (
+        format!("the node {name} cannot be fenced, because no other node can use {id}"),
+        format!(
+            "change the location constraints of {id} so that they allow it on a node other than {name}"
+        ),
+    )
+}
+
+/// Returns the help for a device that cannot be used.
+fn repair(cx: &Context<'_>, device: &StepDevice<'_, '_>, node: &ClusterNode<'_>) -> String {
+    let (id, name) = (shown(device.name), shown(&node.name));
+    if device.is_stopped {
+        format!("enable {id}: remove its `target-role`")
+    } else if device.connects_to(node, cx.companions) {
+        format!("make {id} connect to the hypervisor of {name}")
+    } else if cx.cluster.has_one_member() {
+        format!("allow {id} on {name} until a second node joins")
+    } else {
+        format!("allow {id} on a node other than {name}")
+    }
 }
 
 /// A target that is the same host under a longer or shorter name.

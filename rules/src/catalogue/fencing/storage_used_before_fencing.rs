@@ -1,12 +1,12 @@
 //! `storage-used-before-fencing`: storage may start before a lost node is fenced
 
-use cib_model::{ResolvedPrimitive, facts};
-use foldhash::{HashSet, HashSetExt as _};
+use std::collections::HashSet;
 
 use crate::alone::is_alone;
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
+use crate::storage::is_storage;
 
 pub(crate) const RULE: Rule = Rule {
     id: "storage-used-before-fencing",
@@ -66,8 +66,11 @@ fn check(cx: &mut Context<'_>) {
         };
         let value = setting.value.as_str();
         let waits = !matches!(value, "nothing" | "quorum");
-        let is_storage = || cluster.local_filesystem(primitive).is_some() || is_volume(primitive);
-        if waits || setting.conditional || !is_storage() || !said.insert(setting.value.span()) {
+        if waits
+            || setting.conditional
+            || !is_storage(cluster, primitive)
+            || !said.insert(setting.value.span())
+        {
             continue;
         }
         let message = format!(
@@ -79,11 +82,4 @@ fn check(cx: &mut Context<'_>) {
         let help = "remove `requires`, or set it to `fencing`";
         cx.report(Finding::new(subject, setting.value.span(), message).help(help));
     }
-}
-
-/// Whether the agent provides devices to one node.
-fn is_volume(primitive: &ResolvedPrimitive<'_>) -> bool {
-    let needs = facts::agent_needs(&primitive.agent_name());
-    let mut gives = needs.into_iter().flat_map(|needs| needs.gives);
-    gives.any(|it| it.source.thing.name == "device" && !it.promoted)
 }

@@ -22,17 +22,17 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Use other devices in the later level, or remove the level.",
     references: &[sources::FENCING],
     bad: &[Example::new(
-        "Both levels need `pdu`",
+        "Both levels need `xvm`",
         r#"<configuration>
   <crm_config/>
   <nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes>
   <resources>
-    <primitive id="ipmi" class="stonith" type="fence_ipmilan"/>
-    <primitive id="pdu" class="stonith" type="fence_apc"/>
+    <primitive id="sbd" class="stonith" type="external/sbd"/>
+    <primitive id="xvm" class="stonith" type="fence_xvm"/>
   </resources>
   <fencing-topology>
-    <fencing-level id="l1" target="node1" index="1" devices="pdu"/>
-    <fencing-level id="l2" target="node1" index="2" devices="«pdu»"/>
+    <fencing-level id="l1" target="node1" index="1" devices="xvm"/>
+    <fencing-level id="l2" target="node1" index="2" devices="«xvm»"/>
   </fencing-topology>
 </configuration>
 "#,
@@ -43,12 +43,12 @@ pub(crate) const RULE: Rule = Rule {
   <crm_config/>
   <nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes>
   <resources>
-    <primitive id="ipmi" class="stonith" type="fence_ipmilan"/>
-    <primitive id="pdu" class="stonith" type="fence_apc"/>
+    <primitive id="sbd" class="stonith" type="external/sbd"/>
+    <primitive id="xvm" class="stonith" type="fence_xvm"/>
   </resources>
   <fencing-topology>
-    <fencing-level id="l1" target="node1" index="1" devices="pdu"/>
-    <fencing-level id="l2" target="node1" index="2" devices="ipmi"/>
+    <fencing-level id="l1" target="node1" index="1" devices="xvm"/>
+    <fencing-level id="l2" target="node1" index="2" devices="sbd"/>
   </fencing-topology>
 </configuration>
 "#,

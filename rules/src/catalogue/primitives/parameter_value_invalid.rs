@@ -189,15 +189,8 @@ fn finding(cluster: &Cluster<'_>, misfit: &Misfit<'_, '_>) -> Finding {
         .fix(Fix::new(Safety::Unsafe, title, edits))
 }
 
-/// Whether the agent refuses to work with such a value. All fence agents check numbers and words (`fencing.py`,
-/// `_validate_input`; tried, also with those in C).
 fn refuses(misfit: &Misfit<'_, '_>) -> bool {
-    let is_checked = match misfit.unfit {
-        Unfit::Number | Unfit::Seconds => true,
-        Unfit::Word => misfit.parameter.otherwise.is_none(),
-        Unfit::Boolean(_) => false,
-    };
-    misfit.parameter.refuses || is_checked && is_fence_agent(misfit.agent)
+    misfit.agent.refuses(&misfit.parameter, misfit.unfit)
 }
 
 fn is_fence_agent(agent: &Agent) -> bool {

@@ -45,7 +45,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let Some((NoQuorumPolicy::Freeze, setting)) = cluster.no_quorum_policy() else {
+    let Some((NoQuorumPolicy::Freeze, setting)) = cluster.no_quorum_policy_at(cx.now) else {
         return;
     };
     if cluster.fencing_enabled() != Some(false) || setting.conditional || has_one_vote(cx) {

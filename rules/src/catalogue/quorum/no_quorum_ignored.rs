@@ -1,5 +1,6 @@
 //! `no-quorum-ignored`: a cluster that continues without quorum
 
+use cib_model::corosync::EvenSplit;
 use cib_model::{Change, NoQuorumPolicy, Values};
 
 use crate::alone::has_one_vote;
@@ -20,7 +21,8 @@ pub(crate) const RULE: Rule = Rule {
           its restart. Clusters of two nodes needed this policy before corosync had `two_node`, and \
           still need it with openais, cman and heartbeat.",
     remedy: "Remove the option, and set `two_node: 1` in the section `quorum` of corosync.conf: \
-          one of two nodes then keeps quorum when the other is lost.",
+          one of two nodes then keeps quorum when the other is lost. With a quorum device, only \
+          remove the option.",
     references: &[sources::CLUSTER_OPTIONS, sources::VOTEQUORUM],
     bad: &[Example::new(
         "A cluster that ignores quorum loss",
@@ -50,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let Some((NoQuorumPolicy::Ignore, setting)) = cluster.no_quorum_policy() else {
+    let Some((NoQuorumPolicy::Ignore, setting)) = cluster.no_quorum_policy_at(cx.now) else {
         return;
     };
     let larger = cluster.members().is_some_and(|members| members.len() > 2);
@@ -71,9 +73,20 @@ fn check(cx: &mut Context<'_>) {
             .related_in(file, place, "this replaces `no-quorum-policy=ignore`")
             // Without `two_node`, the command alone would stop everything when a node fails.
             .change(Change::unset(Values::ClusterOptions, setting.name)),
+        None if has_tie_breaker(cx) => finding
+            .help(
+                "remove `no-quorum-policy`: corosync already decides which partition keeps quorum",
+            )
+            .change(Change::unset(Values::ClusterOptions, setting.name)),
         None => finding.help(
             "remove `no-quorum-policy`; if the cluster has two nodes, also set `two_node: 1` in \
              corosync.conf",
         ),
     });
+}
+
+/// Whether corosync.conf has a quorum device or `auto_tie_breaker`, neither of which works with `two_node`.
+fn has_tie_breaker(cx: &Context<'_>) -> bool {
+    let mut splits = confs(cx).into_iter().map(|conf| conf.it.even_split());
+    splits.any(|split| matches!(split, Some(EvenSplit::Device | EvenSplit::TieBreaker)))
 }

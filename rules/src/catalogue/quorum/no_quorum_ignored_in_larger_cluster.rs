@@ -56,7 +56,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let Some((NoQuorumPolicy::Ignore, setting)) = cluster.no_quorum_policy() else {
+    let Some((NoQuorumPolicy::Ignore, setting)) = cluster.no_quorum_policy_at(cx.now) else {
         return;
     };
     let members = cluster.members().map_or(0, |members| members.len());

@@ -72,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
     let id = shown(dlm.id());
     let policy = cluster.option("no-quorum-policy");
     let stops = cluster
-        .no_quorum_policy()
+        .no_quorum_policy_at(cx.now)
         .is_some_and(|(policy, _)| policy == NoQuorumPolicy::Stop);
     // Other policies are reported by another rule, or may be right.
     if policy.is_some() && !stops || cluster.garbles_option("no-quorum-policy") {

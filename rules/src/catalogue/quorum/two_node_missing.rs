@@ -61,7 +61,7 @@ quorum {
 };
 
 fn check(cx: &mut Context<'_>) {
-    let ignored = match cx.cluster.no_quorum_policy() {
+    let ignored = match cx.cluster.no_quorum_policy_at(cx.now) {
         Some((NoQuorumPolicy::Ignore, setting)) => Some(setting),
         _ => None,
     };

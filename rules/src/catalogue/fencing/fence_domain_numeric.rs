@@ -1,0 +1,78 @@
+//! `fence-domain-numeric`: a fence device names its libvirt domain by a number
+
+use cib_model::connection::DefectKind;
+
+use crate::connection::report_defects;
+use crate::finding::{Finding, shown};
+use crate::rule::{Area, Category, Context, Example, Rule, Severity};
+use crate::sources;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "fence-domain-numeric",
+    area: Area::Fencing,
+    category: Category::Availability,
+    severity: Severity::Warning,
+    since: "0.1.0",
+    summary: "A fence device names its libvirt domain by a number",
+    why: "For `fence_virsh`, `fence_xvm` and `fence_virt`, `port` and `plug` name the domain, not a TCP port. \
+          A number is at best the ID of a running domain, and libvirt assigns a new ID at every start. The \
+          device then fences nothing, or the wrong domain.",
+    remedy: "Write the name or UUID of the domain. Set the TCP port in `ipport`.",
+    references: &[sources::VIRSH, sources::FENCE_VIRT],
+    bad: &[Example::new(
+        "The port of ssh in `port`",
+        r#"<resources>
+  <primitive id="f" class="stonith" type="fence_virsh">
+    <instance_attributes id="f-params">
+      <nvpair id="f-ip" name="ip" value="kvm1.example.com"/>
+      <nvpair id="f-username" name="username" value="root"/>
+      <nvpair id="f-identity_file" name="identity_file" value="/root/.ssh/id_ed25519"/>
+      <nvpair id="f-pcmk_host_list" name="pcmk_host_list" value="node1"/>
+      <nvpair id="f-port" name="port" value="«22»"/>
+    </instance_attributes>
+  </primitive>
+</resources>
+"#,
+    )],
+    good: &[Example::new(
+        "The port of ssh in `ipport`",
+        r#"<resources>
+  <primitive id="f" class="stonith" type="fence_virsh">
+    <instance_attributes id="f-params">
+      <nvpair id="f-ip" name="ip" value="kvm1.example.com"/>
+      <nvpair id="f-username" name="username" value="root"/>
+      <nvpair id="f-identity_file" name="identity_file" value="/root/.ssh/id_ed25519"/>
+      <nvpair id="f-pcmk_host_list" name="pcmk_host_list" value="node1"/>
+      <nvpair id="f-ipport" name="ipport" value="2222"/>
+    </instance_attributes>
+  </primitive>
+</resources>
+"#,
+    )],
+    check,
+};
+
+fn check(cx: &mut Context<'_>) {
+    report_defects(cx, DefectKind::Domain);
+    let cluster = cx.cluster;
+    for device in cluster.fence_devices() {
+        // `hostlist-numeric-domain` reports the list of `external/libvirt`.
+        let uses_map = device
+            .known
+            .is_some_and(|agent| agent.libvirt && agent.targets.is_none());
+        if !uses_map || cluster.fixed_plug(device).is_some() {
+            continue;
+        }
+        for plug in cluster.plugs(device) {
+            if !plug.name.is_empty() && plug.name.bytes().all(|byte| byte.is_ascii_digit()) {
+                let message = format!(
+                    "the `pcmk_host_map` of the fence device {} names the domain of {} by a number: the ID of a domain changes at every start",
+                    shown(device.id()),
+                    shown(plug.node)
+                );
+                let finding = Finding::of_device(device, plug.span, message);
+                cx.report(finding.help("write the name or UUID of the domain"));
+            }
+        }
+    }
+}

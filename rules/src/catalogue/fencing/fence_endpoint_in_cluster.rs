@@ -1,0 +1,124 @@
+//! `fence-endpoint-in-cluster`: a fence device connects to a cluster node instead of the hypervisor
+
+use std::cell::LazyCell;
+use std::collections::BTreeSet;
+
+use cib_model::facts::Through;
+use cib_model::{FenceDevice, FencedMachine, is_loopback};
+
+use crate::finding::{Finding, shown};
+use crate::guests::fences_guests_only;
+use crate::rule::{Area, Category, Context, Example, Rule, Severity};
+use crate::sources;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "fence-endpoint-in-cluster",
+    area: Area::Fencing,
+    category: Category::Availability,
+    severity: Severity::Warning,
+    since: "0.1.0",
+    summary: "A fence device connects to a cluster node instead of the hypervisor",
+    why: "With a loopback address, the agent connects to the node that runs it. That node is not the \
+          hypervisor or management board of the target. Neither is a node that is itself a guest. The device \
+          fails to start, or does not find its target.",
+    remedy: "Write the host name or address of the hypervisor or management board.",
+    references: &[sources::FENCING, sources::FENCE_VIRT],
+    bad: &[Example::new(
+        "The loopback address",
+        r#"<resources>
+  <primitive id="f" class="stonith" type="fence_virsh">
+    <instance_attributes id="f-params">
+      <nvpair id="f-ip" name="ip" value="«127.0.0.1»"/>
+      <nvpair id="f-username" name="username" value="root"/>
+      <nvpair id="f-identity_file" name="identity_file" value="/root/.ssh/id_ed25519"/>
+      <nvpair id="f-pcmk_host_list" name="pcmk_host_list" value="node1"/>
+    </instance_attributes>
+  </primitive>
+</resources>
+"#,
+    )],
+    good: &[Example::new(
+        "The hypervisor",
+        r#"<resources>
+  <primitive id="f" class="stonith" type="fence_virsh">
+    <instance_attributes id="f-params">
+      <nvpair id="f-ip" name="ip" value="kvm1.example.com"/>
+      <nvpair id="f-username" name="username" value="root"/>
+      <nvpair id="f-identity_file" name="identity_file" value="/root/.ssh/id_ed25519"/>
+      <nvpair id="f-pcmk_host_list" name="pcmk_host_list" value="node1"/>
+    </instance_attributes>
+  </primitive>
+</resources>
+"#,
+    )],
+    check,
+};
+
+fn check(cx: &mut Context<'_>) {
+    let cluster = cx.cluster;
+    let guests = LazyCell::new(|| guests(cluster.fenced_machines()));
+    let mut findings = Vec::new();
+    for device in cluster.fence_devices() {
+        if !fences_guests_only(cluster, device) {
+            findings.extend(to_loopback(cx, device).or_else(|| to_guest(cx, device, &guests)));
+        }
+    }
+    for finding in findings {
+        cx.report(
+            finding.help("write the host name or address of the hypervisor or management board"),
+        );
+    }
+}
+
+/// Returns the names of the nodes that are fenced through libvirt, in lower case.
+fn guests(machines: Vec<FencedMachine<'_, '_>>) -> BTreeSet<String> {
+    let names = machines.into_iter().map(|machine| machine.node);
+    names.map(str::to_ascii_lowercase).collect()
+}
+
+/// `hypervisor-uri-local` reports a loopback address in a URI.
+fn to_loopback<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
+    device
+        .known
+        .filter(|agent| agent.libvirt || agent.is_onboard())?;
+    let host = cx.cluster.first_parameter(device, &["ip", "ipaddr"])?;
+    let is_used = cx.cluster.device_parameter(device, "vsock").is_none();
+    (is_used && is_loopback(host.value.as_str().trim())).then(|| {
+        let message = format!(
+            "the fence device {} connects to {}: this is the node that runs the device, not another host",
+            shown(device.id()),
+            shown(host.value.as_str())
+        );
+        Finding::of_device(device, host.value.span(), message)
+    })
+}
+
+/// Other rules report a device that connects to its own target.
+fn to_guest<'c>(
+    cx: &Context<'c>,
+    device: &FenceDevice<'c>,
+    guests: &LazyCell<BTreeSet<String>, impl FnOnce() -> BTreeSet<String>>,
+) -> Option<Finding> {
+    let endpoint = cx
+        .cluster
+        .endpoint(device)
+        .filter(|it| it.through == Through::Hypervisor)?;
+    let by_address = || {
+        let mut nodes = cx.cluster.nodes()?.iter();
+        nodes.find(|node| endpoint.is_node(&node.name, cx.companions))
+    };
+    let node = if cx.companions.corosync.is_empty() {
+        cx.cluster.node(&endpoint.host)?
+    } else {
+        by_address()?
+    };
+    let is_other = device.target(&node.name).is_none();
+    (is_other && guests.contains(&node.name.to_ascii_lowercase())).then(|| {
+        let message = format!(
+            "the fence device {} connects to the node {}: this node is itself a guest, not a hypervisor",
+            shown(device.id()),
+            shown(&node.name)
+        );
+        Finding::of_device(device, endpoint.span(), message)
+    })
+}

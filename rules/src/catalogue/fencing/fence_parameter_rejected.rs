@@ -1,0 +1,51 @@
+//! `fence-parameter-rejected`: a fence agent cannot work with a parameter
+
+use cib_model::connection::DefectKind;
+
+use crate::connection::report_defects;
+use crate::rule::{Area, Category, Context, Example, Rule, Severity};
+use crate::sources;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "fence-parameter-rejected",
+    area: Area::Fencing,
+    category: Category::Availability,
+    severity: Severity::Error,
+    since: "0.1.0",
+    summary: "A fence agent cannot work with a parameter",
+    why: "`fence_xvm` and `fence_virt` refuse every action if a time has a unit, or if the domain is named \
+          twice. `fence_virsh` sets its shell prompt in the default of `ssh_options`, and waits for that \
+          prompt in vain if the default is replaced. The device fails to start and cannot fence.",
+    remedy: "Write times as whole seconds. Name the domain once. Put options for ssh into `/root/.ssh/config`, or \
+          keep the part of `ssh_options` that sets the prompt.",
+    references: &[sources::FENCE_VIRT, sources::FENCING_LIBRARY],
+    bad: &[Example::new(
+        "A time with a unit",
+        r#"<resources>
+  <primitive id="f" class="stonith" type="fence_xvm">
+    <instance_attributes id="f-params">
+      <nvpair id="f-pcmk_host_list" name="pcmk_host_list" value="node1"/>
+      <nvpair id="f-timeout" name="timeout" value="«30s»"/>
+    </instance_attributes>
+  </primitive>
+</resources>
+"#,
+    )],
+    good: &[Example::new(
+        "Whole seconds",
+        r#"<resources>
+  <primitive id="f" class="stonith" type="fence_xvm">
+    <instance_attributes id="f-params">
+      <nvpair id="f-pcmk_host_list" name="pcmk_host_list" value="node1"/>
+      <nvpair id="f-timeout" name="timeout" value="30"/>
+    </instance_attributes>
+  </primitive>
+</resources>
+"#,
+    )],
+    check,
+};
+
+fn check(cx: &mut Context<'_>) {
+    report_defects(cx, DefectKind::Value);
+}

@@ -1,0 +1,51 @@
+//! `hypervisor-uri-password`: a `hypervisor_uri` contains a password
+
+use cib_model::connection::DefectKind;
+
+use crate::connection::report_defects;
+use crate::rule::{Area, Category, Context, Example, Rule, Severity};
+use crate::sources;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "hypervisor-uri-password",
+    area: Area::Fencing,
+    category: Category::Security,
+    severity: Severity::Warning,
+    since: "0.1.0",
+    summary: "A `hypervisor_uri` contains a password",
+    why: "libvirt takes no password from a URI. With ssh, it uses everything before the `@` as the user name, \
+          so the login fails. The password is also readable in the configuration, its backups and every \
+          support report.",
+    remedy: "Remove the password from the URI, and change it. Log in with an ssh key, or write the password into \
+          `/etc/libvirt/auth.conf` on every node.",
+    references: &[sources::LIBVIRT_URI, sources::LIBVIRT_AUTH],
+    bad: &[Example::new(
+        "A password after the user name",
+        r#"<resources>
+  <primitive id="f" class="stonith" type="external/libvirt">
+    <instance_attributes id="f-params">
+      <nvpair id="f-hostlist" name="hostlist" value="node1"/>
+      <nvpair id="f-hypervisor_uri" name="hypervisor_uri" value="qemu+ssh://root:«sesame»@kvm1.example.com/system"/>
+    </instance_attributes>
+  </primitive>
+</resources>
+"#,
+    )],
+    good: &[Example::new(
+        "A user name alone",
+        r#"<resources>
+  <primitive id="f" class="stonith" type="external/libvirt">
+    <instance_attributes id="f-params">
+      <nvpair id="f-hostlist" name="hostlist" value="node1"/>
+      <nvpair id="f-hypervisor_uri" name="hypervisor_uri" value="qemu+ssh://root@kvm1.example.com/system"/>
+    </instance_attributes>
+  </primitive>
+</resources>
+"#,
+    )],
+    check,
+};
+
+fn check(cx: &mut Context<'_>) {
+    report_defects(cx, DefectKind::UriPassword);
+}

@@ -1,0 +1,137 @@
+//! `quorum-depends-on-one-node`: the cluster loses quorum when one particular node fails
+
+use cib_model::NoQuorumPolicy;
+use cib_model::corosync::Member;
+
+use crate::corosync::{ConfFile, confs};
+use crate::finding::{Finding, shown};
+use crate::rule::{Area, Category, Context, Example, Rule, Severity};
+use crate::sources;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "quorum-depends-on-one-node",
+    area: Area::Quorum,
+    category: Category::Availability,
+    severity: Severity::Warning,
+    since: "0.1.0",
+    summary: "The cluster loses quorum when one particular node fails",
+    why: "A node with half of the votes or more is a single point of failure: without it, the other nodes have \
+          no quorum and stop all resources. With two nodes, `auto_tie_breaker` has the same effect, because \
+          only the node that it selects can run alone. If `auto_tie_breaker_node` names no existing node, no \
+          partition wins a tie.",
+    remedy: "Give each node one vote. For two nodes with fence devices, use `two_node: 1` instead of \
+          `auto_tie_breaker`. With watchdog fencing alone, use a quorum device.",
+    references: &[sources::VOTEQUORUM],
+    bad: &[Example::with_files(
+        "Two nodes with `auto_tie_breaker`",
+        "",
+        &[(
+            "corosync.conf",
+            "nodelist {
+  node {
+    name: node1
+    nodeid: 1
+  }
+  node {
+    name: node2
+    nodeid: 2
+  }
+}
+quorum {
+  provider: corosync_votequorum
+  auto_tie_breaker: «1»
+}
+",
+        )],
+    )],
+    good: &[Example::with_files(
+        "Two nodes with `two_node`",
+        "",
+        &[(
+            "corosync.conf",
+            "nodelist {
+  node {
+    name: node1
+    nodeid: 1
+  }
+  node {
+    name: node2
+    nodeid: 2
+  }
+}
+quorum {
+  provider: corosync_votequorum
+  two_node: 1
+}
+",
+        )],
+    )],
+    check,
+};
+
+fn check(cx: &mut Context<'_>) {
+    let policy = cx.cluster.no_quorum_policy_at(cx.now);
+    if matches!(policy, Some((NoQuorumPolicy::Ignore, _))) {
+        return;
+    }
+    // Watchdog fencing needs `auto_tie_breaker` or a quorum device, so its users have no simple alternative.
+    let needs_tie_breaker = cx.cluster.has_watchdog_fencing();
+    for conf in confs(cx) {
+        let members = conf.it.members();
+        if members.len() < 2 || members.iter().any(|member| member.id().is_none()) {
+            continue;
+        }
+        let essential = conf.it.essential_members().unwrap_or_default();
+        cx.report_if(unknown_tie_breaker(conf).or_else(|| {
+            let member = essential.first()?;
+            by_votes(conf, member).or_else(|| by_tie_breaker(conf, member, needs_tie_breaker))
+        }));
+    }
+}
+
+fn unknown_tie_breaker(conf: &ConfFile<'_>) -> Option<Finding> {
+    let entry = conf.it.value("quorum.auto_tie_breaker_node")?;
+    (conf.it.is_on("quorum.auto_tie_breaker") && conf.it.tie_breaker_id().is_none()).then(|| {
+        let message = "`auto_tie_breaker_node` names no node: with half of the votes, no partition keeps quorum";
+        Finding::of_value(conf, entry, message).help("write the `nodeid` of a node, `lowest` or `highest`")
+    })
+}
+
+fn by_votes(conf: &ConfFile<'_>, member: &Member<'_, '_>) -> Option<Finding> {
+    let entry = member
+        .value("quorum_votes")
+        .filter(|_| member.votes() > 1)?;
+    let message = format!(
+        "the node {} has {} of {} votes: if it fails, the other nodes lose quorum",
+        shown(member.label()),
+        member.votes(),
+        conf.it.node_votes()?
+    );
+    let help = match conf.it.members().len() {
+        2 => "remove `quorum_votes`, and set `two_node: 1`",
+        _ => "remove `quorum_votes`: every node then has one vote",
+    };
+    Some(Finding::of_member(conf, member, entry.value_span, message).help(help))
+}
+
+/// `two-node-missing` reports two nodes that have neither `two_node` nor `auto_tie_breaker`.
+fn by_tie_breaker(
+    conf: &ConfFile<'_>,
+    member: &Member<'_, '_>,
+    is_needed: bool,
+) -> Option<Finding> {
+    let entry = conf.it.value("quorum.auto_tie_breaker");
+    let entry = entry.filter(|_| conf.it.is_on("quorum.auto_tie_breaker"))?;
+    let message = format!(
+        "`auto_tie_breaker` gives quorum only to {}: if this node fails, the other one stops all resources",
+        shown(member.label())
+    );
+    let finding = Finding::of_value(conf, entry, message);
+    Some(if is_needed {
+        finding
+            .severity(Severity::Info)
+            .help("use a quorum device instead of `auto_tie_breaker`")
+    } else {
+        finding.help("remove `auto_tie_breaker`, and set `two_node: 1`")
+    })
+}

@@ -1,0 +1,249 @@
+//! Following the help of a fencing or quorum rule removes the finding, and causes no new warning or error.
+//!
+//! `examples.rs` applies the automatic fixes. These cases are for help that the user has to follow by hand.
+
+use cib_lint::{Config, Linter, Report, Severity};
+use cib_model::SourceFile;
+
+/// A healthy cluster of two nodes.
+const CIB: &str = r#"<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.2" admin_epoch="0" epoch="1" num_updates="0"><configuration>
+<crm_config><cluster_property_set id="cib-bootstrap-options">
+  <nvpair id="name" name="cluster-name" value="lab"/><!--option-->
+</cluster_property_set></crm_config>
+<nodes><node id="1" uname="a"/><node id="2" uname="b"/></nodes>
+<resources>
+  <primitive id="fence-a" class="stonith" type="fence_virsh">
+    <instance_attributes id="a-params">
+      <nvpair id="a-ip" name="ip" value="kvm1"/><nvpair id="a-user" name="username" value="root"/>
+      <nvpair id="a-key" name="identity_file" value="/root/key"/><nvpair id="a-plug" name="plug" value="vm-a"/>
+      <nvpair id="a-list" name="pcmk_host_list" value="a"/><nvpair id="a-delay" name="pcmk_delay_base" value="10s"/><!--parameter-->
+    </instance_attributes>
+    <operations><op id="a-monitor" name="monitor" interval="60s"/></operations>
+  </primitive>
+  <primitive id="fence-b" class="stonith" type="external/libvirt">
+    <instance_attributes id="b-params">
+      <nvpair id="b-list" name="hostlist" value="b:vm-b"/>
+      <nvpair id="b-uri" name="hypervisor_uri" value="qemu+ssh://root@kvm2/system"/>
+    </instance_attributes>
+    <operations><op id="b-monitor" name="monitor" interval="60s"/></operations>
+  </primitive>
+</resources>
+<constraints><!--constraint--></constraints></configuration><status/></cib>"#;
+
+const COROSYNC: &str = "totem {\n version: 2\n cluster_name: lab\n crypto_cipher: aes256\n crypto_hash: sha256\n}
+nodelist {\n node {\n name: a\n nodeid: 1\n ring0_addr: 192.0.2.11\n }\n node {\n name: b\n nodeid: 2\n ring0_addr: 192.0.2.12\n }\n}
+quorum {\n provider: corosync_votequorum\n two_node: 1\n}\n";
+
+const QUORUM_DEVICE: &str =
+    "device {\n model: net\n votes: 1\n net {\n host: 192.0.2.99\n algorithm: ffsplit\n }\n }";
+
+/// Replaces a text in whichever file has it.
+type Edit<'a> = (&'a str, &'a str);
+
+fn lint(edits: &[Edit<'_>]) -> Report {
+    let mut texts = [CIB.to_owned(), COROSYNC.to_owned()];
+    for (old, new) in edits {
+        assert!(texts.iter().any(|text| text.contains(old)), "{old}");
+        texts = texts.map(|text| text.replacen(old, new, 1));
+    }
+    let [cib, corosync] = texts;
+    let sources = [
+        SourceFile::new("cib.xml", cib),
+        SourceFile::new("corosync.conf", corosync),
+    ];
+    Linter::new(Config::default()).lint_cluster(&sources)
+}
+
+/// Makes a mistake, expects a finding whose help contains `help`, and follows that help with `correction`.
+#[track_caller]
+fn follow(mistake: &[Edit<'_>], help: &str, correction: &[Edit<'_>]) {
+    let before = lint(mistake);
+    let serious = before.findings().filter(|it| it.severity > Severity::Info);
+    let helps: Vec<_> = serious.filter_map(|it| it.help.as_deref()).collect();
+    assert!(helps.iter().any(|it| it.contains(help)), "{helps:?}");
+    let after = lint(&[mistake, correction].concat());
+    let left = after.findings().filter(|it| it.severity > Severity::Info);
+    let left: Vec<_> = left.map(|it| &it.message).collect();
+    assert!(left.is_empty(), "{left:#?}");
+}
+
+fn pair(name: &str, value: &str) -> String {
+    format!(r#"<nvpair id="new-{name}" name="{name}" value="{value}"/>"#)
+}
+
+#[test]
+fn advice_about_uris_works() {
+    for (wrong, help, old, new) in [
+        (
+            "root@2001:db8::1/system",
+            "put the address in brackets",
+            "2001:db8::1",
+            "[2001:db8::1]",
+        ),
+        (
+            "root@${HOST}/system",
+            "replace the placeholder",
+            "${HOST}",
+            "kvm2",
+        ),
+        (
+            "root:secret@kvm2/system",
+            "remove the password",
+            ":secret",
+            "",
+        ),
+        (
+            "root@kvm2:16509/system",
+            "write the port `22`",
+            "16509",
+            "22",
+        ),
+        (
+            "root@kvm2/system?no_tty=yes",
+            "set `no_tty` to `1`",
+            "=yes",
+            "=1",
+        ),
+        (
+            "root@kvm2/system?no_verify=true",
+            "set `no_verify` to `0`",
+            "=true",
+            "=0",
+        ),
+        (
+            "root@kvm2/system?proxy=nc",
+            "write one of `auto`, `netcat`",
+            "=nc",
+            "=netcat",
+        ),
+        (
+            "root@kvm2/system?mode=direct",
+            "remove `mode`",
+            "?mode=direct",
+            "",
+        ),
+        (
+            "root@kvm2/system?pkipath=/pki",
+            "remove `pkipath`",
+            "?pkipath=/pki",
+            "",
+        ),
+        (
+            "root@kvm2/system?no_tty=1&amp;amp;keyfile=/key",
+            "remove `amp;`",
+            "amp;keyfile",
+            "keyfile",
+        ),
+        (
+            "root@192.0.2.12/system",
+            "`qemu+ssh://root@HOST/system`",
+            "root@192.0.2.12",
+            "root@kvm2",
+        ),
+    ] {
+        follow(&[("root@kvm2/system", wrong)], help, &[(old, new)]);
+    }
+    let quoted = [(
+        "\"qemu+ssh://root@kvm2/system\"",
+        "\"&quot;qemu+ssh://root@kvm2/system&quot;\"",
+    )];
+    follow(
+        &quoted,
+        "remove the quotation marks",
+        &[("&quot;", ""), ("&quot;", "")],
+    );
+}
+
+#[test]
+fn advice_about_hosts_works() {
+    let port = pair("ipport", "2222");
+    follow(
+        &[("kvm1", "kvm1:2222")],
+        "write `kvm1`, and set `ipport` to `2222`",
+        &[(":2222", ""), ("<!--parameter-->", &port)],
+    );
+    follow(
+        &[("kvm1", "root@kvm1")],
+        "write `kvm1`, and set the user in `username`",
+        &[("root@kvm1", "kvm1")],
+    );
+    follow(
+        &[("kvm1", "127.0.0.1")],
+        "of the hypervisor",
+        &[("127.0.0.1", "kvm1")],
+    );
+}
+
+#[test]
+fn advice_about_parameters_works() {
+    let options = pair("ssh_options", "-4");
+    follow(
+        &[("<!--parameter-->", &options)],
+        "remove `ssh_options`",
+        &[(&options, "")],
+    );
+    let check = pair("pcmk_host_check", "static");
+    follow(
+        &[("<!--parameter-->", &check)],
+        "`static-list`",
+        &[("\"static\"", "\"static-list\"")],
+    );
+    let list = r#"<nvpair id="a-list" name="pcmk_host_list" value="a"/>"#;
+    follow(
+        &[(list, "")],
+        "keep `plug`, and set `pcmk_host_list`",
+        &[("<!--parameter-->", list)],
+    );
+    follow(
+        &[("b:vm-b", "b:a")],
+        "write the domain in which `b` runs",
+        &[("b:a", "b:vm-b")],
+    );
+    let timeout = pair("stonith-timeout", "2s");
+    follow(
+        &[("<!--option-->", &timeout)],
+        "set `stonith-timeout` to `60`",
+        &[("\"2s\"", "\"60\"")],
+    );
+}
+
+#[test]
+fn advice_about_constraints_works() {
+    let ban = r#"<rsc_location id="ban" rsc="fence-a" node="b" score="-INFINITY"/>"#;
+    follow(
+        &[("<!--constraint-->", ban)],
+        "allow it on a node other than `a`",
+        &[("node=\"b\"", "node=\"a\"")],
+    );
+}
+
+#[test]
+fn advice_about_quorum_works() {
+    let ignore = pair("no-quorum-policy", "ignore");
+    let delay = r#"<nvpair id="a-delay" name="pcmk_delay_base" value="10s"/>"#;
+    let with_device = [
+        ("<!--option-->", &*ignore),
+        ("two_node: 1", QUORUM_DEVICE),
+        (delay, ""),
+    ];
+    follow(&with_device, "corosync already decides", &[(&ignore, "")]);
+    let without = [("<!--option-->", &*ignore), ("two_node: 1", "# here")];
+    follow(
+        &without,
+        "also set `two_node: 1`",
+        &[(&ignore, ""), ("# here", "two_node: 1")],
+    );
+    follow(
+        &[("two_node: 1", "auto_tie_breaker: 1")],
+        "remove `auto_tie_breaker`, and set `two_node: 1`",
+        &[("auto_tie_breaker: 1", "two_node: 1")],
+    );
+    follow(
+        &[
+            ("two_node: 1", "# here"),
+            ("nodeid: 1", "nodeid: 1\n quorum_votes: 2"),
+        ],
+        "remove `quorum_votes`, and set `two_node: 1`",
+        &[("quorum_votes: 2", ""), ("# here", "two_node: 1")],
+    );
+}
