@@ -17,6 +17,7 @@
 mod dot;
 mod files;
 mod fill;
+mod findings;
 mod graph;
 mod hidden;
 mod json;
@@ -38,7 +39,6 @@ pub use mermaid::mermaid;
 pub(crate) use svg::STYLE;
 pub use svg::svg;
 pub use table::table;
-#[cfg(feature = "html")]
 pub(crate) use words::summary;
 
 /// How each node of a cluster is fenced.
@@ -110,7 +110,7 @@ pub enum Coverage {
 }
 
 impl Coverage {
-    /// Whether the node is not fenced.
+    /// Whether the node cannot be fenced.
     pub fn is_gap(self) -> bool {
         matches!(self, Self::Disabled | Self::Uncovered | Self::OnlyByItself)
     }
@@ -208,7 +208,8 @@ pub struct Endpoint {
 /// Something that can prevent the fencing of a node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Weakness {
-    /// Its kind, for programs.
+    /// Its kind, for programs. A `condition` is what has to be true outside the configuration, and a `finding` is a
+    /// warning or error of the lint about one of the node's devices.
     pub kind: &'static str,
     /// The description: lower case, no full stop.
     pub text: String,
@@ -285,15 +286,20 @@ pub enum Outcome {
 pub struct Tally {
     /// All nodes.
     pub nodes: usize,
-    /// The nodes that are fenced.
+    /// The nodes that can be fenced.
     pub fenced: usize,
-    /// The nodes that are not fenced.
+    /// The nodes that cannot be fenced.
     pub not_fenced: usize,
     /// The nodes of which the document does not tell.
     pub undecided: usize,
 }
 
 impl FencingReport {
+    /// Returns the result in one line: "3 of 4 nodes can be fenced, 1 CANNOT BE FENCED (node4)".
+    pub fn summary(&self) -> String {
+        summary(self)
+    }
+
     /// The number of nodes, by coverage.
     pub fn tally(&self) -> Tally {
         let count = |is: fn(Coverage) -> bool| {
@@ -310,7 +316,7 @@ impl FencingReport {
         }
     }
 
-    /// The nodes that are not fenced.
+    /// The nodes that cannot be fenced.
     pub fn gaps(&self) -> impl Iterator<Item = &FencedNode> {
         self.nodes.iter().filter(|node| node.coverage.is_gap())
     }

@@ -1,16 +1,18 @@
 //! From the view of a cluster to the report.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use cib_model::corosync::EvenSplit;
 use cib_model::facts::Through;
 use cib_model::{
-    Cluster, ClusterNode, Companions, Connection, Duration, FencingStep, NoQuorumPolicy,
-    NodeFencing, NodeKind, SplitOutcome, StepDevice, Targets, Verdict, password_in_uri,
+    Cluster, ClusterNode, Companions, Connection, Duration, FenceDevice, FencingStep,
+    NoQuorumPolicy, NodeFencing, NodeKind, SplitOutcome, StepDevice, TargetCondition, Targets,
+    Verdict, password_in_uri,
 };
 
+use super::findings;
 use super::lists::{Lists, counted_in_pictures};
-use super::words::{CANNOT_CONNECT, LEVEL_PRETENDS};
+use super::words::{CANNOT_CONNECT, CONDITION, FINDING, LEVEL_PRETENDS};
 use super::{
     Coverage, Delay, Device, Endpoint, Fault, FencedNode, FencingReport, Half, IdleDevice, Kind,
     Outcome, Split, Tie, Way, Weakness,
@@ -24,24 +26,27 @@ impl FencingReport {
         Self::with(cluster, companions, Lists::Whole)
     }
 
-    /// The same for a table or a picture, which show no long list: in a large cluster the lists would take all the memory.
-    #[cfg(feature = "cli")]
-    pub(crate) fn to_be_shown(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Option<Self> {
+    /// Builds the report for a table or picture. It shortens the lists of nodes that can run a device, which are
+    /// quadratic in the size of the cluster.
+    pub fn to_be_shown(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Option<Self> {
         Self::with(cluster, companions, Lists::Short)
     }
 
     fn with(cluster: &Cluster<'_>, companions: &Companions<'_>, lists: Lists) -> Option<Self> {
         let name = cluster.option("cluster-name");
         let name = name.filter(|name| !name.conditional && !name.is_hidden());
-        let mut nodes: Vec<FencedNode> = cluster
-            .fencing()?
-            .map(|node| fenced(&node, cluster, lists))
-            .collect();
+        let findings = findings::by_device(cluster, companions);
+        let fenced = |node, lists| {
+            let fencing = cluster.fencing_with(node, companions);
+            fenced(&fencing, cluster, &findings, lists)
+        };
+        let nodes = cluster.nodes()?.iter();
+        let mut nodes: Vec<FencedNode> = nodes.map(|node| fenced(node, lists)).collect();
         if lists == Lists::Short {
             let counted = counted_in_pictures(&nodes);
             for (at, (filled, node)) in nodes.iter_mut().zip(cluster.nodes()?).enumerate() {
                 if counted.contains(&at) {
-                    *filled = fenced(&cluster.fencing_of(node), cluster, Lists::Whole);
+                    *filled = fenced(node, Lists::Whole);
                 }
             }
         }
@@ -58,8 +63,19 @@ impl FencingReport {
     }
 }
 
-fn fenced<'c>(fencing: &NodeFencing<'_, 'c>, cluster: &Cluster<'c>, lists: Lists) -> FencedNode {
+fn fenced<'c>(
+    fencing: &NodeFencing<'_, 'c>,
+    cluster: &Cluster<'c>,
+    findings: &BTreeMap<String, Vec<String>>,
+    lists: Lists,
+) -> FencedNode {
     let node = &fencing.node;
+    let devices = fencing.steps.iter().flat_map(|step| &step.devices);
+    let devices: BTreeSet<_> = devices.map(|device| device.name).collect();
+    let findings = devices
+        .into_iter()
+        .filter_map(|id| findings.get(id))
+        .flatten();
     FencedNode {
         name: node.name.to_string(),
         kind: match node.kind {
@@ -86,6 +102,8 @@ fn fenced<'c>(fencing: &NodeFencing<'_, 'c>, cluster: &Cluster<'c>, lists: Lists
             .weaknesses
             .iter()
             .map(|it| weakness(it, &fencing.steps))
+            .chain(cluster.fencing_condition(fencing).map(condition))
+            .chain(findings.map(|text| Weakness::of(FINDING, text.clone())))
             .collect(),
     }
 }
@@ -218,8 +236,7 @@ fn shown(endpoint: &cib_model::Endpoint<'_>) -> Endpoint {
 fn weakness(weakness: &cib_model::Weakness<'_, '_>, steps: &[FencingStep<'_, '_>]) -> Weakness {
     use cib_model::Weakness as Found;
 
-    let agent =
-        |device: &cib_model::FenceDevice<'_>| (device.id().to_owned(), device.agent().to_owned());
+    let agent = |device: &FenceDevice<'_>| (device.id().to_owned(), device.agent().to_owned());
     match weakness {
         Found::FencesNothing(device) => {
             let (id, agent) = agent(device);
@@ -270,6 +287,17 @@ fn weakness(weakness: &cib_model::Weakness<'_, '_>, steps: &[FencingStep<'_, '_>
             format!("all fencing depends on {host}")
         }),
     }
+}
+
+/// Describes the condition on which a device without a host list fences a node.
+fn condition((device, condition): (&FenceDevice<'_>, TargetCondition)) -> Weakness {
+    let id = device.id();
+    let text = match condition {
+        TargetCondition::SbdSlot => format!("if it runs SBD and has a slot on the disk of {id}"),
+        TargetCondition::DiskKey => format!("if its key is registered on the disks of {id}"),
+        _ => format!("if {id} finds an instance with its name; otherwise set pcmk_host_map"),
+    };
+    Weakness::of(CONDITION, text)
 }
 
 /// What comes of the level with this device, which reports success and stops nothing.

@@ -76,10 +76,10 @@ fn head(canvas: &mut Canvas, report: &FencingReport) {
     } else {
         let weak = report.nodes.iter().filter(|it| !it.weaknesses.is_empty());
         let (set, says) = match weak.count() {
-            0 => (Set::GOOD, format!("{nodes}, all fenced")),
+            0 => (Set::GOOD, format!("{nodes}, all can be fenced")),
             weak => (
                 Set::RISK,
-                format!("{nodes}, all fenced, {weak} with weak points"),
+                format!("{nodes} can be fenced, {weak} with weak points"),
             ),
         };
         canvas.text(set.to_the_left(), [right, y + 20], 320, &says);
@@ -293,12 +293,10 @@ fn standing(node: &FencedNode) -> (Set, String) {
     match (node.coverage, node.weaknesses.len()) {
         (Coverage::Undecided, _) => (Set::RISK, "unknown".to_owned()),
         (Coverage::Covered, 0) => (Set::FAINT, fenced_as(node)),
-        (Coverage::ByWatchdog, 0) => (Set::FAINT, "fenced by its watchdog".to_owned()),
-        (Coverage::WithItsHost, _) => (Set::FAINT, "fenced with its resource".to_owned()),
-        (_, count) => (
-            Set::RISK,
-            format!("fenced, {}", words::count(count, "weak point")),
-        ),
+        (Coverage::ByWatchdog, 0) => (Set::FAINT, "by its watchdog".to_owned()),
+        (Coverage::WithItsHost, _) => (Set::FAINT, "with its resource".to_owned()),
+        (_, 1) if node.condition().is_some() => (Set::RISK, "on a condition".to_owned()),
+        (_, count) => (Set::RISK, words::count(count, "weak point")),
     }
 }
 
@@ -309,8 +307,8 @@ fn fenced_as(node: &FencedNode) -> String {
     let first = plugs.next().flatten();
     let first = first.filter(|first| *first != node.name);
     match first.filter(|first| plugs.all(|plug| plug == Some(first))) {
-        Some(plug) => format!("fenced as {}", words::name(plug)),
-        None => "fenced".to_owned(),
+        Some(plug) => format!("known as {}", words::name(plug)),
+        None => "can be fenced".to_owned(),
     }
 }
 

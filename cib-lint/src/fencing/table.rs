@@ -4,16 +4,16 @@ use std::io::{self, Write};
 
 mod layout;
 
-use super::words::{self, NOT_FENCED};
+use super::words::{self, CONDITION, FINDING, NOT_FENCED};
 use super::{Coverage, Device, FencedNode, FencingReport, Split, Way};
-use crate::terminal::{Style, wrap};
-use layout::{Block, Cell, Widths};
+use crate::terminal::Style;
+use layout::{Block, Cell, Widths, wrap_words};
 
 /// The captions of the columns, in their order.
 const CAPTIONS: [&str; 7] = [
     "NODE",
     "LEVEL",
-    "FENCED BY",
+    "DEVICE",
     "RUNS ON",
     "THROUGH",
     "DELAY",
@@ -23,6 +23,8 @@ const CAPTIONS: [&str; 7] = [
 const NARROWEST: usize = 72;
 /// In more the eye loses the line.
 const WIDEST: usize = 160;
+/// The most findings of the lint below the table.
+const MAX_FINDINGS: usize = 8;
 /// The column of the levels.
 const LEVEL: usize = 1;
 
@@ -63,9 +65,10 @@ pub fn table(
         was_tall = is_tall;
     }
     writeln!(out)?;
+    write_findings(report, color, width, out)?;
     let split = report.split.as_ref().map(Split::words);
     for words in words::idle(&report.idle).into_iter().chain(split) {
-        for line in wrap(&words, width) {
+        for line in wrap_words(&words, width) {
             writeln!(out, "{line}")?;
         }
     }
@@ -74,20 +77,46 @@ pub fn table(
         tally if tally.undecided > 0 => Style::Doubtful,
         _ => Style::Good,
     };
-    for line in wrap(&words::summary(report), width) {
+    for line in wrap_words(&words::summary(report), width) {
         writeln!(out, "{}", style.paint(&line, color))?;
     }
     Ok(())
 }
 
+/// Writes the findings of the lint about the devices.
+fn write_findings(
+    report: &FencingReport,
+    color: bool,
+    width: usize,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let findings = words::findings(report);
+    if findings.is_empty() {
+        return Ok(());
+    }
+    for finding in findings.iter().take(MAX_FINDINGS) {
+        let lines = wrap_words(&words::line(finding), width - 2);
+        let text = format!("! {}", lines.join("\n  "));
+        writeln!(out, "{}", Style::Doubtful.paint(&text, color))?;
+    }
+    if findings.len() > MAX_FINDINGS {
+        writeln!(
+            out,
+            "! and {} more: run cib-lint to see all",
+            findings.len() - MAX_FINDINGS
+        )?;
+    }
+    writeln!(out)
+}
+
 fn block(node: &FencedNode) -> Block {
     let rows = node.ways.iter().flat_map(rows).collect();
     let is_gap = node.coverage.is_gap();
-    // Weak points matter only for nodes that are fenced.
+    // Weak points matter only for nodes that can be fenced. Conditions and findings have their own lines.
     let stops = node
         .weaknesses
         .iter()
-        .filter(|_| !is_gap)
+        .filter(|weakness| !is_gap && ![CONDITION, FINDING].contains(&weakness.kind))
         .map(|weakness| Cell::styled(words::line(&weakness.text), Style::Doubtful));
     Block {
         name: Cell::styled(
@@ -108,7 +137,12 @@ fn banner(node: &FencedNode) -> Vec<Cell> {
             Cell::styled(NOT_FENCED, Style::Alarm),
             Cell::styled(why, Style::Bad),
         ],
-        Coverage::Covered => Vec::new(),
+        Coverage::Covered => {
+            let condition = node
+                .condition()
+                .map(|text| format!("{why}, {}", words::line(text)));
+            condition.map(Cell::plain).into_iter().collect()
+        }
         Coverage::Undecided => vec![Cell::styled(why, Style::Doubtful)],
         _ => vec![Cell::plain(why)],
     }

@@ -1,5 +1,7 @@
 //! Texts that all formats share.
 
+use std::collections::BTreeSet;
+
 use super::{Coverage, Delay, Device, Endpoint, Fault, FencedNode, FencingReport, Outcome};
 use super::{Half, IdleDevice, Split, Tie, Way};
 pub(super) use crate::names::{count, line, list, name, short_list};
@@ -10,10 +12,16 @@ const MOST_NAMES: usize = 3;
 const MOST_IDLE: usize = 4;
 
 /// The most important words of the report.
-pub(super) const NOT_FENCED: &str = "NOT FENCED";
+pub(super) const NOT_FENCED: &str = "CANNOT BE FENCED";
 
-/// For a device whose address or URI the agent or libvirt rejects.
-pub(super) const CANNOT_CONNECT: &str = "cannot connect: invalid address";
+/// The kind of weakness that gives the condition on which a node can be fenced.
+pub(super) const CONDITION: &str = "condition";
+
+/// The kind of weakness that repeats a finding of the lint.
+pub(super) const FINDING: &str = "finding";
+
+/// For a device with a parameter that is missing, or that the agent or libvirt rejects.
+pub(super) const CANNOT_CONNECT: &str = "cannot connect: see its parameters";
 
 /// The kind of weakness of a level that reports success but does not stop the node.
 pub(super) const LEVEL_PRETENDS: &str = "level-stops-nothing";
@@ -36,12 +44,22 @@ pub(super) fn title(report: &FencingReport) -> String {
     }
 }
 
-/// "4 nodes: 3 fenced, 1 NOT FENCED (node4)"
+/// "3 of 4 nodes can be fenced, 1 CANNOT BE FENCED (node4)"
 pub(crate) fn summary(report: &FencingReport) -> String {
     let tally = report.tally();
-    let mut parts = Vec::new();
-    if tally.fenced > 0 || tally.nodes == 0 {
-        parts.push(format!("{} fenced", tally.fenced));
+    let mut parts = vec![format!(
+        "{} of {} can be fenced",
+        tally.fenced,
+        count(tally.nodes, "node")
+    )];
+    match report
+        .nodes
+        .iter()
+        .filter_map(FencedNode::condition)
+        .count()
+    {
+        0 => {}
+        conditional => parts.push(format!("{conditional} of them on a condition")),
     }
     if tally.undecided > 0 {
         parts.push(format!("{} unknown", tally.undecided));
@@ -51,16 +69,31 @@ pub(crate) fn summary(report: &FencingReport) -> String {
         let gaps = short_list(&gaps, 8);
         parts.push(format!("{} {NOT_FENCED} ({gaps})", tally.not_fenced));
     }
-    format!("{}: {}", count(tally.nodes, "node"), parts.join(", "))
+    parts.join(", ")
+}
+
+/// Returns the findings of the lint about the devices of all nodes, each once.
+pub(super) fn findings(report: &FencingReport) -> Vec<&str> {
+    let weaknesses = report.nodes.iter().flat_map(|node| &node.weaknesses);
+    let findings = weaknesses.filter(|weakness| weakness.kind == FINDING);
+    let mut seen = BTreeSet::new();
+    let texts = findings.map(|finding| finding.text.as_str());
+    texts.filter(|text| seen.insert(*text)).collect()
 }
 
 impl FencedNode {
+    /// Returns the condition on which the node can be fenced: "if ...".
+    pub(super) fn condition(&self) -> Option<&str> {
+        let condition = self.weaknesses.iter().find(|it| it.kind == CONDITION);
+        condition.map(|condition| condition.text.as_str())
+    }
+
     /// Whether the node has no devices at all, not even unusable ones.
     pub(super) fn is_without_device(&self) -> bool {
         self.ways.iter().all(|way| way.devices.is_empty())
     }
 
-    /// Why the node is not fenced, or how, if not by a device.
+    /// Why the node cannot be fenced, or how it can be, if not by a device.
     pub(super) fn why(&self) -> &str {
         let weakness = |kind| self.weaknesses.iter().find(|it| it.kind == kind);
         match self.coverage {
@@ -68,6 +101,9 @@ impl FencedNode {
             Coverage::Uncovered if self.is_without_device() => "no fence device can fence it",
             Coverage::Uncovered if weakness("fences-nothing").is_some() => {
                 "its fence devices do not stop it"
+            }
+            Coverage::Uncovered if weakness("endpoint-is-target").is_some() => {
+                "its fence devices connect to the node itself"
             }
             Coverage::Uncovered if weakness(LEVEL_PRETENDS).is_some() => {
                 weakness(LEVEL_PRETENDS).map_or("", |it| &it.text)
@@ -77,9 +113,9 @@ impl FencedNode {
             }
             Coverage::Uncovered => "none of its fence devices can be used",
             Coverage::OnlyByItself => "only the node itself can run its fence devices",
-            Coverage::Covered => "fenced",
-            Coverage::WithItsHost => "fenced by stopping its resource",
-            Coverage::ByWatchdog => "fenced by its own watchdog",
+            Coverage::Covered => "can be fenced",
+            Coverage::WithItsHost => "can be fenced by stopping its resource",
+            Coverage::ByWatchdog => "can be fenced by its own watchdog",
             Coverage::Undecided => "unknown: the configuration does not tell",
         }
     }
@@ -108,6 +144,9 @@ impl Device {
     pub(super) fn runs_on_words(&self) -> String {
         if self.is_watchdog {
             return "its own watchdog".to_owned();
+        }
+        if self.others == 0 && self.runs_on_target == Some(true) {
+            return "the node itself".to_owned();
         }
         let (may, maybe) = (self.runs_on.len(), self.may_run_on.len());
         if may == self.others && may > 1 {

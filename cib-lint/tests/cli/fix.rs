@@ -65,6 +65,8 @@ fn a_device_that_only_pretends_is_fixed_although_it_can_then_lose_a_race() {
 <resources><primitive id="f" class="stonith" type="fence_vmware_rest">
 <instance_attributes id="f-p">
 <nvpair id="f-ip" name="ip" value="vcenter.example.com"/>
+<nvpair id="f-user" name="username" value="fencer"/>
+<nvpair id="f-script" name="password_script" value="/root/password"/>
 <nvpair id="f-map" name="pcmk_host_map" value="n1:vm1;n2:vm2"/>
 <nvpair id="f-action" name="pcmk_reboot_action" value="status"/>
 </instance_attributes>

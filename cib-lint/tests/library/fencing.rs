@@ -49,7 +49,8 @@ fn device(id: &str, agent: &str, parameters: &[(&str, &str)]) -> String {
     }
     format!(
         r#"<primitive id="{id}" class="stonith" type="{agent}">
-<instance_attributes id="{id}-p">{pairs}</instance_attributes></primitive>"#
+<instance_attributes id="{id}-p">{pairs}</instance_attributes>
+<operations><op id="{id}-m" name="monitor" interval="60s"/></operations></primitive>"#
     )
 }
 

@@ -2,13 +2,13 @@
 
 use std::io::{self, Write};
 
-use crate::terminal::{Style, wrap};
+use crate::terminal::Style;
 
 /// What is between two columns.
 const GAP: usize = 2;
-/// No column is made narrower than this, so that words stay readable.
+/// The least room for the text of a banner.
 const NARROWEST: usize = 8;
-/// A column of this width need not be wider for its words to be readable.
+/// The last column moves below the rows if it would be narrower than this.
 const COMFORTABLE: usize = 20;
 
 /// A text in a column.
@@ -29,13 +29,33 @@ impl Cell {
     }
 
     fn wrapped(&self, width: usize) -> Vec<Self> {
-        let lines = wrap(&self.text, width).into_iter();
+        let lines = wrap_words(&self.text, width).into_iter();
         lines.map(|line| Self::styled(line, self.style)).collect()
     }
 
     fn width(&self) -> usize {
         self.text.chars().count()
     }
+
+    fn longest_word(&self) -> usize {
+        let words = self.text.split(' ');
+        words.map(|word| word.chars().count()).max().unwrap_or(0)
+    }
+}
+
+/// Breaks a text into lines between words. A longer word sticks out, because half a name can read as another name.
+pub(super) fn wrap_words(text: &str, width: usize) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split(' ') {
+        match lines.last_mut() {
+            Some(line) if line.chars().count() + 1 + word.chars().count() <= width => {
+                line.push(' ');
+                line.push_str(word);
+            }
+            _ => lines.push(word.to_owned()),
+        }
+    }
+    lines
 }
 
 /// What is said of one node.
@@ -62,44 +82,26 @@ pub(super) struct Widths {
 }
 
 impl Widths {
-    /// As wide as the columns have to be, or, where that is too much for a line, with the widest made narrower; names of
-    /// nodes, in the first, only at last.
+    /// Narrows the widest columns until the table fits, but none below its longest word. If that leaves too little room
+    /// for the last column, it gets no width, and its texts go below the rows.
     pub(super) fn fit(captions: &[&str], blocks: &[Block], width: usize) -> Self {
-        let mut widths = vec![0; captions.len()];
-        let last = widths.len() - 1;
-        let mut widen = |column: usize, cell: &Cell| {
-            if let Some(width) = widths.get_mut(column) {
-                *width = cell.width().max(*width);
-            }
-        };
-        for block in blocks {
-            widen(0, &block.name);
-            for row in &block.rows {
-                for (at, cell) in row.iter().enumerate() {
-                    widen(at + 1, cell);
-                }
-            }
-            block.stops.iter().for_each(|cell| widen(last, cell));
+        let mut columns = measure(captions, blocks, Cell::width);
+        let mut minimums = measure(captions, blocks, Cell::longest_word);
+        let last = columns.len() - 1;
+        minimums[last] = minimums[last].max(columns[last].min(COMFORTABLE));
+        if total(&minimums) > width {
+            (columns[last], minimums[last]) = (0, 0);
         }
-        for (width, caption) in widths.iter_mut().zip(captions) {
-            if *width > 0 {
-                *width = caption.chars().count().max(*width);
-            }
-        }
-        let columns = widths.iter().filter(|width| **width > 0).count();
-        let room = width.saturating_sub(GAP * columns.saturating_sub(1));
-        while widths.iter().sum::<usize>() > room {
-            let widest = widths.iter_mut().skip(1).max();
-            match widest.filter(|widest| **widest > COMFORTABLE) {
+        while total(&columns) > width {
+            let shrinkable = columns.iter_mut().zip(&minimums);
+            let shrinkable = shrinkable.filter(|(column, minimum)| **column > **minimum);
+            match shrinkable.map(|(column, _)| column).max() {
                 Some(widest) => *widest -= 1,
-                None => match widths.iter_mut().max() {
-                    Some(widest) if *widest > NARROWEST => *widest -= 1,
-                    _ => break,
-                },
+                None => break,
             }
         }
         Self {
-            columns: widths,
+            columns,
             line: width,
         }
     }
@@ -154,7 +156,18 @@ impl Widths {
         self.place(&mut lines, 0, 0, &block.name);
         let mut above = 0;
         for cell in &block.stops {
-            above = self.place(&mut lines, above, last, cell);
+            if self.width(last) > 0 {
+                above = self.place(&mut lines, above, last, cell);
+            } else {
+                let (below, start) = (lines.len(), self.start(1));
+                let cell = Cell::styled(format!("weak point: {}", cell.text), cell.style);
+                put(
+                    &mut lines,
+                    below,
+                    start,
+                    cell.wrapped(self.line.saturating_sub(start)),
+                );
+            }
         }
         lines
     }
@@ -176,9 +189,10 @@ impl Widths {
     fn banner(&self, block: &Block, last: usize) -> Vec<Vec<Placed>> {
         let mut lines = Vec::new();
         let mut start = self.start(1);
-        let end = match block.stops[..] {
-            [] => self.line,
-            _ => self.start(last).saturating_sub(GAP),
+        let end = if block.stops.is_empty() || self.width(last) == 0 {
+            self.line
+        } else {
+            self.start(last).saturating_sub(GAP)
         };
         for cell in &block.banner {
             put(
@@ -191,6 +205,35 @@ impl Widths {
         }
         lines
     }
+}
+
+/// Returns the largest size of a cell in each column, and at least that of the caption. An empty column has the size 0.
+fn measure(captions: &[&str], blocks: &[Block], size: fn(&Cell) -> usize) -> Vec<usize> {
+    let mut sizes = vec![0; captions.len()];
+    let last = sizes.len() - 1;
+    for block in blocks {
+        let rows = block.rows.iter().flat_map(|row| (1..).zip(row));
+        let stops = block.stops.iter().map(|cell| (last, cell));
+        for (column, cell) in rows.chain(stops).chain([(0, &block.name)]) {
+            sizes[column] = sizes[column].max(size(cell));
+        }
+    }
+    for (size, caption) in sizes
+        .iter_mut()
+        .zip(captions)
+        .filter(|(size, _)| **size > 0)
+    {
+        *size = caption.chars().count().max(*size);
+    }
+    sizes
+}
+
+/// Returns the width of a table with these columns.
+fn total(columns: &[usize]) -> usize {
+    let used = columns.iter().filter(|width| **width > 0);
+    used.map(|width| width + GAP)
+        .sum::<usize>()
+        .saturating_sub(GAP)
 }
 
 /// Puts texts beneath each other.
@@ -226,18 +269,20 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_widest_column_gives_way_and_the_names_of_nodes_last() {
-        let cell = |length| Cell::plain("x".repeat(length));
+    fn no_column_is_narrower_than_its_longest_word() {
+        let word = |length| Cell::plain("x".repeat(length));
+        let text = |words| Cell::plain(vec!["xxxx"; words].join(" "));
         let block = Block {
-            name: cell(24),
+            name: word(24),
             banner: Vec::new(),
-            rows: vec![[cell(0), cell(30), cell(3), cell(3), cell(3)]],
-            stops: vec![cell(20)],
+            rows: vec![[word(0), word(20), text(4), word(3), word(3)]],
+            stops: vec![text(6)],
         };
         let captions = ["N", "L", "D", "R", "T", "D", "S"];
         let widths = |width| Widths::fit(&captions, std::slice::from_ref(&block), width).columns;
-        assert_eq!(widths(100), [24, 0, 30, 3, 3, 3, 20]);
-        assert_eq!(widths(90), [24, 0, 27, 3, 3, 3, 20]);
-        assert_eq!(widths(80), [21, 0, 20, 3, 3, 3, 20]);
+        assert_eq!(widths(110), [24, 0, 20, 19, 3, 3, 29]);
+        assert_eq!(widths(90), [24, 0, 20, 10, 3, 3, 20]);
+        assert_eq!(widths(80), [24, 0, 20, 19, 3, 3, 0]);
+        assert_eq!(widths(40), [24, 0, 20, 4, 3, 3, 0]);
     }
 }

@@ -51,7 +51,7 @@ fn a_node_that_nobody_fences_is_exit_1() {
         let gap = if format == "json" {
             "uncovered"
         } else {
-            "NOT FENCED"
+            "CANNOT BE FENCED"
         };
         assert!(stdout.contains(gap), "{format}: {stdout}");
         assert!(stdout.ends_with('\n'), "{format}");
@@ -66,7 +66,7 @@ fn a_node_that_nobody_fences_is_exit_1() {
 fn where_there_are_no_devices_what_is_said_of_a_node_is_one_line() {
     let (_, stdout, _) = said(&cib(&["n1", "n2"], "", ""), &["fencing", "cib.xml"]);
     for node in ["n1", "n2"] {
-        let line = format!("{node}    NOT FENCED  no fence device can fence it\n");
+        let line = format!("{node}    CANNOT BE FENCED  no fence device can fence it\n");
         assert!(stdout.contains(&line), "{stdout}");
     }
 }
@@ -132,7 +132,13 @@ fn a_device_that_cannot_connect_fences_nobody() {
 #[test]
 fn a_level_that_stops_nothing_does_not_work_and_hides_the_next() {
     let device = |id: &str, agent: &str, action: &str| {
-        let parameters = [("ip", id), ("pcmk_host_list", "n1"), ("action", action)];
+        let parameters = [
+            ("ip", id),
+            ("username", "admin"),
+            ("password_script", "/bin/pw"),
+            ("pcmk_host_list", "n1"),
+            ("action", action),
+        ];
         crate::fencing::device(id, agent, &parameters)
     };
     let levels = r#"<fencing-topology>
@@ -160,8 +166,7 @@ fn a_level_that_stops_nothing_does_not_work_and_hides_the_next() {
 
     let (code, says, works) = shown("monitor", "off");
     assert_eq!((code, &works[..]), (1, &[Some(false), Some(true)][..]));
-    let why =
-        "NOT FENCED level 1 reports success without stopping the node: level 2 is never tried";
+    let why = "CANNOT BE FENCED level 1 reports success without stopping the node: level 2 is never tried";
     assert!(says.contains(why), "{says}");
 }
 
@@ -170,7 +175,10 @@ fn what_only_the_agent_can_tell_is_no_gap() {
     let device = crate::fencing::device("f1", "fence_of_mine", &[]);
     let (code, stdout, _) = said(&cib(&["n1", "n2"], &device, ""), &["fencing", "cib.xml"]);
     assert_eq!(code, 0);
-    assert!(stdout.contains("2 nodes: 2 unknown"), "{stdout}");
+    assert!(
+        stdout.contains("0 of 2 nodes can be fenced, 2 unknown"),
+        "{stdout}"
+    );
 }
 
 #[test]
@@ -211,7 +219,7 @@ fn standard_input_is_a_file_too_and_the_command_wins_over_a_file() {
     fs::write(folder.path().join("fencing"), "<resources/>").unwrap();
     let (code, stdout, _) = run(folder.path(), &["fencing", "-"], &covered());
     assert_eq!(code, 0);
-    assert!(stdout.contains("2 nodes: 2 fenced"), "{stdout}");
+    assert!(stdout.contains("2 of 2 nodes can be fenced"), "{stdout}");
     let (code, ..) = run(folder.path(), &["./fencing"], "");
     assert_eq!(code, 0, "it is linted");
 }
@@ -222,7 +230,7 @@ fn colour_only_repeats_what_is_said() {
     let plain = said(&gap, &["fencing", "cib.xml"]).1;
     let coloured = said(&gap, &["fencing", "--color", "always", "cib.xml"]).1;
     assert!(!plain.contains('\u{1b}'));
-    assert!(coloured.contains("\u{1b}[1;97;41mNOT FENCED\u{1b}[0m"));
+    assert!(coloured.contains("\u{1b}[1;97;41mCANNOT BE FENCED\u{1b}[0m"));
     let mut stripped = String::new();
     for part in coloured.split('\u{1b}') {
         let behind = part.split_once('m').filter(|_| part.starts_with('['));
@@ -276,4 +284,101 @@ fn a_picture_counts_all_nodes_that_can_run_a_device() {
         assert!(stdout.contains(words), "{hosts}, {banned}: {stdout}");
         assert_eq!(stdout, cib_lint::fencing::svg(&report(&text)));
     }
+}
+
+#[test]
+fn sbd_without_host_list_fences_on_a_condition() {
+    let sbd = crate::fencing::device("sbd", "external/sbd", &[("pcmk_delay_max", "30")]);
+    let (code, stdout, _) = said(&cib(&["n1", "n2"], &sbd, ""), &["fencing", "cib.xml"]);
+    assert_eq!(code, 0);
+    assert!(
+        stdout.contains("can be fenced, if it runs SBD and has a slot on the disk of sbd"),
+        "{stdout}"
+    );
+    assert!(stdout.contains("a random delay decides"), "{stdout}");
+    assert!(
+        stdout.ends_with("2 of 2 nodes can be fenced, 2 of them on a condition\n"),
+        "{stdout}"
+    );
+    // Another device makes the condition unnecessary.
+    let both = cib(&["n1", "n2"], &(sbd + &libvirt("f1", "n1", "hv1")), "");
+    assert!(
+        report(&both)
+            .summary()
+            .ends_with("1 of them on a condition")
+    );
+}
+
+#[test]
+fn shows_findings_of_the_lint_about_devices() {
+    let cycle = [
+        ("ip", "bmc1"),
+        ("pcmk_host_list", "n1"),
+        ("method", "cycle"),
+    ];
+    let devices = crate::fencing::device("ipmi", "fence_ipmilan", &cycle)
+        + &crate::fencing::device(
+            "scsi",
+            "fence_scsi",
+            &[("devices", "/dev/sdb"), ("pcmk_host_list", "n2")],
+        );
+    let (_, stdout, _) = said(&cib(&["n1", "n2"], &devices, ""), &["fencing", "cib.xml"]);
+    for rule in ["(fence-method-cycle)", "(fence-device-never-unfences)"] {
+        assert_eq!(stdout.matches(rule).count(), 1, "{stdout}");
+    }
+}
+
+#[test]
+fn narrow_table_keeps_names_whole() {
+    let nodes = ["mon-conteneur", "mon-conteneur-2"];
+    let devices = nodes.map(|node| libvirt(&format!("fence-{node}"), node, "192.168.122.1"));
+    let mut out = Vec::new();
+    cib_lint::fencing::table(
+        &report(&cib(&nodes, &devices.concat(), "")),
+        false,
+        80,
+        &mut out,
+    )
+    .unwrap();
+    let table = String::from_utf8(out).unwrap();
+    let row: Vec<_> = table.lines().nth(3).unwrap().split_whitespace().collect();
+    assert_eq!(
+        row[..3],
+        ["mon-conteneur", "fence-mon-conteneur", "mon-conteneur-2"],
+        "{table}"
+    );
+    assert!(
+        table.contains("weak point: all fencing depends on 192.168.122.1"),
+        "{table}"
+    );
+    assert!(
+        table.lines().all(|line| line.chars().count() <= 80),
+        "{table}"
+    );
+}
+
+#[test]
+fn kdump_level_does_not_replace_a_second_way() {
+    let devices = crate::fencing::device("kdump", "fence_kdump", &[("pcmk_host_list", "n1")])
+        + &crate::fencing::device(
+            "ipmi",
+            "fence_ipmilan",
+            &[("ip", "bmc1"), ("pcmk_host_list", "n1")],
+        );
+    let levels = r#"<fencing-topology>
+<fencing-level id="l1" target="n1" index="1" devices="kdump"/>
+<fencing-level id="l2" target="n1" index="2" devices="ipmi"/></fencing-topology>"#;
+    let text = cib(&["n1", "n2"], &devices, levels);
+    let report = report(&text);
+    assert!(
+        report.nodes[0]
+            .weaknesses
+            .iter()
+            .any(|it| it.kind == "only-onboard")
+    );
+    assert!(
+        said(&text, &["cib.xml"])
+            .1
+            .contains("fenced-by-own-board-only")
+    );
 }

@@ -35,14 +35,14 @@ fn the_table_has_a_line_a_node_and_fits_into_100_columns() {
     );
     let gaps: Vec<&&str> = nodes
         .iter()
-        .filter(|line| line.contains("NOT FENCED"))
+        .filter(|line| line.contains("CANNOT BE FENCED"))
         .collect();
     assert!(
         matches!(&gaps[..], [gap] if gap.starts_with("node21 ")),
         "{table}"
     );
     assert!(
-        table.ends_with("\n32 nodes: 31 fenced, 1 NOT FENCED (node21)\n"),
+        table.ends_with("\n31 of 32 nodes can be fenced, 1 CANNOT BE FENCED (node21)\n"),
         "{table}"
     );
 }
