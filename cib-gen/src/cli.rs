@@ -15,6 +15,7 @@ mod packaged;
 mod probe;
 mod source;
 mod spec;
+mod summary;
 mod table;
 
 use std::io::{self, IsTerminal as _, Write as _};

@@ -177,6 +177,11 @@ pub enum Note {
         /// What to do.
         help: Option<String>,
     },
+    /// The cluster has one node, and the ban leaves no node for its device.
+    OnlyNode {
+        /// The node.
+        node: String,
+    },
     /// No delay is set, because a device that cib-gen did not create has one.
     DelayElsewhere {
         /// The device.
@@ -320,6 +325,7 @@ impl Note {
                 | Self::ParameterUnknown { .. }
                 | Self::OwnHostOnly { .. }
                 | Self::Uncovered { .. }
+                | Self::OnlyNode { .. }
                 | Self::FencedAtOnce { .. }
                 | Self::DelayNotCertain { .. }
                 | Self::LeftToChance { .. }
@@ -385,6 +391,7 @@ impl Note {
                 let help = help.as_ref().map_or_else(String::new, |help| format!("; {help}"));
                 format!("a merge into the original configuration would fail: {reason}{help}")
             }
+            Self::OnlyNode { node } => format!("`{node}` cannot be fenced until a second node joins: its fence device is banned from it and stays stopped, so a failed stop blocks recovery"),
             Self::DelayElsewhere { device } => format!("no delay is set: the delay of `{device}` already decides which node survives a split"),
             Self::DelayLeftOut { node } => format!("the delay of `{node}` is ignored: it has an effect only in a cluster of two nodes"),
             Self::BanOverrules {

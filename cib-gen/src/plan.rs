@@ -2,6 +2,7 @@
 
 mod action;
 pub(crate) mod ban;
+mod connection;
 mod delay;
 mod device;
 mod fencing;
@@ -119,6 +120,7 @@ pub(crate) fn work_out(
     if let Some(cluster) = cluster {
         note_base(spec, cluster, &devices, topology, &mut notes);
     }
+    notes.extend(ban::note_only_node(&membership, &devices));
     notes.extend(others::uncovered(&membership, &devices, topology));
     notes.extend(quorum::decisive_hosts(spec, &membership));
     Ok(Plan {
@@ -161,6 +163,7 @@ pub(crate) fn devices(
     let mut devices = Vec::new();
     first::add(spec, membership, ids, &mut devices)?;
     second::add(spec, membership, ids, &mut devices)?;
+    connection::check(&devices)?;
     if let Some(cluster) = membership.cluster {
         known::check_layouts(spec, &devices, cluster)?;
         action::forbid_idle(&mut devices, cluster);

@@ -1,6 +1,8 @@
-//! Whether somebody may run what was planned: a device that no node may run fences nobody.
+//! Checks that the result can fence every guest, with the verdict that cib-lint uses.
 
-use cib_model::{Attr, Cluster, ClusterNode, LocationScore, Placement, Score, Span};
+use cib_model::{
+    Attr, Cluster, ClusterNode, Companions, FenceDevice, LocationScore, Placement, Score, Span,
+};
 
 use crate::error::{Error, Input, Problem};
 use crate::membership::unlisted;
@@ -26,7 +28,53 @@ pub(crate) fn check(plan: &Plan, result: &Cluster<'_>, base: &Cluster<'_>) -> Re
             return Err(nobody(device, &placements, base));
         }
     }
-    Ok(())
+    check_guests(plan, result, base)
+}
+
+/// Refuses a result in which a guest cannot be fenced. The only node of a cluster gets a note instead: its device is
+/// ready for the second node.
+fn check_guests(plan: &Plan, result: &Cluster<'_>, base: &Cluster<'_>) -> Result<(), Error> {
+    let is_guest = |name: &str| plan.devices.iter().any(|device| device.is_for(name));
+    let mut unfenceable = result.unfenceable_nodes(&Companions::default()).into_iter();
+    let found = unfenceable.find(|fencing| is_guest(&fencing.node.name));
+    let Some(fencing) = found.filter(|_| result.members().is_some_and(|members| members.len() > 1))
+    else {
+        return Ok(());
+    };
+    let node = fencing.node.name.to_string();
+    let mut devices = fencing.steps.iter().flat_map(|step| &step.devices);
+    let failing =
+        devices.find(|device| device.is_usable() == Some(false) || device.stops_nothing());
+    let (reason, help) = match failing {
+        Some(device) if device.runs_only_on_target() => (
+            format!("no other node can use the fence device `{}`", device.name),
+            format!(
+                "remove the location constraints that keep `{}` off the other nodes",
+                device.name
+            ),
+        ),
+        Some(device) if device.is_stopped => (
+            format!("the fence device `{}` is disabled", device.name),
+            format!("remove `target-role` from `{}`", device.name),
+        ),
+        Some(device) => (
+            format!(
+                "it depends on the fence device `{}`, which cannot fence it",
+                device.name
+            ),
+            format!(
+                "correct `{}`, or remove it from the fencing levels; cib-lint shows what is wrong",
+                device.name
+            ),
+        ),
+        None => (
+            "its fence devices connect to the node itself".to_owned(),
+            "write the hypervisor of the node into the URI".to_owned(),
+        ),
+    };
+    let in_base = failing.and_then(|device| base.fence_device(device.name));
+    let span = in_base.map_or(Span::NONE, FenceDevice::span);
+    Err(Problem::Unfenceable { node, reason, help }.at(Input::Base, span))
 }
 
 /// The members that may have to run the device. None where they are not known, and where there is but one.

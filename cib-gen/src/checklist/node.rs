@@ -48,6 +48,8 @@ fn agents(hosts: &[Host<'_>]) -> Vec<Item> {
         if agent == Agent::Libvirt {
             let text = "`virsh` is installed, because `external/libvirt` runs it: package `libvirt-clients` or `libvirt-client`.";
             items.push(Item::says(text).shown_by("command -v virsh", "its path"));
+            let text = "`fence_legacy` works, because Pacemaker runs the agent with it. Pacemaker 2.1.6 and later need the package `python3-pacemaker` for this.";
+            items.push(Item::says(text).shown_by("fence_legacy --version", "a version"));
         }
     }
     items

@@ -133,6 +133,9 @@ pub(super) struct GenerateArguments {
     /// Show the changes as a diff, instead of the configuration
     #[arg(long)]
     pub(super) diff: bool,
+    /// Do not print the summary of the changes; warnings and errors are still printed
+    #[arg(long, short)]
+    pub(super) quiet: bool,
     #[command(flatten)]
     pub(super) output: OutputArguments,
     #[command(flatten)]

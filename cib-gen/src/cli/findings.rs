@@ -28,6 +28,8 @@ const BESIDE: [&str; 4] = [
 #[derive(Debug)]
 pub(super) struct Said {
     pub(super) is_grave: bool,
+    /// Whether it is an error in a planned device, which cib-gen does not write.
+    pub(super) is_refusal: bool,
     pub(super) message: String,
     /// `file:line:column`, where it is in a file of the user's.
     pub(super) place: Option<String>,
@@ -43,16 +45,20 @@ pub(super) fn of_concern(generated: &Generated, corosync: Option<&SourceFile>) -
     let linter = linter(Some(generated.plan.version));
     let report = linter.lint_cluster(&sources);
     let devices = &generated.plan.devices;
+    let is_ours =
+        |finding: &ReportedFinding| devices.iter().any(|device| is_about(finding, device));
     let concerned = |finding: &&ReportedFinding| {
-        let is_ours = devices.iter().any(|device| is_about(finding, device));
         let is_quorum = finding.rule.area == Area::Quorum;
         let is_grave = finding.severity > Severity::Info;
         let is_beside = BESIDE.contains(&finding.rule.id);
-        is_grave && (is_ours || is_quorum || is_beside) || NODES.contains(&finding.rule.id)
+        is_grave && (is_ours(finding) || is_quorum || is_beside) || NODES.contains(&finding.rule.id)
     };
     let said = report.files.iter().enumerate().flat_map(|(at, file)| {
         let findings = file.findings.iter().filter(concerned);
-        findings.map(move |finding| said(finding, (at > 0).then_some(file)))
+        findings.map(move |finding| Said {
+            is_refusal: finding.severity == Severity::Error && is_ours(finding),
+            ..said(finding, (at > 0).then_some(file))
+        })
     });
     said.collect()
 }
@@ -76,6 +82,7 @@ fn said(finding: &ReportedFinding, file: Option<&FileReport>) -> Said {
     let start = finding.primary.start;
     Said {
         is_grave: finding.severity > Severity::Info,
+        is_refusal: false,
         message: format!("{} ({})", finding.message, finding.rule.id),
         place: file.map(|file| format!("{}:{}:{}", file.name, start.line, start.column)),
         help: finding.help.clone(),

@@ -7,8 +7,8 @@ use cib_model::SourceFile;
 use clap::ColorChoice;
 
 use super::arguments::GenerateArguments;
-use super::findings;
 use super::message::{Failure, Messages, colored, secrets};
+use super::{findings, summary};
 use crate::{Generated, generate};
 
 /// The configuration, or what changes in it. What else there is to say goes to stderr.
@@ -27,21 +27,37 @@ pub(super) fn run(
     let generated = generate(&spec, &surroundings)
         .map_err(|error| Failure::located(error, file.as_ref(), &surroundings))?;
     let secrets = secrets(file.as_ref(), &surroundings);
+    let findings = findings::of_concern(&generated, surroundings.corosync);
+    if let Some(error) = findings.iter().find(|finding| finding.is_refusal) {
+        return Err(Failure::Refused {
+            message: format!("the result would have an error: {}", error.message),
+            help: error.help.clone(),
+            place: error.place.clone(),
+            reason: None,
+        });
+    }
     for note in &generated.plan.notes {
         messages.note(note, &secrets);
     }
-    for finding in findings::of_concern(&generated, surroundings.corosync) {
-        messages.finding(&finding);
+    for finding in &findings {
+        messages.finding(finding);
     }
-    if !arguments.diff {
+    let output = if arguments.diff {
+        let color = colored(color, io::stdout().is_terminal());
+        diff_of(surroundings.base, &generated, color).into_bytes()
+    } else {
         let text = arguments
             .output
             .text(&generated, surroundings.base, messages);
         let text = text.map_err(|error| Failure::located(error, file.as_ref(), &surroundings))?;
-        return arguments.output.deliver(text, surroundings.base);
+        arguments.output.deliver(text, surroundings.base)?
+    };
+    if !arguments.quiet {
+        for (heading, text) in summary::lines(&generated, &surroundings) {
+            messages.summary(heading, text, &secrets);
+        }
     }
-    let color = colored(color, io::stdout().is_terminal());
-    Ok(diff_of(surroundings.base, &generated, color).into_bytes())
+    Ok(output)
 }
 
 /// Without a base all is new.

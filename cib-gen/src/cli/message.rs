@@ -174,6 +174,12 @@ impl Messages {
         say(&self.remark(note.is_warning(), &message));
     }
 
+    /// A line of the summary, without the secrets in the input files.
+    pub(super) fn summary(&mut self, heading: &str, mut text: String, secrets: &Secrets<'_>) {
+        secrets.hide_in_message(&mut text);
+        say(&self.headed("32", heading, &text));
+    }
+
     pub(super) fn finding(&mut self, said: &Said) {
         let mut text = self.remark(said.is_grave, &said.message);
         self.place_and_help(&mut text, said.place.as_deref(), said.help.as_deref());

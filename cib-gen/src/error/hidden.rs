@@ -19,6 +19,11 @@ impl Error {
                 hide(value);
                 secrets.hide_in_message(words);
             }
+            Problem::Unfenceable { node, reason, help } => {
+                hide(node);
+                secrets.hide_in_message(reason);
+                secrets.hide_in_message(help);
+            }
             Problem::Xml(words) | Problem::Corosync(words) => secrets.hide_in_message(words),
             Problem::Version { value, .. }
             | Problem::OptionOverridden { value, .. }

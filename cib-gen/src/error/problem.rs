@@ -142,6 +142,28 @@ pub enum Problem {
         /// What to do.
         help: String,
     },
+    /// A connection parameter with which a device is certain to fail.
+    #[error("the `{parameter}` of the fence device `{device}` {reason}")]
+    Connection {
+        /// The device.
+        device: String,
+        /// The parameter.
+        parameter: String,
+        /// What is wrong with it.
+        reason: String,
+        /// What to do.
+        help: String,
+    },
+    /// A guest that could not be fenced in the result, because of what the base has.
+    #[error("the node `{node}` could not be fenced: {reason}")]
+    Unfenceable {
+        /// The guest.
+        node: String,
+        /// What prevents it.
+        reason: String,
+        /// What to do.
+        help: String,
+    },
     /// A parameter without which the agent cannot work.
     #[error("the fence agent `{agent}` requires {}", either(names))]
     ParameterMissing {

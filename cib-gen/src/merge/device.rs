@@ -129,6 +129,18 @@ impl<'c> Merge<'_, 'c> {
         }
     }
 
+    /// Removes cib-gen's own ban from a device that had one target and now has several. With two nodes, the ban would
+    /// leave the new target without fencing.
+    pub(super) fn lift_bans(&mut self, device: &Device) {
+        if !device.bans.is_empty() {
+            return;
+        }
+        let locations = self.base.cluster.cib.locations();
+        for ban in locations.filter(|location| ban::is_own_of(location, &device.id)) {
+            self.edits.remove(ban.place);
+        }
+    }
+
     /// Sees to it that the device is banned from a node that it fences.
     pub(super) fn ban(&mut self, device: &Device, node: &str) {
         let cluster = &self.base.cluster;

@@ -29,6 +29,7 @@ impl<'b, 'c> Merge<'b, 'c> {
     pub(super) fn device(&mut self, device: &Device) {
         if device.exists {
             self.update(device);
+            self.lift_bans(device);
         } else {
             let primitive = elements::primitive(device, &mut self.ids);
             self.sections.resources.push(primitive.to_xml("primitive"));

@@ -3,7 +3,7 @@
 use cib_model::{Attr, Cluster, Location, LocationScore, Placement, Score};
 
 use super::device::Device;
-use crate::membership::node_of;
+use crate::membership::{Membership, node_of};
 use crate::names;
 use crate::note::Note;
 
@@ -27,6 +27,12 @@ pub(crate) fn is_own_of(location: &Location<'_>, device: &str) -> bool {
         && location.role.is_none()
         && location.rules.is_empty()
         && location.lifetime.is_none()
+}
+
+/// Returns a note if the cluster has a single node, and a device is banned from it.
+pub(super) fn note_only_node(membership: &Membership<'_, '_>, devices: &[Device]) -> Option<Note> {
+    let node = devices.iter().flat_map(|device| &device.bans).next()?;
+    (membership.count() == Some(1)).then(|| Note::OnlyNode { node: node.clone() })
 }
 
 /// Names the constraints of users that want a device where it will be banned from now on.

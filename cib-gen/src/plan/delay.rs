@@ -181,9 +181,8 @@ impl Race<'_, '_> {
         Some((target.node.clone(), delay.clone()))
     }
 
-    /// A device of somebody else that waits before it fences a member: then that decides who survives. Not one that
-    /// is asked only when ours has failed: until then they would race. Nor one of cib-gen's own that nobody asks for
-    /// any more.
+    /// Returns a device that cib-gen did not create and whose delay decides a split. It counts only if Pacemaker is
+    /// certain to use it first: without levels, it can choose a planned device instead.
     fn other_with_delay<'d, 'c>(
         &self,
         cluster: &'d Cluster<'c>,
@@ -200,8 +199,7 @@ impl Race<'_, '_> {
             members.iter().any(|member| {
                 let delay = cluster.fencing_delay(device, member);
                 device.can_fence(member) != Some(false)
-                    && self.topology.tries(device.id(), member)
-                    && !self.topology.is_behind(device.id(), devices, member)
+                    && self.topology.is_first(device.id(), devices, member)
                     && delay.is_some_and(|(_, most)| most > Duration::ZERO)
             })
         })

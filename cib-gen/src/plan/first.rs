@@ -70,7 +70,7 @@ impl Wanted<'_> {
             [guest, ..] if per_guest => &guest.monitor,
             _ => &self.hypervisor.monitor,
         };
-        let own = targets.iter().filter(|_| per_guest);
+        let own = targets.iter().filter(|_| per_guest || targets.len() == 1);
         Ok(Device {
             exists: known.is_some(),
             foreign,

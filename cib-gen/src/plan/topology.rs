@@ -261,17 +261,20 @@ impl Topology<'_, '_> {
         levels.is_empty() || levels.iter().any(|(_, names)| names.contains(&device))
     }
 
-    /// Whether the fencer comes to the device only after a level with one of these has failed.
-    pub(super) fn is_behind(&self, device: &str, first: &[Device], node: &str) -> bool {
+    /// Whether the fencer uses the device against the node before any of the planned devices, or together with them.
+    pub(super) fn is_first(&self, device: &str, planned: &[Device], node: &str) -> bool {
         let levels = self.of(node).unwrap_or_default();
+        if levels.is_empty() {
+            return !planned.iter().any(|device| device.is_for(node));
+        }
         let lowest = |is_meant: &dyn Fn(&str) -> bool| {
             let own = levels.iter();
             let own = own.filter(|(_, names)| names.iter().any(|name| is_meant(name)));
             own.map(|(index, _)| *index).min()
         };
-        let first = lowest(&|name| first.iter().any(|planned| planned.id == name));
+        let planned = lowest(&|name| planned.iter().any(|device| device.id == name));
         let own = lowest(&|name| name == device);
-        first.zip(own).is_some_and(|(first, own)| first < own)
+        own.is_some_and(|own| planned.is_none_or(|planned| own <= planned))
     }
 
     /// What will be tried against the node, by the number of the level: a planned one takes the place of what the base

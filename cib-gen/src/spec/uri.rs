@@ -1,7 +1,6 @@
 //! Which URIs lead to a hypervisor on another machine, safely.
 
-use std::net::IpAddr;
-
+use cib_model::connection::{Defect, DefectKind, uri_defects};
 use cib_model::{LibvirtUri, UriParameter, facts};
 
 use super::direct;
@@ -33,10 +32,10 @@ pub(super) fn check(
         help,
     };
     let uri = LibvirtUri::parse(text).map_err(|error| {
-        refuse(
-            error.to_string(),
-            "write it as in `lxc+ssh://root@192.168.122.1/` or `qemu+ssh://root@192.168.122.1/system`".to_owned(),
-        )
+        let help = error.kind.help().unwrap_or(
+            "write it as in `lxc+ssh://root@192.168.122.1/` or `qemu+ssh://root@192.168.122.1/system`",
+        );
+        refuse(error.to_string(), help.to_owned())
     })?;
     let mut notes = Vec::new();
     let refused = |(reason, help)| refuse(reason, help);
@@ -58,6 +57,10 @@ pub(super) fn check(
     }
     if agent == Agent::Virsh {
         notes.extend(check_ssh(&uri).map_err(refused)?);
+    }
+    // Other agents take only some parts of the URI. `plan::connection` checks those.
+    if let Some(defect) = fatal_defect(&uri).filter(|_| agent.talks_to_libvirt()) {
+        return Err(refuse(defect.problem, defect.help));
     }
     let transport = uri.transport().filter(|_| agent.talks_to_libvirt());
     if transport.is_some_and(|transport| !transport.encrypted) {
@@ -194,11 +197,15 @@ fn check_host(uri: &LibvirtUri<'_>, agent: Agent) -> Result<(), Refusal> {
     if !is_host(host.text) {
         return refuse("has a host that is neither a name nor an address");
     }
-    let address = host.text.parse::<IpAddr>();
-    if address.is_ok_and(|address| address.is_multicast()) {
-        return refuse("has an address that does not belong to a single machine");
+    match fatal_defect(uri) {
+        Some(defect) if defect.kind == DefectKind::Host => refuse(&defect.problem),
+        _ => Ok(()),
     }
-    Ok(())
+}
+
+/// Returns the first defect for which cib-lint would report an error.
+fn fatal_defect(uri: &LibvirtUri<'_>) -> Option<Defect> {
+    uri_defects(uri).into_iter().find(|defect| defect.is_fatal)
 }
 
 /// The drivers of which cib-gen 0.1.0 took a URI without a transport: specifications may have one.

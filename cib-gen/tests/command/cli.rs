@@ -169,12 +169,12 @@ fn a_spec_is_read_from_a_file_or_from_stdin() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("cluster.toml");
     std::fs::write(&path, spec).unwrap();
-    let from_file = cib_gen(&[path.to_str().unwrap()], "");
+    let from_file = cib_gen(&["--quiet", path.to_str().unwrap()], "");
     assert_eq!((from_file.code, &*from_file.stderr), (0, ""));
     for part in ["lxc+ssh://h1/", "qemu+ssh://h2/system", "value=\"b:vm-b\""] {
         assert!(from_file.stdout.contains(part), "{from_file:?}");
     }
-    assert_eq!(cib_gen(&["-"], spec), from_file);
+    assert_eq!(cib_gen(&["--quiet", "-"], spec), from_file);
 }
 
 #[test]
@@ -279,7 +279,7 @@ fn a_specification_comes_out_of_a_configuration() {
 
 #[test]
 fn what_changes_the_cluster_is_said_on_stderr() {
-    let args = ["--base", "-", "--uri", URI, "a", "b"];
+    let args = ["--quiet", "--base", "-", "--uri", URI, "a", "b"];
     let ran = cib_gen(&args, BASE);
     assert_eq!(ran.code, 0);
     let expected = "note: fencing is now enabled: `stonith-enabled` was `false` in `x`\n\
@@ -343,7 +343,7 @@ fn colour_is_for_terminals_and_on_request() {
 #[test]
 fn a_reader_that_stops_is_no_error() {
     let mut child = Command::new(CIB_GEN)
-        .args(["--uri", URI])
+        .args(["--quiet", "--uri", URI])
         .args((0..2000).map(|number| format!("node{number}")))
         .stdin(Stdio::null())
         .stdout(Stdio::piped())

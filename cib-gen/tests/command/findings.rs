@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use crate::common::{URI, cib_gen};
+use crate::common::{URI, cib_gen, refused};
 use cib_gen::{Encryption, Spec, Surroundings, generate};
 use cib_lint::{Config, Linter, Severity};
 use cib_model::SourceFile;
@@ -47,18 +47,31 @@ fn said(base: &str, rule: &str) {
 }
 
 #[test]
-fn what_a_user_added_to_a_device_and_is_wrong_is_told_also_when_nothing_changes() {
+fn refuses_device_with_error() {
     let reboot = pair("reset_method", "reboot");
-    said(&base("", &reboot, "", "", ""), "reset-method-reboot");
-    let off = r#"enabled="false""#;
-    said(&base("", "", off, "", ""), "fence-device-without-monitor");
+    refused(
+        &merge(&base("", &reboot, "", "", "")),
+        &["(reset-method-reboot)", "help: remove `reset_method`"],
+    );
     let role = pair("target-role", "Stopped");
     let stopped =
         format!(r#"<rsc_defaults><meta_attributes id="d">{role}</meta_attributes></rsc_defaults>"#);
-    said(&base("", "", "", "", &stopped), "fence-device-stopped");
+    refused(
+        &merge(&base("", "", "", "", &stopped)),
+        &["`a` could not be fenced", "is disabled"],
+    );
     let own = format!(r#"<meta_attributes id="d">{role}</meta_attributes></primitive>"#);
     let stopped = base("", "", "", "", "").replace("</primitive>", &own);
-    said(&stopped, "fence-device-stopped");
+    refused(
+        &merge(&stopped),
+        &["`b` could not be fenced", "`fence-b` is disabled"],
+    );
+}
+
+#[test]
+fn what_a_user_added_to_a_device_and_is_wrong_is_told_also_when_nothing_changes() {
+    let off = r#"enabled="false""#;
+    said(&base("", "", off, "", ""), "fence-device-without-monitor");
     let clean = merge(&merge(&base("", "", "", "", "")).stdout);
     assert!(!clean.stderr.contains("warning"), "{clean:?}");
 }
@@ -76,7 +89,17 @@ fn what_is_wrong_with_quorum_is_told_with_its_place() {
         std::fs::write(&path, base).unwrap();
         let path = path.to_str().unwrap();
         let ran = cib_gen(
-            &["--corosync", "-", "--base", path, "--uri", URI, "a", "b"],
+            &[
+                "-q",
+                "--corosync",
+                "-",
+                "--base",
+                path,
+                "--uri",
+                URI,
+                "a",
+                "b",
+            ],
             corosync,
         );
         assert_eq!(ran.code, 0, "{ran:?}");

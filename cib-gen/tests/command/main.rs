@@ -17,3 +17,4 @@ mod output;
 mod probe;
 mod secrets;
 mod sources;
+mod summary;

@@ -77,7 +77,15 @@ fn domains_of_each_driver_are_guests() {
             ("web.xml", &domain(kind, "web")),
             ("db.xml", &other(kind, "db")),
         ]);
-        let args = ["--uri", uri, "db1:db", "--domains", "web.xml", "db.xml"];
+        let args = [
+            "-q",
+            "--uri",
+            uri,
+            "db1:db",
+            "--domains",
+            "web.xml",
+            "db.xml",
+        ];
         let ran = run(files.path(), &args);
         assert_eq!(values(&ran, "hostlist"), ["web", "db1:db"], "{kind}");
         assert_eq!(values(&ran, "hypervisor_uri"), [uri, uri]);
@@ -283,7 +291,7 @@ fn several_hypervisors_are_asked_and_guests_are_in_the_order_of_their_names() {
     assert_eq!(values(&ran, "hypervisor_uri"), [URI, URI, QEMU]);
     let warning = "warning: ignored transient domains, because they cannot be started again after a stop: `web3`";
     assert!(ran.stderr.starts_with(warning), "{ran:?}");
-    let matching = [&both[..], &["--match", "web[12]", "--uuid"]].concat();
+    let matching = [&both[..], &["--match", "web[12]", "--uuid", "-q"]].concat();
     let ran = run(folder.path(), &matching);
     let ids = [
         "web1:22222222-2222-2222-2222-222222222222",

@@ -12,3 +12,4 @@ mod prune;
 mod recover;
 mod secrets;
 mod switched;
+mod verdict;

@@ -118,14 +118,28 @@ fn the_delay_moves_to_whoever_is_named_first() {
 }
 
 #[test]
-fn a_delay_of_somebody_else_is_respected() {
-    let theirs = r#"<primitive id="ipmi" class="stonith" type="fence_ipmilan"><instance_attributes id="i"><nvpair id="i1" name="pcmk_host_list" value="a b"/><nvpair id="i2" name="pcmk_delay_max" value="5s"/></instance_attributes></primitive>"#;
-    let generated = merged(&cib([ON, "", theirs, ""]), &["a", "b"]);
+fn another_delay_counts_only_in_the_first_level() {
+    let theirs = r#"<primitive id="ipmi" class="stonith" type="fence_ipmilan"><instance_attributes id="i"><nvpair id="i0" name="ip" value="bmc"/><nvpair id="i1" name="pcmk_host_list" value="a b"/><nvpair id="i2" name="pcmk_delay_max" value="5s"/></instance_attributes></primitive>"#;
+    let base = cib([ON, &nodes(&["a", "b"]), theirs, ""]);
+    let without_levels = merged(&base, &["a", "b"]);
     assert_eq!(
-        generated.plan.notes,
-        [Note::DelayElsewhere {
+        without_levels.plan.devices[0].parameter("pcmk_delay_base"),
+        Some("10s")
+    );
+
+    let levels = ["a", "b"].map(|node| {
+        format!(r#"<fencing-level id="{node}1" target="{node}" index="1" devices="ipmi"/><fencing-level id="{node}2" target="{node}" index="2" devices="fence-{node}"/>"#)
+    });
+    let topology = format!(
+        "<fencing-topology>{}</fencing-topology></configuration>",
+        levels.concat()
+    );
+    let generated = merged(&base.replace("</configuration>", &topology), &["a", "b"]);
+    assert_eq!(
+        generated.plan.notes.last(),
+        Some(&Note::DelayElsewhere {
             device: "ipmi".to_owned()
-        }]
+        })
     );
     assert!(
         generated

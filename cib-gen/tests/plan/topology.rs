@@ -213,7 +213,11 @@ fn a_level_of_others_that_has_our_device_is_ours_enough() {
 #[test]
 fn levels_for_many_are_not_put_out_of_force() {
     let pattern = level("many", r#"target-pattern="[ab]""#, 1, "x");
-    let base = with_levels(&["a", "b"], "", &pattern);
+    let base = with_levels(
+        &["a", "b"],
+        r#"<primitive id="x" class="stonith" type="external/sbd"/>"#,
+        &pattern,
+    );
     let (problem, place) = refused(ONE_EACH, Some(&base));
     let many = Problem::LevelForMany {
         level: "many".to_owned(),

@@ -8,6 +8,8 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
     let help = match problem {
         Problem::Uri { help, .. }
         | Problem::Parameter { help, .. }
+        | Problem::Connection { help, .. }
+        | Problem::Unfenceable { help, .. }
         | Problem::SecondLevelAgent { help, .. } => return Some(help.clone()),
         Problem::Inventory(problem) => return Some(problem.help()),
         Problem::SameDaemon { agent, .. } => return Some(same_daemon(*agent)),

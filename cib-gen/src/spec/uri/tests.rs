@@ -40,7 +40,7 @@ fn what_leads_nowhere_or_home_is_refused() {
     assert!(reason("lxc+ssh://-oProxyCommand=x/").contains("neither a name nor an address"));
     assert!(reason("lxc+ssh://h$(id)/").contains("neither a name nor an address"));
     assert!(reason("lxc+ssh://0.0.0.0/").contains("is local"));
-    assert!(reason("lxc+ssh://[ff02::1]/").contains("not belong to a single machine"));
+    assert!(reason("lxc+ssh://[ff02::1]/").contains("multicast or broadcast"));
     assert!(reason("xen://h/").contains("`xen+ssh` or `xen+tls`"));
     assert!(reason("lxc+ext://h/?command=x").contains("cannot tell"));
 }

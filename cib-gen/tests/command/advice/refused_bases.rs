@@ -3,6 +3,9 @@
 use crate::advice::errors::{Tried, hypervisor};
 use crate::bases::{MONITOR, ON, TWO_HOSTS, URI, ban, cib, device, nodes, option};
 
+const ALL_STOPPED: &str = r#"<rsc_defaults><meta_attributes id="d"><nvpair id="r" name="target-role" value="Stopped"/></meta_attributes></rsc_defaults></configuration>"#;
+const TIME_WITH_UNIT: &str = "agent = 'fence_xvm'\n[[hypervisor]]\nuri = 'qemu+ssh://h/system'\nguests = ['a']\nparameters = { timeout = '30s' }\n";
+
 pub(crate) fn all() -> Vec<Tried> {
     let mut all = unreadable();
     all.extend(against());
@@ -76,6 +79,11 @@ fn against() -> Vec<Tried> {
             ]),
         ),
         (&one, cib([ON, &names, &shared, ""])),
+        (
+            &one,
+            cib([ON, &names, "", ""]).replace("</configuration>", ALL_STOPPED),
+        ),
+        (TIME_WITH_UNIT, cib([ON, &names, "", ""])),
         (
             &one,
             cib([

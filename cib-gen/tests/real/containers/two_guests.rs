@@ -3,7 +3,9 @@
 use cib_tests::cluster::{Containers, Site};
 
 use super::page::Section;
-use super::user::{bring_in, crash, life, screen, started, unchanged, wait_for, wait_for_all};
+use super::user::{
+    bring_in, crash, life, lints_clean, screen, started, unchanged, wait_for, wait_for_all,
+};
 
 const NODES: [&str; 2] = ["mon-conteneur", "mon-conteneur-2"];
 
@@ -43,6 +45,7 @@ fn each_of_two_containers_is_fenced_by_the_device_of_its_own() {
     ];
     assert_eq!(started(&cluster, NODES[0]), opposite);
     page.shows(1, &screen(&cluster, NODES[0]));
+    lints_clean(&cluster, NODES[0]);
     crash(&cluster, NODES[1], NODES[0], 2);
     crash(&cluster, NODES[0], NODES[1], 2);
     for _ in 0..SPLITS {

@@ -1,9 +1,11 @@
 //! What the user of a cluster does, and sees.
 
 use std::fmt::Write as _;
+use std::path::Path;
 use std::time::Duration;
 
 use cib_tests::cluster::Containers;
+use cib_tests::not_checked::announce;
 use cib_tests::run::Ran;
 
 const CIB_GEN: &str = env!("CARGO_BIN_EXE_cib-gen");
@@ -38,6 +40,26 @@ pub(crate) fn unchanged(cluster: &Containers, node: &str, spec: &str) {
     let ran = shell(cluster, node, &diff, spec);
     assert_eq!((ran.code, &*ran.stdout), (0, ""), "{ran:?}");
     assert!(ran.stderr.contains("nothing to change"), "{ran:?}");
+}
+
+/// Asserts that `cib-lint --live` and its fencing report pass. The test hypervisor is reached over plain TCP.
+pub(crate) fn lints_clean(cluster: &Containers, node: &str) {
+    let cib_lint = Path::new(CIB_GEN).with_file_name("cib-lint");
+    if !cib_lint.exists() {
+        return announce("cib-lint on the live cluster", "`cargo build -p cib-lint`");
+    }
+    for arguments in [
+        "--live --ignore hypervisor-uri-unencrypted",
+        "fencing --live",
+    ] {
+        let ran = shell(
+            cluster,
+            node,
+            &format!("{} {arguments}", cib_lint.display()),
+            "",
+        );
+        assert_eq!(ran.code, 0, "{ran:?}");
+    }
 }
 
 /// The devices that are started, each with the node that it is started on.

@@ -1,0 +1,151 @@
+//! The summary on stderr: what cib-gen added, which node survives a split, and what can still go wrong.
+
+use cib_lint::fencing::{Coverage, FencingReport, Outcome, Split};
+use cib_model::{Cluster, Companions, SourceFile, Version, apply_edits, parse};
+
+use crate::plan::ban::is_banned;
+use crate::{Agent, Device, Generated, Plan, Surroundings};
+
+/// The most names in one line.
+const MAX_NAMES: usize = 4;
+
+/// The first release whose `fence_legacy`, which runs the agents of cluster-glue, imports a Python module of Pacemaker.
+const NEEDS_PYTHON_MODULE: Version = Version::new(2, 1, 6);
+
+/// A line of the summary: its heading and its text.
+pub(super) type Line = (&'static str, String);
+
+/// Returns the summary. It is empty if nothing changes, because a note already reports that.
+pub(super) fn lines(generated: &Generated, surroundings: &Surroundings<'_>) -> Vec<Line> {
+    let plan = &generated.plan;
+    if surroundings.base.is_some() && generated.edits.is_empty() {
+        return Vec::new();
+    }
+    let mut lines = vec![("changes", changes(plan, surroundings.base))];
+    if let Some(report) = report(generated, surroundings.corosync) {
+        lines.push(("fencing", report.summary()));
+        lines.extend(
+            report
+                .split
+                .as_ref()
+                .and_then(survivor)
+                .map(|text| ("split", text)),
+        );
+        lines.extend(shared_host(&report).map(|text| ("risk", text)));
+    }
+    lines.push(("next", next_step(plan)));
+    if surroundings.base.is_none() {
+        let hint = "this is a new configuration, which a running cluster rejects: use `--live` to add the fencing to one";
+        lines.push(("note", hint.to_owned()));
+    }
+    lines
+}
+
+fn changes(plan: &Plan, base: Option<&SourceFile>) -> String {
+    let parsed = base.and_then(|base| parse(base).ok());
+    let base = parsed
+        .as_ref()
+        .map(|parsed| Cluster::new(parsed, Some(plan.version)));
+    let new_bans = |device: &Device| {
+        let is_new = |node: &&String| {
+            base.as_ref()
+                .is_none_or(|base| !is_banned(base, device, node))
+        };
+        device.bans.iter().filter(is_new).count()
+    };
+    let (kept, added): (Vec<_>, Vec<_>) = plan.devices.iter().partition(|device| device.exists);
+    let bans = count(plan.devices.iter().map(new_bans).sum(), "ban");
+    let mut parts = vec![format!("adds {} and {bans}", devices(&added))];
+    if !kept.is_empty() {
+        parts.push(format!("keeps or updates {}", devices(&kept)));
+    }
+    let options = plan.options.iter();
+    parts.extend(options.map(|option| format!("sets `{}={}`", option.name, option.value)));
+    parts.join(", ")
+}
+
+/// For example: 2 fence devices (`fence-a`, `fence-b`).
+fn devices(devices: &[&Device]) -> String {
+    let counted = count(devices.len(), "fence device");
+    if devices.is_empty() || devices.len() > MAX_NAMES {
+        return counted;
+    }
+    let ids: Vec<_> = devices.iter().map(|device| device.id.as_str()).collect();
+    format!("{counted} (`{}`)", ids.join("`, `"))
+}
+
+fn count(number: usize, noun: &str) -> String {
+    let plural = if number == 1 { "" } else { "s" };
+    format!("{number} {noun}{plural}")
+}
+
+/// Returns what `cib-lint fencing` shows for the result once its nodes have joined.
+fn report(generated: &Generated, corosync: Option<&SourceFile>) -> Option<FencingReport> {
+    let source = SourceFile::new("the result", with_nodes(generated)?);
+    let parsed = parse(&source).ok()?;
+    let cluster = Cluster::new(&parsed, Some(generated.plan.version));
+    let companions = Companions::read(corosync.map_or(&[], std::slice::from_ref));
+    FencingReport::to_be_shown(&cluster, &companions)
+}
+
+/// Returns the result with the guests as its nodes, if it lists none.
+fn with_nodes(generated: &Generated) -> Option<String> {
+    let source = SourceFile::new("the result", generated.document.as_str());
+    let parsed = parse(&source).ok()?;
+    let cluster = Cluster::new(&parsed, None);
+    let mut edits = cluster.edits();
+    if cluster.nodes().is_none() {
+        let section = parsed.cib.configuration.as_ref()?.nodes.as_ref()?;
+        for (id, name) in generated.plan.nodes().iter().enumerate() {
+            // The specification allows only names that need no escaping.
+            edits.append(
+                section.place,
+                format!(r#"<node id="{id}" uname="{name}"/>"#),
+            );
+        }
+    }
+    Some(apply_edits(source.text(), &edits.finish()))
+}
+
+fn survivor(split: &Split) -> Option<String> {
+    let [first, second] = split.halves.each_ref().map(|half| half.nodes.join("`, `"));
+    Some(match split.outcome {
+        Outcome::FirstWins | Outcome::OnlyFirst => {
+            format!("`{first}` survives, and fences `{second}`")
+        }
+        Outcome::SecondWins | Outcome::OnlySecond => {
+            format!("`{second}` survives, and fences `{first}`")
+        }
+        Outcome::Either => "either node can survive".to_owned(),
+        Outcome::ByPriority => "the node with the more important resources survives".to_owned(),
+        Outcome::ByQuorum => "the partition that keeps quorum survives".to_owned(),
+        Outcome::Nobody => "neither half fences the other".to_owned(),
+        Outcome::Undecided => return None,
+    })
+}
+
+fn shared_host(report: &FencingReport) -> Option<String> {
+    let covered = report
+        .nodes
+        .iter()
+        .filter(|node| node.coverage == Coverage::Covered);
+    let mut weaknesses = covered.flat_map(|node| &node.weaknesses);
+    let shared = weaknesses.find(|weakness| weakness.kind == "shared-endpoint")?;
+    let host = shared.endpoint.as_ref()?.host.as_ref()?;
+    Some(format!(
+        "all fencing depends on `{host}`: if it cannot be reached, no node can be fenced"
+    ))
+}
+
+fn next_step(plan: &Plan) -> String {
+    let uses_cluster_glue = plan
+        .devices
+        .iter()
+        .any(|device| device.guest_agent() == Some(Agent::Libvirt));
+    let packages = match (uses_cluster_glue, plan.version >= NEEDS_PYTHON_MODULE) {
+        (true, true) => "install cluster-glue, virsh and python3-pacemaker on every node, and ",
+        (true, false) => "install cluster-glue and virsh on every node, and ",
+        (false, _) => "",
+    };
+    format!("{packages}test the connection with `cib-gen probe`")
+}

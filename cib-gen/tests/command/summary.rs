@@ -1,0 +1,148 @@
+//! The summary on stderr, and what cib-gen refuses because cib-lint would report an error.
+
+use crate::bases::{ON, ban, cib, device, nodes};
+use crate::common::{URI, cib_gen, refused};
+
+#[test]
+fn summarizes_a_new_configuration() {
+    let ran = cib_gen(&["--uri", URI, "--pacemaker", "2.1.5", "a", "b"], "");
+    let expected = "\
+changes: adds 2 fence devices (`fence-a`, `fence-b`) and 2 bans, sets `stonith-enabled=true`
+fencing: 2 of 2 nodes can be fenced
+split: `a` survives, and fences `b`
+risk: all fencing depends on `192.168.122.1`: if it cannot be reached, no node can be fenced
+next: install cluster-glue and virsh on every node, and test the connection with `cib-gen probe`
+note: this is a new configuration, which a running cluster rejects: use `--live` to add the fencing to one
+";
+    assert_eq!(ran.stderr, expected);
+    let quiet = cib_gen(
+        &["--uri", URI, "--pacemaker", "2.1.5", "--quiet", "a", "b"],
+        "",
+    );
+    assert_eq!((quiet.stdout, &*quiet.stderr), (ran.stdout, ""));
+}
+
+#[test]
+fn names_the_python_package_for_newer_releases() {
+    let ran = cib_gen(&["--uri", URI, "--pacemaker", "3.0.0", "a", "b"], "");
+    assert!(ran.stderr.contains("python3-pacemaker"), "{ran:?}");
+}
+
+#[test]
+fn warns_where_the_distribution_lacks_the_agent() {
+    let version = r#"<nvpair id="dc" name="dc-version" value="3.0.0+20250218.64cd85422c-160000.4.1"/><nvpair"#;
+    let base = cib([&ON.replace("<nvpair", version), &nodes(&["a", "b"]), "", ""]);
+    let ran = cib_gen(&["--base", "-", "--uri", URI, "a", "b"], &base);
+    assert!(ran.stderr.contains("SLES 16 does not ship"), "{ran:?}");
+}
+
+#[test]
+fn warns_that_a_single_node_cannot_be_fenced() {
+    let ran = cib_gen(
+        &["--base", "-", "--uri", URI, "a"],
+        &cib([ON, &nodes(&["a"]), "", ""]),
+    );
+    assert_eq!(ran.code, 0);
+    assert!(
+        ran.stderr
+            .starts_with("warning: `a` cannot be fenced until a second node joins"),
+        "{ran:?}"
+    );
+}
+
+#[test]
+fn refuses_uris_that_cannot_connect() {
+    for (uri, reason) in [
+        ("qemu+ssh://root@h/system?no_verify=true", "not a number"),
+        (
+            "qemu+ssh://root@h/system?mode=direct",
+            "only with a local socket",
+        ),
+        (
+            "qemu+ssh://root@192.168.122.256/system",
+            "invalid IPv4 address",
+        ),
+        (
+            "qemu+ssh://root@2001:db8::1/system",
+            "put the address in brackets",
+        ),
+    ] {
+        refused(&cib_gen(&["--uri", uri, "a", "b"], ""), &[reason]);
+    }
+}
+
+#[test]
+fn refuses_parameters_that_the_agent_rejects() {
+    let spec = |agent: &str, query: &str, parameters: &str| {
+        let uri = format!("qemu+ssh://root@h/system{query}");
+        format!(
+            "agent = '{agent}'\n[[hypervisor]]\nuri = '{uri}'\nguests = ['a', 'b']\nparameters = {{ {parameters} }}\n"
+        )
+    };
+    refused(
+        &cib_gen(&["-"], &spec("fence_xvm", "", "timeout = '30s'")),
+        &["`timeout`", "help: write `30`"],
+    );
+    refused(
+        &cib_gen(&["-"], &spec("fence_virsh", "?keyfile=~/key", "")),
+        &["help: write `/root/key`"],
+    );
+}
+
+#[test]
+fn warns_about_doubtful_connections() {
+    for (uri, guest, rule) in [
+        (
+            "qemu+ssh://root@h/system?key_file=/key",
+            "a",
+            "hypervisor-uri-parameter-ignored",
+        ),
+        ("qemu+ssh://root@h:16509/system", "a", "fence-port-invalid"),
+        (URI, "a:b", "fence-domain-of-another-node"),
+    ] {
+        let base = cib([ON, &nodes(&["a", "b"]), "", ""]);
+        let ran = cib_gen(&["--base", "-", "--uri", uri, guest, "b:vm"], &base);
+        assert!(ran.code == 0 && ran.stderr.contains(rule), "{ran:?}");
+    }
+}
+
+#[test]
+fn refuses_a_ban_that_leaves_a_guest_unfenceable() {
+    let shared = device("st", &[("hostlist", "a b"), ("hypervisor_uri", URI)], "");
+    let base = cib([
+        ON,
+        &nodes(&["a", "b"]),
+        &shared,
+        &ban("st", "a", "-INFINITY"),
+    ]);
+    let args = [
+        "--base",
+        "-",
+        "--adopt",
+        "--layout",
+        "hypervisor",
+        "--uri",
+        URI,
+        "a",
+        "b",
+    ];
+    refused(&cib_gen(&args, &base), &["`b` could not be fenced"]);
+}
+
+#[test]
+fn shared_device_has_a_ban_only_while_it_has_one_target() {
+    let merge = |base: &str, guests: &[&str]| {
+        let args = [
+            &["--base", "-", "--layout", "hypervisor", "--uri", URI],
+            guests,
+        ]
+        .concat();
+        let ran = cib_gen(&args, base);
+        assert_eq!(ran.code, 0, "{ran:?}");
+        ran.stdout
+    };
+    let one = merge(&cib([ON, &nodes(&["a", "b"]), "", ""]), &["a"]);
+    assert!(one.contains(r#"node="a" score="-INFINITY""#), "{one}");
+    let two = merge(&one, &["a", "b"]);
+    assert!(!two.contains("<rsc_location"), "{two}");
+}
