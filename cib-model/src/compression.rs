@@ -1,10 +1,16 @@
 //! Compressed texts: recognised by their content, and unpacked in memory.
 
+mod streams;
+
 use std::fmt;
-use std::io::{ErrorKind, Read};
+use std::io::{BufReader, ErrorKind, Read};
+
+use bzip2::bufread::BzDecoder;
+use flate2::bufread::GzDecoder;
 
 use crate::encoding::is_binary;
 use crate::limits;
+use streams::{Streams, ZstdDecoder};
 
 /// How a file is compressed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -16,6 +22,8 @@ pub enum Compression {
     Gzip,
     /// As `xz` writes it.
     Xz,
+    /// As `zstd` writes it.
+    Zstd,
 }
 
 /// Why compressed data gives no text.
@@ -48,6 +56,9 @@ impl Compression {
             Some(Self::Gzip)
         } else if bytes.starts_with(b"\xfd7zXZ\0") {
             Some(Self::Xz)
+        } else if bytes.starts_with(b"\x28\xb5\x2f\xfd") || bytes.starts_with(b"P*M\x18") {
+            // `pzstd` starts with a skippable frame.
+            Some(Self::Zstd)
         } else {
             None
         }
@@ -63,6 +74,7 @@ impl Compression {
             Self::Bzip2 => "bunzip2",
             Self::Gzip => "gunzip",
             Self::Xz => "unxz",
+            Self::Zstd => "unzstd",
         }
     }
 
@@ -104,8 +116,9 @@ impl Compression {
     #[cold]
     pub fn reader<'r>(self, packed: impl Read + 'r) -> Box<dyn Read + 'r> {
         match self {
-            Self::Bzip2 => Box::new(bzip2::read::MultiBzDecoder::new(packed)),
-            Self::Gzip => Box::new(flate2::read::MultiGzDecoder::new(packed)),
+            Self::Bzip2 => Box::new(Streams::<_, BzDecoder<_>>::new(BufReader::new(packed))),
+            Self::Gzip => Box::new(Streams::<_, GzDecoder<_>>::new(BufReader::new(packed))),
+            Self::Zstd => Box::new(Streams::<_, ZstdDecoder<_>>::new(BufReader::new(packed))),
             Self::Xz => Box::new(lzma_rust2::XzReader::new_mem_limit(
                 packed,
                 true,
@@ -146,14 +159,14 @@ impl fmt::Display for Compression {
             Self::Bzip2 => "bzip2",
             Self::Gzip => "gzip",
             Self::Xz => "xz",
+            Self::Zstd => "zstd",
         })
     }
 }
 
 /// The format of compressed data that is not read here, and the program that unpacks it.
 pub(crate) fn unread(bytes: &[u8]) -> Option<(&'static str, &'static str)> {
-    const FORMATS: [(&[u8], &str, &str); 3] = [
-        (b"\x28\xb5\x2f\xfd", "zstd", "unzstd"),
+    const FORMATS: [(&[u8], &str, &str); 2] = [
         (b"\x04\x22\x4d\x18", "lz4", "unlz4"),
         (b"LZIP", "lzip", "lzip -d"),
     ];
@@ -192,13 +205,22 @@ mod tests {
     const XZ: &[u8] = b"\xfd7zXZ\x00\x00\x04\xe6\xd6\xb4F\x02\x00!\x01\x16\x00\x00\x00t/\xe5\xa3\x01\x00\x05<cib/>\x00\x00\x00C\
         \xae\xe7\x8e\xe7\xfd\xcf\xdd\x00\x01\x1e\x06\xc1/\xa4\x1d\x1f\xb6\xf3}\x01\x00\x00\x00\x00\x04YZ";
 
+    /// `<cib/>`, as `zstd` writes it.
+    const ZSTD: &[u8] =
+        b"\x28\xb5\x2f\xfd\x04\x58\x31\x00\x00\x3c\x63\x69\x62\x2f\x3e\x46\x39\x66\x56";
+
     fn unpack(bytes: &[u8]) -> Result<Vec<u8>, UnpackError> {
         Compression::of(bytes).unwrap().unpack(bytes)
     }
 
     #[test]
     fn all_streams_of_a_file_are_one_text() {
-        for packed in [bzip2(b"<cib/>"), gzip(b"<cib/>"), XZ.to_vec()] {
+        for packed in [
+            bzip2(b"<cib/>"),
+            gzip(b"<cib/>"),
+            XZ.to_vec(),
+            ZSTD.to_vec(),
+        ] {
             assert_eq!(unpack(&packed).unwrap(), b"<cib/>");
             let twice = packed.repeat(2);
             assert_eq!(unpack(&twice).unwrap(), b"<cib/><cib/>");
@@ -207,8 +229,28 @@ mod tests {
     }
 
     #[test]
+    fn ignores_zero_padding_but_not_other_trailing_data() {
+        for packed in [bzip2(b"<cib/>"), gzip(b"<cib/>"), ZSTD.to_vec()] {
+            assert_eq!(unpack(&[&*packed, &[0; 999]].concat()).unwrap(), b"<cib/>");
+            let trailing = [&*packed, &[0; 9], b"more"].concat();
+            assert_eq!(unpack(&trailing), Err(UnpackError::Damaged));
+        }
+    }
+
+    #[test]
+    fn skips_skippable_zstd_frames() {
+        let packed = [b"P*M\x18\x02\0\0\0ab", ZSTD].concat();
+        assert_eq!(unpack(&packed).unwrap(), b"<cib/>");
+    }
+
+    #[test]
     fn what_is_truncated_or_damaged_is_refused_wherever() {
-        for packed in [bzip2(b"<cib/>"), gzip(b"<cib/>"), XZ.to_vec()] {
+        for packed in [
+            bzip2(b"<cib/>"),
+            gzip(b"<cib/>"),
+            XZ.to_vec(),
+            ZSTD.to_vec(),
+        ] {
             let kind = Compression::of(&packed).unwrap();
             for end in 10..packed.len() {
                 let damaged = Err(UnpackError::Damaged);
@@ -222,7 +264,12 @@ mod tests {
 
     #[test]
     fn a_changed_byte_gives_no_other_text() {
-        for packed in [bzip2(b"<cib/>"), gzip(b"<cib/>"), XZ.to_vec()] {
+        for packed in [
+            bzip2(b"<cib/>"),
+            gzip(b"<cib/>"),
+            XZ.to_vec(),
+            ZSTD.to_vec(),
+        ] {
             let kind = Compression::of(&packed).unwrap();
             for at in 0..packed.len() {
                 for change in [1, 0x10, 0x80, 0xff] {
