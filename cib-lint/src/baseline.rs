@@ -1,20 +1,62 @@
-//! What was found before: only what is new is to be reported.
+//! Findings that are known from an earlier report or configuration, so that only new ones are reported.
 
-use std::collections::BTreeMap;
+mod known;
+mod pairing;
+mod saved;
+mod wording;
 
-use serde::Deserialize;
+use std::collections::VecDeque;
 
-use crate::render::TOOL;
+use foldhash::HashMap;
+
+use crate::identity::Identity;
 use crate::report::{Report, ReportedFinding};
-use crate::review::Review;
+use crate::review::{Origin, Review};
+use known::Known;
 
 /// Findings that are known already, whatever has moved since.
 #[derive(Debug, Default)]
 pub struct Baseline {
-    /// The messages of the findings that each rule has made about each object.
-    known: BTreeMap<(String, String, String), Vec<String>>,
-    /// Whether another version of this program made it, whose messages may differ.
-    is_foreign: bool,
+    clusters: Vec<SavedCluster>,
+    known: HashMap<Key, VecDeque<Known>>,
+    /// Whether this program has made the findings just now, so that no message was reworded since.
+    is_fresh: bool,
+}
+
+/// A cluster of a baseline.
+#[derive(Debug, Default, serde::Deserialize)]
+struct SavedCluster {
+    #[serde(flatten)]
+    identity: Identity,
+    files: Vec<String>,
+}
+
+/// The cluster, the rule and the object of a finding.
+#[derive(Debug, PartialEq, Eq, Hash)]
+struct Key {
+    /// None for a finding about `cib-lint.toml`, which several clusters can share.
+    cluster: Option<usize>,
+    rule: String,
+    kind: String,
+    id: String,
+}
+
+impl Key {
+    fn new(cluster: Option<usize>, rule: &str, kind: &str, id: &str) -> Self {
+        let is_of_settings =
+            rule == cib_rules::reading::ALLOW_WITHOUT_EFFECT.id && kind == "setting";
+        Self {
+            cluster: cluster.filter(|_| !is_of_settings),
+            rule: rule.to_owned(),
+            kind: kind.to_owned(),
+            id: id.to_owned(),
+        }
+    }
+
+    fn of(cluster: Option<usize>, finding: &ReportedFinding) -> Self {
+        let subject = &finding.subject;
+        Self::new(cluster, finding.rule.id, subject.kind, &subject.id)
+    }
 }
 
 /// A text is not a report of this program.
@@ -28,114 +70,103 @@ pub enum BaselineError {
     TooNew(u32),
 }
 
-#[derive(Deserialize)]
-struct SavedReport {
-    schema: u32,
-    tool: SavedTool,
-    findings: Vec<SavedFinding>,
-}
-
-#[derive(Deserialize)]
-struct SavedTool {
-    version: String,
-}
-
-#[derive(Deserialize)]
-struct SavedFinding {
-    rule: String,
-    subject: SavedSubject,
-    message: String,
-}
-
-#[derive(Deserialize)]
-struct SavedSubject {
-    kind: String,
-    id: String,
-}
-
 impl Baseline {
-    /// What a saved JSON report has.
+    /// Reads a saved JSON report.
     pub fn from_json(text: &str) -> Result<Self, BaselineError> {
-        let report: SavedReport = serde_json::from_str(text)?;
-        if report.schema != 1 {
-            return Err(BaselineError::TooNew(report.schema));
-        }
-        let mut baseline = Self {
-            is_foreign: report.tool.version != TOOL.1,
-            ..Self::default()
-        };
-        for SavedFinding {
-            rule,
-            subject,
-            message,
-        } in report.findings
-        {
-            // A rule may have had another name.
-            let rule = cib_rules::find(&rule).map_or(rule, |rule| rule.id.to_owned());
-            baseline.add(rule, subject.kind, subject.id, message);
-        }
-        Ok(baseline)
+        saved::read(text)
     }
 
-    /// What is found in an earlier configuration.
+    /// Creates a baseline from the report of an earlier configuration of one cluster.
+    ///
+    /// A report does not have the offending values, so only messages are compared. Prefer [`from_review`](Self::from_review).
     pub fn from_report(report: &Report) -> Self {
-        let mut baseline = Self::default();
-        for finding in report.findings() {
-            let subject = &finding.subject;
-            baseline.add(
-                finding.rule.id.to_owned(),
-                subject.kind.to_owned(),
-                subject.id.clone(),
-                finding.message.clone(),
-            );
+        Self::from_files(report, &[])
+    }
+
+    /// Creates a baseline from the review of an earlier configuration of one or several clusters.
+    pub fn from_review(review: &Review) -> Self {
+        Self::from_files(&review.report, &review.origins)
+    }
+
+    fn from_files(report: &Report, origins: &[Origin]) -> Self {
+        let mut baseline = Self {
+            is_fresh: true,
+            ..Self::default()
+        };
+        let mut by_lead = HashMap::default();
+        for (at, file) in report.files.iter().enumerate() {
+            let origin = origins.get(at);
+            let lead = origin.map_or(0, |it| it.lead);
+            let cluster = *by_lead.entry(lead).or_insert_with(|| {
+                let identity = origins.get(lead).map(|it| it.identity.clone());
+                baseline.clusters.push(SavedCluster {
+                    identity: identity.unwrap_or_default(),
+                    files: Vec::new(),
+                });
+                baseline.clusters.len() - 1
+            });
+            baseline.clusters[cluster].files.push(file.name.clone());
+            for finding in &file.findings {
+                let known = baseline.known.entry(Key::of(Some(cluster), finding));
+                known.or_default().push_back(Known::of(finding, origin));
+            }
         }
         baseline
     }
 
-    fn add(&mut self, rule: String, kind: String, id: String, message: String) {
-        let known = self.known.entry((rule, kind, id)).or_default();
-        known.push(message);
+    /// Takes the known findings out of a review. Each known finding takes out one: a second mistake of the same kind is new.
+    ///
+    /// A finding is known if its cluster, its rule, its object and the offending value are the same.
+    pub fn apply(self, review: &mut Review) {
+        self.apply_to(review, &|_| true, &|_| None);
     }
 
-    /// Takes what is known out of a review. Each known finding takes out one: a second mistake of the same kind is new.
-    ///
-    /// A finding is the same if its message names the same things. The rest of a message may tell how many others there are,
-    /// and that changes with them.
+    /// Applies the baseline to the files of a review whose indexes are `wanted`. `alias` returns another name under which the
+    /// baseline may have a file. Returns the indexes of the files whose cluster the baseline does not have.
     #[cold]
-    pub fn apply(mut self, review: &mut Review) {
-        for file in &mut review.report.files {
-            let findings = std::mem::take(&mut file.findings);
-            for finding in findings {
-                if self.take(&finding) {
-                    review.known += 1;
-                } else {
-                    file.findings.push(finding);
-                }
+    pub(crate) fn apply_to(
+        mut self,
+        review: &mut Review,
+        wanted: &dyn Fn(usize) -> bool,
+        alias: &dyn Fn(&str) -> Option<String>,
+    ) -> Vec<usize> {
+        let clusters = pairing::pair(&self, review, wanted, alias);
+        let mut unpaired = Vec::new();
+        let files = review.report.files.iter_mut().zip(clusters).enumerate();
+        for (at, (file, cluster)) in files.filter(|(at, _)| wanted(*at)) {
+            let origin = review.origins.get(at);
+            let before = file.findings.len();
+            // Identical findings first: a similar one must not use up their entry.
+            for is_exact in [true, false] {
+                file.findings
+                    .retain(|finding| !self.take(cluster, finding, origin, is_exact));
+            }
+            review.known += before - file.findings.len();
+            if cluster.is_none() {
+                unpaired.push(at);
             }
         }
+        unpaired
     }
 
-    fn take(&mut self, finding: &ReportedFinding) -> bool {
-        let subject = &finding.subject;
-        let key = (
-            finding.rule.id.to_owned(),
-            subject.kind.to_owned(),
-            subject.id.clone(),
-        );
-        let Some(known) = self.known.get_mut(&key) else {
+    fn take(
+        &mut self,
+        cluster: Option<usize>,
+        finding: &ReportedFinding,
+        origin: Option<&Origin>,
+        is_exact: bool,
+    ) -> bool {
+        let Some(known) = self.known.get_mut(&Key::of(cluster, finding)) else {
             return false;
         };
-        let names = |message: &str| {
-            message
-                .split('`')
-                .skip(1)
-                .step_by(2)
-                .map(str::to_owned)
-                .collect::<Vec<_>>()
-        };
-        let own = names(&finding.message);
-        let same = known.iter().position(|message| names(message) == own);
-        let same = same.or_else(|| (self.is_foreign && !known.is_empty()).then_some(0));
-        same.map(|at| known.swap_remove(at)).is_some()
+        let current = Known::of(finding, origin);
+        let same = known.iter().position(|known| {
+            if is_exact {
+                known.is_identical(&current)
+            } else {
+                known.matches(&current, self.is_fresh)
+            }
+        });
+        same.and_then(|at| known.remove(at)).is_some()
     }
 }

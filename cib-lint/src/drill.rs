@@ -49,7 +49,7 @@ use serde::Serialize;
 pub use files::of_files;
 #[cfg(feature = "html")]
 pub use html::html;
-pub use json::json;
+pub use json::{json, json_with_record};
 pub use scores::{NodeScores, Scores};
 pub use table::{event_table, scores_table, table};
 pub use unknown::UnknownEvent;

@@ -32,7 +32,7 @@ pub use dot::dot;
 pub use files::of_files;
 #[cfg(feature = "cli")]
 pub(crate) use files::of_files_to_be_shown;
-pub use json::json;
+pub use json::{json, json_with_record};
 pub use mermaid::mermaid;
 #[cfg(feature = "html")]
 pub(crate) use svg::STYLE;

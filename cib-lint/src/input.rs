@@ -5,14 +5,18 @@
 pub(crate) mod archive;
 pub(crate) mod content;
 pub(crate) mod names;
+mod note;
+pub(crate) mod reports;
 
 use std::path::Path;
 
 use cib_model::{FileKind, Lookalike, Salvage, SourceError, SourceFile, Translation};
 
-use crate::Linter;
 use crate::render::plain;
+use crate::{Linter, NotChecked};
 use archive::Form;
+
+pub(crate) use note::Note;
 
 /// How many GiB of an archive are unpacked where nobody says otherwise.
 pub(crate) const UNPACK_LIMIT: u64 = 4;
@@ -25,6 +29,8 @@ pub struct Inputs {
     pub sources: Vec<SourceFile>,
     /// What could not be read, and what was chosen of an archive: a sentence each.
     pub notes: Vec<String>,
+    /// The files that were not checked. Add them to [`Review::not_checked`](crate::Review::not_checked).
+    pub not_checked: Vec<NotChecked>,
 }
 
 /// Why a file is none of those of a cluster.
@@ -36,6 +42,10 @@ pub(crate) enum Unfit {
     UnknownKind { name: String },
     #[error("{name} is not a cluster configuration: {reason}")]
     Foreign { name: String, reason: String },
+    #[error(
+        "{name} is a report, not a cluster configuration; to compare with a JSON report, use --baseline"
+    )]
+    Report { name: String },
     #[error("{name} is an archive: open it alone")]
     Archive { name: String },
 }
@@ -55,27 +65,31 @@ fn expected(reason: SourceError) -> &'static str {
 /// Reads files of one cluster, or one archive, each with its name, as the command does.
 pub fn read(files: Vec<(String, Vec<u8>)>) -> Inputs {
     let is_alone = files.len() == 1;
-    let mut inputs = Inputs::default();
+    let (mut sources, mut notes) = (Vec::new(), Vec::new());
     for (name, bytes) in files {
         match Form::of(&*bytes) {
             Some(form) if is_alone => {
-                let cluster = archive::read(form, &name, &bytes, UNPACK_LIMIT);
-                inputs.notes.extend(cluster.notes);
-                let sources = cluster.files.into_iter().map(|file| file.source);
-                inputs.sources.extend(sources);
+                let unpacked = archive::read(form, &name, &bytes, UNPACK_LIMIT);
+                notes.extend(unpacked.notes);
+                let files = unpacked.clusters.into_iter().flat_map(|it| it.files);
+                sources.extend(files.map(|file| file.source));
             }
             Some(_) => {
-                let name = plain(&name).into_owned();
-                inputs.notes.push(Unfit::Archive { name }.to_string());
+                let shown = plain(&name).into_owned();
+                notes.push(Note::unread(&name, Unfit::Archive { name: shown }));
             }
             None => match text(&name, bytes).and_then(fit) {
-                Ok(source) => inputs.sources.push(source),
-                Err(unfit) => inputs.notes.push(unfit.to_string()),
+                Ok(source) => sources.push(source),
+                Err(unfit) => notes.push(Note::unread(&name, unfit)),
             },
         }
     }
-    inputs.notes.extend(apart(&inputs.sources));
-    inputs
+    notes.extend(apart(&sources).map(Note::Choice));
+    Inputs {
+        sources,
+        not_checked: notes.iter().filter_map(Note::entry).cloned().collect(),
+        notes: notes.iter().map(Note::to_string).collect(),
+    }
 }
 
 /// What to say where files cannot be linted together.
@@ -108,10 +122,13 @@ pub(crate) fn is_ours(source: &SourceFile) -> bool {
 
 /// Gives a text back that can be one of the files of a cluster. Somebody named it, so that it should be one.
 pub(crate) fn fit(source: SourceFile) -> Result<SourceFile, Unfit> {
+    let name = plain(source.name()).into_owned();
+    if reports::is_report(&source) {
+        return Err(Unfit::Report { name });
+    }
     if is_ours(&source) || Translation::reads(&source) {
         return Ok(source);
     }
-    let name = plain(source.name()).into_owned();
     match foreign(&source) {
         Some(reason) => Err(Unfit::Foreign { name, reason }),
         None if !source.content().starts_with('<') && Salvage::of(&source).rest().is_none() => {

@@ -31,6 +31,7 @@ pub mod drill;
 #[cfg(feature = "fencing")]
 pub mod fencing;
 mod fix;
+mod identity;
 #[cfg(feature = "input")]
 pub mod input;
 #[cfg(feature = "live")]
@@ -44,6 +45,7 @@ pub mod live;
 pub mod manual;
 mod names;
 pub mod needs;
+mod not_checked;
 pub mod page;
 #[cfg(feature = "live")]
 pub mod program;
@@ -61,5 +63,6 @@ pub use choice::{Choice, UnknownChoice};
 pub use cib_rules::{Area, Rule, Safety, Severity};
 pub use fix::{Attempt, Fixed, Refusal};
 pub use linter::{Config, Linter};
+pub use not_checked::{Cause, NotChecked};
 pub use report::{Counts, FileReport, Location, Report, ReportedFinding, ReportedFix};
 pub use review::{Allowed, Review};

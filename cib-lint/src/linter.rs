@@ -1,5 +1,6 @@
 //! A source to a report.
 
+mod survey;
 mod unread;
 
 use std::sync::OnceLock;
@@ -15,8 +16,11 @@ use cib_rules::{Context, Finding, Rule, Severity, reading};
 use crate::advice;
 use crate::allow::Allow;
 use crate::choice::Choice;
+use crate::not_checked::syntax;
 use crate::report::{FileReport, Report, ReportedFinding};
+use crate::review::{Origin, Review};
 use crate::threads::{self, Processors};
+use survey::Survey;
 use unread::{flawed, foreign_document, malformed_companion, moved};
 
 /// What to look for, and for whom.
@@ -117,6 +121,14 @@ impl Linter {
         self
     }
 
+    pub(crate) fn is_brief(&self) -> bool {
+        self.is_brief
+    }
+
+    pub(crate) fn runs(&self, rule: &str) -> bool {
+        self.config.rules.iter().any(|own| own.id == rule)
+    }
+
     pub(crate) fn config(&self) -> &Config {
         &self.config
     }
@@ -135,42 +147,43 @@ impl Linter {
         self.review(sources).report
     }
 
-    /// Everything that is found, accepted or not.
-    pub(crate) fn all(&self, sources: &[SourceFile]) -> Report {
-        let mut files: Vec<_> = sources
-            .iter()
-            .map(|source| FileReport {
+    /// Returns all findings, accepted or not, and the record of what was not checked.
+    pub(crate) fn all(&self, sources: &[SourceFile]) -> Review {
+        let is_cib = |at: &usize| FileKind::is_read_as_cib(&sources[*at]);
+        let (cibs, others): (Vec<_>, Vec<_>) = (0..sources.len()).partition(is_cib);
+        let lead = match cibs[..] {
+            [cib] => cib,
+            _ => others.first().copied().unwrap_or_default(),
+        };
+        let mut review = Review::default();
+        review.report.rules.clone_from(&self.config.rules);
+        for source in sources {
+            review.origins.push(Origin::new(lead));
+            review.report.files.push(FileReport {
                 name: source.name().to_owned(),
                 findings: Vec::new(),
-            })
-            .collect();
+            });
+        }
         let companions = Companions::read(sources);
-        let cibs = sources
-            .iter()
-            .enumerate()
-            .filter(|(_, source)| FileKind::is_read_as_cib(source));
-        let cibs: Vec<_> = cibs.map(|(at, _)| at).collect();
         let secrets = Secrets::of(sources);
-        match cibs[..] {
-            [cib] => self.judge(sources, Some(cib), &companions, &secrets, &mut files),
-            ref cibs => {
-                for cib in cibs {
-                    let alone = Companions::default();
-                    self.judge(sources, Some(*cib), &alone, &secrets, &mut files);
-                }
-                if cibs.len() < sources.len() {
-                    self.judge(sources, None, &companions, &secrets, &mut files);
-                }
+        if let [cib] = cibs[..] {
+            self.judge(sources, Some(cib), &companions, &secrets, &mut review);
+        } else {
+            for cib in cibs {
+                let alone = Companions::default();
+                self.judge(sources, Some(cib), &alone, &secrets, &mut review);
+            }
+            if !others.is_empty() {
+                self.judge(sources, None, &companions, &secrets, &mut review);
             }
         }
-        for file in &mut files {
+        let unread = syntax::of_companions(sources, &companions, &secrets);
+        review.not_checked.extend(unread);
+        for file in &mut review.report.files {
             let findings = &mut file.findings;
             findings.sort_by_cached_key(|finding| (finding.primary.span, finding.rule.id));
         }
-        Report {
-            files,
-            rules: self.config.rules.clone(),
-        }
+        review
     }
 
     /// Adds what is wrong with one cluster to the reports of its files.
@@ -180,11 +193,21 @@ impl Linter {
         cib: Option<usize>,
         companions: &Companions<'_>,
         secrets: &Secrets<'_>,
-        files: &mut [FileReport],
+        review: &mut Review,
     ) {
         let nothing = nothing_known();
         let source = cib.and_then(|at| sources.get(at)).unwrap_or(&nothing);
-        let found = self.findings(source, companions);
+        let mut survey = Survey::default();
+        let found = self.findings(source, companions, &mut survey);
+        review.not_checked.extend(survey.entries(source, secrets));
+        if let Some(cib) = cib
+            && let Some(origin) = review.origins.get_mut(cib)
+        {
+            origin.lead = cib;
+            origin.identity = survey.identity.redacted(secrets);
+            origin.language = survey.language;
+        }
+        let files = &mut review.report.files;
         let at = |file| match file {
             FileId::Cib => cib,
             FileId::Companion(at) => Some(at),
@@ -205,9 +228,14 @@ impl Linter {
     }
 
     /// Everything that is wrong with a source and the files beside it, in any number of lists.
-    fn findings(&self, source: &SourceFile, companions: &Companions<'_>) -> Vec<Found> {
+    fn findings(
+        &self,
+        source: &SourceFile,
+        companions: &Companions<'_>,
+        survey: &mut Survey,
+    ) -> Vec<Found> {
         if let Some(translation) = Translation::of(source) {
-            return vec![self.translated(&translation, companions)];
+            return vec![self.translated(&translation, companions, survey)];
         }
         // Nearly every configuration has findings: each needs its line, and none may quote a secret.
         let prepare_findings = || {
@@ -217,7 +245,7 @@ impl Linter {
         let threads = self.threads(source);
         let read = || WellFormed::read(source);
         let (tag, salvage) = match threads::beside(threads, read, prepare_findings) {
-            Ok(text) => match self.well_formed(&text, companions, threads) {
+            Ok(text) => match self.well_formed(&text, companions, threads, survey) {
                 Ok(found) => return found,
                 Err(tag) => (Some(tag), Salvage::of(source)),
             },
@@ -225,11 +253,12 @@ impl Linter {
         };
         vec![match foreign_document(source, tag, &salvage) {
             Some(finding) => {
+                survey.add_unread(finding.primary.span, &finding.message);
                 let mut findings = self.beside(companions);
                 self.keep(&mut findings, reading::FOREIGN_DOCUMENT, finding);
                 findings
             }
-            None => self.salvaged(&salvage, companions),
+            None => self.salvaged(&salvage, companions, survey),
         }]
     }
 
@@ -239,6 +268,7 @@ impl Linter {
         text: &WellFormed<'_>,
         companions: &Companions<'_>,
         threads: usize,
+        survey: &mut Survey,
     ) -> Result<Vec<Found>, Span> {
         // The schema needs nothing but the text, and only the rules need what it says.
         let judgement = OnceLock::new();
@@ -255,7 +285,7 @@ impl Linter {
             if parsed.root == Root::Unknown {
                 return Err(parsed.root_tag);
             }
-            let found = self.configured(&parsed, judge, companions, Language::Xml);
+            let found = self.configured(&parsed, judge, companions, Language::Xml, survey);
             self.let_go(parsed.source, &found, parsed.cib);
             Ok(found)
         };
@@ -271,6 +301,7 @@ impl Linter {
         judge: impl FnOnce() -> &'j Judgement<'j>,
         companions: &Companions<'_>,
         language: Language,
+        survey: &mut Survey,
     ) -> Vec<Found> {
         let mut findings = Vec::new();
         for malformed in &companions.malformed {
@@ -278,6 +309,7 @@ impl Linter {
             self.keep(&mut findings, reading::XML_SYNTAX, finding);
         }
         let cluster = self.view(parsed);
+        survey.inspect(parsed.source.name(), &cluster, self);
         let language = self.config.commands.unwrap_or(language);
         let platform = self.config.platform;
         let target = self.config.target.or(platform.map(|it| it.release));
@@ -338,7 +370,13 @@ impl Linter {
 
     /// What is wrong with a text that cannot be read as it stands, and with the configuration in it.
     #[cold]
-    fn salvaged(&self, salvage: &Salvage, companions: &Companions<'_>) -> Found {
+    fn salvaged(
+        &self,
+        salvage: &Salvage,
+        companions: &Companions<'_>,
+        survey: &mut Survey,
+    ) -> Found {
+        survey.add_flaws(salvage.flaws());
         let mut findings = Vec::new();
         for flaw in salvage.flaws() {
             self.keep(&mut findings, reading::XML_SYNTAX, flawed(flaw));
@@ -347,15 +385,24 @@ impl Linter {
             findings.extend(self.beside(companions));
             return findings;
         };
-        findings.extend(self.copied(&rest, companions, Language::Xml, |place| {
-            Some(salvage.original(place))
-        }));
+        findings.extend(
+            self.copied(&rest, companions, Language::Xml, survey, |place| {
+                Some(salvage.original(place))
+            }),
+        );
         findings
     }
 
     /// What is wrong with a configuration in the words of another tool, and with these words.
     #[cold]
-    fn translated(&self, translation: &Translation, companions: &Companions<'_>) -> Found {
+    fn translated(
+        &self,
+        translation: &Translation,
+        companions: &Companions<'_>,
+        survey: &mut Survey,
+    ) -> Found {
+        survey.language = Some(translation.language());
+        survey.add_flaws(syntax::untranslated(translation));
         let mut findings = Vec::new();
         for flaw in translation.unread() {
             self.keep(&mut findings, reading::LINE_UNREADABLE, flawed(flaw));
@@ -368,14 +415,17 @@ impl Linter {
             self.keep(&mut findings, reading::TEXT_DAMAGED, flawed(damage));
         }
         let Ok(parsed) = translation.parse() else {
+            survey.add_unread(Span::new(0, 0), "the text cannot be converted to a CIB");
             findings.extend(self.beside(companions));
             return findings;
         };
-        findings.extend(
-            self.copied(&parsed, companions, translation.language(), |place| {
-                translation.original(place)
-            }),
-        );
+        findings.extend(self.copied(
+            &parsed,
+            companions,
+            translation.language(),
+            survey,
+            |place| translation.original(place),
+        ));
         findings
     }
 
@@ -385,13 +435,14 @@ impl Linter {
         parsed: &Parsed<'_>,
         companions: &Companions<'_>,
         language: Language,
+        survey: &mut Survey,
         original: impl Fn(Span) -> Option<Span>,
     ) -> Found {
         let Config {
             schema, pacemaker, ..
         } = self.config;
         let judgement = Judgement::new(parsed, schema, pacemaker);
-        let found = self.configured(parsed, || &judgement, companions, language);
+        let found = self.configured(parsed, || &judgement, companions, language, survey);
         let found = found.into_iter().flatten();
         let moved = found.filter_map(|(rule, finding)| Some((rule, moved(finding, &original)?)));
         moved.collect()
@@ -402,7 +453,7 @@ impl Linter {
         if companions.is_empty() {
             return Vec::new();
         }
-        let found = self.findings(&nothing_known(), companions);
+        let found = self.findings(&nothing_known(), companions, &mut Survey::default());
         found.into_iter().flatten().collect()
     }
 
@@ -412,7 +463,7 @@ impl Linter {
     }
 
     fn keep(&self, findings: &mut Found, rule: &'static Rule, finding: Finding) {
-        if self.config.rules.iter().any(|wanted| wanted.id == rule.id) {
+        if self.runs(rule.id) {
             findings.push((rule, finding));
         }
     }

@@ -19,7 +19,7 @@ mod table;
 use cib_model::{Cluster, NeedOrder, NeedPlace};
 use serde::Serialize;
 
-pub use json::json;
+pub use json::{json, json_with_record};
 pub use table::table;
 
 /// What the resources of a cluster need of each other.

@@ -21,7 +21,7 @@ mod checkstyle;
 mod concise;
 #[cfg(feature = "cli")]
 mod fancy;
-mod fingerprint;
+pub(crate) mod fingerprint;
 #[cfg(feature = "cli")]
 mod first;
 mod github;
@@ -45,24 +45,27 @@ pub(crate) mod xml;
 use std::borrow::Cow;
 
 #[cfg(feature = "cli")]
-pub use checkstyle::checkstyle;
+pub use checkstyle::{checkstyle, checkstyle_review};
 pub use concise::concise;
 #[cfg(feature = "cli")]
 pub use fancy::{Look, fancy, fancy_review};
-pub use github::github;
-pub use gitlab::gitlab;
+pub use github::{github, github_review};
+pub use gitlab::{gitlab, gitlab_review};
 #[cfg(feature = "html")]
 pub(crate) use html::words;
 #[cfg(feature = "html")]
 pub use html::{html, html_body};
 pub use json::{json, json_review};
 #[cfg(feature = "cli")]
-pub use junit::junit;
-pub use markdown::markdown;
+pub use junit::{junit, junit_review};
+pub use markdown::{markdown, markdown_review};
 pub use sarif::{sarif, sarif_review, sarif_with_sources};
 
 /// The name and version that every report carries.
 pub(crate) const TOOL: (&str, &str) = (env!("CARGO_PKG_NAME"), env!("CARGO_PKG_VERSION"));
+
+/// The name of an entry of the record, in formats that need a rule for everything that they list.
+const NOT_CHECKED: &str = "not-checked";
 
 /// A text on one line, with nothing in it that a terminal would obey.
 pub(crate) fn plain(text: &str) -> Cow<'_, str> {

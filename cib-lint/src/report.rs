@@ -101,9 +101,10 @@ impl Report {
 
     /// Adds the files of another report.
     pub fn append(&mut self, other: Self) {
-        if self.rules.is_empty() {
-            self.rules = other.rules;
-        }
+        let known: foldhash::HashSet<_> = self.rules.iter().map(|rule| rule.id).collect();
+        let rules = other.rules.into_iter();
+        self.rules
+            .extend(rules.filter(|rule| !known.contains(rule.id)));
         self.files.extend(other.files);
     }
 }

@@ -1,11 +1,18 @@
 //! What is found, sorted into what there is to do and what somebody accepts.
 
-use cib_model::{Secrets, SourceFile, masked_text};
-use cib_rules::{Finding, reading};
+mod index;
+mod origin;
 
-use crate::Linter;
-use crate::allow::{Allow, CommentAllow, Instructions};
+use cib_model::{Secrets, SourceFile, masked_text};
+use cib_rules::{Finding, Severity, reading};
+use foldhash::HashSet;
+
+use crate::allow::{Allow, Instructions};
 use crate::report::{FileReport, Report, ReportedFinding};
+use crate::{Linter, NotChecked};
+use index::{CommentSweep, SettingsIndex};
+
+pub(crate) use origin::Origin;
 
 /// What was found, and what of it is accepted.
 #[derive(Debug, Default)]
@@ -20,6 +27,10 @@ pub struct Review {
     pub unused: Vec<usize>,
     /// How many findings a [baseline](crate::Baseline) has taken out.
     pub known: usize,
+    /// The parts of the input that were not checked, whichever rules ran and whichever findings are accepted.
+    pub not_checked: Vec<NotChecked>,
+    /// The origin of each file of the report, except for files of settings.
+    pub(crate) origins: Vec<Origin>,
 }
 
 /// A finding that somebody accepts.
@@ -35,6 +46,30 @@ pub struct Allowed {
 }
 
 impl Review {
+    /// Returns whether all input could be read. If not, a report without findings does not mean that there are no problems.
+    pub fn is_complete(&self) -> bool {
+        !self.not_checked.iter().any(|it| it.cause.is_unread())
+    }
+
+    /// Returns the entries of the record, except for those that the report already shows as an error.
+    pub(crate) fn unreported(&self) -> Vec<&NotChecked> {
+        if self.is_complete() {
+            return self.not_checked.iter().collect();
+        }
+        let errors = self.report.files.iter().flat_map(|file| {
+            let errors = file.findings.iter();
+            let errors = errors.filter(|finding| finding.severity == Severity::Error);
+            errors.map(|finding| (&*file.name, finding.primary.start.line))
+        });
+        let errors: HashSet<_> = errors.collect();
+        let is_reported = |entry: &NotChecked| {
+            let position = entry.position;
+            position.is_some_and(|it| errors.contains(&(&*entry.file, it.line)))
+        };
+        let entries = self.not_checked.iter();
+        entries.filter(|entry| !is_reported(entry)).collect()
+    }
+
     /// Adds what was found in another cluster. A setting that accepts something there is not superfluous.
     pub fn append(&mut self, other: Self) {
         let files = self.report.files.len();
@@ -43,7 +78,15 @@ impl Review {
                 file: allowed.file + files,
                 ..allowed
             }));
-        self.unused.retain(|at| other.unused.contains(at));
+        let unused: HashSet<_> = other.unused.into_iter().collect();
+        self.unused.retain(|at| unused.contains(at));
+        self.not_checked.extend(other.not_checked);
+        self.origins
+            .extend((self.origins.len()..files).map(Origin::new));
+        for mut origin in other.origins {
+            origin.lead += files;
+            self.origins.push(origin);
+        }
         self.known += other.known;
         self.report.append(other.report);
     }
@@ -74,23 +117,24 @@ impl Linter {
     /// Everything that is wrong with the files of one cluster, as [`lint_cluster`](Self::lint_cluster) finds it, and what of it
     /// is accepted: by [`Config::allows`](crate::Config::allows), and by comments in the files.
     pub fn review(&self, sources: &[SourceFile]) -> Review {
-        let mut report = self.all(sources);
+        let mut review = self.all(sources);
+        let report = &mut review.report;
         for finding in report.files.iter_mut().flat_map(|file| &mut file.findings) {
             self.grade(finding);
         }
         let mut sieve = Sieve::new(&self.config().allows, Secrets::of(sources));
-        for (at, source) in sources.iter().enumerate() {
-            sieve.file(at, source, &mut report, self);
+        for (at, (source, origin)) in sources.iter().zip(&mut review.origins).enumerate() {
+            if let Some(file) = report.files.get(at).filter(|_| !self.is_brief()) {
+                origin.hash_values(&file.findings, source, &sieve.secrets);
+            }
+            sieve.file(at, source, report, self);
         }
         let runs = |allow: &Allow| self.runs(allow.rule.id);
         let unused = self.config().allows.iter().zip(&sieve.used).enumerate();
         let unused = unused.filter(|(_, (allow, used))| !**used && runs(allow));
-        Review {
-            unused: unused.map(|(at, _)| at).collect(),
-            allowed: sieve.allowed,
-            report,
-            known: 0,
-        }
+        review.unused = unused.map(|(at, _)| at).collect();
+        review.allowed = sieve.allowed;
+        review
     }
 
     /// Gives a finding the severity that it has for this user.
@@ -101,15 +145,12 @@ impl Linter {
             finding.severity = *severity;
         }
     }
-
-    fn runs(&self, rule: &str) -> bool {
-        self.config().rules.iter().any(|own| own.id == rule)
-    }
 }
 
 /// Takes what is accepted out of a report.
 struct Sieve<'c> {
     allows: &'c [Allow],
+    index: SettingsIndex<'c>,
     /// Which of them have accepted something.
     used: Vec<bool>,
     allowed: Vec<Allowed>,
@@ -121,6 +162,7 @@ impl<'c> Sieve<'c> {
     fn new(allows: &'c [Allow], secrets: Secrets<'c>) -> Self {
         Self {
             allows,
+            index: SettingsIndex::new(allows),
             used: vec![false; allows.len()],
             allowed: Vec::new(),
             secrets,
@@ -135,8 +177,11 @@ impl<'c> Sieve<'c> {
         let mut used = vec![false; allows.len()];
         if !allows.is_empty() || !self.allows.is_empty() {
             let found = std::mem::take(&mut report.findings).into_iter();
+            let mut comments = CommentSweep::new(&allows);
             let to_do = found.filter_map(|finding| {
-                let reason = self.reason(&finding, &allows, &mut used);
+                let comment = first_used(comments.covering(&finding), &mut used);
+                let setting = self.reason(&finding);
+                let reason = comment.map(|at| &*allows[at].reason).or(setting);
                 self.unless_accepted(file, finding, reason)
             });
             report.findings = to_do.collect();
@@ -154,7 +199,7 @@ impl<'c> Sieve<'c> {
         for mistake in mistakes {
             let mut finding = ReportedFinding::new(rule, mistake, &self.secrets, source, |_| None);
             linter.grade(&mut finding);
-            let reason = self.reason(&finding, &[], &mut []);
+            let reason = self.reason(&finding);
             let to_do = self.unless_accepted(file, finding, reason);
             report.findings.extend(to_do);
         }
@@ -184,32 +229,17 @@ impl<'c> Sieve<'c> {
         None
     }
 
-    /// Why a finding is accepted. All that accept it count as used: none of them is superfluous alone.
-    fn reason<'r>(
-        &mut self,
-        finding: &ReportedFinding,
-        comments: &'r [CommentAllow],
-        used: &mut [bool],
-    ) -> Option<&'r str>
-    where
-        'c: 'r,
-    {
-        let mut reason = None;
-        for (allow, used) in comments.iter().zip(used) {
-            let place = finding.primary.span;
-            let is_inside =
-                allow.covers.start() <= place.start() && place.end() <= allow.covers.end();
-            if allow.rule.id == finding.rule.id && is_inside {
-                *used = true;
-                reason.get_or_insert(&*allow.reason);
-            }
-        }
-        for (allow, used) in self.allows.iter().zip(&mut self.used) {
-            if allow.covers(finding.rule, &finding.subject) {
-                *used = true;
-                reason.get_or_insert(&*allow.reason);
-            }
-        }
-        reason
+    /// Returns the reason for which the settings accept a finding.
+    fn reason(&mut self, finding: &ReportedFinding) -> Option<&'c str> {
+        let first = first_used(self.index.covering(finding), &mut self.used)?;
+        Some(&self.allows.get(first)?.reason)
     }
+}
+
+/// Marks all allows that cover a finding as used, because none of them is superfluous alone. Returns the first one.
+fn first_used(covering: Vec<usize>, used: &mut [bool]) -> Option<usize> {
+    for at in &covering {
+        used[*at] = true;
+    }
+    covering.into_iter().min()
 }

@@ -46,9 +46,21 @@ pub fn put(path: &Path, text: &str) -> Result<(), WriteError> {
 /// The same for a text in any encoding.
 pub fn put_bytes(path: &Path, content: &[u8]) -> Result<(), WriteError> {
     match fs::symlink_metadata(path) {
-        Err(error) if error.kind() == io::ErrorKind::NotFound => create(path, content),
+        Err(error) if error.kind() == io::ErrorKind::NotFound => {
+            create(path, content, &mut Builder::new())
+        }
         _ => exchange(path, None, content),
     }
+}
+
+/// Creates a file with the usual permissions, completely or not at all. Fails if it exists.
+#[cfg(feature = "cli")]
+pub(crate) fn create_shared(path: &Path, text: &str) -> Result<(), WriteError> {
+    let mut builder = Builder::new();
+    // The umask applies.
+    #[cfg(unix)]
+    builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o666));
+    create(path, text.as_bytes(), &mut builder)
 }
 
 /// Held while there is a file that is not in its place yet.
@@ -59,11 +71,11 @@ pub(crate) fn finished() -> MutexGuard<'static, ()> {
     UNFINISHED.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-fn create(path: &Path, content: &[u8]) -> Result<(), WriteError> {
+fn create(path: &Path, content: &[u8], builder: &mut Builder<'_, '_>) -> Result<(), WriteError> {
     let folder = path.parent().filter(|folder| *folder != Path::new(""));
     let folder = folder.unwrap_or(Path::new("."));
     let _unfinished = finished();
-    let next = written(folder, content)?;
+    let next = written(folder, content, builder)?;
     next.as_file().sync_all()?;
     // Whoever made the file meanwhile may need it.
     next.persist_noclobber(path).map_err(|error| error.error)?;
@@ -80,7 +92,7 @@ fn exchange(path: &Path, old: Option<&[u8]>, new: &[u8]) -> Result<(), WriteErro
     let present = File::options().write(true).open(&path)?;
     let folder = path.parent().unwrap_or(Path::new("/"));
     let _unfinished = finished();
-    let next = written(folder, new)?;
+    let next = written(folder, new, &mut Builder::new())?;
     keep::keep(&present, next.as_file())?;
     next.as_file().sync_all()?;
     if let Some(old) = old
@@ -93,9 +105,13 @@ fn exchange(path: &Path, old: Option<&[u8]>, new: &[u8]) -> Result<(), WriteErro
     Ok(())
 }
 
-/// A file beside the one to be, which nobody else can read.
-fn written(folder: &Path, content: &[u8]) -> io::Result<NamedTempFile> {
-    let mut file = Builder::new().prefix(".cib-").tempfile_in(folder)?;
+/// A file beside the one to be, which by default nobody else can read.
+fn written(
+    folder: &Path,
+    content: &[u8],
+    builder: &mut Builder<'_, '_>,
+) -> io::Result<NamedTempFile> {
+    let mut file = builder.prefix(".cib-").tempfile_in(folder)?;
     file.write_all(content)?;
     Ok(file)
 }

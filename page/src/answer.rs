@@ -22,17 +22,23 @@ struct Report {
 
 /// What is wrong with files, and the sources that it is about.
 pub(crate) fn about(files: Vec<(String, Vec<u8>)>, now: DateTime) -> (Vec<SourceFile>, Vec<u8>) {
-    let input::Inputs { sources, notes, .. } = input::read(files);
+    let input::Inputs {
+        sources,
+        notes,
+        not_checked,
+        ..
+    } = input::read(files);
     let report = (!sources.is_empty()).then(|| {
         let mut config = Config::default();
         config.now = Some(now);
         // As without `--live`: a saved status is out of date.
         config.rules.retain(|rule| rule.area != Area::Status);
-        let review = Linter::new(config).review(&sources);
+        let mut review = Linter::new(config).review(&sources);
+        review.not_checked.splice(..0, not_checked);
         let fencing = fencing::of_files(&sources, None);
         Report {
             html: text(|out| render::html_body(&review, &sources, &fencing, out)),
-            markdown: text(|out| render::markdown(&review.report, out)),
+            markdown: text(|out| render::markdown_review(&review, out)),
         }
     });
     let answer = json(&Answer { notes, report });

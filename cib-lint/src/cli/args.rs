@@ -15,6 +15,7 @@ pub(super) use self::values::{
     schema,
 };
 use self::values::{category, changed_severity, now, output, profile, target};
+use super::output::{Stream, default_format};
 use crate::Choice;
 use crate::input::UNPACK_LIMIT;
 use crate::render::hint;
@@ -34,7 +35,7 @@ const AFTER_HELP: &str = "\
 Exit status:
   0  no findings of the severity --fail-on or worse
   1  findings
-  2  wrong usage, or a file that cannot be read or written
+  2  wrong usage, or a file that cannot be read completely or written
 
 Examples:
   cib-lint cib.xml corosync.conf    check the files of a cluster together
@@ -69,14 +70,15 @@ pub(super) struct Args {
     pub(super) lint: LintArgs,
 }
 
-#[derive(Debug, Default, clap::Args)]
+#[derive(Debug, Clone, Default, clap::Args)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag")]
 pub(super) struct LintArgs {
     /// Files of one cluster, or a folder with them; archives of support tools; `-` reads standard input
     ///
     /// cib-lint checks the files together: the CIB or one section of it, as `cibadmin --query` prints it, or the output of `crm
     /// configure show` or `pcs config`; corosync.conf, libvirtd.conf, and domains, as `virsh dumpxml` prints them. Each archive is
-    /// a cluster of its own: of `crm_report`, `crm report`, `hb_report`, sosreport or supportconfig, also unpacked.
+    /// a cluster of its own: of `crm_report`, `crm report`, `hb_report`, sosreport or supportconfig, also unpacked. A folder
+    /// without a CIB is searched downward, except for what `.gitignore` excludes.
     #[arg(value_name = "PATH")]
     pub(super) paths: Vec<PathBuf>,
     /// Check the running cluster
@@ -96,7 +98,7 @@ pub(super) struct LintArgs {
     /// Lowest severity that makes the exit status 1 [default: warning]
     #[arg(long, value_name = "SEVERITY", help_heading = REPORT)]
     pub(super) fail_on: Option<FailOn>,
-    /// Exit with 0 even if there are findings
+    /// Exit with 0 even if there are findings, unless input cannot be read
     #[arg(long, help_heading = REPORT)]
     pub(super) exit_zero: bool,
     /// Report only findings that an earlier JSON report or an earlier configuration does not have
@@ -156,7 +158,7 @@ pub(super) struct LintArgs {
     pub(super) agents: AgentArgs,
     #[command(flatten)]
     pub(super) fixes: FixArgs,
-    /// Read the settings from this file [default: the nearest `cib-lint.toml` in or above the folder of the first input]
+    /// Read the settings from this file [default: the nearest `cib-lint.toml` in or above the folder of each cluster]
     #[arg(long, value_name = "FILE", help_heading = SETTINGS)]
     pub(super) config: Option<PathBuf>,
     /// Do not read a settings file
@@ -164,8 +166,21 @@ pub(super) struct LintArgs {
     pub(super) no_config: bool,
 }
 
+impl LintArgs {
+    /// Returns the format of the report on this stream.
+    pub(super) fn shown_format(&self, stream: Stream) -> Format {
+        self.format.unwrap_or_else(|| default_format(stream))
+    }
+
+    /// Returns the formats of all reports of a run.
+    pub(super) fn formats(&self, stream: Stream) -> impl Iterator<Item = Format> {
+        let of_files = self.output.iter().map(|(format, _)| *format);
+        of_files.chain([self.shown_format(stream)])
+    }
+}
+
 /// How archives are read.
-#[derive(Debug, Default, clap::Args)]
+#[derive(Debug, Clone, Default, clap::Args)]
 pub(super) struct ArchiveArgs {
     /// Unpack at most so many GiB of an archive
     #[arg(
@@ -178,7 +193,7 @@ pub(super) struct ArchiveArgs {
 }
 
 /// Where metadata of agents comes from, besides the catalogue.
-#[derive(Debug, Default, clap::Args)]
+#[derive(Debug, Clone, Default, clap::Args)]
 #[command(next_help_heading = AGENTS)]
 pub(super) struct AgentArgs {
     /// Read agent metadata from this folder; can be repeated
@@ -196,7 +211,7 @@ pub(super) struct AgentArgs {
     pub(super) installed_agents: bool,
 }
 
-#[derive(Debug, Default, clap::Args)]
+#[derive(Debug, Clone, Default, clap::Args)]
 #[command(next_help_heading = FIXES)]
 pub(super) struct FixArgs {
     /// Apply the safe fixes to the files, and report the remaining findings

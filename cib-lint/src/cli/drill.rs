@@ -3,6 +3,7 @@
 use cib_model::Cluster;
 
 use super::args::{Color, DrillArgs, DrillFormat};
+use super::one_cib::Answer;
 use super::output::{self, Stream};
 use super::{CLEAN, FINDINGS, TROUBLE, one_cib};
 use crate::drill::{self, DrillReport};
@@ -33,22 +34,48 @@ impl Incomplete {
     }
 }
 
+/// Returns the event that `--why` alone is about: the present if the status section has a running cluster, else a cold start.
+fn default_event(cluster: &Cluster<'_>) -> &'static str {
+    if !cluster.node_statuses().iter().any(|node| node.is_member()) {
+        "start"
+    } else if cluster.resource("now").is_none() {
+        "now"
+    } else {
+        // `now` would mean the failure of that resource.
+        "soon"
+    }
+}
+
+/// Returns the heading that names the scenario of the [default event](default_event).
+fn scenario(report: &DrillReport) -> &'static str {
+    if report.start().is_some() {
+        "After a cold start of the cluster (the CIB has no status of a running cluster):"
+    } else if report.found.is_empty() {
+        "Now, according to the status section (`--event start` shows a cold start):"
+    } else {
+        "After the actions that are pending now (`--event start` shows a cold start):"
+    }
+}
+
 /// Shows what follows each event. A service that runs nowhere is like a finding.
 #[cold]
 pub(super) fn show(args: &DrillArgs, color: Color) -> u8 {
-    let report = one_cib::with(&args.cluster, |parsed, _| {
+    let answer = one_cib::with(&args.cluster, |parsed, _, _| {
         let cluster = Cluster::new(parsed, args.cluster.pacemaker);
         let report = match (&args.event, &args.why) {
             (None, None) => DrillReport::new(&cluster),
             (event, why) => {
-                let event = event.as_deref().unwrap_or("start");
+                let event = event.as_deref().unwrap_or_else(|| default_event(&cluster));
                 DrillReport::asked(&cluster, event, why.as_deref())?
             }
         };
         Ok(report.ok_or_else(|| Incomplete::new(parsed.source.name(), &cluster))?)
     });
-    let report = match report {
-        Ok(Some(report)) => report,
+    let Answer {
+        report,
+        not_checked,
+    } = match answer {
+        Ok(Some(answer)) => answer,
         Ok(None) => return TROUBLE,
         Err(error) => {
             output::complain(&error);
@@ -57,7 +84,7 @@ pub(super) fn show(args: &DrillArgs, color: Color) -> u8 {
     };
     let look = output::look(Stream::Stdout, color);
     let printed = output::print(Stream::Stdout, |out| match args.format {
-        DrillFormat::Json => drill::json(&report, out),
+        DrillFormat::Json => drill::json_with_record(&report, &not_checked, out),
         DrillFormat::Table if args.event.is_none() && args.why.is_none() => {
             drill::table(&report, look.color, look.width, out)
         }
@@ -65,6 +92,8 @@ pub(super) fn show(args: &DrillArgs, color: Color) -> u8 {
             if args.event.is_some() {
                 drill::event_table(&report, look.color, look.width, out)?;
                 writeln!(out)?;
+            } else {
+                writeln!(out, "{}\n", scenario(&report))?;
             }
             drill::scores_table(&report, look.color, look.width, out)
         }

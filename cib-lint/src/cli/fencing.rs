@@ -3,9 +3,11 @@
 use cib_model::Cluster;
 
 use super::args::{Color, FencingArgs, FencingFormat};
+use super::one_cib::Answer;
 use super::output::{self, Stream};
 use super::{CLEAN, FINDINGS, TROUBLE, one_cib};
 use crate::fencing::{self, FencingReport};
+use crate::not_checked::unjudged;
 use crate::render::plain;
 
 /// Why there is nothing to show.
@@ -18,8 +20,11 @@ struct NoNodes {
 /// Shows how every node is fenced. A node that is not is like a finding.
 #[cold]
 pub(super) fn show(args: &FencingArgs, color: Color) -> u8 {
-    let report = one_cib::with(&args.cluster, |parsed, companions| {
+    let answer = one_cib::with(&args.cluster, |parsed, companions, not_checked| {
         let cluster = Cluster::new(parsed, args.cluster.pacemaker);
+        let file = parsed.source.name();
+        not_checked.extend(unjudged::status(file, &cluster, Some(super::clock())));
+        not_checked.extend(unjudged::agents(file, &cluster, &["stonith"]));
         let name = || plain(parsed.source.name()).into_owned();
         let report = match args.format {
             FencingFormat::Json => FencingReport::new(&cluster, companions),
@@ -27,19 +32,22 @@ pub(super) fn show(args: &FencingArgs, color: Color) -> u8 {
         };
         Ok(report.ok_or_else(|| NoNodes { name: name() })?)
     });
-    let report = match report {
-        Ok(Some(report)) => report,
+    let answer = match answer {
+        Ok(Some(answer)) => answer,
         Ok(None) => return TROUBLE,
         Err(error) => {
             output::complain(&error);
             return TROUBLE;
         }
     };
-    if let Err(error) = print(&report, args.format, color) {
+    if let Err(error) = print(&answer, args.format, color) {
         output::complain(&error);
         return TROUBLE;
     }
-    if report.gaps().next().is_none() {
+    if !matches!(args.format, FencingFormat::Json) {
+        answer.tell();
+    }
+    if answer.report.gaps().next().is_none() {
         CLEAN
     } else {
         FINDINGS
@@ -47,14 +55,17 @@ pub(super) fn show(args: &FencingArgs, color: Color) -> u8 {
 }
 
 fn print(
-    report: &FencingReport,
+    Answer {
+        report,
+        not_checked,
+    }: &Answer<FencingReport>,
     format: FencingFormat,
     color: Color,
 ) -> Result<(), output::OutputError> {
     let look = output::look(Stream::Stdout, color);
     output::print(Stream::Stdout, |out| match format {
         FencingFormat::Table => fencing::table(report, look.color, look.width, out),
-        FencingFormat::Json => fencing::json(report, out),
+        FencingFormat::Json => fencing::json_with_record(report, not_checked, out),
         FencingFormat::Svg => out.write_all(fencing::svg(report).as_bytes()),
         FencingFormat::Dot => out.write_all(fencing::dot(report).as_bytes()),
         FencingFormat::Mermaid => out.write_all(fencing::mermaid(report).as_bytes()),

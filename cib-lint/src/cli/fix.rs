@@ -2,16 +2,18 @@
 
 use std::borrow::Cow;
 
-use cib_model::{EncodingError, Lookalike, SourceFile, Translation};
+use cib_model::{EncodingError, FileKind, Lookalike, SourceFile, Translation};
 
-use super::args::{Color, LintArgs};
-use super::input::{Input, Inputs, Read};
+use super::args::Color;
+use super::input::{Input, Read};
 use super::output::{self, OutputError, Stream};
+use super::scope::{Job, Scope};
 use super::{CLEAN, FINDINGS, TROUBLE};
-use crate::render::hint::FIX;
+use crate::not_checked::lines;
+use crate::render::hint::{DIFF, FIX, UNSAFE_FIXES};
 use crate::render::plain;
 use crate::write::{self, WriteError};
-use crate::{Attempt, Fixed, Linter, diff};
+use crate::{Attempt, Fixed, Safety, diff};
 
 /// The fixed text could not be left where it belongs.
 #[derive(Debug, thiserror::Error)]
@@ -137,29 +139,63 @@ fn named(fixed: &Fixed, attempt: &Attempt) -> String {
 
 /// Prints what fixing would change. Something to change counts as a finding.
 #[cold]
-pub(super) fn diff(linter: &Linter, inputs: &Inputs, args: &LintArgs, color: Color) -> u8 {
+pub(super) fn diff(
+    scopes: &[Scope],
+    jobs: &[Job<Read>],
+    mut is_complete: bool,
+    color: Color,
+) -> Result<u8, OutputError> {
     let color = output::look(Stream::Stdout, color).color;
     let mut differences = String::new();
-    let (mut is_same, mut is_complete) = (true, inputs.is_complete);
-    for Read { source: before, .. } in inputs.clusters.iter().flatten() {
-        if let Err(error) = is_xml(before) {
-            output::complain(&error);
-            is_complete = false;
-            continue;
+    let (mut is_same, mut has_unsafe, mut cibs) = (true, false, 0);
+    for job in jobs {
+        let Scope { linter, args, .. } = &scopes[job.scope];
+        for Read { source: before, .. } in &job.files {
+            if let Err(error) = is_xml(before) {
+                output::complain(&error);
+                is_complete = false;
+                continue;
+            }
+            let fixed = linter.fix(before, args.fixes.least_safety());
+            tell_refused(&fixed);
+            let review = linter.review(std::slice::from_ref(&fixed.source));
+            lines::unread(&review.not_checked)
+                .iter()
+                .for_each(|line| output::complain(line));
+            is_complete &= review.is_complete();
+            is_same &= before.text() == fixed.source.text();
+            let mut left = fixed.report.findings().filter_map(|it| it.fix.as_ref());
+            has_unsafe |= args.fixes.least_safety() == Safety::Safe
+                && left.any(|it| it.safety == Safety::Unsafe);
+            cibs += usize::from(FileKind::is_read_as_cib(before));
+            differences.push_str(&diff::unified(before, &fixed.source, color));
         }
-        let fixed = linter.fix(before, args.fixes.least_safety());
-        tell_refused(&fixed);
-        is_same &= before.text() == fixed.source.text();
-        differences.push_str(&diff::unified(before, &fixed.source, color));
     }
-    let printed = output::print(Stream::Stdout, |out| out.write_all(differences.as_bytes()));
-    if let Err(error) = printed {
-        output::complain(&error);
-        return TROUBLE;
+    output::print(Stream::Stdout, |out| out.write_all(differences.as_bytes()))?;
+    if is_complete && is_same {
+        tell_nothing_to_fix(has_unsafe, cibs > 1);
     }
-    match (is_complete, is_same) {
+    Ok(match (is_complete, is_same) {
         (false, _) => TROUBLE,
         (true, false) => FINDINGS,
         (true, true) => CLEAN,
+    })
+}
+
+/// Explains an empty diff, which otherwise reads as "the files do not differ" or "there are no problems".
+fn tell_nothing_to_fix(has_unsafe: bool, has_several: bool) {
+    if has_unsafe {
+        output::complain(&format_args!(
+            "no safe fixes; add --{UNSAFE_FIXES} to see the others"
+        ));
+    } else {
+        output::complain(&format_args!(
+            "nothing to fix automatically; run without --{DIFF} to see the findings"
+        ));
+    }
+    if has_several {
+        output::complain(&format_args!(
+            "--{DIFF} does not compare files; `cib-lint --baseline OLD NEW` shows the findings that a change adds"
+        ));
     }
 }

@@ -1,17 +1,20 @@
 //! `cib-lint init`: a settings file that allows what is found now.
 
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
-use std::fs::OpenOptions;
-use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
+use cib_model::FileKind;
 use cib_rules::reading;
+use foldhash::HashSet;
 
 use super::args::{InitArgs, LintArgs};
+use super::input::{InputError, Read};
 use super::settings::NAME;
 use super::{CLEAN, TROUBLE, input, output, select};
 use crate::render::plain;
-use crate::{Config, Linter, Report};
+use crate::write::{self, WriteError};
+use crate::{Config, Linter, ReportedFinding, Review};
 
 /// The file could not be written.
 #[derive(Debug, thiserror::Error)]
@@ -23,7 +26,9 @@ enum InitError {
     #[error("{0} already exists; edit it, or delete it first")]
     Exists(String),
     #[error("cannot write {name}: {reason}")]
-    Unwritable { name: String, reason: io::Error },
+    Unwritable { name: String, reason: WriteError },
+    #[error(transparent)]
+    Input(#[from] InputError),
 }
 
 const HEAD: &str = "\
@@ -42,30 +47,12 @@ const HEAD: &str = "\
 #[cold]
 pub(super) fn init(args: &InitArgs) -> u8 {
     let inputs = input::read(&args.paths, false, args.archive.unpack_limit);
-    if !inputs.is_complete || inputs.clusters.is_empty() {
+    inputs.tell();
+    if !inputs.is_complete() {
         return TROUBLE;
     }
-    let config = Config {
-        rules: select::rules(&LintArgs::default()),
-        now: Some(super::clock()),
-        ..Config::default()
-    };
-    let linter = Linter::new(config);
-    let mut report = Report::default();
-    for cluster in inputs.clusters {
-        let sources: Vec<_> = cluster.into_iter().map(|read| read.source).collect();
-        report.append(linter.lint_cluster(&sources));
-    }
-    let path = folder(&args.paths).join(NAME);
-    match is_legible(&report).and_then(|()| write(&path, &text(&report))) {
-        Ok(()) => {
-            let count = entries(&report).len();
-            output::complain(&format_args!(
-                "wrote {}; for each `[[allow]]` ({count}), add the reason, or fix the problem and delete the entry",
-                plain(&path.display().to_string())
-            ));
-            CLEAN
-        }
+    match findings(inputs.clusters).and_then(|findings| write_all(&findings)) {
+        Ok(()) => CLEAN,
         Err(error) => {
             output::complain(&error);
             TROUBLE
@@ -73,65 +60,103 @@ pub(super) fn init(args: &InitArgs) -> u8 {
     }
 }
 
-/// Nobody knows what else is wrong with a file that cannot be read.
-fn is_legible(report: &Report) -> Result<(), InitError> {
-    let unreadable = [
-        reading::XML_SYNTAX.id,
-        reading::FOREIGN_DOCUMENT.id,
-        reading::LINE_UNREADABLE.id,
-    ];
-    let mut findings = report.files.iter().flat_map(|file| {
-        let findings = file.findings.iter();
-        findings.map(|finding| (&file.name, finding.rule.id))
+/// Returns the findings for each file of settings. Each cluster gets a file in its own folder, so that what is accepted for one
+/// cluster is not accepted for the others.
+fn findings(
+    clusters: Vec<Vec<Read>>,
+) -> Result<BTreeMap<PathBuf, Vec<ReportedFinding>>, InitError> {
+    if clusters.is_empty() {
+        return Err(InputError::Nothing.into());
+    }
+    let linter = Linter::new(Config {
+        rules: select::rules(&LintArgs::default()),
+        now: Some(super::clock()),
+        ..Config::default()
     });
-    match findings.find(|(_, rule)| unreadable.contains(rule)) {
-        Some((name, rule)) => Err(InitError::Illegible {
-            name: plain(name).into_owned(),
-            rule,
-        }),
-        None => Ok(()),
+    let mut findings: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for cluster in clusters {
+        let paths = settings_paths(&cluster);
+        let sources: Vec<_> = cluster.into_iter().map(|read| read.source).collect();
+        let review = linter.review(&sources);
+        is_legible(&review)?;
+        for (path, file) in paths.into_iter().zip(review.report.files) {
+            findings.entry(path).or_default().extend(file.findings);
+        }
     }
+    Ok(findings)
 }
 
-/// Where the settings are found again for these files.
-fn folder(paths: &[PathBuf]) -> PathBuf {
-    let first = paths.first().filter(|path| *path != Path::new("-"));
-    match first {
-        Some(path) if path.is_dir() => path.clone(),
-        Some(path) => path.parent().unwrap_or(Path::new("")).to_owned(),
-        None => PathBuf::new(),
-    }
+/// Returns the path at which a later run looks first for the settings of each file.
+fn settings_paths(files: &[Read]) -> Vec<PathBuf> {
+    let path = |read: &Read| match read.origin.parent() {
+        _ if read.origin == Path::new(".") => PathBuf::from(NAME),
+        Some(folder) if !read.origin.is_dir() => folder.join(NAME),
+        _ => read.origin.join(NAME),
+    };
+    let mut cibs = files
+        .iter()
+        .filter(|it| FileKind::is_read_as_cib(&it.source));
+    let lead = match (cibs.next(), cibs.next()) {
+        (cib, None) => cib.or(files.first()),
+        _ => None,
+    };
+    files
+        .iter()
+        .map(|file| path(lead.unwrap_or(file)))
+        .collect()
 }
 
-/// A file that is there is somebody's work.
-fn write(path: &Path, text: &str) -> Result<(), InitError> {
-    let name = || plain(&path.display().to_string()).into_owned();
-    let file = OpenOptions::new().write(true).create_new(true).open(path);
-    let written = file.and_then(|mut file| file.write_all(text.as_bytes()));
-    written.map_err(|reason| match reason.kind() {
-        io::ErrorKind::AlreadyExists => InitError::Exists(name()),
-        _ => InitError::Unwritable {
-            name: name(),
-            reason,
-        },
+/// Nobody knows what else is wrong with a file that cannot be read.
+fn is_legible(review: &Review) -> Result<(), InitError> {
+    let Some(entry) = review.not_checked.iter().find(|it| it.cause.is_unread()) else {
+        return Ok(());
+    };
+    let files = review
+        .report
+        .files
+        .iter()
+        .filter(|it| it.name == entry.file);
+    let mut findings = files.flat_map(|file| &file.findings);
+    let finding = findings.find(|it| Some(it.primary.start) == entry.position);
+    Err(InitError::Illegible {
+        name: plain(&entry.file).into_owned(),
+        rule: finding.map_or(reading::LINE_UNREADABLE.id, |it| it.rule.id),
     })
 }
 
-/// Rule, subject and message of what is to be allowed, each pair once.
-fn entries(report: &Report) -> Vec<(&'static str, &str, &str)> {
-    let mut entries: Vec<(&str, &str, &str)> = Vec::new();
-    for finding in report.findings() {
-        let (rule, subject) = (finding.rule.id, finding.subject.id.as_str());
-        if !entries.iter().any(|it| (it.0, it.1) == (rule, subject)) {
-            entries.push((rule, subject, &finding.message));
-        }
+/// Writes each file completely or not at all. An existing file is somebody's work: then none is written.
+fn write_all(findings: &BTreeMap<PathBuf, Vec<ReportedFinding>>) -> Result<(), InitError> {
+    let name = |path: &Path| plain(&path.to_string_lossy()).into_owned();
+    if let Some(path) = findings.keys().find(|it| it.symlink_metadata().is_ok()) {
+        return Err(InitError::Exists(name(path)));
     }
-    entries
+    for (path, findings) in findings {
+        let entries = entries(findings);
+        let written = write::create_shared(path, &text(&entries));
+        written.map_err(|reason| InitError::Unwritable {
+            name: name(path),
+            reason,
+        })?;
+        output::complain(&format_args!(
+            "wrote {}; for each `[[allow]]` ({}), add the reason, or fix the problem and delete the entry",
+            name(path),
+            entries.len()
+        ));
+    }
+    Ok(())
 }
 
-fn text(report: &Report) -> String {
+/// Returns the first finding of each rule about each subject.
+fn entries(findings: &[ReportedFinding]) -> Vec<&ReportedFinding> {
+    let mut seen = HashSet::default();
+    let is_first = |it: &&ReportedFinding| seen.insert((it.rule.id, it.subject.id.clone()));
+    findings.iter().filter(is_first).collect()
+}
+
+fn text(entries: &[&ReportedFinding]) -> String {
     let mut text = HEAD.to_owned();
-    for (rule, subject, message) in entries(report) {
+    for finding in entries {
+        let (rule, subject, message) = (finding.rule.id, &finding.subject.id, &finding.message);
         let subject = if subject.is_empty() {
             "*".to_owned()
         } else {

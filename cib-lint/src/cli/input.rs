@@ -6,6 +6,7 @@ mod copies;
 mod folder;
 mod foreign;
 mod found;
+mod search;
 
 use std::fs::File;
 use std::io;
@@ -13,11 +14,14 @@ use std::path::{Path, PathBuf};
 
 use cib_model::{SourceFile, limits};
 
-use crate::input::{self, EXPECTED, Unfit};
+use crate::input::archive::Role;
+use crate::input::{self, EXPECTED, Unfit, names};
 use crate::live::{self, LiveError};
 use crate::render::plain;
+use archive::Archive;
+use found::Found;
 
-pub(super) use clusters::{Inputs, read};
+pub(super) use clusters::{Inputs, read, read_bytes};
 
 /// One thing to lint.
 #[derive(Debug, PartialEq, Eq)]
@@ -36,6 +40,8 @@ pub(super) enum Input {
 pub(super) struct Read {
     pub(super) input: Input,
     pub(super) source: SourceFile,
+    /// The file, folder or archive where the search for its settings starts.
+    pub(super) origin: PathBuf,
 }
 
 /// Why there is nothing to lint in an input.
@@ -51,7 +57,45 @@ pub(super) enum InputError {
     Live(#[from] LiveError),
 }
 
+/// Reads a file, or standard input for `-`, up to the limits.
+pub(super) fn bytes(path: &Path) -> io::Result<Vec<u8>> {
+    match Input::of(path) {
+        Input::Stdin => limits::read(io::stdin().lock()),
+        _ => File::open(path).and_then(limits::read),
+    }
+}
+
+pub(super) fn is_folder_or_archive(path: &Path) -> bool {
+    path.is_dir() || Archive::of_file(path).is_some()
+}
+
+/// Returns whether a file in an input folder can belong to a cluster, even if it is not checked or cannot be read.
+pub(super) fn is_relevant(path: &Path) -> bool {
+    if !path.is_file() {
+        return false;
+    }
+    let role = Role::of(&path.to_string_lossy());
+    let is_named_so = role.is_some_and(|it| it != Role::Xml) || names::promises_configuration(path);
+    match Input::Found(path.to_owned())
+        .bytes()
+        .and_then(|bytes| Found::new(path, bytes))
+    {
+        Ok(Found::Report) => false,
+        Ok(Found::Other(source)) => is_named_so || cib_model::Translation::reads(&source),
+        Ok(Found::Unknown) => is_named_so || Archive::of_file(path).is_some(),
+        Ok(Found::Ours(_)) | Err(_) => true,
+    }
+}
+
 impl Input {
+    fn of(path: &Path) -> Self {
+        if path == Path::new("-") {
+            Self::Stdin
+        } else {
+            Self::File(path.to_owned())
+        }
+    }
+
     /// An input that was named, so that it has to be one of the files of a cluster.
     fn named(self) -> Result<Read, InputError> {
         let bytes = self.bytes()?;
@@ -61,6 +105,8 @@ impl Input {
     fn named_with(self, bytes: Vec<u8>) -> Result<Read, InputError> {
         let source = input::text(&self.name(), bytes).and_then(input::fit)?;
         Ok(Read {
+            // Standard input and the running cluster belong to the current folder.
+            origin: self.path().unwrap_or(Path::new(".")).to_owned(),
             input: self,
             source,
         })
@@ -78,7 +124,7 @@ impl Input {
     }
 
     /// The file that it is, if it is one.
-    pub(super) fn path(&self) -> Option<&Path> {
+    fn path(&self) -> Option<&Path> {
         match self {
             Self::File(path) | Self::Found(path) | Self::Part(Some(path)) => Some(path),
             Self::Stdin | Self::Live | Self::Part(None) => None,

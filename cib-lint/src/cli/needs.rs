@@ -6,6 +6,7 @@ use super::args::{Color, NeedsArgs, NeedsFormat};
 use super::output::{self, Stream};
 use super::{CLEAN, FINDINGS, TROUBLE, one_cib};
 use crate::needs::{self, NeedsReport};
+use crate::not_checked::unjudged;
 
 /// Why there is nothing to show.
 #[derive(Debug, thiserror::Error)]
@@ -15,26 +16,33 @@ struct Incomplete;
 /// Shows what resources need of each other. A need that no constraint ensures is like a finding.
 #[cold]
 pub(super) fn show(args: &NeedsArgs, color: Color) -> u8 {
-    let report = one_cib::with(&args.cluster, |parsed, _| {
-        let report = NeedsReport::new(&Cluster::new(parsed, args.cluster.pacemaker));
-        Ok(report.ok_or(Incomplete)?)
+    let answer = one_cib::with(&args.cluster, |parsed, _, not_checked| {
+        let cluster = Cluster::new(parsed, args.cluster.pacemaker);
+        let file = parsed.source.name();
+        not_checked.extend(unjudged::status(file, &cluster, Some(super::clock())));
+        not_checked.extend(unjudged::agents(file, &cluster, &["ocf"]));
+        Ok(NeedsReport::new(&cluster).ok_or(Incomplete)?)
     });
-    let report = match report {
-        Ok(Some(report)) => report,
+    let answer = match answer {
+        Ok(Some(answer)) => answer,
         Ok(None) => return TROUBLE,
         Err(error) => {
             output::complain(&error);
             return TROUBLE;
         }
     };
+    let report = &answer.report;
     let look = output::look(Stream::Stdout, color);
     let printed = output::print(Stream::Stdout, |out| match args.format {
-        NeedsFormat::Table => needs::table(&report, look.color, out),
-        NeedsFormat::Json => needs::json(&report, out),
+        NeedsFormat::Table => needs::table(report, look.color, out),
+        NeedsFormat::Json => needs::json_with_record(report, &answer.not_checked, out),
     });
     if let Err(error) = printed {
         output::complain(&error);
         return TROUBLE;
+    }
+    if !matches!(args.format, NeedsFormat::Json) {
+        answer.tell();
     }
     if report.gaps().next().is_some() {
         FINDINGS

@@ -2,10 +2,12 @@
 
 use std::error::Error;
 
-use cib_model::{Companions, FileKind, Parsed, SourceFile, Translation, XmlError, parse};
+use cib_model::{Companions, FileKind, Parsed, Secrets, SourceFile, Translation, XmlError, parse};
 
 use super::args::ClusterArgs;
-use super::input;
+use super::{input, output};
+use crate::NotChecked;
+use crate::not_checked::{lines, syntax};
 use crate::render::plain;
 
 /// Why a command cannot tell which CIB it is about, or cannot read it.
@@ -24,38 +26,76 @@ enum CibError {
     SeveralCibs(usize),
 }
 
-/// Works something out from the CIB among the inputs, and the files beside it. None where an input cannot be read, which has
-/// been said then.
+/// The result of a command, and the parts of the input that it does not cover.
+pub(super) struct Answer<T> {
+    pub(super) report: T,
+    pub(super) not_checked: Vec<NotChecked>,
+}
+
+/// Computes a report from the CIB among the inputs and its related files. `ask` can add to the record of what was not checked.
+///
+/// Returns None if any part of the input cannot be read, after printing why: an answer about the rest could be wrong.
 pub(super) fn with<T>(
     args: &ClusterArgs,
-    ask: impl FnOnce(&Parsed<'_>, &Companions<'_>) -> Result<T, Box<dyn Error>>,
-) -> Result<Option<T>, Box<dyn Error>> {
+    ask: impl FnOnce(&Parsed<'_>, &Companions<'_>, &mut Vec<NotChecked>) -> Result<T, Box<dyn Error>>,
+) -> Result<Option<Answer<T>>, Box<dyn Error>> {
     let inputs = input::read(&args.paths, args.live, args.archive.unpack_limit);
-    if !inputs.is_complete {
+    inputs.tell();
+    if !inputs.is_complete() {
         return Ok(None);
     }
+    let mut not_checked = inputs.not_checked();
     let files = inputs.clusters.into_iter().flatten();
     let sources: Vec<_> = files.map(|read| read.source).collect();
-    // XML that is not well-formed may be a CIB; then its place is worth saying.
-    let cibs = sources
-        .iter()
-        .filter(|source| FileKind::is_read_as_cib(source));
-    let cibs: Vec<&SourceFile> = cibs.collect();
-    let source = match cibs[..] {
-        [] => return Err(CibError::NoCib.into()),
-        [source] => source,
-        _ => return Err(CibError::SeveralCibs(cibs.len()).into()),
-    };
+    let source = only_cib(&sources)?;
     let translation = Translation::of(source);
     let parsed = match &translation {
         Some(translation) => translation.parse(),
         None => parse(source),
     };
-    let parsed = parsed.map_err(|error| syntax(source, &error))?;
-    ask(&parsed, &Companions::read(&sources)).map(Some)
+    let parsed = parsed.map_err(|error| malformed(source, &error))?;
+    let (companions, secrets) = (Companions::read(&sources), Secrets::of(&sources));
+    let flaws = translation.iter().flat_map(syntax::untranslated);
+    let flaws = flaws.map(|flaw| syntax::at(source, flaw.span, &flaw.message, &secrets));
+    let mut unread: Vec<_> = flaws.collect();
+    unread.extend(syntax::of_companions(&sources, &companions, &secrets));
+    if !unread.is_empty() {
+        lines::unread(&unread)
+            .iter()
+            .for_each(|line| output::complain(line));
+        return Ok(None);
+    }
+    let report = ask(&parsed, &companions, &mut not_checked)?;
+    Ok(Some(Answer {
+        report,
+        not_checked,
+    }))
 }
 
-fn syntax(source: &SourceFile, error: &XmlError) -> CibError {
+impl<T> Answer<T> {
+    /// Prints what could not be judged on stderr, for formats that have no place for it.
+    pub(super) fn tell(&self) {
+        let lines = lines::unjudged(&self.not_checked);
+        lines.iter().for_each(|line| output::complain(line));
+    }
+}
+
+fn only_cib(sources: &[SourceFile]) -> Result<&SourceFile, CibError> {
+    // XML that is not well-formed may be a CIB; then its place is worth saying.
+    let cibs = sources.iter().filter(|it| FileKind::is_read_as_cib(it));
+    let cibs: Vec<_> = cibs.collect();
+    match cibs[..] {
+        [] => Err(CibError::NoCib),
+        [source] => Ok(source),
+        _ => {
+            let mut xml = cibs.iter().filter(|it| !Translation::reads(it));
+            let error = xml.find_map(|source| Some(malformed(source, &parse(source).err()?)));
+            Err(error.unwrap_or(CibError::SeveralCibs(cibs.len())))
+        }
+    }
+}
+
+fn malformed(source: &SourceFile, error: &XmlError) -> CibError {
     let place = source.position(error.span.start());
     CibError::Syntax {
         name: plain(source.name()).into_owned(),

@@ -3,7 +3,7 @@
 use std::env;
 use std::fmt::Display;
 use std::io::{self, BufWriter, IsTerminal as _, Write};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use cib_model::SourceFile;
 
@@ -71,24 +71,6 @@ pub(super) fn report(
     })
 }
 
-/// Refuses reports that would take the place of a file that was read.
-pub(super) fn check<'p>(
-    reports: &[(Format, PathBuf)],
-    read: impl Iterator<Item = &'p Path>,
-) -> Result<(), OutputError> {
-    if reports.is_empty() {
-        return Ok(());
-    }
-    let read: Vec<PathBuf> = read.filter_map(|path| path.canonicalize().ok()).collect();
-    let is_read = |path: &Path| path.canonicalize().is_ok_and(|path| read.contains(&path));
-    match reports.iter().find(|(_, path)| is_read(path)) {
-        Some((_, path)) => Err(OutputError::Needed(
-            plain(&path.display().to_string()).into_owned(),
-        )),
-        None => Ok(()),
-    }
-}
-
 /// Writes the report to a file, whole or not at all.
 #[cold]
 pub(super) fn file(path: &Path, reported: &Reported, format: Format) -> Result<(), OutputError> {
@@ -115,17 +97,16 @@ fn write_as(
         sources,
         fencing,
     } = reported;
-    let report = &review.report;
     match format {
         Format::Fancy => render::fancy_review(review, sources, look, out),
-        Format::Concise => render::concise(report, out),
+        Format::Concise => render::concise(&review.report, out),
         Format::Json => render::json_review(review, out),
         Format::Sarif => render::sarif_review(review, sources, out),
-        Format::Github => render::github(report, out),
-        Format::Gitlab => render::gitlab(report, out),
-        Format::Junit => render::junit(report, out),
-        Format::Checkstyle => render::checkstyle(report, out),
-        Format::Markdown => render::markdown(report, out),
+        Format::Github => render::github_review(review, out),
+        Format::Gitlab => render::gitlab_review(review, out),
+        Format::Junit => render::junit_review(review, out),
+        Format::Checkstyle => render::checkstyle_review(review, out),
+        Format::Markdown => render::markdown_review(review, out),
         Format::Html => render::html(review, sources, fencing, out),
     }
 }

@@ -7,7 +7,7 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use cib_model::{SourceError, SourceFile, Span};
+use cib_model::{SourceError, SourceFile, Span, limits};
 use cib_rules::Severity;
 use clap::ValueEnum as _;
 use glob::Pattern;
@@ -70,19 +70,15 @@ pub(super) enum SettingsError {
     Wrong { place: String, message: String },
 }
 
-/// The settings for some inputs: of the file that is named, else of the nearest one above the first input.
-pub(super) fn find(args: &LintArgs) -> Result<Option<Settings>, SettingsError> {
+/// Returns the file of settings for an input: the one that is named, else the nearest one in or above `origin`.
+pub(super) fn find(args: &LintArgs, origin: &Path) -> Option<PathBuf> {
     if args.no_config {
-        return Ok(None);
+        return None;
     }
-    let path = args.config.clone().or_else(|| nearest(&args.paths));
-    path.map(|path| Settings::read(&path)).transpose()
+    args.config.clone().or_else(|| nearest(origin))
 }
 
-/// Standard input and the running cluster belong to the current folder.
-fn nearest(paths: &[PathBuf]) -> Option<PathBuf> {
-    let first = paths.first().filter(|path| *path != Path::new("-"));
-    let start = first.map_or(Path::new("."), PathBuf::as_path);
+fn nearest(start: &Path) -> Option<PathBuf> {
     let start = fs::canonicalize(start).ok()?;
     let folders = start.ancestors();
     let mut files = folders.map(|folder| folder.join(NAME));
@@ -95,19 +91,15 @@ fn nearest(paths: &[PathBuf]) -> Option<PathBuf> {
 
 impl Settings {
     #[cold]
-    fn read(path: &Path) -> Result<Self, SettingsError> {
+    pub(super) fn read(path: &Path) -> Result<Self, SettingsError> {
         let name = path.display().to_string();
         let shown = || plain(&name).into_owned();
-        let bytes = fs::read(path).map_err(|reason| SettingsError::Unreadable {
+        let bytes = fs::File::open(path).and_then(limits::read);
+        let bytes = bytes.map_err(|reason| SettingsError::Unreadable {
             name: shown(),
             reason,
         })?;
-        let source = if bytes.iter().all(u8::is_ascii_whitespace) {
-            Ok(SourceFile::new(&*name, ""))
-        } else {
-            SourceFile::from_bytes(&*name, bytes)
-        };
-        let source = source.map_err(|reason| SettingsError::NoText {
+        let source = decode(&name, bytes).map_err(|reason| SettingsError::NoText {
             name: shown(),
             reason,
         })?;
@@ -131,6 +123,19 @@ impl Settings {
         read: impl FnOnce(&str) -> Result<T, String>,
     ) -> Result<T, SettingsError> {
         read(text.get_ref()).map_err(|message| wrong(&self.source, &text.span(), &message))
+    }
+}
+
+/// Decodes a file of settings. TOML is UTF-8, but an editor may have saved a comment or a reason in Latin-1.
+fn decode(name: &str, bytes: Vec<u8>) -> Result<SourceFile, SourceError> {
+    let is_utf8 = std::str::from_utf8(&bytes).is_ok();
+    let latin1 = (!is_utf8).then(|| bytes.iter().copied().map(char::from).collect::<String>());
+    match (SourceFile::from_bytes(name, bytes), latin1) {
+        (Err(SourceError::Empty), _) => Ok(SourceFile::new(name, "")),
+        (Err(SourceError::Misencoded { encoding, .. }), Some(text)) if encoding.is_utf8() => {
+            Ok(SourceFile::new(name, text))
+        }
+        (source, _) => source,
     }
 }
 

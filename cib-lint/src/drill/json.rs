@@ -5,11 +5,13 @@ use std::io::{self, Write};
 use serde::Serialize;
 
 use super::{DrillReport, PlacedInstance, PlayedEvent, RestartedInstance};
+use crate::NotChecked;
 
 #[derive(Serialize)]
 struct Document<'r> {
     schema: u32,
     events: Vec<Entry<'r>>,
+    not_checked: &'r [NotChecked],
 }
 
 #[derive(Serialize)]
@@ -45,6 +47,15 @@ struct Choice<'r> {
 
 /// Writes the report as JSON.
 pub fn json(report: &DrillReport, out: &mut dyn Write) -> io::Result<()> {
+    json_with_record(report, &[], out)
+}
+
+/// Writes the report as JSON, with the parts of the input that were not checked.
+pub fn json_with_record(
+    report: &DrillReport,
+    not_checked: &[NotChecked],
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let entries = report.events.iter().map(|event| Entry {
         event,
         choices: choices(event),
@@ -53,6 +64,7 @@ pub fn json(report: &DrillReport, out: &mut dyn Write) -> io::Result<()> {
     let document = Document {
         schema: 1,
         events: entries.collect(),
+        not_checked,
     };
     serde_json::to_writer_pretty(&mut *out, &document)?;
     writeln!(out)

@@ -5,6 +5,7 @@ use std::io::{self, Write};
 use serde::Serialize;
 
 use super::{FencingReport, Tally};
+use crate::NotChecked;
 use crate::render::TOOL;
 
 #[derive(Serialize)]
@@ -14,6 +15,7 @@ struct Document<'r> {
     #[serde(flatten)]
     report: &'r FencingReport,
     summary: Tally,
+    not_checked: &'r [NotChecked],
 }
 
 #[derive(Serialize)]
@@ -24,6 +26,15 @@ struct Tool {
 
 /// Writes the report as JSON.
 pub fn json(report: &FencingReport, out: &mut dyn Write) -> io::Result<()> {
+    json_with_record(report, &[], out)
+}
+
+/// Writes the report as JSON, with the parts of the input that were not checked.
+pub fn json_with_record(
+    report: &FencingReport,
+    not_checked: &[NotChecked],
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let document = Document {
         schema: 1,
         tool: Tool {
@@ -32,6 +43,7 @@ pub fn json(report: &FencingReport, out: &mut dyn Write) -> io::Result<()> {
         },
         report,
         summary: report.tally(),
+        not_checked,
     };
     serde_json::to_writer_pretty(&mut *out, &document)?;
     writeln!(out)

@@ -1,26 +1,42 @@
 //! Archives that support tools make of clusters: `crm_report`, `crm report`, `hb_report`, sosreport, supportconfig. Of their
-//! files some tell of the cluster; nothing is written to disk.
+//! files some describe a cluster; nothing is written to disk.
 
+mod candidate;
 mod choice;
 mod contents;
 mod member;
 mod packed;
 mod supportconfig;
+mod texts;
 
-use std::io::{self, Read as _};
+use std::io::{self, Cursor, Read as _};
 
-use cib_model::{Cib, FileKind, SourceError, SourceFile, limits, parse};
+use cib_model::{Cib, FileKind, SourceFile, Translation, limits, parse};
 
+use super::Note;
 use crate::render::{hint, plain};
-use choice::{Marks, choose};
+use choice::{Choice, choose};
 use packed::unpacked;
+use texts::Texts;
 
-pub(crate) use choice::is_cib;
 pub(crate) use contents::{Contents, Gap, Room};
 pub(crate) use member::{Member, Role};
 
 /// How findings call the file at a path in an archive.
 type Name<'n> = &'n dyn Fn(&str) -> String;
+
+/// The clusters of an archive.
+#[derive(Debug, Default)]
+pub(crate) struct Unpacked {
+    pub(crate) clusters: Vec<Cluster>,
+    pub(crate) notes: Vec<Note>,
+    /// Whether the archive was read completely and has no file of a cluster.
+    #[cfg_attr(
+        not(feature = "cli"),
+        expect(dead_code, reason = "only the command looks for archives")
+    )]
+    pub(crate) is_unrelated: bool,
+}
 
 /// The files of a cluster that are judged together.
 #[derive(Debug, Default)]
@@ -30,19 +46,12 @@ type Name<'n> = &'n dyn Fn(&str) -> String;
 )]
 pub(crate) struct Cluster {
     pub(crate) files: Vec<Text>,
-    pub(crate) notes: Vec<String>,
-    /// Whether all of it could be read.
-    pub(crate) is_complete: bool,
     /// What is configured, if there are several nodes: the archives of all of them have the same.
     pub(crate) configuration: Option<String>,
 }
 
 /// A text of an archive.
 #[derive(Debug)]
-#[cfg_attr(
-    not(feature = "cli"),
-    expect(dead_code, reason = "only the command changes files")
-)]
 pub(crate) struct Text {
     pub(crate) path: String,
     role: Role,
@@ -52,22 +61,19 @@ pub(crate) struct Text {
 }
 
 /// Reads an archive that is in memory, if it unpacks to so many GiB at most.
-pub(crate) fn read(form: Form, archive: &str, bytes: &[u8], most_gib: u64) -> Cluster {
+pub(crate) fn read(form: Form, archive: &str, bytes: &[u8], most_gib: u64) -> Unpacked {
     let name = |path: &str| name(archive, path);
-    match contents(
-        form,
-        bytes,
-        &mut Room::new(most_gib.saturating_mul(1 << 30)),
-    ) {
-        Ok(contents) => cluster(contents, most_gib, &name),
+    match contents(form, Cursor::new(bytes), &mut Room::of_gib(most_gib)) {
+        Ok(contents) => clusters(contents, most_gib, &name),
         Err(error) => unreadable(archive, &error),
     }
 }
 
-pub(crate) fn unreadable(name: &str, error: &io::Error) -> Cluster {
-    Cluster {
-        notes: vec![format!("cannot read {}: {error}", plain(name))],
-        ..Cluster::default()
+pub(crate) fn unreadable(name: &str, error: &io::Error) -> Unpacked {
+    let message = format!("cannot read {}: {error}", plain(name));
+    Unpacked {
+        notes: vec![Note::unread(name, message)],
+        ..Unpacked::default()
     }
 }
 
@@ -80,130 +86,118 @@ pub(crate) fn name(archive: &str, path: &str) -> String {
 }
 
 /// The files that tell of the cluster.
-pub(crate) fn contents(form: Form, file: impl io::Read, room: &mut Room) -> io::Result<Contents> {
-    if form == Form::Tar {
+pub(crate) fn contents(
+    form: Form,
+    file: impl io::Read + io::Seek,
+    room: &mut Room,
+) -> io::Result<Contents> {
+    if form == Form::Packed {
         return Ok(packed::read(file, room));
     }
     let mut contents = Contents::default();
+    let (most, mut bytes) = (limits::TEXT as u64, Vec::new());
+    match unpacked(file, most)?.take(most + 1).read_to_end(&mut bytes) {
+        Ok(size) if size as u64 > most => return Err(io::ErrorKind::FileTooLarge.into()),
+        Ok(_) => {}
+        Err(_) => contents.add_gap(Gap::Damaged(String::new())),
+    }
     contents.members.push(Member {
         path: String::new(),
         role: Role::Supportconfig,
-        bytes: limits::read(file)?,
+        bytes,
     });
     Ok(contents)
 }
 
-/// The files of its cluster, of which `name` tells how findings call them.
-pub(crate) fn cluster(contents: Contents, most_gib: u64, name: Name<'_>) -> Cluster {
+/// Groups the files of an archive by cluster. `name` tells how findings call them.
+pub(crate) fn clusters(contents: Contents, most_gib: u64, name: Name<'_>) -> Unpacked {
     let (members, gaps) = contents.into_members();
-    let (texts, marks, illegible) = texts(members, name);
-    let choice = choose(&texts, &marks);
-    let has_cib = choice.is_some();
-    let is_whole = gaps.iter().all(|gap| matches!(gap, Gap::Outside(_)));
-    let mut notes: Vec<_> = gaps.iter().map(|gap| told(gap, most_gib, name)).collect();
-    // cibadmin prints nothing where there is no cluster.
-    let illegible = illegible
-        .into_iter()
-        .filter(|(_, reason)| !has_cib || *reason != SourceError::Empty);
-    let illegible: Vec<_> = illegible
-        .map(|(name, reason)| format!("{} {reason}", plain(&name)))
-        .collect();
-    let is_complete = has_cib && is_whole && illegible.is_empty();
-    notes.extend(illegible);
-    if let Some(choice) = &choice {
-        notes.extend(choice.notes.iter().cloned());
-    } else {
-        let (name, expected) = (name(""), if is_whole { EXPECTED } else { "" });
-        notes.push(format!("found no CIB in {}{expected}", plain(&name)));
+    let texts = Texts::decode(members, Room::of_gib(most_gib), name);
+    let gaps = gaps.iter().chain(&texts.gaps);
+    let mut notes: Vec<_> = gaps.map(|gap| told(gap, most_gib, name)).collect();
+    let is_whole = !notes.iter().any(Note::is_unread);
+    notes.extend(texts.notes);
+    let is_unrelated = notes.is_empty() && texts.all.is_empty();
+    let mut choices = choose(&texts.all, &texts.marks);
+    for choice in &mut choices {
+        notes.append(&mut choice.notes);
     }
-    let cib = choice.as_ref().and_then(|choice| texts.get(choice.cib));
-    Cluster {
-        configuration: cib.and_then(|cib| configuration(&cib.source)),
-        files: judged(texts, choice.map(|it| it.cib)),
+    if choices.is_empty() && is_whole {
+        let name = name("");
+        let message = format!("found no CIB in {}{EXPECTED}", plain(&name));
+        notes.push(Note::unread(&name, message));
+    }
+    Unpacked {
+        clusters: grouped(texts.all, &choices),
         notes,
-        is_complete,
+        is_unrelated,
     }
-}
-
-/// The texts of the files, the marks among these, and what is no text.
-fn texts(members: Vec<Member>, name: Name<'_>) -> (Vec<Text>, Marks, Vec<(String, SourceError)>) {
-    let (mut texts, mut parts) = (Vec::new(), Vec::new());
-    let (mut marks, mut illegible) = (Marks::default(), Vec::new());
-    for Member { path, role, bytes } in members {
-        let folder = || member::folder(&path).to_owned();
-        match role {
-            Role::Running => marks.running.push(folder()),
-            Role::Controller => marks.controller.push(folder()),
-            _ => match SourceFile::from_bytes(name(&path), bytes) {
-                Err(reason) => illegible.push((name(&path), reason)),
-                Ok(whole) if role == Role::Supportconfig => {
-                    let found = supportconfig::parts(&whole).into_iter();
-                    parts.extend(found.map(|(role, source)| Text {
-                        path: path.clone(),
-                        role,
-                        is_part: true,
-                        source,
-                    }));
-                }
-                Ok(source) => texts.push(Text {
-                    role,
-                    is_part: false,
-                    source,
-                    path,
-                }),
-            },
-        }
-    }
-    // Beside the text of supportconfig there are archives of other days.
-    if parts.iter().any(|part| is_cib(&part.source)) {
-        texts.clear();
-    }
-    texts.extend(parts);
-    (texts, marks, illegible)
 }
 
 /// Why something is missing, and what to do.
-fn told(gap: &Gap, most_gib: u64, name: Name<'_>) -> String {
-    let name = |path: &str| plain(&name(path)).into_owned();
+fn told(gap: &Gap, most_gib: u64, name: Name<'_>) -> Note {
     let raise = format!("to read it, raise --{}", hint::UNPACK_LIMIT);
+    let partly = "only its first part is read";
+    let (path, problem) = match gap {
+        Gap::Damaged(path) => (
+            &**path,
+            format!("is truncated or damaged: {partly}; copy it again"),
+        ),
+        Gap::Endless => (
+            "",
+            format!("unpacks to more than {most_gib} GiB: {partly}; {raise}"),
+        ),
+        Gap::Dense => (
+            "",
+            format!("unpacks to more than 1000 times its size: {partly}; {raise}"),
+        ),
+        Gap::Large(path) => (&**path, format!("is too large; {raise}")),
+        Gap::Outside(path) => (
+            &**path,
+            "is not read: it leads out of the archive".to_owned(),
+        ),
+        Gap::Unsupported(path) => (&**path, UNSUPPORTED.to_owned()),
+        Gap::Unreadable(path) => (&**path, "cannot be read".to_owned()),
+    };
+    let name = name(path);
+    let message = format!("{} {problem}", plain(&name));
     match gap {
-        Gap::Damaged => format!(
-            "{} is truncated or damaged: only its first part is read; copy it again",
-            name("")
-        ),
-        Gap::Endless => format!(
-            "{} unpacks to more than {most_gib} GiB: only its first part is read; {raise}",
-            name("")
-        ),
-        Gap::Dense => format!(
-            "{} unpacks to more than 1000 times its size: only its first part is read; {raise}",
-            name("")
-        ),
-        Gap::Large(path) => format!("{} is too large; {raise}", name(path)),
-        Gap::Outside(path) => {
-            format!("{} is not read: it leads out of the archive", name(path))
-        }
-        Gap::Unreadable(path) => format!("cannot read {}", name(path)),
+        Gap::Outside(_) => Note::skipped(&name, message),
+        _ => Note::unread(&name, message),
     }
 }
 
+const UNSUPPORTED: &str =
+    "is encrypted, nested too deeply, or packed in an unsupported format; unpack it first";
 const EXPECTED: &str =
     " (expected: an archive of crm_report, `crm report`, hb_report, sosreport or supportconfig)";
 
-/// The CIB and every `corosync.conf`, each once.
-fn judged(texts: Vec<Text>, cib: Option<usize>) -> Vec<Text> {
-    let (mut chosen, mut confs) = (None, Vec::<Text>::new());
+/// Returns each chosen CIB with the `corosync.conf` files that are closest to it, each once. Those that are equally close to
+/// several CIBs are checked without one.
+fn grouped(texts: Vec<Text>, choices: &[Choice]) -> Vec<Cluster> {
+    let mut clusters: Vec<_> = (0..=choices.len()).map(|_| Cluster::default()).collect();
     for (at, text) in texts.into_iter().enumerate() {
-        let says_the_same = |conf: &Text| say_the_same(&conf.source, &text.source);
-        if Some(at) == cib {
-            chosen = Some(text);
-        } else if FileKind::of(&text.source) == Some(FileKind::Corosync)
-            && !confs.iter().any(says_the_same)
-        {
-            confs.push(text);
+        if let Some(index) = choices.iter().position(|choice| choice.cib == at) {
+            clusters[index].configuration = configuration(&text.source);
+            clusters[index].files.insert(0, text);
+        } else if FileKind::of(&text.source) == Some(FileKind::Corosync) {
+            let index = choice::closest(choices, &text.path).unwrap_or(choices.len());
+            let files = &mut clusters[index].files;
+            if !files
+                .iter()
+                .any(|it| say_the_same(&it.source, &text.source))
+            {
+                files.push(text);
+            }
         }
     }
-    chosen.into_iter().chain(confs).collect()
+    clusters.retain(|cluster| !cluster.files.is_empty());
+    clusters
+}
+
+/// Whether a text is read as a configuration.
+pub(crate) fn is_cib(source: &SourceFile) -> bool {
+    FileKind::of(source) == Some(FileKind::Cib) || Translation::reads(source)
 }
 
 /// What a CIB of several nodes configures, whatever its version and its status are.
@@ -237,7 +231,8 @@ pub(crate) fn version(cib: &Cib<'_>) -> [u32; 3] {
 /// What a file is that holds others.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Form {
-    Tar,
+    /// A tar or zip archive.
+    Packed,
     /// `ha.txt`.
     Supportconfig,
 }
@@ -246,13 +241,15 @@ impl Form {
     /// By its first bytes, unpacked.
     pub(crate) fn of(file: impl io::Read) -> Option<Self> {
         const START: u16 = 1 << 14;
-        const MAGIC: (usize, &[u8]) = (257, b"ustar");
+        const MOST_PACKED: u64 = 1 << 24;
+        const TAR: (usize, &[u8]) = (257, b"ustar");
         let mut start = Vec::with_capacity(START.into());
         // What was read before an error is kept.
-        let _ = unpacked(file).and_then(|file| file.take(START.into()).read_to_end(&mut start));
-        let magic = start.get(MAGIC.0..);
-        if magic.is_some_and(|magic| magic.starts_with(MAGIC.1)) {
-            return Some(Self::Tar);
+        let _ = unpacked(file, MOST_PACKED)
+            .and_then(|file| file.take(START.into()).read_to_end(&mut start));
+        let magic = start.get(TAR.0..);
+        if magic.is_some_and(|magic| magic.starts_with(TAR.1)) || start.starts_with(packed::ZIP) {
+            return Some(Self::Packed);
         }
         supportconfig::recognises(&start).then_some(Self::Supportconfig)
     }

@@ -19,6 +19,14 @@ pub(crate) fn holds_configuration(path: &Path, text: &str) -> bool {
     has_cib || is_section_below_words(path, text)
 }
 
+/// Returns whether the first bytes of an XML file are those of a whole CIB.
+pub(crate) fn starts_as_cib(start: &[u8]) -> bool {
+    // Without its zeros and its byte order mark, UTF-16 is ASCII.
+    let ascii = start.iter().filter(|byte| (1..0x80).contains(*byte));
+    let start = SourceFile::new("", ascii.map(|it| char::from(*it)).collect::<String>());
+    holds_cib(start.text(), "<") && FileKind::is_read_as_cib(&start)
+}
+
 fn holds_cib(text: &str, opening: &str) -> bool {
     /// How much around a tag is looked at: a text may be one long line.
     const NEAR: usize = 500;

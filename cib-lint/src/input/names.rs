@@ -11,40 +11,79 @@ const SPARE: &[&str] = &[
 /// Words in the names of files that hold a CIB. `cib.txt` of a `crm report` is for people.
 const FORMATS: &[&str] = &["xml", "raw", "bz2", "gz", "xz", "zst", "tar", "tgz", "zip"];
 
-/// What Pacemaker keeps beside its files: checksums, and the number of the next one.
-const NOTES_OF_PACEMAKER: &[&str] = &["sig", "last"];
+/// The last words in the names of files that belong to another file: Pacemaker's checksums and counters, other checksums and
+/// signatures, the swap and undo files of Vim, and the download marks of Windows (`:Zone.Identifier`).
+const SIDECARS: &[&str] = &[
+    "sig",
+    "last",
+    "md5",
+    "md5sum",
+    "sha1",
+    "sha256",
+    "sha256sum",
+    "sha512",
+    "asc",
+    "swp",
+    "swo",
+    "swn",
+    "un",
+    "identifier",
+];
+
+const ARCHIVES: &[&str] = &["tar", "tgz", "tbz", "tbz2", "txz", "tzst", "zip"];
+const UNSUPPORTED_ARCHIVES: &[&str] = &["7z", "rar"];
+const COMPRESSIONS: &[&str] = &["bz2", "gz", "xz", "zst", "lz", "lz4"];
 
 /// Whether a file is called like a CIB or like `corosync.conf`, so that it must not be skipped in silence.
 pub(crate) fn promises_configuration(path: &Path) -> bool {
     let name = name(path);
     let mut words = words(&name).into_iter().rev();
     let is_conf = words.find(|word| !SPARE.contains(word)) == Some("conf");
-    is_called_cib(path) || name.starts_with("corosync") && is_conf
+    is_called_cib(path) || name.starts_with("corosync") && is_conf && !is_leftover(path)
+}
+
+/// Returns whether an editor, an operating system or a checksum tool has created the file for another one.
+pub(crate) fn is_leftover(path: &Path) -> bool {
+    let name = name(path);
+    // The resource forks of macOS, and the locks of Emacs and LibreOffice.
+    ["._", ".#", ".~lock."]
+        .iter()
+        .any(|it| name.starts_with(it))
+        || words(&name).last().is_some_and(|it| SIDECARS.contains(it)) && name.contains('.')
+}
+
+/// Returns whether a file has the name of an archive, such as `report.tar.zst`.
+pub(crate) fn is_archive(path: &Path) -> bool {
+    let name = name(path);
+    let mut extensions = name.split('.').skip(1).collect::<Vec<_>>().into_iter();
+    let format = extensions.rfind(|it| !COMPRESSIONS.contains(it));
+    let is_archive =
+        format.is_some_and(|it| ARCHIVES.contains(&it)) || is_unsupported_archive(&name);
+    is_archive && !is_leftover(path)
+}
+
+/// Returns whether a file has the name of an archive in a format that cib-lint cannot read.
+pub(crate) fn is_unsupported_archive(name: &str) -> bool {
+    let extension = name.rsplit_once('.').map(|(_, it)| it.to_lowercase());
+    extension.is_some_and(|it| UNSUPPORTED_ARCHIVES.contains(&&*it))
 }
 
 /// Whether a file may be one of a cluster by its name, where its content cannot be seen.
 #[cfg(feature = "cli")]
 pub(crate) fn may_be_configuration(path: &Path) -> bool {
-    promises_configuration(path) || words(&name(path)).contains(&"xml")
-}
-
-/// Whether this is what Emacs puts beside a file that somebody edits: a link to nowhere.
-#[cfg(feature = "cli")]
-pub(crate) fn is_lock(path: &Path) -> bool {
-    name(path).starts_with(".#")
+    promises_configuration(path) || words(&name(path)).contains(&"xml") && !is_leftover(path)
 }
 
 /// Whether a file is called like a CIB.
-fn is_called_cib(path: &Path) -> bool {
+pub(crate) fn is_called_cib(path: &Path) -> bool {
     let name = name(path);
     let words = words(&name);
     let is_cib = |word: &&str| {
         let word = word.trim_matches(|c: char| c.is_ascii_digit());
         word.starts_with("cib") || word.ends_with("cib")
     };
-    let is_note = |word: &&str| NOTES_OF_PACEMAKER.contains(word);
     let is_named = words.iter().any(is_cib) && words.iter().any(|word| FORMATS.contains(word));
-    (is_named || is_scheduler_input(path)) && !words.last().is_some_and(is_note)
+    (is_named || is_scheduler_input(path)) && !is_leftover(path)
 }
 
 /// Whether a file is called like a copy or an older version: `cib.xml.bak`, `cib (1).xml`, `cib-2024-01-31.xml`.
@@ -63,7 +102,7 @@ pub(crate) fn is_spare(path: &Path) -> bool {
     });
     let is_rotated = name.rsplit('.').next().is_some_and(is_digits);
     words.any(|word| SPARE.contains(&word) || is_digits(word) && is_date(word))
-        || name.ends_with('~')
+        || name.ends_with(['~', '#'])
         || is_numbered
         || is_rotated
         || is_scheduler_input(path)
@@ -127,6 +166,10 @@ mod tests {
             "cib-7.raw.sig",
             "cib.xml.sig",
             "cib.last",
+            "._cib.xml",
+            ".cib.xml.swp",
+            "cib.xml:Zone.Identifier",
+            "cib.xml.sha256",
             "pe-input.last",
             "corosync.conf.5",
             "network.xml",

@@ -5,6 +5,7 @@ use std::io::{self, Write};
 use serde::Serialize;
 
 use super::{Need, NeedsReport};
+use crate::NotChecked;
 use crate::render::TOOL;
 
 #[derive(Serialize)]
@@ -14,6 +15,7 @@ struct Document<'r> {
     #[serde(flatten)]
     report: &'r NeedsReport,
     summary: Summary,
+    not_checked: &'r [NotChecked],
 }
 
 #[derive(Serialize)]
@@ -30,6 +32,15 @@ struct Summary {
 
 /// Writes the report as JSON.
 pub fn json(report: &NeedsReport, out: &mut dyn Write) -> io::Result<()> {
+    json_with_record(report, &[], out)
+}
+
+/// Writes the report as JSON, with the parts of the input that were not checked.
+pub fn json_with_record(
+    report: &NeedsReport,
+    not_checked: &[NotChecked],
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let document = Document {
         schema: 1,
         tool: Tool {
@@ -41,6 +52,7 @@ pub fn json(report: &NeedsReport, out: &mut dyn Write) -> io::Result<()> {
             needs: report.needs.len(),
             ensured: report.needs.iter().filter(|it| Need::is_met(it)).count(),
         },
+        not_checked,
     };
     serde_json::to_writer_pretty(&mut *out, &document)?;
     writeln!(out)

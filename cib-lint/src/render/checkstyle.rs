@@ -4,12 +4,22 @@ use std::io::{self, Write};
 
 use cib_rules::Severity;
 
-use super::xml;
-use crate::Report;
+use super::{NOT_CHECKED, xml};
+use crate::{NotChecked, Report, Review};
 
 /// Writes the report as checkstyle does.
 #[cold]
 pub fn checkstyle(report: &Report, out: &mut dyn Write) -> io::Result<()> {
+    write(report, &[], out)
+}
+
+/// Writes what there is to do as [`checkstyle`] does, and an item for each part that was not checked.
+#[cold]
+pub fn checkstyle_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
+    write(&review.report, &review.unreported(), out)
+}
+
+fn write(report: &Report, not_checked: &[&NotChecked], out: &mut dyn Write) -> io::Result<()> {
     let mut writer = xml::writer();
     writer.start_element("checkstyle");
     writer.write_attribute("version", "4.3");
@@ -31,6 +41,24 @@ pub fn checkstyle(report: &Report, out: &mut dyn Write) -> io::Result<()> {
             );
             writer.write_attribute("message", &xml::shown(&finding.message));
             writer.write_attribute("source", &format!("cib-lint.{}", finding.rule.id));
+            writer.end_element();
+        }
+        writer.end_element();
+    }
+    for entries in not_checked.chunk_by(|one, next| one.file == next.file) {
+        writer.start_element("file");
+        writer.write_attribute("name", &xml::shown(&entries[0].file));
+        for entry in entries {
+            let severity = if entry.cause.is_unread() {
+                "error"
+            } else {
+                "info"
+            };
+            writer.start_element("error");
+            writer.write_attribute("line", &entry.position.map_or(1, |it| it.line));
+            writer.write_attribute("severity", severity);
+            writer.write_attribute("message", &xml::shown(&entry.text()));
+            writer.write_attribute("source", &format!("cib-lint.{NOT_CHECKED}"));
             writer.end_element();
         }
         writer.end_element();

@@ -15,8 +15,9 @@ use miette::{Diagnostic, GraphicalReportHandler, GraphicalTheme, LabeledSpan};
 
 use super::alike::{Alike, Found, alike};
 use super::first::first;
-use super::summary::{left_out, total};
+use super::summary::{left_out, total, verdict};
 use super::{hint, plain};
+use crate::not_checked::lines;
 use crate::{Location, Report, ReportedFinding, ReportedFix, Review, advice};
 use excerpt::{Excerpt, Sources};
 
@@ -37,10 +38,10 @@ pub fn fancy(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     findings(report, sources, look, out)?;
-    summary(report, None, out)
+    summary(report, &total(report), None, out)
 }
 
-/// Writes what there is to do as [`fancy`] does, and says how much is accepted.
+/// Writes what there is to do as [`fancy`] does, how much is accepted, and what was not checked.
 #[cold]
 pub fn fancy_review(
     review: &Review,
@@ -49,7 +50,10 @@ pub fn fancy_review(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     findings(&review.report, sources, look, out)?;
-    summary(&review.report, left_out(review), out)
+    let mut lines = vec![verdict(review)];
+    lines.extend(lines::unread(review.unreported()));
+    lines.extend(lines::unjudged(&review.not_checked));
+    summary(&review.report, &lines.join("\n"), left_out(review), out)
 }
 
 fn findings(
@@ -108,11 +112,16 @@ fn places_of(report: &Report, Alike { first, others }: &Alike<'_>) -> String {
     }
 }
 
-fn summary(report: &Report, left_out: Option<String>, out: &mut dyn Write) -> io::Result<()> {
+fn summary(
+    report: &Report,
+    verdict: &str,
+    left_out: Option<String>,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     if report.files.is_empty() {
         return Ok(());
     }
-    writeln!(out, "{}", total(report))?;
+    writeln!(out, "{verdict}")?;
     let first = first(report);
     if !first.is_empty() {
         writeln!(out, "fix first:")?;

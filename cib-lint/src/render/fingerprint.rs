@@ -62,7 +62,8 @@ impl Subjects {
     }
 }
 
-fn hash<'t>(parts: impl Iterator<Item = &'t str>) -> u64 {
+/// Hashes a list of texts. The result is the same in every release.
+pub(crate) fn hash<'t>(parts: impl Iterator<Item = &'t str>) -> u64 {
     parts.fold(OFFSET_BASIS, |hash, part| {
         fnv1a(fnv1a(hash, part.as_bytes()), b"\0")
     })

@@ -7,8 +7,8 @@ use std::io::{self, Write};
 
 use cib_rules::Severity;
 
-use super::plain;
-use crate::{FileReport, Report, ReportedFinding};
+use super::{NOT_CHECKED, plain};
+use crate::{FileReport, Report, ReportedFinding, Review};
 
 /// Writes one workflow command for every finding.
 #[cold]
@@ -17,6 +17,27 @@ pub fn github(report: &Report, out: &mut dyn Write) -> io::Result<()> {
         for finding in &file.findings {
             writeln!(out, "{}", command(file, finding))?;
         }
+    }
+    Ok(())
+}
+
+/// Writes what there is to do as [`github`] does, an error for what could not be read, and a notice for what could not be judged.
+#[cold]
+pub fn github_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
+    github(&review.report, out)?;
+    for entry in review.unreported() {
+        let level = if entry.cause.is_unread() {
+            "error"
+        } else {
+            "notice"
+        };
+        let file = property(&plain(&entry.file));
+        let line = entry.position.map_or(1, |it| it.line);
+        let text = data(&entry.text());
+        writeln!(
+            out,
+            "::{level} file={file},line={line},title={NOT_CHECKED}::{text}"
+        )?;
     }
     Ok(())
 }

@@ -5,11 +5,12 @@
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
-use cib_rules::Severity;
+use cib_rules::{Severity, Subject};
 use serde::Serialize;
 
+use super::NOT_CHECKED;
 use super::fingerprint::Subjects;
-use crate::Report;
+use crate::{NotChecked, Report, Review};
 
 #[derive(Serialize)]
 struct Issue<'a> {
@@ -34,6 +35,16 @@ struct Lines {
 /// Writes the report as JSON that GitLab reads.
 #[cold]
 pub fn gitlab(report: &Report, out: &mut dyn Write) -> io::Result<()> {
+    write(report, &[], out)
+}
+
+/// Writes what there is to do as [`gitlab`] does, and an issue for each part that was not checked.
+#[cold]
+pub fn gitlab_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
+    write(&review.report, &review.unreported(), out)
+}
+
+fn write(report: &Report, not_checked: &[&NotChecked], out: &mut dyn Write) -> io::Result<()> {
     let mut issues = Vec::new();
     let mut subjects: BTreeMap<&str, Subjects> = BTreeMap::new();
     for file in &report.files {
@@ -60,6 +71,27 @@ pub fn gitlab(report: &Report, out: &mut dyn Write) -> io::Result<()> {
                 },
             });
         }
+    }
+    for entry in not_checked {
+        let subjects = subjects
+            .entry(&entry.file)
+            .or_insert_with(|| Subjects::of_file(&entry.file));
+        issues.push(Issue {
+            description: entry.text(),
+            check_name: NOT_CHECKED,
+            fingerprint: subjects.next(NOT_CHECKED, &Subject::new(entry.cause.name(), "")),
+            severity: if entry.cause.is_unread() {
+                "critical"
+            } else {
+                "info"
+            },
+            location: Location {
+                path: entry.file.trim_start_matches("./"),
+                lines: Lines {
+                    begin: entry.position.map_or(1, |it| it.line),
+                },
+            },
+        });
     }
     serde_json::to_writer_pretty(&mut *out, &issues)?;
     writeln!(out)

@@ -14,7 +14,7 @@ use cib_model::SourceFile;
 use cib_rules::Severity;
 use maud::{DOCTYPE, Markup, PreEscaped, html as markup};
 
-use super::summary::{left_out, total};
+use super::summary::{left_out, verdict};
 use super::{TOOL, hint, plain};
 use crate::fencing::FencingReport;
 use crate::{Report, ReportedFinding, Review, page};
@@ -35,7 +35,6 @@ pub fn html(
     fencing: &[Option<FencingReport>],
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let report = &review.report;
     let document = markup! {
         (DOCTYPE)
         html lang="en" {
@@ -45,7 +44,7 @@ pub fn html(
                 meta name="viewport" content="width=device-width, initial-scale=1";
                 meta name="referrer" content="no-referrer";
                 meta name="generator" content={ (TOOL.0) " " (TOOL.1) };
-                title { "cib-lint: " (total(report)) }
+                title { "cib-lint: " (verdict(review)) }
                 style { (PreEscaped(STYLE)) }
             }
             body {
@@ -92,7 +91,7 @@ fn head(review: &Review) -> Markup {
         header.head {
             h1 {
                 @if report.worst().is_none() {
-                    (total(report))
+                    (verdict(review))
                 } @else {
                     (counts(report.findings())) " in "
                     @match &report.files[..] {
@@ -102,6 +101,7 @@ fn head(review: &Review) -> Markup {
                 }
             }
             @for note in notes { p { (note) } }
+            @for entry in review.unreported() { p { (words(&entry.to_string())) } }
             p { (TOOL.0) " " (TOOL.1) }
         }
     }

@@ -5,6 +5,7 @@
 
 mod indented;
 
+use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use cib_model::Position;
@@ -12,30 +13,36 @@ use serde::ser::SerializeSeq as _;
 use serde::{Serialize, Serializer};
 
 use super::TOOL;
-use crate::{Counts, FileReport, Location, Report, ReportedFinding, ReportedFix, Review};
+use crate::identity::Identity;
+use crate::review::Origin;
+use crate::{
+    Counts, FileReport, Location, NotChecked, Report, ReportedFinding, ReportedFix, Review,
+};
 
 /// Writes the report as JSON, in the shape in which it serialises.
 pub fn json(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     indented::write(report, out)
 }
 
-/// Writes what there is to do as [`json`] does, and beside it what is accepted, in `allowed`.
+/// Writes what there is to do as [`json`] does, with `allowed`, `not_checked`, and the clusters and fingerprints that a
+/// baseline needs.
 #[cold]
 pub fn json_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     indented::write(review, out)
 }
 
 impl Serialize for Review {
-    /// Version 1 of the report, with `allowed`.
+    /// Version 1 of the report, with `allowed`, `not_checked` and `clusters`.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let allowed = self.allowed.iter().filter_map(|allowed| {
             let file = self.report.files.get(allowed.file)?;
             Some(JsonAllowed {
                 reason: &allowed.reason,
-                finding: JsonFinding::new(file, &allowed.finding),
+                finding: JsonFinding::new(file, &allowed.finding, self.origins.get(allowed.file)),
             })
         });
-        let mut report = JsonReport::new(&self.report);
+        let mut report = JsonReport::new(&self.report, &self.origins);
+        report.not_checked = Some(&self.not_checked);
         report.allowed = Some(allowed.collect());
         report.serialize(serializer)
     }
@@ -44,7 +51,7 @@ impl Serialize for Review {
 impl Serialize for Report {
     /// Version 1 of the report, as `docs/report-v1.schema.json` describes it.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        JsonReport::new(self).serialize(serializer)
+        JsonReport::new(self, &[]).serialize(serializer)
     }
 }
 
@@ -53,11 +60,22 @@ struct JsonReport<'a> {
     schema: u32,
     tool: JsonTool,
     files: Vec<JsonFile<'a>>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    clusters: Vec<JsonCluster<'a>>,
     #[serde(serialize_with = "findings")]
-    findings: &'a Report,
+    findings: (&'a Report, &'a [Origin]),
     summary: JsonCounts,
     #[serde(skip_serializing_if = "Option::is_none")]
     allowed: Option<Vec<JsonAllowed<'a>>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    not_checked: Option<&'a [NotChecked]>,
+}
+
+#[derive(Serialize)]
+struct JsonCluster<'a> {
+    #[serde(flatten)]
+    identity: &'a Identity,
+    files: Vec<&'a str>,
 }
 
 #[derive(Serialize)]
@@ -89,6 +107,8 @@ struct JsonFinding<'a> {
     message: &'a str,
     help: Option<&'a str>,
     subject: JsonSubject<'a>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    fingerprint: Option<String>,
     primary: JsonLocation<'a>,
     #[serde(serialize_with = "locations")]
     related: &'a [Location],
@@ -141,14 +161,29 @@ struct JsonCounts {
 }
 
 /// One after the other: a copy of all would take as much memory as the report.
-fn findings<S: Serializer>(report: &Report, serializer: S) -> Result<S::Ok, S::Error> {
+fn findings<S: Serializer>(
+    (report, origins): &(&Report, &[Origin]),
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
     let mut list = serializer.serialize_seq(Some(report.findings().count()))?;
-    for file in &report.files {
+    for (at, file) in report.files.iter().enumerate() {
         for finding in &file.findings {
-            list.serialize_element(&JsonFinding::new(file, finding))?;
+            list.serialize_element(&JsonFinding::new(file, finding, origins.get(at)))?;
         }
     }
     list.end()
+}
+
+fn clusters<'a>(report: &'a Report, origins: &'a [Origin]) -> Vec<JsonCluster<'a>> {
+    let mut files: BTreeMap<usize, Vec<&str>> = BTreeMap::new();
+    for (file, origin) in report.files.iter().zip(origins) {
+        files.entry(origin.lead).or_default().push(&file.name);
+    }
+    let clusters = files.into_iter().filter_map(|(lead, files)| {
+        let identity = &origins.get(lead)?.identity;
+        Some(JsonCluster { identity, files })
+    });
+    clusters.collect()
 }
 
 fn locations<S: Serializer>(locations: &[Location], serializer: S) -> Result<S::Ok, S::Error> {
@@ -156,7 +191,7 @@ fn locations<S: Serializer>(locations: &[Location], serializer: S) -> Result<S::
 }
 
 impl<'a> JsonReport<'a> {
-    fn new(report: &'a Report) -> Self {
+    fn new(report: &'a Report, origins: &'a [Origin]) -> Self {
         Self {
             schema: 1,
             tool: JsonTool {
@@ -164,9 +199,11 @@ impl<'a> JsonReport<'a> {
                 version: TOOL.1,
             },
             files: report.files.iter().map(JsonFile::new).collect(),
-            findings: report,
+            clusters: clusters(report, origins),
+            findings: (report, origins),
             summary: JsonCounts::new(report.counts()),
             allowed: None,
+            not_checked: None,
         }
     }
 }
@@ -181,7 +218,7 @@ impl<'a> JsonFile<'a> {
 }
 
 impl<'a> JsonFinding<'a> {
-    fn new(file: &'a FileReport, finding: &'a ReportedFinding) -> Self {
+    fn new(file: &'a FileReport, finding: &'a ReportedFinding, origin: Option<&Origin>) -> Self {
         Self {
             file: &file.name,
             rule: finding.rule.id,
@@ -194,6 +231,7 @@ impl<'a> JsonFinding<'a> {
                 kind: finding.subject.kind,
                 id: &finding.subject.id,
             },
+            fingerprint: origin.and_then(|it| it.fingerprint(finding)),
             primary: JsonLocation::new(&finding.primary),
             related: &finding.related,
             // The pages of the rules are not on the web yet.

@@ -8,19 +8,57 @@ use std::io::{self, Write};
 use cib_rules::{Rule, Severity};
 use xmlwriter::XmlWriter;
 
-use super::xml;
-use crate::{FileReport, Report, ReportedFinding};
+use super::{NOT_CHECKED, xml};
+use crate::{FileReport, NotChecked, Report, ReportedFinding, Review};
 
 /// Writes the report as JUnit does.
 #[cold]
 pub fn junit(report: &Report, out: &mut dyn Write) -> io::Result<()> {
+    write(report, &[], out)
+}
+
+/// Writes what there is to do as [`junit`] does, and a suite for what was not checked: a test with an error for what could not
+/// be read, and a skipped test for what could not be judged.
+#[cold]
+pub fn junit_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
+    write(&review.report, &review.unreported(), out)
+}
+
+fn write(report: &Report, not_checked: &[&NotChecked], out: &mut dyn Write) -> io::Result<()> {
     let mut writer = xml::writer();
     writer.start_element("testsuites");
     writer.write_attribute("name", "cib-lint");
     for file in &report.files {
         suite(&mut writer, file, &report.rules);
     }
+    if !not_checked.is_empty() {
+        not_checked_suite(&mut writer, not_checked);
+    }
     out.write_all(writer.end_document().as_bytes())
+}
+
+fn not_checked_suite(writer: &mut XmlWriter, entries: &[&NotChecked]) {
+    let errors = entries.iter().filter(|it| it.cause.is_unread()).count();
+    writer.start_element("testsuite");
+    writer.write_attribute("name", NOT_CHECKED);
+    writer.write_attribute("tests", &entries.len());
+    writer.write_attribute("failures", "0");
+    writer.write_attribute("errors", &errors);
+    writer.write_attribute("skipped", &(entries.len() - errors));
+    for entry in entries {
+        writer.start_element("testcase");
+        writer.write_attribute("classname", &xml::shown(&entry.file));
+        writer.write_attribute("name", &format!("{NOT_CHECKED}.{}", entry.cause.name()));
+        writer.start_element(if entry.cause.is_unread() {
+            "error"
+        } else {
+            "skipped"
+        });
+        writer.write_attribute("message", &xml::shown(&entry.to_string()));
+        writer.end_element();
+        writer.end_element();
+    }
+    writer.end_element();
 }
 
 fn suite(writer: &mut XmlWriter, file: &FileReport, rules: &[&'static Rule]) {

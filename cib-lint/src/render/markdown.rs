@@ -4,12 +4,30 @@ use std::fmt::Write as _;
 use std::io::{self, Write};
 
 use super::plain;
-use super::summary::total;
-use crate::{Report, ReportedFinding};
+use super::summary::{total, verdict};
+use crate::{Report, ReportedFinding, Review};
 
 /// Writes a heading with the numbers, and a table with the findings, the worst first.
 #[cold]
 pub fn markdown(report: &Report, out: &mut dyn Write) -> io::Result<()> {
+    write(report, &total(report), out)
+}
+
+/// Writes what there is to do as [`markdown`] does, and a list of what was not checked.
+#[cold]
+pub fn markdown_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
+    write(&review.report, &verdict(review), out)?;
+    let entries = review.unreported();
+    if !entries.is_empty() {
+        writeln!(out)?;
+    }
+    for entry in entries {
+        writeln!(out, "- {}", cell(&entry.to_string()))?;
+    }
+    Ok(())
+}
+
+fn write(report: &Report, heading: &str, out: &mut dyn Write) -> io::Result<()> {
     let mut rows: Vec<(&str, &ReportedFinding)> = Vec::new();
     for file in &report.files {
         let name = file.name.as_str();
@@ -17,7 +35,7 @@ pub fn markdown(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     }
     // Within a severity the order of the report stays.
     rows.sort_by_key(|(_, finding)| std::cmp::Reverse(finding.severity));
-    writeln!(out, "### cib-lint: {}", escaped(&total(report)))?;
+    writeln!(out, "### cib-lint: {}", escaped(heading))?;
     if rows.is_empty() {
         return Ok(());
     }

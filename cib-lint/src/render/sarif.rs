@@ -3,6 +3,7 @@
 //! The parts of <https://docs.oasis-open.org/sarif/sarif/v2.1.0/> that a linter needs.
 
 mod fix;
+mod invocation;
 mod properties;
 mod uri;
 
@@ -17,6 +18,7 @@ use super::TOOL;
 use super::fingerprint::Fingerprints;
 use crate::{Allowed, FileReport, Location, Report, ReportedFinding, Review};
 use fix::SarifFix;
+use invocation::Invocation;
 use properties::RuleProperties;
 
 const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
@@ -36,14 +38,17 @@ pub fn sarif_with_sources(
     write_log(Run::new(report, &[], sources), out)
 }
 
-/// Writes what there is to do as [`sarif_with_sources`] does, and what is accepted as results that are suppressed.
+/// Writes what there is to do as [`sarif_with_sources`] does, what is accepted as suppressed results, and what was not checked
+/// as notifications.
 #[cold]
 pub fn sarif_review(
     review: &Review,
     sources: &[SourceFile],
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    write_log(Run::new(&review.report, &review.allowed, sources), out)
+    let mut run = Run::new(&review.report, &review.allowed, sources);
+    run.invocations.push(Invocation::new(review));
+    write_log(run, out)
 }
 
 fn write_log(run: Run<'_>, out: &mut dyn Write) -> io::Result<()> {
@@ -74,6 +79,8 @@ struct SarifLog<'a> {
 #[serde(rename_all = "camelCase")]
 struct Run<'a> {
     tool: Tool,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    invocations: Vec<Invocation>,
     column_kind: &'static str,
     results: Vec<SarifResult<'a>>,
 }
@@ -219,6 +226,7 @@ impl<'a> Run<'a> {
         };
         Self {
             tool: Tool { driver },
+            invocations: Vec::new(),
             column_kind: "unicodeCodePoints",
             results,
         }

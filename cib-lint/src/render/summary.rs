@@ -1,7 +1,7 @@
 //! How much was found, in words.
 
 use super::plain;
-use crate::Report;
+use crate::{Report, Review};
 
 /// "2 errors, 1 warning in cib.xml"
 pub(super) fn total(report: &Report) -> String {
@@ -27,9 +27,18 @@ pub(super) fn total(report: &Report) -> String {
     }
 }
 
+/// Returns the [`total`], or that the check is incomplete: there may be problems in what could not be read.
+pub(super) fn verdict(review: &Review) -> String {
+    if review.is_complete() || review.report.worst().is_some() {
+        total(&review.report)
+    } else {
+        "Incomplete check: part of the input could not be read.".to_owned()
+    }
+}
+
 /// "5 allowed, 12 known from the baseline"; none where nothing was left out.
 #[cfg(feature = "html")]
-pub(super) fn left_out(review: &crate::Review) -> Option<String> {
+pub(super) fn left_out(review: &Review) -> Option<String> {
     let allowed = review.allowed.len();
     let counted = [
         (allowed, "allowed"),

@@ -6,12 +6,12 @@
 
 mod folder;
 
-use std::fs::{self, File};
-use std::io;
+use std::fs::File;
+use std::io::{self, Cursor};
 use std::path::{Path, PathBuf};
 
 use super::{Input, Read};
-use crate::input::archive::{self, Cluster, Contents, Form, Room, Text};
+use crate::input::archive::{self, Contents, Form, Room, Text, Unpacked};
 
 /// An archive that was named.
 #[derive(Debug)]
@@ -49,29 +49,15 @@ impl Archive {
         folder::is_unpacked(path).then(|| Self::Folder(path.to_owned()))
     }
 
-    /// The archives in a folder without other files of a cluster, packed or not.
-    #[cold]
-    pub(super) fn in_folder(folder: &Path) -> Vec<Self> {
-        if folder::has_nodes(folder) {
-            return vec![Self::Folder(folder.to_owned())];
-        }
-        let entries = fs::read_dir(folder).into_iter().flatten().flatten();
-        let mut paths: Vec<_> = entries.map(|entry| entry.path()).collect();
-        paths.sort();
-        let archives = paths.iter().filter_map(|path| {
-            if path.is_dir() {
-                Self::of_folder(path)
-            } else {
-                Self::of_file(path)
-            }
-        });
-        archives.collect()
+    /// Returns the archive for a folder that has the folders of nodes in it.
+    pub(super) fn of_nodes(path: &Path) -> Option<Self> {
+        folder::has_nodes(path).then(|| Self::Folder(path.to_owned()))
     }
 
-    /// The files of its cluster, if it unpacks to so many GiB at most.
-    pub(super) fn read(&self, most_gib: u64) -> Cluster {
-        match self.contents(Room::new(most_gib.saturating_mul(1 << 30))) {
-            Ok(contents) => archive::cluster(contents, most_gib, &|path| self.name(path)),
+    /// Reads its clusters, if it unpacks to so many GiB at most.
+    pub(super) fn read(&self, most_gib: u64) -> Unpacked {
+        match self.contents(&mut Room::of_gib(most_gib)) {
+            Ok(contents) => archive::clusters(contents, most_gib, &|path| self.name(path)),
             Err(error) => archive::unreadable(&self.name(""), &error),
         }
     }
@@ -81,23 +67,26 @@ impl Archive {
         let files = files.into_iter().map(|file| Read {
             input: self.input(&file.path, file.is_part),
             source: file.source,
+            origin: match self {
+                Self::File(path) | Self::Folder(path) => path.clone(),
+                Self::Bytes { .. } => PathBuf::from("."),
+            },
         });
         files.collect()
     }
 
-    fn contents(&self, mut room: Room) -> io::Result<Contents> {
-        if let Self::Folder(path) = self {
-            return folder::read(path, &mut room);
+    fn contents(&self, room: &mut Room) -> io::Result<Contents> {
+        match self {
+            Self::Folder(path) => folder::read(path, room),
+            Self::File(path) => {
+                let form = Form::of(File::open(path)?).unwrap_or(Form::Packed);
+                archive::contents(form, File::open(path)?, room)
+            }
+            Self::Bytes { bytes, .. } => {
+                let form = Form::of(&**bytes).unwrap_or(Form::Packed);
+                archive::contents(form, Cursor::new(&**bytes), room)
+            }
         }
-        let form = Form::of(self.open()?).unwrap_or(Form::Supportconfig);
-        archive::contents(form, self.open()?, &mut room)
-    }
-
-    fn open(&self) -> io::Result<Box<dyn io::Read + '_>> {
-        Ok(match self {
-            Self::File(path) | Self::Folder(path) => Box::new(File::open(path)?),
-            Self::Bytes { bytes, .. } => Box::new(&**bytes),
-        })
     }
 
     /// What findings call the file at this path.

@@ -6,8 +6,11 @@ use std::path::{Path, PathBuf};
 use cib_model::FileKind;
 
 use super::archive::Archive;
-use super::{Input, InputError, Read, folder};
+use super::folder::{self, Depth, Folder};
+use super::{Input, InputError, Read, search};
+use crate::NotChecked;
 use crate::cli::{output, parallel};
+use crate::input::Note;
 use crate::input::archive::{Cluster, is_cib, say_the_same};
 use crate::render::plain;
 
@@ -16,90 +19,104 @@ use crate::render::plain;
 pub(in crate::cli) struct Inputs {
     /// The files of each cluster. Those that are named one by one are of one cluster, and each archive has its own.
     pub(in crate::cli) clusters: Vec<Vec<Read>>,
-    /// Whether all of it is there.
-    pub(in crate::cli) is_complete: bool,
+    /// What could not be read, what was skipped, and what was chosen.
+    pub(in crate::cli) notes: Vec<Note>,
 }
 
-/// What an argument is.
-enum Named {
-    File(Result<Read, InputError>),
-    /// The files of a folder.
-    Folder(Vec<Result<Read, InputError>>),
-    Archive(Archive),
+/// An argument, or something that was found in one.
+enum Part {
+    File(Read),
+    /// The files of a folder that was named.
+    Folder(Vec<Read>),
+    /// The files of a folder below one that was named.
+    Subfolder(Vec<Read>),
+    Archive(Archive, Depth),
+    Note(Note),
 }
 
-/// Reads what the arguments name, in their order. What is not there is told on stderr, and so are copies in folders, which are
-/// not linted, and configurations that are not XML. An archive unpacks to so many GiB at most.
+/// Reads what the arguments name, in their order. An archive unpacks to so many GiB at most.
 pub(in crate::cli) fn read(paths: &[PathBuf], live: bool, most_gib: u64) -> Inputs {
-    let mut all = Vec::new();
-    let mut foreign = Vec::new();
+    let mut parts = Vec::new();
     for path in paths {
         if !path.is_dir() {
-            all.push(Named::of(path));
+            parts.push(Part::of_file(path));
         } else if let Some(archive) = Archive::of_folder(path) {
-            all.push(Named::Archive(archive));
+            parts.push(Part::Archive(archive, Depth::Named));
         } else {
-            match folder::read(path) {
-                Ok(folder) => {
-                    folder.copies.iter().for_each(|it| output::complain(it));
-                    if folder.files.is_empty() && folder.foreign.is_empty() {
-                        all.extend(Archive::in_folder(path).into_iter().map(Named::Archive));
-                    }
-                    all.push(Named::Folder(folder.files));
-                    foreign.extend(folder.foreign);
-                }
-                Err(error) => all.push(Named::File(Err(error))),
-            }
+            add_folder(path, &mut parts);
         }
     }
-    all.extend(live.then(|| Named::File(Input::Live.named())));
-    let mut inputs = gather(all, most_gib);
-    for text in &foreign {
-        output::complain(text);
+    parts.extend(live.then(|| Part::of(&Input::Live.name(), Input::Live.named())));
+    gather(parts, most_gib)
+}
+
+/// Reads one file or archive whose bytes are in memory already.
+pub(in crate::cli) fn read_bytes(path: &Path, bytes: Vec<u8>, most_gib: u64) -> Inputs {
+    gather(vec![Part::of_bytes(Input::of(path), bytes)], most_gib)
+}
+
+/// Adds the cluster in a folder. A folder without a CIB is searched downward.
+#[cold]
+fn add_folder(path: &Path, parts: &mut Vec<Part>) {
+    let folder = match folder::files_in(path) {
+        Ok(files) => folder::read(files, Depth::Named),
+        Err(error) => return parts.push(Part::of(&path.to_string_lossy(), Err(error))),
+    };
+    if folder.has_cib() {
+        add_contents(folder, Part::Folder, parts);
+        parts.extend(search::unsearched(path).into_iter().map(Part::Note));
+        return;
     }
-    // Beside a CIB they say the same again. Without one, nothing was linted of what they say.
-    let mut files = inputs.clusters.iter().flatten();
-    let has_cib = files.any(|it| FileKind::is_read_as_cib(&it.source));
-    inputs.is_complete &= foreign.is_empty() || has_cib;
-    inputs
+    if let Some(archive) = Archive::of_nodes(path) {
+        return parts.push(Part::Archive(archive, Depth::Named));
+    }
+    add_contents(folder, Part::Folder, parts);
+    let found = search::below(path);
+    for (path, files) in found.folders {
+        match files {
+            Some(files) => add_contents(folder::read(files, Depth::Below), Part::Subfolder, parts),
+            None => parts.push(Part::Archive(Archive::Folder(path), Depth::Below)),
+        }
+    }
+    parts.extend(found.errors.into_iter().map(Part::Note));
+}
+
+fn add_contents(folder: Folder, part: fn(Vec<Read>) -> Part, parts: &mut Vec<Part>) {
+    parts.extend(folder.notes.into_iter().map(Part::Note));
+    parts.push(part(folder.files));
+    let archives = folder.archives.into_iter();
+    parts.extend(archives.map(|archive| Part::Archive(archive, Depth::Below)));
 }
 
 /// Reads the archives, all at once, and puts together what belongs together.
-fn gather(all: Vec<Named>, most_gib: u64) -> Inputs {
-    let archives = all.iter().filter_map(|named| match named {
-        Named::Archive(archive) => Some(archive),
-        Named::File(_) | Named::Folder(_) => None,
+fn gather(parts: Vec<Part>, most_gib: u64) -> Inputs {
+    let archives = parts.iter().filter_map(|part| match part {
+        Part::Archive(archive, _) => Some(archive),
+        _ => None,
     });
     let archives: Vec<_> = archives.collect();
     let read = |archive: &&Archive| archive.read(most_gib);
     let mut unpacked = parallel::each(&archives, "archives read", read).into_iter();
-    let mut inputs = Inputs {
-        is_complete: true,
-        ..Inputs::default()
-    };
-    let has_several = all.iter().filter(|named| named.has_cib()).count() > 1;
+    let mut inputs = Inputs::default();
+    let has_several = parts.iter().filter(|part| part.has_cib()).count() > 1;
     let (mut of_files, mut of_archives) = (None, HashMap::new());
-    for named in all {
-        let is_apart = has_several && named.has_cib();
-        match named {
-            Named::File(file) => {
-                let file = inputs.legible(vec![file]);
-                inputs.add(&mut of_files, file);
-            }
+    for part in parts {
+        let is_apart = has_several && part.has_cib();
+        match part {
+            Part::Note(note) => inputs.notes.push(note),
+            Part::File(file) => inputs.add(&mut of_files, vec![file]),
+            Part::Folder(files) if !is_apart => inputs.add(&mut of_files, files),
             // Of several folders with a CIB each is a cluster.
-            Named::Folder(files) => {
-                let files = inputs.legible(files);
-                if is_apart {
-                    inputs.clusters.push(files);
-                } else {
-                    inputs.add(&mut of_files, files);
+            Part::Folder(files) | Part::Subfolder(files) => inputs.add(&mut None, files),
+            Part::Archive(archive, depth) => {
+                let unpacked = unpacked.next().unwrap_or_default();
+                if unpacked.is_unrelated && depth == Depth::Below {
+                    continue;
                 }
-            }
-            Named::Archive(archive) => {
-                let cluster = unpacked.next().unwrap_or_default();
-                cluster.notes.iter().for_each(|note| output::complain(note));
-                inputs.is_complete &= cluster.is_complete;
-                inputs.add_archive(&archive, cluster, &mut of_archives);
+                inputs.notes.extend(unpacked.notes);
+                for cluster in unpacked.clusters {
+                    inputs.add_archive(&archive, cluster, &mut of_archives);
+                }
             }
         }
     }
@@ -107,16 +124,32 @@ fn gather(all: Vec<Named>, most_gib: u64) -> Inputs {
 }
 
 impl Inputs {
-    /// Tells what could not be read.
-    fn legible(&mut self, files: Vec<Result<Read, InputError>>) -> Vec<Read> {
-        let named = files.len();
-        let told = files.into_iter().map(|file| {
-            let file = file.inspect_err(|error| output::complain(error));
-            file.ok()
-        });
-        let read: Vec<_> = told.flatten().collect();
-        self.is_complete &= read.len() == named;
-        read
+    /// Returns whether every input could be read.
+    pub(in crate::cli) fn is_complete(&self) -> bool {
+        !self.notes.iter().any(Note::is_unread)
+    }
+
+    /// Returns the entries for the record of what was not checked.
+    pub(in crate::cli) fn not_checked(&self) -> Vec<NotChecked> {
+        self.notes.iter().filter_map(Note::entry).cloned().collect()
+    }
+
+    /// Prints the notes on stderr. A repository can have many skipped files: only the first ones get a line.
+    pub(in crate::cli) fn tell(&self) {
+        const MOST_SKIPPED: usize = 3;
+        let all = self.notes.iter().filter(|it| it.is_skipped()).count();
+        let mut skipped = 0;
+        for note in &self.notes {
+            skipped += usize::from(note.is_skipped());
+            if !note.is_skipped() || skipped < MOST_SKIPPED || all == MOST_SKIPPED {
+                output::complain(note);
+            } else if skipped == MOST_SKIPPED {
+                let more = all - MOST_SKIPPED;
+                output::complain(&format_args!(
+                    "{note} ({more} more skipped: see `not_checked` in --format json)"
+                ));
+            }
+        }
     }
 
     /// Adds the cluster of an archive, or what it has besides the same configuration. `known` has the places of the others.
@@ -138,11 +171,11 @@ impl Inputs {
             let name = files.first().map_or("", |file| file.source.name());
             plain(name).into_owned()
         };
-        output::complain(&format_args!(
+        self.notes.push(Note::Choice(format!(
             "`{}` has the same configuration as `{}`: checked as one cluster",
             name(&new),
             name(files),
-        ));
+        )));
         join(files, new);
     }
 
@@ -172,33 +205,38 @@ fn join(files: &mut Vec<Read>, new: Vec<Read>) {
     }
 }
 
-impl Named {
+impl Part {
     fn has_cib(&self) -> bool {
-        let is_cib = |read: &Result<Read, InputError>| {
-            let source = read.as_ref().ok().map(|read| &read.source);
-            source.is_some_and(FileKind::is_read_as_cib)
-        };
+        let is_cib = |read: &Read| FileKind::is_read_as_cib(&read.source);
         match self {
             Self::File(file) => is_cib(file),
             Self::Folder(files) => files.iter().any(is_cib),
-            Self::Archive(_) => false,
+            Self::Subfolder(_) | Self::Archive(..) | Self::Note(_) => false,
         }
     }
 
-    fn of(path: &Path) -> Self {
-        let input = if path == Path::new("-") {
-            Input::Stdin
-        } else if let Some(archive) = Archive::of_file(path) {
-            return Self::Archive(archive);
-        } else {
-            Input::File(path.to_owned())
-        };
+    fn of(name: &str, read: Result<Read, InputError>) -> Self {
+        read.map_or_else(|error| Self::Note(Note::unread(name, error)), Self::File)
+    }
+
+    fn of_file(path: &Path) -> Self {
+        let input = Input::of(path);
+        if input != Input::Stdin
+            && let Some(archive) = Archive::of_file(path)
+        {
+            return Self::Archive(archive, Depth::Named);
+        }
         // What is no file can be read only once.
-        let bytes = input.bytes();
-        match bytes.map(|bytes| Archive::of_bytes(input.name(), bytes)) {
-            Ok(Ok(archive)) => Self::Archive(archive),
-            Ok(Err(bytes)) => Self::File(input.named_with(bytes)),
-            Err(error) => Self::File(Err(error)),
+        match input.bytes() {
+            Ok(bytes) => Self::of_bytes(input, bytes),
+            Err(error) => Self::of(&input.name(), Err(error)),
+        }
+    }
+
+    fn of_bytes(input: Input, bytes: Vec<u8>) -> Self {
+        match Archive::of_bytes(input.name(), bytes) {
+            Ok(archive) => Self::Archive(archive, Depth::Named),
+            Err(bytes) => Self::of(&input.name(), input.named_with(bytes)),
         }
     }
 }

@@ -1,12 +1,12 @@
 //! Copies of a configuration in the same folder. Two CIBs would be two clusters, and then nobody knows to which of them
 //! `corosync.conf` belongs: a mere copy must not have that effect.
 
-use std::collections::BTreeSet;
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use cib_model::{Attr, Cib, FileKind, Parsed, SourceFile, parse};
+use cib_model::{Cib, FileKind, Parsed, SourceFile, parse};
 
+use crate::identity::Identity;
 use crate::input::archive::version;
 use crate::input::names;
 use crate::render::plain;
@@ -103,27 +103,8 @@ impl<'f> Candidate<'f> {
         let (Some(cib), Some(other)) = (self.cib(), other.cib()) else {
             return false;
         };
-        let differ = |one: BTreeSet<&str>, other: BTreeSet<&str>| {
-            !one.is_empty() && !other.is_empty() && one.is_disjoint(&other)
-        };
-        differ(cluster_names(cib), cluster_names(other)) || differ(nodes(cib), nodes(other))
+        Identity::of(cib).differs_from(&Identity::of(other))
     }
-}
-
-fn nodes<'c>(cib: &'c Cib<'_>) -> BTreeSet<&'c str> {
-    let names = cib.nodes().filter_map(|node| node.uname.as_ref());
-    names.map(Attr::as_str).collect()
-}
-
-fn cluster_names<'c>(cib: &'c Cib<'_>) -> BTreeSet<&'c str> {
-    let options = cib.property_sets().flat_map(|set| &set.pairs);
-    let names = options.filter(|option| {
-        let name = option.name.as_ref();
-        name.is_some_and(|name| name.as_str() == "cluster-name")
-    });
-    names
-        .filter_map(|option| Some(option.value.as_ref()?.as_str()))
-        .collect()
 }
 
 impl fmt::Display for Copies {

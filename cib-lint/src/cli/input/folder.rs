@@ -4,57 +4,107 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use cib_model::{FileKind, SourceFile, limits};
+use cib_model::{FileKind, SourceFile, Translation, limits};
 
+use super::archive::Archive;
 use super::copies::{self, Copies};
 use super::foreign::ForeignSyntax;
 use super::found::Found;
 use super::{Input, InputError, Read, unreadable};
-use crate::input::names;
+use crate::input::{Note, names};
+use crate::render::plain;
 
 /// How many inputs of the scheduler are read to tell clusters apart. It keeps thousands.
 const FEW: usize = 20;
 
-/// What was found in a folder: texts, and why others are none.
-pub(super) struct Folder {
-    pub(super) files: Vec<Result<Read, InputError>>,
-    pub(super) copies: Vec<Copies>,
-    /// Configurations that only crm or pcs read.
-    pub(super) foreign: Vec<ForeignSyntax>,
+/// Whether the user has named a folder or an archive, or cib-lint has found it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Depth {
+    Named,
+    Below,
 }
 
-/// Reads the files of a folder, by their names; not what is in folders within it. What is plainly something else is
-/// skipped.
+/// What was found in a folder.
+#[derive(Default)]
+pub(super) struct Folder {
+    pub(super) files: Vec<Read>,
+    /// The archives that are to be read.
+    pub(super) archives: Vec<Archive>,
+    pub(super) notes: Vec<Note>,
+}
+
+impl Folder {
+    pub(super) fn has_cib(&self) -> bool {
+        self.files
+            .iter()
+            .any(|it| FileKind::is_read_as_cib(&it.source))
+    }
+
+    fn skip(&mut self, path: &Path, reason: &str) {
+        let name = path_name(path);
+        let message = format!(
+            "not checked: `{}` {reason}; name the file to check it",
+            plain(&name)
+        );
+        self.notes.push(Note::skipped(&name, message));
+    }
+
+    /// Adds an archive. One beside a CIB is left out, unless it has the name of a CIB.
+    fn add_archive(&mut self, path: PathBuf) {
+        if self.has_cib() && !names::promises_configuration(&path) {
+            return self.skip(&path, "is an archive");
+        }
+        match Archive::of_file(&path) {
+            Some(archive) => self.archives.push(archive),
+            None => match Input::Found(path.clone()).named() {
+                Ok(read) => self.files.push(read),
+                Err(error) => self.notes.push(Note::unread(&path_name(&path), error)),
+            },
+        }
+    }
+}
+
+/// Reads these files of one folder. What is plainly something else is skipped.
 #[cold]
-pub(super) fn read(folder: &Path) -> Result<Folder, InputError> {
-    let mut paths = files_in(folder)?;
+pub(super) fn read(mut paths: Vec<PathBuf>, depth: Depth) -> Folder {
     let older = take_older_inputs(&mut paths);
-    let (mut texts, mut errors, mut foreign) = (Vec::new(), Vec::new(), Vec::new());
-    let mut translated = Vec::new();
+    let mut folder = Folder::default();
+    let (mut texts, mut translated, mut archives) = (Vec::new(), Vec::new(), Vec::new());
     for path in paths {
+        if is_archive(&path) {
+            archives.push(path);
+            continue;
+        }
         let input = Input::Found(path.clone());
         match input.bytes().and_then(|bytes| Found::new(&path, bytes)) {
-            Ok(Found::Ours(source)) => texts.push((path, source)),
-            Ok(Found::Other(source)) => {
-                if let Some(syntax) = ForeignSyntax::of(&source) {
-                    translated.push((path, source, syntax));
-                }
+            Ok(Found::Ours(source)) if depth == Depth::Named || is_surely_ours(&path, &source) => {
+                texts.push((path, source));
             }
-            Ok(Found::Unknown) => {}
-            Err(error) => errors.push(Err(error)),
+            Ok(Found::Ours(source)) if source.text().contains("<cib") => {
+                folder.skip(&path, "quotes a CIB")
+            }
+            Ok(Found::Other(source)) => match ForeignSyntax::of(&source) {
+                Some(syntax) => translated.push((path, source, syntax)),
+                None if Translation::reads(&source) => {
+                    folder.skip(&path, "has crm or pcs commands")
+                }
+                None => {}
+            },
+            Ok(Found::Ours(_) | Found::Report | Found::Unknown) => {}
+            Err(error) => folder.notes.push(Note::unread(&path_name(&path), error)),
         }
     }
     // Beside a CIB, a configuration in other words says the same again.
     let has_cib = texts.iter().any(|(_, text)| FileKind::is_read_as_cib(text));
     for (path, source, syntax) in translated {
         if has_cib {
-            foreign.push(syntax);
+            folder.notes.push(Note::skipped(source.name(), syntax));
         } else {
             texts.push((path, source));
         }
     }
-    let (mut files, mut copies) = without_copies(texts);
-    files.extend(errors);
+    let (files, mut copies) = without_copies(texts);
+    folder.files = files;
     if let Some((newest, names)) = older {
         match copies
             .iter_mut()
@@ -64,16 +114,48 @@ pub(super) fn read(folder: &Path) -> Result<Folder, InputError> {
             None => copies.push(Copies { of: newest, names }),
         }
     }
-    Ok(Folder {
-        files,
-        copies,
-        foreign,
-    })
+    let first = |copies: &Copies| copies.names.first().cloned().unwrap_or_default();
+    folder
+        .notes
+        .extend(copies.iter().map(|it| Note::skipped(&first(it), it)));
+    archives
+        .into_iter()
+        .for_each(|path| folder.add_archive(path));
+    folder
 }
 
-fn without_copies(
-    files: Vec<(PathBuf, SourceFile)>,
-) -> (Vec<Result<Read, InputError>>, Vec<Copies>) {
+/// Returns whether a file is an archive, or has the name of one. Documents and Java libraries are zip files too, and are left out.
+fn is_archive(path: &Path) -> bool {
+    const ZIPPED: [&str; 9] = [
+        "docx", "xlsx", "pptx", "odt", "ods", "odp", "jar", "war", "whl",
+    ];
+    let is_zipped = path
+        .extension()
+        .is_some_and(|it| ZIPPED.iter().any(|zipped| it == *zipped));
+    names::is_archive(path) || !is_zipped && Archive::of_file(path).is_some()
+}
+
+/// Returns whether a file that a search has found belongs to a cluster. Repositories have source code that quotes a CIB, and other
+/// programs have XML that starts with `<configuration>` or `<resources>`.
+fn is_surely_ours(path: &Path, source: &SourceFile) -> bool {
+    const SIGNS: [&str; 7] = [
+        "<cib",
+        "<crm_config",
+        "<primitive ",
+        "<nvpair ",
+        "<rsc_",
+        "<fencing-",
+        " uname=",
+    ];
+    names::promises_configuration(path)
+        || match FileKind::of(source) {
+            Some(FileKind::Cib) => SIGNS.iter().any(|sign| source.text().contains(sign)),
+            Some(_) => true,
+            None => path.extension().is_some_and(|it| it == "xml"),
+        }
+}
+
+fn without_copies(files: Vec<(PathBuf, SourceFile)>) -> (Vec<Read>, Vec<Copies>) {
     let found = copies::find(&files);
     let mut all: Vec<Copies> = Vec::new();
     for (copy, original) in &found {
@@ -97,11 +179,10 @@ fn without_copies(
         .into_iter()
         .enumerate()
         .filter(|(at, _)| !is_copy(*at));
-    let rest = rest.map(|(_, (path, source))| {
-        Ok(Read {
-            input: Input::Found(path),
-            source,
-        })
+    let rest = rest.map(|(_, (path, source))| Read {
+        origin: path.parent().unwrap_or(&path).to_owned(),
+        input: Input::Found(path),
+        source,
     });
     (rest.collect(), all)
 }
@@ -125,7 +206,8 @@ fn path_name(path: &Path) -> String {
     path.to_string_lossy().into_owned()
 }
 
-fn files_in(folder: &Path) -> Result<Vec<PathBuf>, InputError> {
+/// Lists the files of a folder, sorted by name.
+pub(super) fn files_in(folder: &Path) -> Result<Vec<PathBuf>, InputError> {
     let name = folder.to_string_lossy();
     let entries = fs::read_dir(folder).and_then(Iterator::collect::<io::Result<Vec<_>>>);
     let entries = entries.map_err(|error| unreadable(&name, error))?;
@@ -136,13 +218,13 @@ fn files_in(folder: &Path) -> Result<Vec<PathBuf>, InputError> {
 }
 
 /// Whether this is a file, or a link that leads nowhere and is called like one that would have to be read.
-fn is_file(path: &Path) -> bool {
+pub(super) fn is_file(path: &Path) -> bool {
     match path.metadata() {
         // A disk image beside the files of a cluster is none of them.
         Ok(it) if it.len() > limits::TEXT as u64 => {
-            it.is_file() && names::promises_configuration(path)
+            it.is_file() && (names::promises_configuration(path) || is_archive(path))
         }
         Ok(it) => it.is_file(),
-        Err(_) => names::may_be_configuration(path) && !names::is_lock(path),
+        Err(_) => names::may_be_configuration(path),
     }
 }

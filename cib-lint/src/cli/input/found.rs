@@ -5,13 +5,7 @@ use std::path::Path;
 use cib_model::{Compression, FileKind, SourceError, SourceFile};
 
 use super::InputError;
-use crate::input::{self, Unfit, content, names};
-
-/// How reports of this program and of others begin, for build servers.
-const REPORTS: &[&str] = &["<testsuite", "<checkstyle"];
-
-/// What a report for a browser has in its head.
-const GENERATOR: &str = concat!("\"generator\" content=\"", env!("CARGO_PKG_NAME"));
+use crate::input::{self, Unfit, content, names, reports};
 
 /// What a file turns out to be.
 pub(super) enum Found {
@@ -19,13 +13,15 @@ pub(super) enum Found {
     Ours(SourceFile),
     /// A text of another kind.
     Other(SourceFile),
-    /// It is no text, or a report.
+    /// A report of cib-lint, or another one for a build server.
+    Report,
+    /// It is no text.
     Unknown,
 }
 
 impl Found {
     pub(super) fn new(path: &Path, bytes: Vec<u8>) -> Result<Self, InputError> {
-        let may_be_skipped = !names::promises_configuration(path);
+        let may_be_skipped = !names::promises_configuration(path) && !names::is_archive(path);
         let start = may_be_skipped.then(|| legible(&bytes));
         let source = match input::text(&path.to_string_lossy(), bytes) {
             Ok(source) => source,
@@ -36,29 +32,14 @@ impl Found {
             }
             Err(error) => return Err(error.into()),
         };
-        if is_report(&source) {
-            return Ok(Self::Unknown);
+        if reports::is_report(&source) {
+            return Ok(Self::Report);
         }
         if may_be_skipped && !input::is_ours(&source) {
             return Ok(Self::Other(source));
         }
         Ok(Self::Ours(input::fit(source)?))
     }
-}
-
-/// Whether a text is a report: `cib-lint.xml` is called like a configuration, and a page quotes one.
-fn is_report(source: &SourceFile) -> bool {
-    /// How much of a page has its head.
-    const HEAD: usize = 2000;
-    let text = source.content();
-    if text.starts_with("<!DOCTYPE html>") {
-        let generator = text.find(GENERATOR);
-        return generator.is_some_and(|at| at < HEAD);
-    }
-    let declared = text.strip_prefix("<?xml");
-    let below = declared.and_then(|declared| declared.split_once("?>"));
-    let document = below.map_or(text, |(_, document)| document.trim_start());
-    REPORTS.iter().any(|root| document.starts_with(root))
 }
 
 /// The start of a file as far as it is ASCII, whatever its encoding is. Of compressed data it is what unpacks.

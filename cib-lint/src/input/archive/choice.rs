@@ -1,120 +1,153 @@
-//! Which CIB of an archive is judged. It has the same configuration several times: of each node, of the running cluster and
-//! of the disk, in XML and for people.
+//! Chooses the CIBs of an archive that are checked: one for each cluster, and each that is not well-formed.
+//!
+//! An archive has the same configuration several times: of each node, of the running cluster and of the disk, in XML and as text.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use std::fmt;
 
-use cib_model::{FileKind, SourceFile, Translation, parse};
-
-use super::member::{Role, folder};
-use super::{Text, version};
+use super::Text;
+use super::candidate::{Candidate, State};
+use super::texts::Marks;
+use crate::input::Note;
 use crate::render::plain;
+use crate::{Cause, NotChecked};
 
-/// How much a CIB tells of the cluster as it is, the least first.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum State {
-    /// For people: not everything is in it.
-    Text,
-    /// What the scheduler worked with at some time.
-    SchedulerInput,
-    /// What a node had on its disk.
-    Saved,
-    /// What the running cluster had.
-    Live,
-}
-
-/// A CIB of the archive.
-#[derive(Debug)]
-struct Candidate<'t> {
-    at: usize,
-    name: &'t str,
-    folder: &'t str,
-    state: State,
-    version: [u32; 3],
-    is_well_formed: bool,
-}
-
-/// The folders of nodes on which the cluster ran, and those of its controller.
-#[derive(Debug, Default)]
-pub(super) struct Marks {
-    pub(super) running: Vec<String>,
-    pub(super) controller: Vec<String>,
-}
-
-/// What was chosen.
+/// A CIB that is checked.
 #[derive(Debug)]
 pub(super) struct Choice {
-    /// The place of the CIB among the texts.
+    /// The index of the CIB among the texts.
     pub(super) cib: usize,
-    /// What people have to know about it, and about those of other nodes.
-    pub(super) notes: Vec<String>,
+    /// The folders with a CIB of this cluster.
+    folders: Vec<String>,
+    /// Which CIB was chosen, and how the others of its cluster differ.
+    pub(super) notes: Vec<Note>,
 }
 
-/// The CIB to judge. None where there is none.
-pub(super) fn choose(texts: &[Text], marks: &Marks) -> Option<Choice> {
-    let texts = texts.iter().enumerate();
-    let cibs = texts.filter(|(_, text)| is_cib(&text.source));
-    let live = cibs.clone().filter(|(_, text)| text.role == Role::LiveCib);
-    let live: Vec<_> = live.map(|(_, text)| folder(&text.path)).collect();
-    let candidates = cibs.map(|(at, text)| {
-        let folder = folder(&text.path);
-        let runs = marks.running.iter().any(|running| running == folder);
-        let parsed = parse(&text.source);
-        Candidate {
-            at,
-            name: text.source.name(),
-            folder,
-            state: match text.role {
-                Role::LiveCib => State::Live,
-                // Beside the output of cibadmin it is from the disk.
-                Role::Cib if runs && !live.contains(&folder) => State::Live,
-                Role::Cib => State::Saved,
-                Role::SchedulerInput => State::SchedulerInput,
-                _ => State::Text,
-            },
-            version: parsed.as_ref().map_or([0; 3], |it| version(&it.cib)),
-            is_well_formed: parsed.is_ok(),
-        }
+/// Returns the CIBs to check.
+pub(super) fn choose(texts: &[Text], marks: &Marks) -> Vec<Choice> {
+    let mut candidates = Candidate::all(texts, marks);
+    candidates.sort_by_key(|it| {
+        let is_current = it.state >= State::Saved;
+        let quality = (
+            is_current,
+            is_current && it.is_of_node,
+            it.state,
+            it.version(),
+        );
+        (Reverse((quality, it.is_of_controller)), it.at)
     });
-    let candidates: Vec<_> = candidates.collect();
-    let chosen = candidates.iter().max_by_key(|it| {
-        let is_of_controller = marks.controller.iter().any(|folder| folder == it.folder);
-        let quality = (it.is_well_formed, it.state, it.version);
-        (quality, is_of_controller, Reverse(it.at))
-    })?;
-    let differing = differing(&candidates, chosen);
-    Some(Choice {
-        cib: chosen.at,
-        notes: std::iter::once(chosen.to_string())
-            .chain(differing)
-            .collect(),
-    })
-}
-
-/// Whether a text is read as a configuration.
-pub(crate) fn is_cib(source: &SourceFile) -> bool {
-    FileKind::of(source) == Some(FileKind::Cib) || Translation::reads(source)
-}
-
-/// What to say of nodes that have another version of the configuration. The last number of a version counts changes of the
-/// status only.
-fn differing(candidates: &[Candidate<'_>], chosen: &Candidate<'_>) -> Vec<String> {
-    let mut of_nodes: BTreeMap<&str, &Candidate<'_>> = BTreeMap::new();
-    let whole = candidates.iter().filter(|it| it.is_well_formed);
-    for candidate in whole.filter(|it| it.state >= State::Saved) {
-        let best = of_nodes.entry(candidate.folder).or_insert(candidate);
-        if (candidate.state, candidate.version) > (best.state, best.version) {
-            *best = candidate;
+    let (whole, broken): (Vec<_>, Vec<_>) = candidates.iter().partition(|it| it.content.is_some());
+    // The first CIB of each cluster is its best one.
+    let mut clusters: Vec<Vec<&Candidate<'_>>> = Vec::new();
+    for candidate in whole {
+        match clusters.iter_mut().find(|it| belongs_to(candidate, it)) {
+            Some(cluster) => cluster.push(candidate),
+            None => clusters.push(vec![candidate]),
         }
     }
-    let others = of_nodes.values().filter(|_| chosen.state >= State::Saved);
-    let others = others.filter(|it| it.configuration() != chosen.configuration());
-    others.map(|other| difference(other, chosen)).collect()
+    clusters.sort_by_key(|cluster| cluster[0].at);
+    let choices = clusters.iter().map(|cluster| Choice {
+        cib: cluster[0].at,
+        folders: cluster.iter().map(|it| it.folder.to_owned()).collect(),
+        notes: notes(cluster, !broken.is_empty()),
+    });
+    // The linter shows what is wrong with a broken CIB. It gets related files only if there is no other CIB.
+    let broken = broken.iter().map(|it| Choice {
+        cib: it.at,
+        folders: Vec::from_iter(clusters.is_empty().then(|| it.folder.to_owned())),
+        notes: Vec::new(),
+    });
+    choices.chain(broken).collect()
+}
+
+/// Returns the index of the cluster that has the most folders in common with a path. None if several have.
+pub(super) fn closest(choices: &[Choice], path: &str) -> Option<usize> {
+    let common = |folder: &String| {
+        let steps = folder.split(['/', '!']).zip(path.split(['/', '!']));
+        steps.take_while(|(one, other)| one == other).count()
+    };
+    let closeness = choices.iter().map(|it| it.folders.iter().map(common).max());
+    let closeness: Vec<_> = closeness.collect();
+    let best = closeness.iter().flatten().max()?;
+    let mut closest = (0..choices.len()).filter(|at| closeness[*at] == Some(*best));
+    closest.next().filter(|_| closest.next().is_none())
+}
+
+/// Returns whether a CIB is another copy or version of those of a cluster.
+fn belongs_to(candidate: &Candidate<'_>, cluster: &[&Candidate<'_>]) -> bool {
+    let best = cluster[0];
+    let contents = candidate.content.as_ref().zip(best.content.as_ref());
+    if contents.is_some_and(|(one, other)| one.identity.differs_from(&other.identity)) {
+        return false;
+    }
+    if candidate.state < State::Saved || cluster.iter().any(|it| it.has_configuration_of(candidate))
+    {
+        return true;
+    }
+    // A running cluster has one configuration for each version.
+    let is_rival = candidate.state == State::Live && candidate.epoch() == best.epoch();
+    candidate.is_of_node && !is_rival
+}
+
+fn notes(cluster: &[&Candidate<'_>], has_broken: bool) -> Vec<Note> {
+    let chosen = cluster[0];
+    let state = match chosen.state {
+        State::Live => "the CIB of the running cluster",
+        State::Saved => "a CIB from the disk of a node, which can be outdated",
+        State::Copy => "a copy of a CIB, which can be outdated",
+        State::SchedulerInput if has_broken => "the last input of the scheduler",
+        State::SchedulerInput => "the last input of the scheduler, because there is no CIB",
+        State::Text if has_broken => "there is no well-formed CIB in XML",
+        State::Text => "there is no CIB in XML",
+    };
+    let mut notes = vec![Note::Choice(format!(
+        "checked `{}`: {state}",
+        plain(chosen.name)
+    ))];
+    // The best CIB of each node.
+    let mut of_nodes = BTreeMap::new();
+    for candidate in cluster
+        .iter()
+        .filter(|it| it.state >= State::Saved && it.is_of_node)
+    {
+        of_nodes.entry(candidate.folder).or_insert(candidate);
+    }
+    let versions = of_nodes.values().filter(|it| it.epoch() != chosen.epoch());
+    notes.extend(versions.map(|other| {
+        Note::OtherVersion(NotChecked::new(
+            Cause::Skipped,
+            other.name,
+            difference(other, chosen),
+        ))
+    }));
+    let others = cluster[1..].iter().filter(|it| {
+        let is_worth_a_note = match it.state {
+            State::Copy => true,
+            // Every report has the output of crm or pcs. A file `*.crm` is the user's own.
+            State::Text => chosen.state == State::Text || is_crm_file(it.name),
+            // Other versions have their note already.
+            State::Saved => chosen.state == State::Saved && it.epoch() == chosen.epoch(),
+            State::SchedulerInput | State::Live => false,
+        };
+        is_worth_a_note && !it.has_configuration_of(chosen)
+    });
+    notes.extend(others.map(|other| {
+        let message = format!(
+            "not checked: `{}` is another version of `{}`; unpack the file to check it",
+            plain(other.name),
+            plain(chosen.name)
+        );
+        Note::skipped(other.name, message)
+    }));
+    notes
+}
+
+fn is_crm_file(name: &str) -> bool {
+    name.strip_suffix(".crm").is_some()
 }
 
 fn difference(other: &Candidate<'_>, chosen: &Candidate<'_>) -> String {
-    let is_newer = other.configuration() > chosen.configuration();
+    let is_newer = other.epoch() > chosen.epoch();
     let consequence = match (other.state, chosen.state) {
         (State::Live, _) => {
             "both nodes were running: the cluster is split, or somebody changed it in the meantime"
@@ -126,34 +159,11 @@ fn difference(other: &Candidate<'_>, chosen: &Candidate<'_>) -> String {
         _ => "if only its node starts, the cluster runs with the old configuration",
     };
     let age = if is_newer { "newer" } else { "older" };
+    let version = |[admin_epoch, epoch]: [u32; 2]| format!("{admin_epoch}.{epoch}");
     format!(
         "`{}` is {age} than the checked CIB (version {}, not {}): {consequence}",
         plain(other.name),
-        other.shown_version(),
-        chosen.shown_version(),
+        version(other.epoch()),
+        version(chosen.epoch()),
     )
-}
-
-impl Candidate<'_> {
-    fn configuration(&self) -> [u32; 2] {
-        let [admin_epoch, epoch, _] = self.version;
-        [admin_epoch, epoch]
-    }
-
-    fn shown_version(&self) -> String {
-        let [admin_epoch, epoch] = self.configuration();
-        format!("{admin_epoch}.{epoch}")
-    }
-}
-
-impl fmt::Display for Candidate<'_> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let state = match self.state {
-            State::Live => "the CIB of the running cluster",
-            State::Saved => "a CIB from the disk of a node, which can be outdated",
-            State::SchedulerInput => "the last input of the scheduler, because there is no CIB",
-            State::Text => "there is no CIB in XML",
-        };
-        write!(f, "checked `{}`: {state}", plain(self.name))
-    }
 }

@@ -20,6 +20,10 @@ pub(crate) enum Role {
     LiveCib,
     /// A CIB: that of the running cluster, or of the disk. The files beside it tell.
     Cib,
+    /// A CIB with the name of a copy, or one from an earlier report.
+    Copy,
+    /// An XML file whose name does not tell whether it is a CIB.
+    Xml,
     /// What the scheduler worked with, a CIB as well.
     SchedulerInput,
     /// What crm or pcs print of the configuration.
@@ -30,9 +34,11 @@ pub(crate) enum Role {
     Supportconfig,
     /// The cluster ran on the node whose folder this is in.
     Running,
+    /// The cluster did not run on that node.
+    Stopped,
     /// It was the designated controller.
     Controller,
-    /// The archive of one node in that of several.
+    /// An archive in the archive.
     Archive,
 }
 
@@ -41,29 +47,31 @@ impl Role {
     pub(crate) fn of(path: &str) -> Option<Self> {
         let name = path.rsplit(['/', '!']).next().unwrap_or_default();
         let path = Path::new(name);
+        let extension = name.rsplit_once('.').map_or("", |(_, it)| it);
         Some(match name {
+            _ if names::is_leftover(path) => return None,
             "cib.xml.live" => Self::LiveCib,
             "cib.txt" | "configure_show.txt" => Self::Text,
             "ha.txt" => Self::Supportconfig,
             "RUNNING" => Self::Running,
+            "STOPPED" => Self::Stopped,
             "DC" => Self::Controller,
             _ if name.starts_with("pcs_config") || name.starts_with("crm_configure_show") => {
                 Self::Text
             }
-            _ if name.starts_with("sosreport-") && is_packed_archive(name) => Self::Archive,
-            _ if !names::promises_configuration(path) => return None,
+            _ if extension == "crm" => Self::Text,
+            _ if names::is_archive(path) => Self::Archive,
+            _ if !names::promises_configuration(path) => {
+                return extension.eq_ignore_ascii_case("xml").then_some(Self::Xml);
+            }
             _ if names::is_scheduler_input(path) => Self::SchedulerInput,
-            _ if names::is_spare(path) => return None,
-            _ if name.starts_with("corosync") => Self::Corosync,
+            _ if name.starts_with("corosync") && !names::is_spare(path) => Self::Corosync,
+            // Pacemaker keeps a hundred earlier versions of the CIB.
+            _ if name.starts_with("corosync") || extension == "raw" => return None,
+            _ if names::is_spare(path) => Self::Copy,
             _ => Self::Cib,
         })
     }
-}
-
-/// Whether a name ends as that of an archive does; that of its checksum goes on.
-fn is_packed_archive(name: &str) -> bool {
-    const ENDS: [&str; 4] = [".tar", ".tar.xz", ".tar.gz", ".tar.bz2"];
-    ENDS.iter().any(|end| name.ends_with(end))
 }
 
 /// The folder that a file is in. That of a file at the top of an archive is the archive.
@@ -103,6 +111,9 @@ mod tests {
             ("sos_commands/pacemaker/crm_configure_show", Role::Text),
             ("etc/corosync/corosync.conf", Role::Corosync),
             ("ha.txt", Role::Supportconfig),
+            ("cib.xml.bak", Role::Copy),
+            ("prod.xml", Role::Xml),
+            ("report.zip", Role::Archive),
             ("sosreport-a-2026-01-01-abcdefg.tar.xz", Role::Archive),
         ] {
             assert_eq!(Role::of(path), Some(role), "{path}");
@@ -124,6 +135,7 @@ mod tests {
             "sos_commands/pacemaker/pcs_property_config_--all",
             "sosreport-a-2026-01-01-abcdefg.tar.xz.sha256",
             "var/log/messages",
+            "node1/._cib.xml",
         ] {
             assert_eq!(Role::of(path), None, "{path}");
         }

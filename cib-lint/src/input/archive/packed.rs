@@ -1,37 +1,76 @@
-//! The files of a tar archive, compressed or not: read in one pass, of which only what is needed stays in memory.
+//! Reads a tar or zip archive, and the archives in it. Only the files that describe a cluster stay in memory.
 
-use std::cell::Cell;
-use std::io::{self, BufReader, Cursor, Read};
+mod listing;
+mod meter;
+mod tar_entries;
+mod zip_entries;
+
+use std::io::{self, Cursor, Read, Seek};
 
 use cib_model::Compression;
-use tar::{Archive, Entry, EntryType};
 
 use super::contents::{Contents, Gap, Room};
-use super::member::{Member, Role, folder, within};
+use super::member::{Role, folder, within};
+use listing::{Link, Listing};
+use meter::{Counted, Meter, Metered};
 
-/// How much may stand between two files: the names of the next one, which the library keeps in memory.
-const NAMES: u64 = 1 << 20;
+pub(super) use zip_entries::MAGIC as ZIP;
 
-/// How deep archives are in archives: `sos collect` makes one of those of the nodes.
-const DEEPEST: usize = 1;
+/// How many archives can be around an archive: a zip with the archive of `sos collect`, which has those of the nodes.
+const DEEPEST: usize = 3;
 
-/// What is in a compressed file, as far as it is read.
-pub(super) fn unpacked<'r>(mut packed: impl Read + 'r) -> io::Result<Box<dyn Read + 'r>> {
-    const LONGEST_SIGN: u64 = 16;
+/// An entry of an archive of any format.
+struct Entry {
+    path: String,
+    kind: Kind,
+    size: u64,
+    /// The time of the last change, comparable within one archive.
+    changed: u64,
+}
+
+enum Kind {
+    File,
+    Folder,
+    HardLink(String),
+    SymbolicLink(String),
+    /// A file that cannot be unpacked.
+    Unsupported,
+    Other,
+}
+
+/// A callback for an entry and its content.
+type Visit<'v> = &'v mut dyn FnMut(Entry, &mut dyn Read) -> io::Result<()>;
+
+/// Returns the first bytes of a stream, and a reader of the whole stream.
+fn peek<'r>(mut stream: impl Read + 'r) -> io::Result<(Vec<u8>, Box<dyn Read + 'r>)> {
+    const LONGEST_MAGIC: u64 = 16;
     let mut start = Vec::new();
-    packed.by_ref().take(LONGEST_SIGN).read_to_end(&mut start)?;
-    let compression = Compression::of(&start);
-    let whole = BufReader::new(Cursor::new(start).chain(packed));
-    Ok(match compression {
-        Some(compression) => compression.reader(whole),
-        None => Box::new(whole),
+    stream
+        .by_ref()
+        .take(LONGEST_MAGIC)
+        .read_to_end(&mut start)?;
+    Ok((start.clone(), Box::new(Cursor::new(start).chain(stream))))
+}
+
+/// Decompresses a file as far as it is read. Web servers and mail programs can compress it a second time: at most `most` bytes
+/// of the inner compressed data are read.
+pub(super) fn unpacked<'r>(packed: impl Read + 'r, most: u64) -> io::Result<Box<dyn Read + 'r>> {
+    let (start, whole) = peek(packed)?;
+    let Some(outer) = Compression::of(&start) else {
+        return Ok(Box::new(io::BufReader::new(whole)));
+    };
+    let (start, whole) = peek(outer.reader(io::BufReader::new(whole)))?;
+    Ok(match Compression::of(&start) {
+        Some(inner) => inner.reader(whole.take(most)),
+        None => whole,
     })
 }
 
 /// Reads the archive in a file, and those in it.
-pub(super) fn read(file: impl Read, room: &mut Room) -> Contents {
+pub(super) fn read(mut file: impl Read + Seek, room: &mut Room) -> Contents {
+    let is_zip = peek(&mut file).is_ok_and(|(start, _)| start.starts_with(ZIP));
     let meter = Meter::new(room.unpacked());
-    let file = Counted {
+    let mut file = Counted {
         inner: file,
         meter: &meter,
     };
@@ -39,7 +78,31 @@ pub(super) fn read(file: impl Read, room: &mut Room) -> Contents {
         meter: &meter,
         room,
     };
-    unpacker.archive(Box::new(file), 0)
+    unpacker.collect(0, |visit| {
+        file.rewind()?;
+        if is_zip {
+            zip_entries::each(io::BufReader::new(file), &meter, visit)
+        } else {
+            each_in_stream(&mut file, &meter, visit)
+        }
+    })
+}
+
+/// Visits the entries of an archive that can be read only from start to end.
+fn each_in_stream(packed: &mut dyn Read, meter: &Meter, visit: Visit<'_>) -> io::Result<()> {
+    let most = meter.most();
+    let inner = unpacked(packed, most)?;
+    let (start, mut whole) = peek(Metered { inner, meter })?;
+    if !start.starts_with(ZIP) {
+        return tar_entries::each(&mut whole, visit);
+    }
+    // The directory of a zip archive is at its end.
+    let largest = most / Room::SHARE;
+    let mut bytes = Vec::new();
+    if whole.take(largest + 1).read_to_end(&mut bytes)? as u64 > largest {
+        return Err(io::ErrorKind::FileTooLarge.into());
+    }
+    zip_entries::each(Cursor::new(bytes), meter, visit)
 }
 
 struct Unpacker<'m> {
@@ -48,216 +111,72 @@ struct Unpacker<'m> {
 }
 
 impl Unpacker<'_> {
-    fn archive(&mut self, packed: Box<dyn Read + '_>, depth: usize) -> Contents {
-        let mut found = Found::default();
-        let left = Cell::new(NAMES);
-        let meter = self.meter;
-        let walked = unpacked(packed).and_then(|inner| {
-            let mut archive = Archive::new(Metered {
-                inner,
-                meter,
-                left: &left,
+    /// Collects the entries that `each` visits.
+    fn collect(
+        &mut self,
+        depth: usize,
+        each: impl FnOnce(Visit<'_>) -> io::Result<()>,
+    ) -> Contents {
+        let mut listing = Listing::default();
+        let visited = each(&mut |entry, content| self.entry(entry, content, depth, &mut listing));
+        if let Err(error) = visited {
+            let gap = self.meter.excess().unwrap_or(match error.kind() {
+                io::ErrorKind::FileTooLarge => Gap::Large(String::new()),
+                _ => Gap::Damaged(String::new()),
             });
-            for entry in archive.entries()? {
-                let mut entry = entry?;
-                left.set(stored(&entry).saturating_add(NAMES));
-                self.entry(&mut entry, depth, &mut found)?;
-            }
-            Ok(())
-        });
-        if walked.is_err() {
-            let gap = meter.excess().unwrap_or(Gap::Damaged);
-            found.contents.gaps.push(gap);
+            listing.contents.add_gap(gap);
         }
-        found.into_contents()
+        listing.into_contents(self.room)
     }
 
     fn entry(
         &mut self,
-        entry: &mut Entry<'_, Metered<'_>>,
+        entry: Entry,
+        content: &mut dyn Read,
         depth: usize,
-        found: &mut Found,
+        listing: &mut Listing,
     ) -> io::Result<()> {
-        let written = String::from_utf8_lossy(&entry.path_bytes()).into_owned();
-        let kind = entry.header().entry_type();
-        let path = within(&written);
-        if let Some(path) = &path {
-            found.root.meet(path, kind.is_dir());
+        let is_folder = matches!(entry.kind, Kind::Folder);
+        let path = within(&entry.path);
+        if let Some(path) = path.as_ref().filter(|it| !it.starts_with("__MACOSX")) {
+            listing.root.meet(path, is_folder);
         }
-        let Some(role) = Role::of(&written).filter(|_| !kind.is_dir()) else {
+        let Some(role) = Role::of(&entry.path).filter(|_| !is_folder) else {
             return Ok(());
         };
+        let contents = &mut listing.contents;
         let Some(path) = path else {
-            found.contents.gaps.push(Gap::Outside(written));
+            contents.add_gap(Gap::Outside(entry.path));
             return Ok(());
         };
-        match role {
-            _ if matches!(kind, EntryType::Symlink | EntryType::Link) => {
-                let target = entry.link_name_bytes().unwrap_or_default();
-                let target = String::from_utf8_lossy(&target);
-                let target = match kind {
-                    EntryType::Link => within(&target),
-                    _ if target.starts_with('/') => None,
-                    _ => within(&format!("{}/{target}", folder(&path))),
-                };
-                found.links.push(Link { path, role, target });
+        let target = match entry.kind {
+            Kind::HardLink(target) => within(&target),
+            Kind::SymbolicLink(target) if target.starts_with('/') => None,
+            Kind::SymbolicLink(target) => within(&format!("{}/{target}", folder(&path))),
+            Kind::File if role != Role::Archive => {
+                return contents.read(path, role, (entry.size, entry.changed), content, self.room);
             }
-            _ if !(kind.is_file() || kind.is_gnu_sparse()) => {}
-            Role::Archive if depth < DEEPEST => {
-                let inner = self.archive(Box::new(entry), depth + 1);
-                found.contents.add_below(&path, inner);
+            Kind::File
+                if depth < DEEPEST && !crate::input::names::is_unsupported_archive(&path) =>
+            {
+                let meter = self.meter;
+                let inner = self.collect(depth + 1, |visit| each_in_stream(content, meter, visit));
+                contents.add_below(&path, inner);
+                return Ok(());
             }
-            Role::Archive => {}
-            _ => {
-                let changed = entry.header().mtime().unwrap_or_default();
-                let size = entry.size();
-                let read = self.room.read(entry, size, path, role)?;
-                found.contents.add(read, changed, self.room);
+            Kind::File | Kind::Unsupported => {
+                contents.add_gap(Gap::Unsupported(path));
+                return Ok(());
             }
+            Kind::Folder | Kind::Other => return Ok(()),
+        };
+        let size = path.len() + target.as_ref().map_or(0, String::len);
+        if self.room.reserve(size as u64) {
+            listing.links.push(Link { path, role, target });
+        } else {
+            contents.add_gap(Gap::Large(path));
         }
         Ok(())
-    }
-}
-
-/// How many bytes an entry has in the archive. What is sparse has more when it is unpacked, and what is large has its size in
-/// another place.
-fn stored(entry: &Entry<'_, Metered<'_>>) -> u64 {
-    let header = entry.header();
-    let size = header.entry_size().unwrap_or_default();
-    if header.entry_type().is_gnu_sparse() {
-        size
-    } else {
-        size.max(entry.size())
-    }
-}
-
-/// How much was read of an archive and of those in it.
-struct Meter {
-    most: u64,
-    packed: Cell<u64>,
-    unpacked: Cell<u64>,
-}
-
-impl Meter {
-    /// No log is so monotonous that it shrinks to one part of so many.
-    const DENSEST: u64 = 1000;
-    /// A small file may shrink to anything: this is looked at after one part of so many of the limit.
-    const SMALL: u64 = 16;
-
-    fn new(most: u64) -> Self {
-        Self {
-            most,
-            packed: Cell::new(0),
-            unpacked: Cell::new(0),
-        }
-    }
-
-    /// Why no more is read.
-    fn excess(&self) -> Option<Gap> {
-        let (packed, unpacked) = (self.packed.get(), self.unpacked.get());
-        if unpacked >= self.most {
-            Some(Gap::Endless)
-        } else if unpacked > self.most / Self::SMALL && unpacked / Self::DENSEST > packed {
-            Some(Gap::Dense)
-        } else {
-            None
-        }
-    }
-}
-
-/// Counts what is read of a packed file.
-struct Counted<'m, R> {
-    inner: R,
-    meter: &'m Meter,
-}
-
-impl<R: Read> Read for Counted<'_, R> {
-    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        let read = self.inner.read(buffer)?;
-        let count = &self.meter.packed;
-        count.set(count.get().saturating_add(read as u64));
-        Ok(read)
-    }
-}
-
-/// Ends what would go on for ever.
-struct Metered<'r> {
-    inner: Box<dyn Read + 'r>,
-    meter: &'r Meter,
-    /// How much may be read before the next file has to begin.
-    left: &'r Cell<u64>,
-}
-
-impl Read for Metered<'_> {
-    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        let left = usize::try_from(self.left.get()).unwrap_or(usize::MAX);
-        if left == 0 || self.meter.excess().is_some() {
-            return Err(io::Error::other("there is more than is read"));
-        }
-        let length = buffer.len().min(left);
-        let read = self.inner.read(&mut buffer[..length])?;
-        self.left.set(self.left.get().saturating_sub(read as u64));
-        let count = &self.meter.unpacked;
-        count.set(count.get().saturating_add(read as u64));
-        Ok(read)
-    }
-}
-
-/// What was found in an archive so far.
-#[derive(Default)]
-struct Found {
-    contents: Contents,
-    links: Vec<Link>,
-    root: Root,
-}
-
-struct Link {
-    path: String,
-    role: Role,
-    /// None where it leads out of the archive.
-    target: Option<String>,
-}
-
-impl Found {
-    fn into_contents(mut self) -> Contents {
-        for Link { path, role, target } in self.links {
-            let mut members = self.contents.members.iter();
-            let target = target.and_then(|target| members.find(|member| member.path == target));
-            match target.map(|target| target.bytes.clone()) {
-                Some(bytes) => self.contents.members.push(Member { path, role, bytes }),
-                None => self.contents.gaps.push(Gap::Outside(path)),
-            }
-        }
-        if let Root::One(root) = self.root {
-            self.contents.strip(&format!("{root}/"));
-        }
-        self.contents
-    }
-}
-
-/// The folder that everything is in, which only repeats the name of the archive.
-#[derive(Default)]
-enum Root {
-    #[default]
-    Unknown,
-    One(String),
-    None,
-}
-
-impl Root {
-    fn meet(&mut self, path: &str, is_folder: bool) {
-        if path.is_empty() {
-            return;
-        }
-        let first = match path.split_once('/') {
-            Some((first, _)) => Some(first),
-            None => is_folder.then_some(path),
-        };
-        *self = match (std::mem::take(self), first) {
-            (Self::Unknown, Some(first)) => Self::One(first.to_owned()),
-            (Self::One(root), Some(first)) if root == first => Self::One(root),
-            _ => Self::None,
-        };
     }
 }
 
@@ -289,7 +208,7 @@ mod tests {
 
     /// The paths of the files that are kept, and what is missing.
     fn read(most: u64, packed: &[u8]) -> (Vec<String>, Vec<Gap>) {
-        let contents = super::read(packed, &mut Room::new(most));
+        let contents = super::read(Cursor::new(packed), &mut Room::new(most));
         let (members, gaps) = contents.into_members();
         (
             members.into_iter().map(|member| member.path).collect(),
@@ -307,21 +226,6 @@ mod tests {
     }
 
     #[test]
-    fn what_shrinks_too_well_is_not_unpacked_to_the_limit() {
-        let meter = Meter::new(64 << 20);
-        for (packed, unpacked, gap) in [
-            (1 << 10, 2 << 20, None),
-            (1 << 10, 5 << 20, Some(Gap::Dense)),
-            (1 << 20, 5 << 20, None),
-            (1 << 20, 64 << 20, Some(Gap::Endless)),
-        ] {
-            meter.packed.set(packed);
-            meter.unpacked.set(unpacked);
-            assert_eq!(meter.excess(), gap, "{packed} {unpacked}");
-        }
-    }
-
-    #[test]
     fn a_file_that_is_too_large_is_left_out_alone() {
         let files = [("a/cib.xml", 1 << 20), ("b/cib.xml", 9)];
         let large = Gap::Large("a/cib.xml".to_owned());
@@ -332,12 +236,15 @@ mod tests {
     #[test]
     fn a_name_of_any_length_is_not_kept() {
         let mut header = tar::Header::new_gnu();
-        header.set_entry_type(EntryType::GNULongName);
+        header.set_entry_type(tar::EntryType::GNULongName);
         header.set_size(4 << 20);
         header.set_cksum();
         let name = [header.as_bytes(), &*vec![b'x'; 4 << 20]].concat();
         let bytes = [name, tar(&[("cib.xml", 9)])].concat();
-        assert_eq!(read(1 << 30, &bytes), (Vec::new(), vec![Gap::Damaged]));
+        assert_eq!(
+            read(1 << 30, &bytes),
+            (Vec::new(), vec![Gap::Damaged(String::new())])
+        );
     }
 
     #[test]
@@ -348,5 +255,29 @@ mod tests {
         // There is no room for three of them.
         let read = read(80 << 10, &gzip(&tar(&files)));
         assert_eq!(read.0, ["pe-input-7.bz2"]);
+    }
+
+    #[test]
+    fn links_count_towards_the_limit() {
+        let mut archive = tar::Builder::new(Vec::new());
+        let mut header = tar::Header::new_gnu();
+        header.set_size(10_000);
+        archive
+            .append_data(&mut header, "0/cib.xml", &[b'x'; 10_000][..])
+            .unwrap();
+        for node in 1..50 {
+            let mut header = tar::Header::new_gnu();
+            header.set_entry_type(tar::EntryType::Link);
+            header.set_size(0);
+            archive
+                .append_link(&mut header, format!("{node}/cib.xml"), "0/cib.xml")
+                .unwrap();
+        }
+        let (paths, gaps) = read(32 * 50_000, &archive.into_inner().unwrap());
+        assert!(paths.len() <= 5, "{paths:?}");
+        assert!(
+            matches!(gaps[..], [Gap::Large(_), ..]) && gaps.len() < 10,
+            "{gaps:?}"
+        );
     }
 }

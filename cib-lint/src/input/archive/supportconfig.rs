@@ -16,20 +16,41 @@ use super::member::Role;
 const HEADING: &str = "#==[ ";
 
 /// Whether a text has such headings.
-pub(super) fn recognises(text: &[u8]) -> bool {
-    let mut headings = memchr::memmem::find_iter(text, HEADING);
-    headings.any(|at| text[..at].last().is_none_or(|before| *before == b'\n'))
+pub(super) fn recognises(bytes: &[u8]) -> bool {
+    let text = decode(bytes);
+    let mut headings = memchr::memmem::find_iter(text.as_bytes(), HEADING);
+    headings.any(|at| at == 0 || text.as_bytes()[at - 1] == b'\n')
+}
+
+/// Decodes the file without ever failing: the logs in it can have any bytes, such as the zeros that a power failure leaves.
+pub(super) fn decode(bytes: &[u8]) -> String {
+    let utf16 = |rest: &[u8], unit: fn([u8; 2]) -> u16| {
+        let units: Vec<_> = rest.as_chunks().0.iter().copied().map(unit).collect();
+        String::from_utf16_lossy(&units)
+    };
+    let text = match bytes {
+        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
+        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
+        [0xef, 0xbb, 0xbf, rest @ ..] | rest => {
+            let mut text = String::with_capacity(rest.len());
+            for chunk in rest.utf8_chunks() {
+                text.push_str(chunk.valid());
+                text.extend(chunk.invalid().iter().copied().map(char::from));
+            }
+            text
+        }
+    };
+    // XML forbids this character too, so that zeros within the CIB are still reported.
+    text.replace('\0', "\u{1}")
 }
 
 /// The parts that tell of the cluster. Each is a text in which the rest is blank, so that its places are those of the whole.
-pub(super) fn parts(whole: &SourceFile) -> Vec<(Role, SourceFile)> {
+pub(super) fn parts(whole: &SourceFile) -> impl Iterator<Item = (Role, SourceFile)> {
     let text = whole.text();
-    let blocks = blocks(text);
-    let parts = blocks.filter_map(|(kind, name, body)| {
+    blocks(text).filter_map(|(kind, name, body)| {
         let role = role(kind, name)?;
         Some((role, whole.with_text(alone(text, body))))
-    });
-    parts.collect()
+    })
 }
 
 /// What stands under a heading. Earlier versions of the CIB stand there too.
@@ -115,7 +136,7 @@ totem {
     fn each_part_is_where_it_was() {
         let whole = SourceFile::new("ha.txt", HA);
         assert!(recognises(HA.as_bytes()));
-        let parts = parts(&whole);
+        let parts: Vec<_> = parts(&whole).collect();
         let found: Vec<_> = parts
             .iter()
             .map(|(role, part)| {
@@ -137,9 +158,9 @@ totem {
     fn what_has_no_such_headings_is_something_else() {
         for text in ["", "# notes\n", "<cib/>\n", "x #==[ Command ]==#\n"] {
             assert!(!recognises(text.as_bytes()), "{text}");
-            assert!(parts(&SourceFile::new("", text)).is_empty());
+            assert!(parts(&SourceFile::new("", text)).next().is_none());
         }
         let cut = SourceFile::new("", "#==[ Command ]==#\n# /usr/sbin/cibadmin -Q");
-        assert!(parts(&cut).is_empty());
+        assert!(parts(&cut).next().is_none());
     }
 }

@@ -73,12 +73,16 @@ impl Walk<'_> {
                 }
                 self.folder(&entry.path(), path)
             } else if let Some(role) = Role::of(path) {
+                // Most links to XML files have nothing to do with a cluster.
+                if role == Role::Xml && !entry.file_type()?.is_file() {
+                    continue;
+                }
                 self.file(&entry.path(), path, role)
             } else {
                 continue;
             };
             if read.is_err() {
-                self.contents.gaps.push(Gap::Unreadable(path.to_owned()));
+                self.contents.add_gap(Gap::Unreadable(path.to_owned()));
             }
         }
         Ok(())
@@ -88,7 +92,7 @@ impl Walk<'_> {
         // A link may lead to a file of this machine, whose cluster is another one.
         let target = file.canonicalize()?;
         if !target.starts_with(&self.top) {
-            self.contents.gaps.push(Gap::Outside(path.to_owned()));
+            self.contents.add_gap(Gap::Outside(path.to_owned()));
             return Ok(());
         }
         // Reading a pipe would wait for its other end.
@@ -97,7 +101,7 @@ impl Walk<'_> {
         }
         let mut file = File::open(target)?;
         if role == Role::Archive {
-            let inner = archive::contents(Form::Tar, file, self.room)?;
+            let inner = archive::contents(Form::Packed, file, self.room)?;
             self.contents.add_below(path, inner);
             return Ok(());
         }
@@ -105,8 +109,7 @@ impl Walk<'_> {
         let changed = metadata.modified()?.duration_since(SystemTime::UNIX_EPOCH);
         let changed = changed.map_or(0, |since| since.as_secs());
         let path = path.to_owned();
-        let read = self.room.read(&mut file, metadata.len(), path, role)?;
-        self.contents.add(read, changed, self.room);
-        Ok(())
+        self.contents
+            .read(path, role, (metadata.len(), changed), &mut file, self.room)
     }
 }

@@ -1,0 +1,106 @@
+//! Reads a baseline from a JSON report.
+
+use foldhash::HashMap;
+use serde::Deserialize;
+
+use super::known::Known;
+use super::wording::Wording;
+use super::{Baseline, BaselineError, Key, SavedCluster};
+
+#[derive(Deserialize)]
+struct SavedReport {
+    schema: u32,
+    #[serde(default)]
+    files: Vec<SavedFile>,
+    /// Reports of version 0.1.0 do not have them.
+    #[serde(default)]
+    clusters: Vec<SavedCluster>,
+    findings: Vec<SavedFinding>,
+}
+
+#[derive(Deserialize)]
+struct SavedFile {
+    name: String,
+}
+
+#[derive(Deserialize)]
+struct SavedFinding {
+    #[serde(default)]
+    file: String,
+    rule: String,
+    subject: SavedSubject,
+    message: String,
+    primary: Option<SavedLocation>,
+    fingerprint: Option<String>,
+}
+
+#[derive(Deserialize)]
+struct SavedSubject {
+    kind: String,
+    id: String,
+}
+
+#[derive(Deserialize)]
+struct SavedLocation {
+    start: SavedPosition,
+    end: SavedPosition,
+}
+
+#[derive(Deserialize)]
+struct SavedPosition {
+    offset: u32,
+}
+
+pub(super) fn read(text: &str) -> Result<Baseline, BaselineError> {
+    let report: SavedReport = serde_json::from_str(text)?;
+    if report.schema != 1 {
+        return Err(BaselineError::TooNew(report.schema));
+    }
+    let clusters = if report.clusters.is_empty() {
+        guess_clusters(report.files)
+    } else {
+        report.clusters
+    };
+    let mut by_file = HashMap::default();
+    for (at, cluster) in clusters.iter().enumerate() {
+        by_file.extend(cluster.files.iter().map(|file| (file.clone(), at)));
+    }
+    let only = (clusters.len() == 1).then_some(0);
+    let mut baseline = Baseline {
+        clusters,
+        ..Baseline::default()
+    };
+    for finding in report.findings {
+        // A rule may have had another name.
+        let rule = cib_rules::find(&finding.rule).map_or(&*finding.rule, |rule| rule.id);
+        let cluster = by_file.get(&finding.file).copied().or(only);
+        let key = Key::new(cluster, rule, &finding.subject.kind, &finding.subject.id);
+        // Only findings about the settings belong to no cluster.
+        if cluster.is_none() && key.kind != "setting" {
+            continue;
+        }
+        let length = |it: SavedLocation| it.end.offset.saturating_sub(it.start.offset);
+        baseline.known.entry(key).or_default().push_back(Known {
+            fingerprint: finding.fingerprint,
+            length: finding.primary.map(length),
+            wording: Wording::of(&finding.message),
+        });
+    }
+    Ok(baseline)
+}
+
+/// Groups the files of a report that does not list its clusters. If several of them can be a CIB, each file stands alone.
+fn guess_clusters(files: Vec<SavedFile>) -> Vec<SavedCluster> {
+    let cluster = |files| SavedCluster {
+        files,
+        ..SavedCluster::default()
+    };
+    let mut names: Vec<_> = files.into_iter().map(|file| file.name).collect();
+    // The parts of `ha.txt` have the same name.
+    names.dedup();
+    let may_be_cib = |name: &&String| !matches!(name.rsplit('.').next(), Some("conf" | "toml"));
+    if names.iter().filter(may_be_cib).count() <= 1 {
+        return vec![cluster(names)];
+    }
+    names.into_iter().map(|name| cluster(vec![name])).collect()
+}

@@ -1,0 +1,63 @@
+//! Splits a message into its sentence and the values in it.
+
+use std::collections::BTreeSet;
+
+/// Words that change with the length of a list, while the sentence stays the same.
+const VARIABLE_WORDS: [&str; 14] = [
+    "a", "an", "and", "are", "do", "does", "has", "have", "is", "it", "more", "or", "them", "they",
+];
+
+/// The parts of a message.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct Wording {
+    /// The words outside of backticks, without numbers and plural endings.
+    sentence: String,
+    /// The names in backticks, and the numbers with a unit. A bare number counts other objects, and changes with them.
+    values: BTreeSet<String>,
+}
+
+impl Wording {
+    pub(super) fn of(message: &str) -> Self {
+        let quoted = message.split('`').skip(1).step_by(2);
+        let mut values: BTreeSet<_> = quoted.map(str::to_owned).collect();
+        let mut sentence = String::new();
+        let prose = message.split('`').step_by(2);
+        for word in prose.flat_map(|part| part.split(|c: char| !c.is_alphanumeric())) {
+            if word.starts_with(|c: char| c.is_ascii_digit()) {
+                if word.ends_with(char::is_alphabetic) {
+                    values.insert(word.to_owned());
+                }
+            } else if !VARIABLE_WORDS.contains(&word) {
+                sentence.push_str(word.trim_end_matches('s'));
+            }
+        }
+        Self { sentence, values }
+    }
+
+    pub(super) fn has_same_sentence(&self, other: &Self) -> bool {
+        self.sentence == other.sentence
+    }
+
+    pub(super) fn has_same_values(&self, other: &Self) -> bool {
+        self.values == other.values
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn longer_list_keeps_the_sentence() {
+        let one = Wording::of("the parameter `ip` of `vip` is missing");
+        let two = Wording::of("the parameters `ip` and `nic` of `vip` are missing");
+        assert!(one.has_same_sentence(&two) && !one.has_same_values(&two));
+    }
+
+    #[test]
+    fn durations_are_values_and_counts_are_not() {
+        let of = |text| Wording::of(&format!("`db` waits {text}"));
+        assert!(!of("100s").has_same_values(&of("100ms")));
+        assert_eq!(of("for `a` and 2 more"), of("for `a` and 3 more"));
+    }
+}

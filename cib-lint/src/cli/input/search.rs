@@ -1,0 +1,112 @@
+//! Searches the folders below one that has no cluster itself, such as the root of a repository.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use ignore::{DirEntry, WalkBuilder};
+
+use super::archive::Archive;
+use super::folder;
+use crate::input::{Note, names};
+use crate::render::plain;
+
+const VERSION_CONTROL: [&str; 4] = [".git", ".hg", ".jj", ".svn"];
+
+/// The folders below a folder.
+#[derive(Default)]
+pub(super) struct Found {
+    /// The files of each folder. None for an unpacked archive.
+    pub(super) folders: BTreeMap<PathBuf, Option<Vec<PathBuf>>>,
+    pub(super) errors: Vec<Note>,
+}
+
+/// Lists the folders below `top`, without what `.gitignore` excludes. Links to folders are not followed.
+#[cold]
+pub(super) fn below(top: &Path) -> Found {
+    let mut found = Found::default();
+    let mut archive: Option<PathBuf> = None;
+    for entry in walker(top).build() {
+        let entry = match entry {
+            Ok(entry) => entry,
+            Err(error) => {
+                let name = top.to_string_lossy();
+                let message = format!("cannot search all of {name}: {error}");
+                found.errors.push(Note::unread(&name, plain(&message)));
+                continue;
+            }
+        };
+        let path = entry.path();
+        if entry.depth() == 0 || archive.as_ref().is_some_and(|it| path.starts_with(it)) {
+            continue;
+        }
+        if is_folder(&entry) {
+            if Archive::of_folder(path)
+                .or_else(|| Archive::of_nodes(path))
+                .is_some()
+            {
+                found.folders.insert(path.to_owned(), None);
+                archive = Some(path.to_owned());
+            }
+        } else if let Some(parent) = path
+            .parent()
+            .filter(|_| entry.depth() > 1 && folder::is_file(path))
+        {
+            let files = found.folders.entry(parent.to_owned()).or_default();
+            files.get_or_insert_default().push(path.to_owned());
+        }
+    }
+    found
+}
+
+/// Returns a note for each folder with a CIB close below a folder that is not searched, because it has a cluster itself.
+#[cold]
+pub(super) fn unsearched(top: &Path) -> Vec<Note> {
+    const DEEPEST: usize = 3;
+    let entries = walker(top).max_depth(Some(DEEPEST)).build().flatten();
+    let cibs = entries.filter(|entry| {
+        let path = entry.path();
+        entry.depth() > 1
+            && !is_folder(entry)
+            && names::is_called_cib(path)
+            && !names::is_spare(path)
+    });
+    let folders = cibs.filter_map(|entry| {
+        entry
+            .path()
+            .ancestors()
+            .nth(entry.depth() - 1)
+            .map(Path::to_owned)
+    });
+    let mut folders: Vec<_> = folders.collect();
+    folders.dedup();
+    let notes = folders.iter().map(|folder| {
+        let name = folder.to_string_lossy();
+        let message = format!(
+            "not checked: the folder `{}` has another CIB; name the folder to check it",
+            plain(&name)
+        );
+        Note::skipped(&name, message)
+    });
+    notes.collect()
+}
+
+fn walker(top: &Path) -> WalkBuilder {
+    // Outside of a repository, the `.gitignore` of a home folder must not hide everything.
+    let is_in_repository = top.canonicalize().is_ok_and(|top| {
+        let mut folders = top.ancestors();
+        folders.any(|folder| folder.join(".git").exists())
+    });
+    let mut walker = WalkBuilder::new(top);
+    walker
+        .standard_filters(false)
+        .git_ignore(true)
+        .parents(is_in_repository)
+        .require_git(is_in_repository)
+        .sort_by_file_name(Ord::cmp)
+        .filter_entry(|entry| !VERSION_CONTROL.iter().any(|it| entry.file_name() == *it));
+    walker
+}
+
+fn is_folder(entry: &DirEntry) -> bool {
+    entry.file_type().is_some_and(|kind| kind.is_dir())
+}

@@ -1,0 +1,72 @@
+//! Collects the entries of one archive, and resolves its links at the end.
+
+use foldhash::HashMap;
+
+use crate::input::archive::{Contents, Gap, Member, Role, Room};
+
+/// The entries of an archive that were read so far.
+#[derive(Default)]
+pub(super) struct Listing {
+    pub(super) contents: Contents,
+    pub(super) links: Vec<Link>,
+    pub(super) root: Root,
+}
+
+pub(super) struct Link {
+    pub(super) path: String,
+    pub(super) role: Role,
+    /// None where it leads out of the archive.
+    pub(super) target: Option<String>,
+}
+
+impl Listing {
+    pub(super) fn into_contents(mut self, room: &mut Room) -> Contents {
+        let members = self.contents.members.iter().enumerate();
+        let by_path: HashMap<_, _> = members.map(|(at, it)| (it.path.clone(), at)).collect();
+        for Link { path, role, target } in self.links {
+            let target =
+                target.and_then(|target| self.contents.members.get(*by_path.get(&target)?));
+            match (target, role) {
+                // Most links to XML files have nothing to do with a cluster.
+                (None, Role::Xml) | (_, Role::Archive) => {}
+                (None, _) => self.contents.add_gap(Gap::Outside(path)),
+                // A link is a copy in memory.
+                (Some(target), _) if room.reserve(target.bytes.len() as u64) => {
+                    let bytes = target.bytes.clone();
+                    self.contents.members.push(Member { path, role, bytes });
+                }
+                (Some(_), _) => self.contents.add_gap(Gap::Large(path)),
+            }
+        }
+        if let Root::One(root) = self.root {
+            self.contents.strip(&format!("{root}/"));
+        }
+        self.contents
+    }
+}
+
+/// The folder that everything is in, which only repeats the name of the archive.
+#[derive(Default)]
+pub(super) enum Root {
+    #[default]
+    Unknown,
+    One(String),
+    None,
+}
+
+impl Root {
+    pub(super) fn meet(&mut self, path: &str, is_folder: bool) {
+        if path.is_empty() {
+            return;
+        }
+        let first = match path.split_once('/') {
+            Some((first, _)) => Some(first),
+            None => is_folder.then_some(path),
+        };
+        *self = match (std::mem::take(self), first) {
+            (Self::Unknown, Some(first)) => Self::One(first.to_owned()),
+            (Self::One(root), Some(first)) if root == first => Self::One(root),
+            _ => Self::None,
+        };
+    }
+}

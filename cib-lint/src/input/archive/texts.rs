@@ -1,0 +1,167 @@
+//! Decodes the files of an archive, and reports those that are not what their names promise.
+
+use std::path::Path;
+
+use cib_model::{FileKind, SourceError, SourceFile};
+
+use super::member::folder;
+use super::{Gap, Member, Name, Role, Room, Text, is_cib, supportconfig};
+use crate::input::{Note, content, reports};
+use crate::render::plain;
+
+/// The number of parts of one `ha.txt` that are kept. It has four, and each is as long as the text before it.
+const MOST_PARTS: usize = 16;
+
+/// The configuration files of an archive.
+#[derive(Default)]
+pub(super) struct Texts {
+    pub(super) all: Vec<Text>,
+    pub(super) marks: Marks,
+    pub(super) notes: Vec<Note>,
+    pub(super) gaps: Vec<Gap>,
+}
+
+/// The folders of nodes, by the marker files in them.
+#[derive(Debug, Default)]
+pub(super) struct Marks {
+    pub(super) running: Vec<String>,
+    pub(super) stopped: Vec<String>,
+    pub(super) controller: Vec<String>,
+}
+
+impl Texts {
+    pub(super) fn decode(members: Vec<Member>, mut room: Room, name: Name<'_>) -> Self {
+        let mut texts = Self::default();
+        let mut files = Vec::new();
+        for member in members {
+            let marks = match member.role {
+                Role::Running => &mut texts.marks.running,
+                Role::Stopped => &mut texts.marks.stopped,
+                Role::Controller => &mut texts.marks.controller,
+                _ => {
+                    files.push(member);
+                    continue;
+                }
+            };
+            marks.push(folder(&member.path).to_owned());
+        }
+        for Member { path, role, bytes } in files {
+            if role == Role::Supportconfig {
+                texts.add_parts(
+                    &path,
+                    &SourceFile::new(name(&path), supportconfig::decode(&bytes)),
+                );
+                continue;
+            }
+            match SourceFile::from_bytes(name(&path), bytes) {
+                // A file of the archive can be compressed again.
+                Ok(source) if !room.reserve(source.text().len() as u64) => {
+                    texts.gaps.push(Gap::Large(path));
+                }
+                Ok(source) => texts.add(Text {
+                    path,
+                    role,
+                    is_part: false,
+                    source,
+                }),
+                Err(SourceError::Empty) => texts.reject(&path, role, &name(&path), "is empty"),
+                Err(reason) => {
+                    let name = name(&path);
+                    texts
+                        .notes
+                        .push(Note::unread(&name, format!("{} {reason}", plain(&name))));
+                }
+            }
+        }
+        texts.demote_earlier_reports();
+        texts
+    }
+
+    fn add_parts(&mut self, path: &str, whole: &SourceFile) {
+        let mut parts = supportconfig::parts(whole);
+        for (role, source) in parts.by_ref().take(MOST_PARTS) {
+            let path = path.to_owned();
+            self.add(Text {
+                path,
+                role,
+                is_part: true,
+                source,
+            });
+        }
+        if parts.next().is_some() {
+            let message = format!(
+                "{} has too many configurations; split it",
+                plain(whole.name())
+            );
+            self.notes.push(Note::unread(whole.name(), message));
+        }
+    }
+
+    fn add(&mut self, text: Text) {
+        let source = &text.source;
+        let is_configuration = match text.role {
+            Role::Corosync => FileKind::of(source) == Some(FileKind::Corosync),
+            Role::Text => is_cib(source),
+            _ => {
+                is_cib(source) || content::holds_configuration(Path::new(&text.path), source.text())
+            }
+        };
+        if reports::is_report(source) {
+            return;
+        }
+        if is_configuration {
+            self.all.push(text);
+        } else if text.is_part && source.content().is_empty() {
+            // supportconfig also writes a heading for a file that does not exist.
+        } else if text.role == Role::Corosync && text.is_part {
+            self.reject(
+                "corosync.conf",
+                text.role,
+                source.name(),
+                "has a damaged corosync.conf",
+            );
+        } else {
+            let problem = "is not a file that cib-lint can check";
+            self.reject(&text.path, text.role, source.name(), problem);
+        }
+    }
+
+    /// Records a file without a configuration, unless that is normal for its role.
+    fn reject(&mut self, path: &str, role: Role, name: &str, problem: &str) {
+        let folder = folder(path);
+        let message = format!("{} {problem}", plain(name));
+        let is_running = self.marks.running.iter().any(|it| it == folder);
+        let note = match role {
+            Role::LiveCib | Role::Cib if is_running => Note::unread(name, message),
+            // On a stopped node, cibadmin prints nothing or an error message.
+            Role::LiveCib | Role::Cib | Role::Copy | Role::SchedulerInput => {
+                Note::skipped(name, message)
+            }
+            // Not `tmpfiles.d/corosync.conf`, or `corosync-signals.conf` of D-Bus.
+            Role::Corosync
+                if path.ends_with("corosync.conf") && folder.strip_suffix(".d").is_none() =>
+            {
+                Note::unread(name, message)
+            }
+            _ => return,
+        };
+        self.notes.push(note);
+    }
+
+    /// supportconfig collects the reports of other days that it finds. They count only if they are of another cluster.
+    fn demote_earlier_reports(&mut self) {
+        let parts = self
+            .all
+            .iter()
+            .filter(|it| it.is_part && it.role != Role::Corosync);
+        let homes: Vec<_> = parts.map(|it| folder(&it.path).to_owned()).collect();
+        self.all.retain_mut(|text| {
+            if text.is_part || !homes.iter().any(|home| text.path.starts_with(home)) {
+                return true;
+            }
+            let is_cib = !matches!(text.role, Role::Corosync | Role::Text);
+            text.role = Role::Copy;
+            is_cib
+        });
+    }
+}
