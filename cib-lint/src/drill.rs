@@ -78,6 +78,8 @@ pub struct DrillReport {
     pub found: Vec<PlacedInstance>,
     /// Why it is not known what runs now, so that nothing is known but the start: words behind `because`.
     pub doubt: Option<String>,
+    /// Why it is not known what the cluster makes of [`found`](Self::found), so that [`running`](Self::running) is empty.
+    pub unsettled: Option<String>,
     /// What can happen, and what follows.
     pub events: Vec<PlayedEvent>,
     /// The scores of the first services that run nowhere after the start.
@@ -192,6 +194,10 @@ pub enum Reaction {
     LeftAlone,
     /// It puts the node in standby (`on-fail`).
     Standby,
+    /// It does not notice: the resource is in maintenance, so that its monitors do not run.
+    NothingInMaintenance,
+    /// It notices the failure, but does not restart the resource (`is-managed=false`).
+    Unmanaged,
 }
 
 /// Why a node that failed is not fenced.

@@ -16,6 +16,13 @@ pub(super) fn of_failure(
     names: &[&str],
 ) -> Course {
     let are_many = names.len() > 1;
+    if event.reaction == Reaction::NothingInMaintenance {
+        return Course {
+            words: "NOT NOTICED: in maintenance, Pacemaker neither monitors nor restarts"
+                .to_owned(),
+            is_bad: true,
+        };
+    }
     // The scores that somebody asks for are those after a failure that is noticed.
     let is_asked = !report.scores.is_empty();
     let unnoticed = unnoticed(event, are_many);
@@ -113,7 +120,10 @@ fn recovery(
     };
     Course {
         words: format!("{}{fate}{words}", when(event)),
-        is_bad: own_course.is_bad || others_course.is_bad || event.not_fenced.is_some(),
+        is_bad: own_course.is_bad
+            || others_course.is_bad
+            || event.not_fenced.is_some()
+            || event.reaction == Reaction::Unmanaged,
     }
 }
 
@@ -131,7 +141,7 @@ fn left_behind<'r>(
 
 /// When that happens, if not after a start that fails too.
 fn when(event: &PlayedEvent) -> &'static str {
-    if event.is_at_once {
+    if event.is_at_once && event.reaction != Reaction::Unmanaged {
         "one failure is enough, no restart is tried: "
     } else {
         ""
@@ -144,6 +154,7 @@ fn fate(event: &PlayedEvent) -> &'static str {
         _ if event.not_fenced.is_some() => "its node has to be fenced, and ",
         _ if !event.fenced_by.is_empty() => "its node IS FENCED; ",
         Reaction::Standby => "its node GOES INTO STANDBY; ",
+        Reaction::Unmanaged => "NOT RESTARTED: `is-managed` is `false`; ",
         _ => "",
     }
 }

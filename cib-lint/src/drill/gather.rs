@@ -87,6 +87,7 @@ impl DrillReport {
             running: Vec::new(),
             found: Vec::new(),
             doubt: None,
+            unsettled: None,
             events: Vec::new(),
             unstarted: Vec::new(),
             scores: Vec::new(),
@@ -137,6 +138,9 @@ impl DrillReport {
         let is_idle = self.found.iter().all(|it| it.node.is_none());
         if is_idle || rows::are_same(&self, &self.found, &self.running) {
             self.found.clear();
+        } else if self.running.is_empty() {
+            let why = drill.placement_after(&Event::Now).err();
+            self.unsettled = why.map(|why| hidden.reason(&why));
         }
         self
     }

@@ -128,7 +128,10 @@ pub(super) fn all(report: &DrillReport) -> Rows {
     };
     if !report.found.is_empty() {
         first.push(now("now", &report.found));
-        first.push(now(SOON, &report.running));
+        first.push(match &report.unsettled {
+            Some(reason) => Row::new(SOON.to_owned(), vec![not_known(reason)]),
+            None => now(SOON, &report.running),
+        });
     } else if start.is_some_and(|start| !roster.is_same(&report.running, &start.placement)) {
         first.push(now("now", &report.running));
     }
@@ -139,7 +142,10 @@ pub(super) fn all(report: &DrillReport) -> Rows {
         EventKind::ResourceFails => {
             let device = roster.service_of(event).filter(|it| it.is_fence_device);
             device.is_none_or(|device| {
-                if matches!(event.reaction, Reaction::Nothing | Reaction::NothingInRole) {
+                if matches!(
+                    event.reaction,
+                    Reaction::Nothing | Reaction::NothingInRole | Reaction::NothingInMaintenance
+                ) {
                     return false;
                 }
                 let tell = |end| failure::of_failure(report, end, &[device], &[&device.name]);

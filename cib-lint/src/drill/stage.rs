@@ -1,7 +1,7 @@
 //! Where the events of a report are played.
 
 use cib_model::drill::{Drill, Event, InstanceRole, Outcome, Placement, Restart};
-use cib_model::{Cluster, Operation, Role as ModelRole, Verdict};
+use cib_model::{Boolean, Cluster, Operation, Role as ModelRole, Scalar as _, Setting, Verdict};
 use foldhash::HashMap;
 
 use super::gather::Hidden;
@@ -37,6 +37,11 @@ impl<'s, 'v, 'c> Stage<'s, 'v, 'c> {
             }
             _ => self.placement(&outcome.before),
         };
+        if played.reaction == Reaction::NothingInMaintenance {
+            played.known = true;
+            played.placement.clone_from(&played.before);
+            return played;
+        }
         match (&outcome.after, &outcome.doubt) {
             (Err(why), _) => played.reason = Some(self.hidden.reason(why)),
             (Ok(after), None) => {
@@ -76,12 +81,19 @@ impl<'s, 'v, 'c> Stage<'s, 'v, 'c> {
             let mut instances = outcome.before.instances.iter();
             let failing = instances.find(|it| it.resource == *resource && it.node == Some(node));
             let is_promoted = failing.is_some_and(|it| it.role == InstanceRole::Promoted);
+            let hands_off = hands_off(self.cluster, resource);
+            if hands_off == Some(Reaction::NothingInMaintenance) {
+                played.reaction = Reaction::NothingInMaintenance;
+                played.is_unnoticed = true;
+                played.is_at_once = false;
+                return played;
+            }
             let unnoticed = unnoticed(self.cluster, resource, is_promoted);
             played.reaction = match (unnoticed, outcome.is_left_alone, outcome.is_standby_forced) {
                 (Some(nothing), ..) => nothing,
                 (None, true, _) => Reaction::LeftAlone,
                 (None, false, true) => Reaction::Standby,
-                (None, false, false) => Reaction::Recovery,
+                (None, false, false) => hands_off.unwrap_or(Reaction::Recovery),
             };
             played.is_unnoticed = unnoticed.is_some();
             played.is_left_alone = outcome.is_left_alone;
@@ -102,6 +114,12 @@ impl<'s, 'v, 'c> Stage<'s, 'v, 'c> {
         played.known = true;
         played.placement = self.placement(after);
         let hidden = &self.hidden;
+        // Pacemaker does not restart an unmanaged resource, so that nothing restarts with it.
+        let restarts = if played.reaction == Reaction::Unmanaged {
+            &[]
+        } else {
+            restarts
+        };
         played.restarted = restarts.iter().map(|it| hidden.name(it.resource)).collect();
         played.restarted.dedup();
         let restarts = restarts.iter().map(|it| RestartedInstance {
@@ -164,6 +182,20 @@ pub(super) fn subject(event: &Event<'_>, hidden: &Hidden<'_>) -> PlayedEvent {
         is_at_once: false,
         not_fenced: None,
     }
+}
+
+/// Returns the reaction to the failure of a resource that Pacemaker neither starts nor stops. None for a managed resource.
+fn hands_off(cluster: &Cluster<'_>, resource: &str) -> Option<Reaction> {
+    let resource = cluster.resolved(cluster.resource(resource)?)?;
+    let flag = |setting: Option<Setting<'_>>| Boolean::read(setting?.value.as_str()).ok();
+    let settings = [
+        cluster.option("maintenance-mode"),
+        cluster.meta(resource, "maintenance"),
+    ];
+    if settings.map(flag).contains(&Some(true)) {
+        return Some(Reaction::NothingInMaintenance);
+    }
+    (flag(cluster.meta(resource, "is-managed")) == Some(false)).then_some(Reaction::Unmanaged)
 }
 
 /// Whether Pacemaker notices that a resource fails: a monitor is for promoted instances, or for all others.

@@ -109,6 +109,7 @@ fn report(nodes: &str, services: &str, running: &str, events: &[(&str, &str)]) -
         found: Vec::new(),
         idle_by: None,
         doubt: None,
+        unsettled: None,
         unstarted: Vec::new(),
         scores: Vec::new(),
     }

@@ -251,7 +251,17 @@ fn settled<'v>(
 ) -> Result<Settled<'v>, NotKnown<'v>> {
     settle(plan, now, watched).map_err(|why| match why {
         Unsettled::TooLarge => because("the cluster is too large for a drill"),
-        Unsettled::Endless => because("the cluster does not come to rest"),
+        Unsettled::Endless(None) => because("the cluster never settles"),
+        Unsettled::Endless(Some(unit)) => {
+            let id = plan.units[unit].id;
+            NotKnown {
+                reason: format!(
+                    "the cluster never settles: Pacemaker moves or restarts `{id}` again and again"
+                ),
+                span: None,
+                resource: Some(id),
+            }
+        }
     })
 }
 

@@ -22,7 +22,8 @@ const MOST_TRANSITIONS: usize = 25;
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Unsettled {
     TooLarge,
-    Endless,
+    /// Has an instance that changed in the last transition that was tried.
+    Endless(Option<usize>),
 }
 
 /// What keeps an instance from starting on the node that it got, or from being promoted there.
@@ -62,7 +63,7 @@ pub(super) fn settle<'v>(
     watched: &Watched,
 ) -> Result<Settled<'v>, Unsettled> {
     let mut now = from.clone();
-    let mut moving = None;
+    let (mut moving, mut restless) = (None, None);
     let mut log = Log::default();
     for _ in 0..MOST_TRANSITIONS {
         let decision = decide(plan, &now, watched).ok_or(Unsettled::TooLarge)?;
@@ -93,9 +94,10 @@ pub(super) fn settle<'v>(
         if is_again || watched.asked.iter().any(has_changed) {
             moving = Some((decision, held));
         }
+        restless = (0..plan.units.len()).find(has_changed);
         now = next;
     }
-    Err(Unsettled::Endless)
+    Err(Unsettled::Endless(restless))
 }
 
 /// The cluster after the actions that a decision leads to.

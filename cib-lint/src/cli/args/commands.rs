@@ -39,7 +39,7 @@ Exit status:
         after_help = "\
 Exit status:
   0  no service is known to run nowhere
-  1  a service runs nowhere after a start of the cluster, or after the event that --event names
+  1  a service runs nowhere after a start of the cluster, or in the scenario of --event or --why
   2  wrong usage, or a file that cannot be read
 
 Examples:
@@ -122,7 +122,7 @@ pub(in crate::cli) struct DrillArgs {
     /// Show only this event, such as `web1 fails` or `shop fails on web1`, and the scores that decide
     #[arg(long)]
     pub(in crate::cli) event: Option<String>,
-    /// Show why a resource runs where it runs: after the start of the cluster, or after --event
+    /// Show why a resource runs where it runs: after --event, else now, else after a cold start if the CIB has no status
     #[arg(long, value_name = "RESOURCE")]
     pub(in crate::cli) why: Option<String>,
     /// Format of the output
