@@ -9,7 +9,7 @@ use std::ops::Range;
 use crate::compression::{self, Compression, UnpackError, is_archive};
 use crate::encoding::{Encoding, is_binary, latin1};
 use crate::source::{Position, SourceFile};
-use crate::{FileKind, corosync, libvirtd, limits};
+use crate::{FileKind, Translation, corosync, libvirtd, limits};
 
 /// Why bytes are not a text that a configuration could be read from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -272,13 +272,15 @@ fn is_code_page(name: &str) -> bool {
 }
 
 /// Whether this is a file that its program reads as bytes, whatever letters they are: `corosync -t` takes an accent of any
-/// encoding in a comment or a value, and so does libvirt's daemon.
+/// encoding in a comment or a value, and so does libvirt's daemon. Shells pass any bytes to crm and pcs.
 fn is_read_as_bytes(bytes: &[u8]) -> bool {
     if bytes.starts_with(b"<") || std::str::from_utf8(bytes).is_ok() {
         return false;
     }
     let text = latin1(bytes);
-    corosync::recognises(&text) || libvirtd::recognises(&text)
+    corosync::recognises(&text)
+        || libvirtd::recognises(&text)
+        || Translation::reads(&SourceFile::new("", text))
 }
 
 /// Where an XML declaration names an encoding.

@@ -8,6 +8,7 @@ mod alerts;
 mod assembly;
 mod body;
 mod bundles;
+mod calls;
 mod commands;
 mod comments;
 mod constraints;
@@ -39,6 +40,7 @@ mod words;
 
 pub(crate) use comments::comments;
 pub(crate) use signs::{is_all, is_command};
+pub(crate) use vocabulary::effect_of;
 
 use acls::Syntax;
 use assembly::Assembly;
@@ -47,7 +49,7 @@ use definitions::Context;
 use section::Section;
 
 use crate::translation::{Draft, Gap, Phrase, Repair, Repairs, Translation};
-use crate::{Flaw, Language, SourceFile, shown};
+use crate::{Flaw, Language, SourceFile, Span, shown};
 
 /// Translates a text in the language of crmsh.
 #[cold]
@@ -57,9 +59,10 @@ pub(crate) fn translate(source: &SourceFile) -> Translation {
     let has_unread = !commands.unread.is_empty();
     let is_old = |command: &Phrase| command.text().starts_with("user ");
     let mut reader = Reader {
-        assembly: Assembly::new(is_history(source.text())),
+        assembly: Assembly::new(commands.calls > 1 || is_history(source.text())),
         unread: commands.unread,
         ignored: Vec::new(),
+        commands: commands.rejected,
         repairs,
         syntax: if commands.all.iter().any(is_old) {
             Syntax::Old
@@ -67,7 +70,7 @@ pub(crate) fn translate(source: &SourceFile) -> Translation {
             Syntax::New
         },
         names_options: false,
-        is_partial: commands.cut.is_some() || has_unread,
+        is_partial: has_unread,
     };
     for command in &commands.all {
         reader.read(command);
@@ -80,7 +83,11 @@ pub(crate) fn translate(source: &SourceFile) -> Translation {
         reader.read(&cut);
         reader.names_options = false;
     }
-    Translation::new(source, Language::Crm, reader.finish())
+    let draft = Draft {
+        output: commands.actions,
+        ..reader.finish()
+    };
+    Translation::new(source, Language::Crm, draft)
 }
 
 struct Reader {
@@ -88,6 +95,8 @@ struct Reader {
     unread: Vec<Flaw>,
     /// Commands that are right, and not carried out.
     ignored: Vec<Flaw>,
+    /// The commands that were read or rejected.
+    commands: Vec<Span>,
     repairs: Repairs,
     syntax: Syntax,
     /// Whether there is a set of cluster options with its id, as crm prints it: it has all options.
@@ -98,9 +107,15 @@ struct Reader {
 
 impl Reader {
     fn read(&mut self, command: &Phrase) {
-        if let Err(flaw) = self.command(command) {
-            self.reject(command, flaw);
+        match self.command(command) {
+            Ok(()) => {}
+            // Prose can begin with a word of the language.
+            Err(_) if is_prose(command.text()) => {
+                return self.repairs.note(Repair::Skipped, command.place());
+            }
+            Err(flaw) => self.reject(command, flaw),
         }
+        self.commands.push(command.place());
     }
 
     fn command(&mut self, command: &Phrase) -> Result<(), Flaw> {
@@ -172,11 +187,7 @@ impl Reader {
         }
     }
 
-    /// Prose may begin with a word of the language.
     fn reject(&mut self, command: &Phrase, mut flaw: Flaw) {
-        if is_prose(command.text()) {
-            return self.repairs.note(Repair::Skipped, command.place());
-        }
         let mut words = command.text().split_whitespace();
         let name = [words.next(), words.next()].into_iter().flatten();
         let name = shown(&name.collect::<Vec<_>>().join(" "));
@@ -211,6 +222,8 @@ impl Reader {
             gaps,
             unread,
             ignored: self.ignored,
+            commands: self.commands,
+            output: Vec::new(),
             damage: self.repairs.flaw("crm configure show > cluster.crm"),
         }
     }
@@ -224,5 +237,22 @@ fn is_history(text: &str) -> bool {
 /// Whether a line is a sentence rather than a command.
 fn is_prose(text: &str) -> bool {
     let ends_so = text.ends_with(['.', ',', '?', '!']) || text.ends_with(':') && text.contains(' ');
-    ends_so && !text.contains('=')
+    ends_so && !has_syntax(text)
+}
+
+/// Returns whether a line has a pair, an agent, or a score before its last word.
+fn has_syntax(text: &str) -> bool {
+    const SCORES: [&str; 5] = ["inf", "infinity", "mandatory", "optional", "serialize"];
+    let mut words = text.split_whitespace().skip(2);
+    let is_score = |word: &str| {
+        let word = word.trim_start_matches(['-', '+']);
+        word.parse::<u32>().is_ok() || SCORES.iter().any(|it| it.eq_ignore_ascii_case(word))
+    };
+    text.contains('=')
+        || words.any(|word| {
+            let is_agent = ["ocf:", "stonith:", "systemd:", "lsb:"]
+                .iter()
+                .any(|it| word.starts_with(it));
+            is_agent || word.strip_suffix(':').is_some_and(is_score) && !text.ends_with(word)
+        })
 }

@@ -6,7 +6,7 @@
 
 mod alerts;
 mod bundles;
-pub(crate) mod commands;
+mod commands;
 mod defaults;
 mod headings;
 mod json;
@@ -33,25 +33,52 @@ pub(crate) use signs::is_output_line;
 
 use headings::Section;
 use lines::Line;
+use made::Made;
 use outline::Entry;
 use sheet::Sheet;
 
-use crate::translation::{Element, Gap, Phrase, Repair, Repairs, Translation};
-use crate::{Language, SourceFile, Span};
+use crate::translation::{Element, Gap, Phrase, Repair, Repairs, Translation, has_line};
+use crate::{Language, Lookalike, SourceFile, Span};
 
 /// Whether a text is the output of `pcs config`, or a part of it. `said` are its lines without messages.
 pub(crate) fn is_output<'t>(text: &str, said: impl Iterator<Item = &'t str>) -> bool {
     json::is_one(text) || signs::is_all(said)
 }
 
-/// Translates what `pcs config` printed, or a part of it.
+/// Translates the output of `pcs config`, commands of pcs, or a text with both.
 #[cold]
 pub(crate) fn translate(source: &SourceFile) -> Translation {
     if json::is_one(source.text()) {
         return json::translate(source);
     }
     let mut repairs = Repairs::default();
-    let lines = lines::read(source, &mut repairs);
+    let made = commands::read(source, &mut repairs);
+    let has_output =
+        Lookalike::of(source) == Some(Lookalike::Pcs) || has_line(source.text(), is_output_line);
+    let sheet = if has_output {
+        // The text is split into lines again, which notes the same repairs.
+        repairs = Repairs::default();
+        let mut sheet = read_output(source, &made, &mut repairs);
+        if !made.sheet.commands.is_empty() {
+            made.merge_into(&mut sheet);
+        }
+        sheet
+    } else {
+        let mut sheet = made.finish();
+        for gap in Gap::OF_EXCERPT {
+            sheet.lacks(gap);
+        }
+        sheet
+    };
+    let mut draft = sheet.finish();
+    draft.damage = repairs.flaw("pcs config > cluster.txt");
+    Translation::new(source, Language::Pcs, draft)
+}
+
+/// Reads the output of pcs from the lines that are not part of a command.
+fn read_output(source: &SourceFile, made: &Made, repairs: &mut Repairs) -> Sheet {
+    let mut lines = lines::read(source, repairs);
+    lines.retain(|line| !made.sheet.has_command_in(line.text.place()));
     let place = lines.first().map(|line| line.text.place());
     let is_flat = lines.len() > 3 && lines.iter().all(|line| line.indent == 0);
     let is_cut = lines
@@ -76,9 +103,11 @@ pub(crate) fn translate(source: &SourceFile) -> Translation {
             Some(heading) => {
                 let section = Section::of(heading.text()).unwrap_or(Section::Other);
                 read(section, &heading, &entries, &mut sheet);
+                sheet.output.push(heading.place());
+                entries.iter().for_each(|entry| sheet.note_read(entry));
                 headings.push(heading.text().to_owned());
             }
-            None => without_heading(&entries, &mut sheet, &mut repairs),
+            None => without_heading(&entries, &mut sheet, repairs),
         }
     }
     let has = |start: &str| headings.iter().any(|heading| heading.starts_with(start));
@@ -94,9 +123,7 @@ pub(crate) fn translate(source: &SourceFile) -> Translation {
     if is_cut {
         sheet.lacks(Gap::Options);
     }
-    let mut draft = sheet.finish();
-    draft.damage = repairs.flaw("pcs config > cluster.txt");
-    Translation::new(source, Language::Pcs, draft)
+    sheet
 }
 
 /// Lines with the heading that they stand below. What is not indented below one does not belong to it.
@@ -200,8 +227,10 @@ fn without_heading(entries: &[Entry], sheet: &mut Sheet, repairs: &mut Repairs) 
         let text = entry.text.text();
         if resources::is_one(entry) {
             resource(entry, sheet);
+            sheet.note_read(entry);
         } else if text.starts_with("Target") && !entry.below.is_empty() {
             levels::read(entry, sheet);
+            sheet.note_read(entry);
         } else if !signs::is_other(text) {
             for line in entry.walk() {
                 repairs.note(Repair::Skipped, line.text.place());

@@ -16,12 +16,16 @@
 //! 4. What cannot be read is a [`Flaw`] in [`Draft::unread`], and the rest is translated all the same. What had to be
 //!    repaired is told once, in [`Draft::damage`].
 //! 5. What the text leaves open about sections that it has is a [`Gap`].
+//! 6. List what was read in [`Draft::commands`] and [`Draft::output`]. Any other call of `crm` or `pcs` that could change the
+//!    configuration is reported ([`skipped`]), and no other text is shown in excerpts.
 
+pub(crate) mod calls;
 mod element;
 mod gap;
 pub(crate) mod pasted;
 mod phrase;
 mod repairs;
+mod skipped;
 mod writer;
 
 pub(crate) use element::Element;
@@ -32,6 +36,7 @@ pub(crate) use repairs::{Repair, Repairs};
 use crate::crmsh::values;
 use crate::parse::{self, Parsed};
 use crate::{FileKind, Flaw, Language, Lookalike, SourceFile, Span, XmlError, crmsh, pcs, root};
+use calls::{Calls, Effect, Program};
 use writer::Places;
 
 /// The value of what a text hides.
@@ -47,14 +52,15 @@ pub struct Translation {
     ignored: Vec<Flaw>,
     damage: Option<Flaw>,
     language: Language,
+    /// The commands and lines of output that were read or reported, in order.
+    statements: Vec<Span>,
 }
 
 /// The words of a text.
 enum Wording {
     Crm,
-    /// What `pcs config` prints.
+    /// The output of pcs, its commands, or both.
     Pcs,
-    PcsCommands,
 }
 
 impl Wording {
@@ -65,10 +71,10 @@ impl Wording {
         }
         match Lookalike::of(source) {
             Some(Lookalike::Crm) => Some(Self::Crm),
-            Some(Lookalike::Pcs) => Some(Self::Pcs),
-            Some(Lookalike::PcsCommands) => Some(Self::PcsCommands),
+            Some(Lookalike::Pcs | Lookalike::PcsCommands) => Some(Self::Pcs),
             // In tickets the status stands before the configuration.
             Some(Lookalike::Status) if has_line(text, pcs::is_output_line) => Some(Self::Pcs),
+            Some(Lookalike::Status) => Self::of_calls(text),
             Some(_) => None,
             None => Self::among(text),
         }
@@ -83,7 +89,33 @@ impl Wording {
         } else if pcs::is_json(text) || has_line(text, pcs::is_output_line) {
             Some(Self::Pcs)
         } else {
-            pcs::commands::are_in(text).then_some(Self::PcsCommands)
+            Self::of_calls(text)
+        }
+    }
+
+    /// Returns the tool that a text calls to change a configuration.
+    fn of_calls(text: &str) -> Option<Self> {
+        if !text.contains("pcs") && !text.contains("crm ") {
+            return None;
+        }
+        let all = pasted::joined(pasted::lines(text, &mut Repairs::default()));
+        let text = all.text();
+        let first = Calls::find(text).all.into_iter().find(|call| {
+            let mut operands = calls::operands(call.program, &text[call.arguments.clone()]);
+            call.effect(text) == Effect::Changes && operands.nth(2).is_some()
+        });
+        match first.map(|call| call.program) {
+            Some(Program::Crm) => Some(Self::Crm),
+            Some(Program::Pcs) => Some(Self::Pcs),
+            // A script whose calls all have an unknown form is read, so that they are reported.
+            None if calls::is_script(text) => {
+                let skipped = skipped::find(text, Language::Pcs, &[]);
+                skipped
+                    .iter()
+                    .any(|it| !it.is_understood)
+                    .then_some(Self::Pcs)
+            }
+            None => None,
         }
     }
 }
@@ -98,7 +130,8 @@ pub(crate) fn has_xml(text: &str) -> bool {
     })
 }
 
-fn has_line(text: &str, is_it: fn(&str) -> bool) -> bool {
+/// Returns whether a line of a pasted text passes a test.
+pub(crate) fn has_line(text: &str, is_it: fn(&str) -> bool) -> bool {
     pasted::lines(text, &mut Repairs::default()).any(|line| is_it(line.text()))
 }
 
@@ -115,6 +148,10 @@ pub(crate) struct Draft {
     pub(crate) ignored: Vec<Flaw>,
     /// What had to be repaired.
     pub(crate) damage: Option<Flaw>,
+    /// The commands that were read or rejected.
+    pub(crate) commands: Vec<Span>,
+    /// All other lines that were read or rejected, such as the output of a tool.
+    pub(crate) output: Vec<Span>,
 }
 
 impl Translation {
@@ -137,7 +174,6 @@ impl Translation {
         Some(match wording {
             Wording::Crm => crmsh::translate(source),
             Wording::Pcs => pcs::translate(source),
-            Wording::PcsCommands => pcs::commands::translate(source),
         })
     }
 
@@ -152,14 +188,29 @@ impl Translation {
             gaps.push(Gap::Nodes);
         }
         let written = writer::write(&draft.configuration);
-        let mut unread = draft.unread;
+        let (mut unread, mut ignored) = (draft.unread, draft.ignored);
+        let mut statements = draft.commands;
+        statements.sort_unstable();
+        for call in skipped::find(original.text(), language, &statements) {
+            statements.push(call.command);
+            if call.is_understood {
+                ignored.push(call.flaw);
+            } else {
+                unread.push(call.flaw);
+            }
+        }
+        statements.extend(draft.output);
+        statements.retain(|span| !span.is_none());
+        statements.sort_unstable();
         unread.sort_by_key(|flaw| flaw.span);
+        ignored.sort_by_key(|flaw| flaw.span);
         Self {
             source: SourceFile::new(original.name(), written.text),
             places: written.places,
             gaps,
             unread,
-            ignored: draft.ignored,
+            ignored,
+            statements,
             damage: draft.damage,
             language,
         }
@@ -203,6 +254,11 @@ impl Translation {
     /// Commands that change the configuration and were not carried out, although they are right.
     pub fn ignored(&self) -> &[Flaw] {
         &self.ignored
+    }
+
+    /// Returns the commands and lines of output that were read or reported, in order.
+    pub(crate) fn statements(&self) -> &[Span] {
+        &self.statements
     }
 
     /// What had to be repaired before the text could be read: how often, and where first.

@@ -118,6 +118,26 @@ fn no_command_takes_the_square_of_its_input() {
 }
 
 #[test]
+fn work_for_a_pcs_script_is_linear() {
+    if !require("how the work for a pcs script grows", &[Tool::Valgrind]) {
+        return;
+    }
+    let script = |size: usize| {
+        let commands = (0..size).map(|n| {
+            format!(
+                "pcs resource create a{n} systemd:a{n} --group g{n}\npcs resource create b{n} systemd:b{n}\n\
+                 pcs constraint order b{n} then g{n}\npcs constraint location b{n} prefers node1\n\
+                 pcs resource clone b{n}\npcs resource enable a{n}\n\
+                 pcs resource create c{n} systemd:c{n}\npcs resource delete c{n}\n"
+            )
+        });
+        commands.collect::<Vec<_>>().concat()
+    };
+    let wrong = too_fast("pcs script", FEW, script);
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
 fn no_format_takes_the_square_of_its_input() {
     if !require("how the work of each format grows", &[Tool::Valgrind]) {
         return;

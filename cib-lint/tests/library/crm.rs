@@ -168,10 +168,24 @@ fn a_value_that_is_hidden_or_yet_to_come_is_not_wrong() {
 }
 
 #[test]
-fn nobody_says_what_the_last_command_of_a_cut_text_lacks() {
+fn masked_password_is_not_in_clear_text() {
+    let is_found = |value: &str| {
+        let text = format!("primitive f stonith:fence_ipmilan params password={value}\n");
+        found(&text)
+            .iter()
+            .any(|(rule, _)| *rule == "password-in-clear")
+    };
+    assert_eq!(
+        ["xxxx", "XXXXXX", "[REDACTED]", "xxxy"].map(is_found),
+        [false, false, false, true]
+    );
+}
+
+#[test]
+fn reports_the_last_command_of_a_truncated_text() {
     let cut = "primitive vip IPaddr2 \\\n";
     let place = "primitive vip IPaddr2 ".to_owned();
-    assert_eq!(found(cut), BTreeSet::from([("text-damaged", place)]));
+    assert_eq!(found(cut), BTreeSet::from([("line-unreadable", place)]));
     let found = found("property cib-bootstrap-options: \\\n\tstonith-enabled=false \\\n");
     assert!(
         found.iter().any(|(rule, _)| *rule == "fencing-disabled"),

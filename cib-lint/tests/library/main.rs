@@ -2,6 +2,7 @@
 
 mod alike;
 mod bad_input;
+mod calls;
 mod commands;
 mod crm;
 mod docs;

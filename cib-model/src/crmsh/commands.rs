@@ -1,17 +1,24 @@
 //! Lines to commands: which of them belong together.
 
-use super::is_prose;
-use super::lines::{self, Line};
+use super::lines::{self, Line, Origin};
 use super::vocabulary::{DEFINING, Start, begins_with_pair};
 use super::words;
+use super::{has_syntax, is_prose};
+use crate::translation::calls::is_sentence;
 use crate::translation::{Phrase, Repair, Repairs};
-use crate::{Flaw, SourceFile, nearest, shown};
+use crate::{Flaw, SourceFile, Span, nearest, shown};
 
 /// The commands of a text, and what is wrong with lines that are none.
 #[derive(Debug, Default)]
 pub(super) struct Commands {
     pub(super) all: Vec<Phrase>,
     pub(super) unread: Vec<Flaw>,
+    /// The lines that `unread` reports.
+    pub(super) rejected: Vec<Span>,
+    /// Commands without arguments that define nothing, such as `commit`.
+    pub(super) actions: Vec<Span>,
+    /// The number of commands that are arguments of `crm configure`.
+    pub(super) calls: usize,
     /// The last one, if the text ends within it: nobody knows what it lacks.
     pub(super) cut: Option<Phrase>,
 }
@@ -22,33 +29,40 @@ pub(super) fn read(source: &SourceFile, repairs: &mut Repairs) -> Commands {
     let mut joiner = Joiner {
         has_backslashes: lines.iter().any(|line| line.is_joined),
         is_printed: source.text().contains("dc-version"),
-        is_script: is_script(source),
+        is_script: lines::is_script(source),
         repairs,
         commands: Commands::default(),
         open: None,
         indent: 0,
         quote: None,
+        origin: Origin::Unknown,
         last: Last::Nothing,
     };
+    let mut is_continued = false;
     for line in &lines {
-        joiner.take(line);
+        // The rest of another program's command can begin with a keyword of crm.
+        if !(is_continued && joiner.last == Last::Other && line.origin != Origin::Call) {
+            joiner.take(line);
+        }
+        is_continued = line.is_joined;
     }
+    let is_cut = is_continued && joiner.open.is_some();
     joiner.end();
     let mut commands = joiner.commands;
-    if lines.last().is_some_and(|line| line.is_joined) {
+    if is_cut {
         commands.cut = commands.all.pop();
     }
+    commands.calls = lines.iter().filter(|it| it.origin == Origin::Call).count();
     if let Some(cut) = &commands.cut {
-        repairs.note(Repair::Cut, cut.place());
+        commands.rejected.push(cut.place());
+        commands.unread.push(Flaw {
+            message: "the text ends in the middle of this command: it is probably truncated"
+                .to_owned(),
+            help: "save the text again, or remove the last backslash".to_owned(),
+            span: cut.place(),
+        });
     }
     commands
-}
-
-/// Whether a text is a script for a shell, which calls crm.
-fn is_script(source: &SourceFile) -> bool {
-    let calls_crm =
-        |line: &str| line.starts_with("crm configure ") || line.starts_with("sudo crm ");
-    source.text().starts_with("#!") || source.text().lines().any(calls_crm)
 }
 
 /// What the line before was.
@@ -79,6 +93,8 @@ struct Joiner<'r> {
     indent: usize,
     /// The quote that is open in that command.
     quote: Option<char>,
+    /// How that command reaches crm.
+    origin: Origin,
     last: Last,
 }
 
@@ -108,47 +124,74 @@ impl Joiner<'_> {
         };
         if let Last::Command { is_joined, is_long } = self.last
             && !line.is_prompted
-            && let Some(open) = &self.open
+            && (is_joined || self.repair_join(line, is_long))
         {
-            if is_joined {
-                return self.join(line, next);
-            }
-            let is_xml = open.text().starts_with("xml ");
-            let is_command = Start::of(text) == Start::Defining;
-            let is_quoted = !is_xml && !is_command && self.quote.is_some();
-            let is_indented = line.indent > self.indent;
-            let is_member = open.text().starts_with("bundle") && is_indented;
-            let goes_on = is_quoted
-                || is_member
-                || is_xml && text.starts_with('<')
-                || Start::of(text) == Start::Continuing;
-            // crm and people begin lines with keywords, and mail programs anywhere.
-            let is_wrapped = is_long && !is_indented && begins_with_pair(text);
-            let is_lost = !self.has_backslashes || self.is_printed || is_wrapped;
-            if goes_on && (is_quoted || is_lost) {
-                self.repairs.note(Repair::Joined, line.text.place());
-                // The blank that a line end stands for.
-                let place = line.text.part(0..0).place();
-                if let Some(open) = &mut self.open {
-                    open.push(&Phrase::instead(" ", place));
-                }
-                return self.join(line, next);
-            }
+            return self.join(line, next);
         }
         self.end();
-        let is_shell = self.is_script && !line.is_prompted;
+        let is_stray = matches!(self.last, Last::Command { .. })
+            && Start::of(text) == Start::Continuing
+            && !self.is_assignment(line);
+        let is_shell =
+            self.is_script && !line.is_prompted && line.origin != Origin::Input && !is_stray;
         self.last = match Start::of(text) {
             Start::Defining if is_shell && text.starts_with("set ") => Last::Other,
             Start::Defining | Start::Removing => {
                 self.open = Some(line.text.clone());
                 self.indent = line.indent;
+                self.origin = line.origin;
                 self.quote = words::open_quote(text, None);
                 next
             }
-            Start::Acting => Last::Other,
+            Start::Acting => {
+                if !text.contains(char::is_whitespace) {
+                    self.commands.actions.push(line.text.place());
+                }
+                Last::Other
+            }
             _ if is_shell => Last::Other,
             _ => self.no_command(line),
         };
+        if self.last == Last::Unread {
+            self.commands.rejected.push(line.text.place());
+        }
+    }
+
+    /// Returns whether a line continues the open command although no backslash joins them, and notes the repair.
+    fn repair_join(&mut self, line: &Line, is_long: bool) -> bool {
+        let Some(open) = &self.open else {
+            return false;
+        };
+        let text = line.text.text();
+        let is_xml = open.text().starts_with("xml ");
+        let is_command = Start::of(text) == Start::Defining;
+        let is_quoted = !is_xml && !is_command && self.quote.is_some();
+        let is_indented = line.indent > self.indent;
+        let is_member = open.text().starts_with("bundle") && is_indented;
+        let goes_on = is_quoted
+            || is_member
+            || is_xml && text.starts_with('<')
+            || Start::of(text) == Start::Continuing;
+        // crm and people begin lines with keywords, and mail programs anywhere.
+        let is_wrapped = is_long && !is_indented && begins_with_pair(text);
+        let is_lost = !self.has_backslashes || self.is_printed || is_wrapped;
+        let is_variable = self.origin == Origin::Call && self.is_assignment(line);
+        let is_joined = is_quoted || goes_on && is_lost && !is_variable;
+        if is_joined {
+            self.repairs.note(Repair::Joined, line.text.place());
+            // The blank that a line end stands for.
+            let place = line.text.part(0..0).place();
+            if let Some(open) = &mut self.open {
+                open.push(&Phrase::instead(" ", place));
+            }
+        }
+        is_joined
+    }
+
+    /// Returns whether a line could assign a shell variable: the name has no `-`, and it is not indented under the command.
+    fn is_assignment(&self, line: &Line) -> bool {
+        let name = line.text.text().split('=').next().unwrap_or_default();
+        line.indent <= self.indent && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
     }
 
     fn join(&mut self, line: &Line, next: Last) {
@@ -186,13 +229,27 @@ impl Joiner<'_> {
         }
         let is_long = word.len() > SHORT;
         let is_among_commands = follows || self.last == Last::Unread || line.is_prompted;
+        let is_input = line.origin == Origin::Input;
         let is_command = text.contains(' ') && !is_prose(text);
-        let meant = nearest(word, DEFINING.into_iter())
-            .filter(|_| is_command && (is_long || is_among_commands || line.is_joined));
-        if let Some(meant) = meant {
+        let meant = nearest(word, DEFINING.into_iter()).filter(|meant| {
+            // Short keywords resemble too many other words, such as `sed` and `tar`.
+            let is_like_definition = meant.len() > "set".len()
+                && word.starts_with(|c: char| c.is_ascii_lowercase())
+                && (has_syntax(text) || !is_sentence(text));
+            is_command
+                && (is_long
+                    || is_among_commands
+                    || line.is_joined
+                    || is_input
+                    || is_like_definition)
+        });
+        if meant.is_some() || is_input && has_syntax(text) {
             self.commands.unread.push(Flaw {
                 message: format!("crm has no command {}", shown(word)),
-                help: format!("write `{meant}`"),
+                help: meant.map_or_else(
+                    || "compare the line with `crm configure help`".to_owned(),
+                    |meant| format!("write `{meant}`"),
+                ),
                 span: place,
             });
             return Last::Unread;

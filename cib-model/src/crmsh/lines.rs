@@ -1,10 +1,10 @@
 //! The lines of a text without what terminals, mail and web pages put around them.
 
-use super::folded;
 use super::prompts::{self, Prompted};
 use super::shells::Shell;
 use super::vocabulary::Start;
 use super::words::is_blank;
+use super::{calls, folded};
 use crate::SourceFile;
 use crate::translation::{Phrase, Repair, Repairs, pasted};
 
@@ -16,8 +16,19 @@ pub(super) struct Line {
     pub(super) is_joined: bool,
     /// Whether it starts a command, whatever its first word is.
     pub(super) is_prompted: bool,
+    pub(super) origin: Origin,
     /// How many blanks it begins with.
     pub(super) indent: usize,
+}
+
+/// How a line reaches crm.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Origin {
+    /// As the arguments of `crm configure`.
+    Call,
+    /// In a here-document.
+    Input,
+    Unknown,
 }
 
 /// How messages begin that crm prints among its output.
@@ -37,16 +48,32 @@ pub(super) fn read(source: &SourceFile, repairs: &mut Repairs) -> Vec<Line> {
     let mut lines: Vec<Line> = Vec::new();
     let mut shell = Shell::default();
     let has_backslashes = source.text().contains("\\\n") || source.text().contains("\\\r\n");
-    let is_whole = |line: &str| is_whole(line, has_backslashes);
-    for line in pasted::read(source.text(), repairs, is_whole) {
+    // No terminal has broken the lines of a script.
+    let is_script = is_script(source);
+    let is_whole = |line: &str| is_script || is_whole(line, has_backslashes);
+    let all = pasted::read(source.text(), repairs, is_whole);
+    let mut calls = calls::find(&all).into_iter().peekable();
+    let mut end_of_call = 0;
+    for (number, line) in all.into_iter().enumerate() {
+        while let Some(call) = calls.next_if(|call| call.lines.start == number) {
+            end_of_call = call.lines.end;
+            lines.push(Line::called(&call.command, &line));
+        }
+        if number < end_of_call {
+            continue;
+        }
         if let Some(commands) = folded::commands(&line) {
             repairs.note(Repair::Folded, line.place());
             lines.extend(commands.iter().map(|line| Line::new(line, false)));
             continue;
         }
         let is_continued = lines.last().is_some_and(|line| line.is_joined);
+        let was_input = shell.is_in_crm_document();
         let is_joined_by_shell = shell.joins(line.text(), is_continued);
         let mut line = Line::new(&line, is_continued);
+        if was_input && shell.is_in_crm_document() {
+            line.origin = Origin::Input;
+        }
         if is_joined_by_shell && is_continued && line.indent > 0 && !line.text.is_empty() {
             let mut text = Phrase::instead(" ", line.text.part(0..0).place());
             text.push(&line.text);
@@ -55,6 +82,13 @@ pub(super) fn read(source: &SourceFile, repairs: &mut Repairs) -> Vec<Line> {
         lines.push(line);
     }
     lines
+}
+
+/// Returns whether a text is a shell script that calls crm.
+pub(super) fn is_script(source: &SourceFile) -> bool {
+    let calls_crm =
+        |line: &str| line.starts_with("crm configure ") || line.starts_with("sudo crm ");
+    source.text().starts_with("#!") || source.text().lines().any(calls_crm)
 }
 
 /// Whether a line is no rest of another one that a terminal has broken. crm begins only commands at the first column, and
@@ -66,12 +100,25 @@ fn is_whole(line: &str, has_backslashes: bool) -> bool {
     is_command
         || text.starts_with(['#', '<'])
         || prompts::command(text).is_some()
+        || text.contains("crm configure ")
         || line.starts_with("  ")
         || line.starts_with('\t')
         || start == Start::Continuing && !has_backslashes
 }
 
 impl Line {
+    /// Returns the command of a call that starts on `line`.
+    fn called(command: &Phrase, line: &Phrase) -> Self {
+        let (text, is_joined) = without_backslash(&trimmed(command));
+        Self {
+            text,
+            is_joined,
+            is_prompted: true,
+            origin: Origin::Call,
+            indent: line.text().chars().take_while(|c| is_blank(*c)).count(),
+        }
+    }
+
     fn new(line: &Phrase, is_continued: bool) -> Self {
         let indent = line.text().chars().take_while(|c| is_blank(*c)).count();
         let mut text = trimmed(line);
@@ -90,6 +137,7 @@ impl Line {
                 text: Phrase::default(),
                 is_joined: is_continued,
                 is_prompted: is_message || is_continued,
+                origin: Origin::Unknown,
                 indent,
             };
         }
@@ -98,6 +146,7 @@ impl Line {
             text,
             is_joined,
             is_prompted,
+            origin: Origin::Unknown,
             indent,
         }
     }

@@ -34,8 +34,8 @@ pub(super) fn command(line: &str) -> Option<Prompted> {
             "" | "sudo" => {}
             "crm" => is_program = true,
             "configure" if is_program => return Some(behind_level(line, at)),
-            // Guides leave the name of the program out.
-            "configure" if start > 0 && is_definition(&line[at..]) => {
+            // Guides leave the name of the program out, and so does the input of `crm <<EOF`.
+            "configure" if is_definition(&line[at..]) => {
                 return Some(behind_level(line, at));
             }
             option if is_program && option.starts_with('-') => {}
@@ -54,7 +54,9 @@ fn is_definition(command: &str) -> bool {
 /// Whether a line is a call of crm in a shell that configures something.
 pub(super) fn is_for_shell(line: &str) -> bool {
     let is_at_prompt_of_crm = line.find("crm(").is_some_and(|start| start <= 3);
-    !is_at_prompt_of_crm && matches!(command(line), Some(Prompted::Configuring(_)))
+    !is_at_prompt_of_crm
+        && !line.starts_with("configure")
+        && matches!(command(line), Some(Prompted::Configuring(_)))
 }
 
 /// A level may be named right before the command: `configure primitive ...`. What follows `<<EOF` has lines of its own.
@@ -81,7 +83,8 @@ fn behind_shell_prompt(line: &str) -> usize {
     let prompts = signs.filter_map(|sign| {
         let (prompt, typed) = line.split_once(sign)?;
         let is_prompt = prompt.is_empty() && sign == "$ "
-            || prompt.ends_with(']')
+            // `]# ` can also be part of a value.
+            || prompt.ends_with(']') && !prompt.contains(['"', '\'', '='])
             || prompt.contains('@') && !prompt.contains([' ', '"', '=']);
         is_prompt.then_some(line.len() - typed.len())
     });

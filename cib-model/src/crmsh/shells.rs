@@ -1,6 +1,7 @@
 //! Which lines a shell joins before crm reads them: it keeps the blanks at their start, which crm does not.
 
 use super::prompts;
+use crate::translation::calls::Program;
 
 /// Follows a text line by line.
 #[derive(Debug, Default)]
@@ -9,9 +10,16 @@ pub(super) struct Shell {
     document: Option<(String, bool)>,
     /// Whether the command that goes on is one for a shell.
     is_command: bool,
+    /// Whether the current here-document is the input of crm.
+    is_for_crm: bool,
 }
 
 impl Shell {
+    /// Returns whether a here-document for crm is open.
+    pub(super) fn is_in_crm_document(&self) -> bool {
+        self.is_for_crm && self.document.is_some()
+    }
+
     /// Whether a shell joins the next line with the one before it.
     pub(super) fn joins(&mut self, line: &str, is_continued: bool) -> bool {
         if let Some((end, is_joined)) = &self.document {
@@ -24,6 +32,9 @@ impl Shell {
         if !is_continued {
             self.is_command = prompts::is_for_shell(line.trim_start());
             self.document = document(line);
+            self.is_for_crm = line
+                .split_whitespace()
+                .any(|word| Program::named(word) == Some(Program::Crm));
         }
         self.is_command
     }

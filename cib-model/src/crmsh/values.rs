@@ -6,11 +6,24 @@ use crate::translation::{HIDDEN, Phrase};
 /// The value of a name that somebody chose. One that is hidden, or that a template or a person has yet to fill in, is not
 /// known, and nothing is said about it.
 pub(crate) fn value(written: &Phrase) -> Phrase {
-    if is_unknown(written.text()) {
+    if is_unknown(written.text()) || is_redacted(written.text()) {
         Phrase::nowhere(HIDDEN)
     } else {
         written.clone()
     }
+}
+
+/// Returns whether a person has masked a value before sharing the text: `xxxx`, `[REDACTED]`.
+fn is_redacted(value: &str) -> bool {
+    const SHORTEST: usize = 3;
+    let is_run = |sign: u8| {
+        value.len() >= SHORTEST && value.bytes().all(|it| it.eq_ignore_ascii_case(&sign))
+    };
+    is_run(b'x')
+        || is_run(b'.')
+        || value
+            .trim_matches(['[', ']', '*'])
+            .eq_ignore_ascii_case("redacted")
 }
 
 /// The value of an attribute of an element, where no value stands for an unknown one.

@@ -1,5 +1,8 @@
 //! The words with which lines begin.
 
+use crate::nearest;
+use crate::translation::calls::Effect;
+
 /// Commands that define something.
 pub(super) const DEFINING: [&str; 30] = [
     "acl_group",
@@ -36,30 +39,39 @@ pub(super) const DEFINING: [&str; 30] = [
 ];
 
 /// Commands that change no definition, or go to another level.
-const ACTING: [&str; 26] = [
+const ACTING: [&str; 35] = [
+    "assist",
     "back",
     "bye",
     "cd",
     "cib",
+    "cibstatus",
     "commit",
     "configure",
     "default-timeouts",
+    "default_timeouts",
     "edit",
     "end",
     "exit",
+    "get-property",
+    "get_property",
     "graph",
     "help",
+    "history",
     "load",
     "ls",
     "ptest",
     "quit",
+    "ra",
     "refresh",
+    "rsctest",
     "save",
     "schema",
     "show",
     "simulate",
     "up",
     "upgrade",
+    "validate-all",
     "validate_all",
     "verify",
     "wait",
@@ -121,6 +133,18 @@ impl Start {
         } else {
             Self::Unknown
         }
+    }
+}
+
+/// Classifies a subcommand of `crm configure`.
+pub(crate) fn effect_of(command: &str) -> Effect {
+    match Start::of(command) {
+        Start::Defining | Start::Removing => Effect::Changes,
+        Start::Acting => Effect::Nothing,
+        Start::Continuing | Start::Unknown => Effect::Unknown {
+            has_subject: true,
+            meant: nearest(command, DEFINING.into_iter()),
+        },
     }
 }
 

@@ -16,75 +16,122 @@ use call::Call;
 
 use super::made::Made;
 use super::signs::is_prompt;
-use crate::translation::{Gap, Phrase, Repairs, Translation, pasted};
-use crate::{Language, SourceFile};
+use crate::hash::HashSet;
+use crate::translation::{Phrase, Repairs, pasted};
+use crate::{Flaw, SourceFile, shown};
 
-/// Whether there is a command in a text that changes a configuration.
-pub(crate) fn are_in(text: &str) -> bool {
-    const SUBJECTS: [&str; 5] = ["resource", "stonith", "constraint", "property", "alert"];
-    if !text.contains("pcs") {
-        return false;
-    }
-    shell::calls(&pasted::text(text, &mut Repairs::default(), is_prompt)).any(|words| {
-        let call = Call::new(&words);
-        let subject = call.words.first().map_or("", Phrase::text);
-        SUBJECTS.contains(&subject) && call.words.len() > 2
-    })
-}
-
-/// Translates what the commands make.
-#[cold]
-pub(crate) fn translate(source: &SourceFile) -> Translation {
+/// Applies the commands of a text. Commands of an unknown form are not recorded as read, so that they are reported.
+pub(super) fn read(source: &SourceFile, repairs: &mut Repairs) -> Made {
     let mut made = Made::new();
-    let mut repairs = Repairs::default();
-    let text = pasted::text(source.text(), &mut repairs, is_prompt);
-    for words in shell::calls(&text) {
-        let call = Call::new(&words);
-        // What pcs writes to a file or shows changes nothing here.
-        carry_out(&call, &mut made);
+    let text = pasted::text(source.text(), repairs, is_prompt);
+    let mut created = HashSet::default();
+    for command in shell::commands(&text) {
+        let call = Call::new(&command.words);
+        let words: Vec<_> = call.words.iter().map(Phrase::text).collect();
+        let is_read = match &words[..] {
+            ["resource" | "stonith", "create", id, _, ..] => {
+                let is_repeated = !created.insert(words.join(" "));
+                let exists = made.has(id);
+                if exists
+                    && !is_repeated
+                    && let Some(id) = call.words.get(2)
+                {
+                    made.sheet.unread.push(created_again(id));
+                }
+                exists || carry_out(&call, &mut made)
+            }
+            _ => {
+                note_unknown_resource(&call, &mut made);
+                carry_out(&call, &mut made)
+            }
+        };
+        if is_read {
+            made.sheet.commands.push(command.span);
+        }
+        if let Some(line) = command.stray {
+            made.sheet.output.push(line);
+            made.sheet.unread.push(Flaw {
+                message:
+                    "the line before does not end in a backslash: pcs does not get these arguments"
+                        .to_owned(),
+                help: "add a space and a backslash to the end of the line before".to_owned(),
+                span: line,
+            });
+        }
     }
-    let mut sheet = made.finish();
-    for gap in [Gap::Nodes, Gap::Options, Gap::Resources, Gap::Constraints] {
-        sheet.lacks(gap);
-    }
-    let mut draft = sheet.finish();
-    draft.damage = repairs.flaw("pcs config > cluster.txt");
-    Translation::new(source, Language::Pcs, draft)
+    made
 }
 
-fn carry_out(call: &Call, made: &mut Made) {
+fn created_again(id: &Phrase) -> Flaw {
+    Flaw {
+        message: format!(
+            "{} already exists: pcs rejects this command, and it is not checked",
+            shown(id.text())
+        ),
+        help: "remove one of the two commands, or give one resource another name".to_owned(),
+        span: id.place(),
+    }
+}
+
+/// Reports a change to a resource that the text has not created.
+fn note_unknown_resource(call: &Call, made: &mut Made) {
+    let words: Vec<_> = call.words.iter().map(Phrase::text).collect();
+    let ids = match words[..] {
+        // pcs 0.9 names the new clone first.
+        ["resource", "master", _, id, ..] if !id.contains('=') => 3..4,
+        [
+            "resource" | "stonith",
+            "update" | "meta" | "utilization" | "clone" | "promotable" | "master",
+            ..,
+        ] => 2..3,
+        ["resource" | "stonith", "op", "add", ..] | ["resource", "bundle", "update", ..] => 3..4,
+        ["resource" | "stonith", "disable" | "unmanage", ..]
+        | ["stonith", "delete" | "remove", ..] => 2..words.len(),
+        ["resource", "group", "add", ..] => 4..words.len(),
+        _ => return,
+    };
+    let mut ids = call.words.get(ids).unwrap_or_default().iter();
+    if let Some(id) = ids.find(|id| !made.has(id.text())) {
+        made.sheet.ignored.push(Flaw {
+            message: format!(
+                "no earlier command creates {}: this change to it is not checked",
+                shown(id.text())
+            ),
+            help: "run the command, then check the output of `pcs config`".to_owned(),
+            span: id.place(),
+        });
+    }
+}
+
+/// Applies a command. Returns false if it has an unknown form.
+fn carry_out(call: &Call, made: &mut Made) -> bool {
     let words = call.words.as_slice();
     let [subject, verb, rest @ ..] = words else {
-        return;
+        return false;
     };
     match (subject.text(), verb.text()) {
-        ("resource" | "stonith", _) => resource(call, subject.text(), verb, rest, made),
-        ("constraint", _) => {
-            constraints::read(verb, rest, made);
-            if !call.has("--force") {
-                made.refuse_repeated();
-            }
-        }
-        ("property", "set") => settings::options(verb, rest, made),
-        ("property", "unset") => settings::unset_options(verb, rest, made),
         ("property", _) if verb.text().contains('=') => {
             settings::options(subject, &words[1..], made);
         }
+        _ if rest.is_empty() => return false,
+        ("resource" | "stonith", _) => return resource(call, subject.text(), verb, rest, made),
+        ("constraint", _) => return constraints::read(call, verb, rest, made),
+        ("property", "set") => settings::options(verb, rest, made),
+        ("property", "unset") => settings::unset_options(verb, rest, made),
         ("tag", "create") => settings::tag(rest, made),
         ("tag", "update") => settings::update_tag(rest, made),
         ("tag", "delete" | "remove") => settings::remove(made, "tags", rest),
         ("alert", "create") => settings::alert(verb, rest, made),
         ("alert", "update") => settings::update_alert(rest, made),
         ("alert", "delete" | "remove") => settings::remove(made, "alerts", rest),
-        _ => {}
+        _ => return false,
     }
+    true
 }
 
-fn resource(call: &Call, subject: &str, verb: &Phrase, rest: &[Phrase], made: &mut Made) {
+fn resource(call: &Call, subject: &str, verb: &Phrase, rest: &[Phrase], made: &mut Made) -> bool {
     match (verb.text(), rest) {
-        // pcs refuses a second one of that name.
-        ("create", [id, ..]) if made.resource(id.text()).is_some() => {}
-        ("create", [id, agent, rest @ ..]) => {
+        ("create", [id, agent, rest @ ..]) if !agent.text().contains('=') => {
             primitives::create(call, subject == "stonith", [verb, id, agent], rest, made);
         }
         ("update", [id, rest @ ..]) => primitives::update(id, rest, made),
@@ -97,9 +144,9 @@ fn resource(call: &Call, subject: &str, verb: &Phrase, rest: &[Phrase], made: &m
             primitives::remove_operation(rest, made);
         }
         ("op", [verb, rest @ ..]) if verb.text() == "defaults" => {
-            defaults::read("op_defaults", verb, rest, made);
+            return defaults::read("op_defaults", verb, rest, made);
         }
-        ("defaults", rest) => defaults::read("rsc_defaults", verb, rest, made),
+        ("defaults", rest) => return defaults::read("rsc_defaults", verb, rest, made),
         ("clone" | "promotable" | "master", [id, rest @ ..]) => {
             containers::clone(verb, id, rest, made);
         }
@@ -135,6 +182,7 @@ fn resource(call: &Call, subject: &str, verb: &Phrase, rest: &[Phrase], made: &m
         {
             settings::remove_levels(rest, made);
         }
-        _ => {}
+        _ => return false,
     }
+    true
 }

@@ -10,7 +10,7 @@ mod values;
 use super::levels;
 use super::made::Made;
 use crate::translation::{Element, Gap, Phrase, Translation};
-use crate::{Language, SourceFile};
+use crate::{Language, SourceFile, Span};
 use values::Object;
 
 /// Whether a text is such a document.
@@ -32,6 +32,9 @@ pub(super) fn translate(source: &SourceFile) -> Translation {
     let mut made = Made::new();
     let (mut has_resources, mut has_devices) = (false, false);
     for (start, text) in documents::of(source.text()) {
+        made.sheet
+            .output
+            .push(Span::from_range(&(start..start + text.len())));
         let read = values::with_object(text, start, |document| {
             if document.has("primitives") {
                 resources::read(document, &mut made);

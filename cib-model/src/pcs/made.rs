@@ -1,12 +1,18 @@
 //! What has been made so far, where one thing changes or holds another.
 
+mod constraints;
+mod merged;
 mod moved;
 mod removed;
+mod resources;
 mod running;
 
 use std::collections::HashSet;
 
 pub(super) use moved::Beside;
+
+use constraints::Constraints;
+use resources::Resources;
 
 use super::pairs::{self, Pair};
 use super::sheet::Sheet;
@@ -16,16 +22,16 @@ use crate::translation::{Element, Phrase};
 #[derive(Debug)]
 pub(super) struct Made {
     pub(super) sheet: Sheet,
-    resources: Vec<Element>,
-    constraints: Vec<Element>,
+    resources: Resources,
+    constraints: Constraints,
 }
 
 impl Made {
     pub(super) fn new() -> Self {
         Self {
             sheet: Sheet::new(Span::new(0, 0), HashSet::new()),
-            resources: Vec::new(),
-            constraints: Vec::new(),
+            resources: Resources::default(),
+            constraints: Constraints::default(),
         }
     }
 
@@ -37,8 +43,8 @@ impl Made {
         self.constraints.push(constraint);
     }
 
-    /// Forgets the last constraint if there is one about the same resources already: pcs refuses it.
-    pub(super) fn refuse_repeated(&mut self) {
+    /// Adds an order or colocation of two resources unless it exists: pcs refuses duplicates without `--force`.
+    pub(super) fn constrain_once(&mut self, new: Element) {
         const SAID: [&str; 8] = [
             "first",
             "then",
@@ -49,33 +55,43 @@ impl Made {
             "rsc-role",
             "with-rsc-role",
         ];
-        let Some((last, others)) = self.constraints.split_last() else {
-            return;
-        };
-        let text = |of: &Element, name| of.value(name).map(|value| value.text().to_owned());
-        let is_pair = matches!(last.tag(), "rsc_order" | "rsc_colocation") && last.is_empty();
         let is_repeated = |other: &Element| {
-            other.tag() == last.tag()
-                && other.is_empty()
-                && SAID
-                    .iter()
-                    .all(|name| text(other, name) == text(last, name))
+            let is_same = |name: &&str| {
+                other.value(name).map(Phrase::text) == new.value(name).map(Phrase::text)
+            };
+            other.tag() == new.tag() && other.is_empty() && SAID.iter().all(is_same)
         };
-        if is_pair && others.iter().any(is_repeated) {
-            self.constraints.pop();
+        if !self.constraints.any_like(&new, is_repeated) {
+            self.constrain(new);
         }
     }
 
-    /// A resource, in whatever it is.
+    /// Returns whether a resource exists, at any depth.
+    pub(super) fn has(&self, id: &str) -> bool {
+        self.resources.slot_of(id).is_some()
+    }
+
+    /// Returns a resource, at any depth. Use [`Self::put_into`] to add members to it.
     pub(super) fn resource(&mut self, id: &str) -> Option<&mut Element> {
-        self.resources.iter_mut().find_map(|it| within(it, id))
+        within(self.resources.outermost(id)?, id)
+    }
+
+    /// Appends a member to a group or bundle. If that does not exist, the member becomes a top-level resource.
+    pub(super) fn put_into(&mut self, holder: &str, member: Element) {
+        let Some(slot) = self.resources.slot_of(holder) else {
+            return self.add(member);
+        };
+        self.resources.index(&member, slot);
+        if let Some(holder) = self.resource(holder) {
+            holder.push(member);
+        }
     }
 
     /// Takes a resource out, so that it can go into another. None if it is in one already.
     pub(super) fn take(&mut self, id: &str) -> Option<Element> {
-        let mut resources = self.resources.iter();
-        let at = resources.position(|resource| has_id(resource, id))?;
-        Some(self.resources.remove(at))
+        let slot = self.resources.slot_of(id)?;
+        self.resources.get(slot).filter(|it| has_id(it, id))?;
+        self.resources.take(slot)
     }
 
     /// Sets values of a resource that an earlier command made.
@@ -108,10 +124,10 @@ impl Made {
 
     pub(super) fn finish(self) -> Sheet {
         let mut sheet = self.sheet;
-        for resource in self.resources {
+        for resource in self.resources.into_all() {
             sheet.put("resources", resource);
         }
-        for constraint in self.constraints {
+        for constraint in self.constraints.into_all() {
             sheet.put("constraints", constraint);
         }
         sheet

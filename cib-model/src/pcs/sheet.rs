@@ -19,7 +19,12 @@ pub(super) struct Sheet {
     resources: HashSet<String>,
     sections: Vec<Element>,
     gaps: Vec<Gap>,
-    unread: Vec<Flaw>,
+    pub(super) unread: Vec<Flaw>,
+    pub(super) ignored: Vec<Flaw>,
+    /// The commands that were read or rejected, in order.
+    pub(super) commands: Vec<Span>,
+    /// The lines of output that were read or rejected.
+    pub(super) output: Vec<Span>,
 }
 
 impl Sheet {
@@ -32,6 +37,9 @@ impl Sheet {
             sections: Vec::new(),
             gaps: vec![Gap::Ids, Gap::Schema],
             unread: Vec::new(),
+            ignored: Vec::new(),
+            commands: Vec::new(),
+            output: Vec::new(),
         }
     }
 
@@ -94,6 +102,28 @@ impl Sheet {
         self.cannot_read(&entry.text, expected);
     }
 
+    /// Records that an entry and the lines below it were read.
+    pub(super) fn note_read(&mut self, entry: &Entry) {
+        let lines = entry.walk().into_iter();
+        self.output.extend(lines.map(|line| line.text.place()));
+    }
+
+    /// Returns whether a command overlaps a line.
+    pub(super) fn has_command_in(&self, line: Span) -> bool {
+        let next = self.commands.partition_point(|it| it.end() <= line.start());
+        self.commands
+            .get(next)
+            .is_some_and(|it| it.start() < line.end())
+    }
+
+    /// Takes over the commands and flaws of another sheet, and returns its sections.
+    pub(super) fn absorb(&mut self, other: Self) -> Vec<Element> {
+        self.unread.extend(other.unread);
+        self.ignored.extend(other.ignored);
+        self.commands.extend(other.commands);
+        other.sections
+    }
+
     pub(super) fn finish(mut self) -> Draft {
         for node in std::mem::take(&mut self.nodes).finish() {
             self.put("nodes", node);
@@ -103,7 +133,9 @@ impl Sheet {
             configuration.push(section);
         }
         Draft {
-            ignored: Vec::new(),
+            ignored: self.ignored,
+            commands: self.commands,
+            output: self.output,
             configuration,
             gaps: self.gaps,
             unread: self.unread,

@@ -114,7 +114,7 @@ fn any_text_becomes_well_formed() {
             let command =
                 format!("pcs resource create {line} op {name} {name}={name} meta {line}\n");
             let source = SourceFile::new("pcs", command);
-            commands::translate(&source).parse().unwrap();
+            translate(&source).parse().unwrap();
         }
     }
 }

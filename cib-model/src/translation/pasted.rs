@@ -6,6 +6,8 @@ mod marks;
 mod terminal;
 mod wrapped;
 
+use std::borrow::Borrow;
+
 use super::Phrase;
 use super::repairs::{Repair, Repairs};
 
@@ -36,10 +38,16 @@ pub(crate) fn text(text: &str, repairs: &mut Repairs, is_prompt: impl Fn(&str) -
             .any(|it| line.starts_with(it))
     };
     let is_whole = |line: &str| is_script || is_prompt(line) || is_output(line);
+    joined(read(text, repairs, is_whole))
+}
+
+/// Joins lines into one text, with a line feed after each.
+pub(crate) fn joined(lines: impl IntoIterator<Item = impl Borrow<Phrase>>) -> Phrase {
     let mut whole = Phrase::default();
-    for line in read(text, repairs, is_whole) {
+    for line in lines {
+        let line = line.borrow();
         let end = line.part(line.text().len()..line.text().len()).place();
-        whole.push(&line);
+        whole.push(line);
         whole.push(&Phrase::instead("\n", end));
     }
     whole

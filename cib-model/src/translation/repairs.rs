@@ -17,8 +17,6 @@ pub(crate) enum Repair {
     Marks,
     /// `&quot;` and the like.
     Entities,
-    /// The text ends within a command.
-    Cut,
     /// Lines that are no part of the configuration.
     Skipped,
 }
@@ -67,7 +65,6 @@ impl Repair {
             Self::Folded => format!("{count} {lines} with several commands"),
             Self::Marks => format!("{count} {lines} with the same mark before the text"),
             Self::Entities => format!("{count} {lines} with HTML escapes"),
-            Self::Cut => "the last command is incomplete".to_owned(),
             Self::Skipped => format!("{count} {lines} {were} skipped"),
         }
     }

@@ -30,6 +30,8 @@ fn translated() -> (SourceFile, Translation) {
         gaps: vec![Gap::Ids],
         unread: Vec::new(),
         damage: None,
+        commands: Vec::new(),
+        output: Vec::new(),
     };
     let translation = Translation::new(&original, Language::Crm, draft);
     (original, translation)
@@ -74,6 +76,8 @@ fn any_character_can_be_written() {
         gaps: Vec::new(),
         unread: Vec::new(),
         damage: None,
+        commands: Vec::new(),
+        output: Vec::new(),
     };
     let translation = Translation::new(&original, Language::Crm, draft);
     let parsed = translation.parse().unwrap();

@@ -2,7 +2,7 @@
 
 pub(super) mod removed;
 
-use super::call::parts;
+use super::call::{Call, parts};
 use super::{expressions, roles};
 use crate::Span;
 use crate::pcs::made::Made;
@@ -10,7 +10,8 @@ use crate::pcs::operand::Operand;
 use crate::pcs::pairs::implied;
 use crate::translation::{Element, Phrase};
 
-pub(super) fn read(kind: &Phrase, rest: &[Phrase], made: &mut Made) {
+/// Applies a command. Returns false if it has an unknown form.
+pub(super) fn read(call: &Call, kind: &Phrase, rest: &[Phrase], made: &mut Made) -> bool {
     match (kind.text(), rest) {
         ("location", [add, id, resource, node, score @ ..]) if add.text() == "add" => {
             let mut element = location(kind, resource).with("id", id.clone());
@@ -31,32 +32,45 @@ pub(super) fn read(kind: &Phrase, rest: &[Phrase], made: &mut Made) {
             removed::of_kind(kind, rest, made);
         }
         ("location", [resource, verb, rest @ ..]) => match verb.text() {
-            "prefers" | "avoids" => prefer(kind, resource, verb, rest, made),
+            "prefers" | "avoids" if !rest.is_empty() => prefer(kind, resource, verb, rest, made),
             "rule" => with_rule(kind, resource, verb, rest, made),
-            _ => {}
+            _ => return false,
         },
         ("colocation" | "order" | "ticket", [set, ..]) if set.text() == "set" => {
             with_sets(kind, rest, made);
         }
-        ("colocation", [add, rest @ ..]) if add.text() == "add" => colocation(kind, rest, made),
-        ("order", [add, rest @ ..]) if add.text() == "add" => order(kind, rest, made),
-        ("order", rest) => order(kind, rest, made),
+        ("colocation", [add, rest @ ..]) if add.text() == "add" => {
+            colocation(call, kind, rest, made)
+        }
+        ("order", [add, rest @ ..]) if add.text() == "add" => order(call, kind, rest, made),
+        ("order", rest) => order(call, kind, rest, made),
         ("ticket", [add, ticket, rest @ ..]) if add.text() == "add" => {
             let (words, options) = options(rest);
-            if let Some(resource) = Operand::of(words).map(roles::with_role) {
-                let mut element = Element::new("rsc_ticket", kind.place());
-                element.set("ticket", ticket.place(), ticket.clone());
-                resource.set(&mut element, "rsc", "rsc-role");
-                made.give(&mut element, options);
-                let id = format!("ticket-{}-{}", ticket.text(), resource.id.text());
-                made.constrain(element.with_id_like(id));
-            }
+            let Some(resource) = Operand::of(words).map(roles::with_role) else {
+                return false;
+            };
+            let mut element = Element::new("rsc_ticket", kind.place());
+            element.set("ticket", ticket.place(), ticket.clone());
+            resource.set(&mut element, "rsc", "rsc-role");
+            made.give(&mut element, options);
+            let id = format!("ticket-{}-{}", ticket.text(), resource.id.text());
+            made.constrain(element.with_id_like(id));
         }
         ("rule", [remove, ids @ ..]) if matches!(remove.text(), "delete" | "remove") => {
             removed::by_id(ids, made);
         }
         ("delete" | "remove", ids) => removed::by_id(ids, made),
-        _ => {}
+        _ => return false,
+    }
+    true
+}
+
+/// Adds a constraint between two resources.
+fn relate(call: &Call, constraint: Element, made: &mut Made) {
+    if call.has("--force") {
+        made.constrain(constraint);
+    } else {
+        made.constrain_once(constraint);
     }
 }
 
@@ -148,7 +162,7 @@ fn with_rule(kind: &Phrase, resource: &Phrase, verb: &Phrase, words: &[Phrase], 
 }
 
 /// `colocation add [ROLE] ID with [ROLE] ID [SCORE] [NAME=VALUE]...`; old guides leave `with` out.
-fn colocation(kind: &Phrase, words: &[Phrase], made: &mut Made) {
+fn colocation(call: &Call, kind: &Phrase, words: &[Phrase], made: &mut Made) {
     let (words, options) = options(words);
     let is_score = |word: &Phrase| {
         let number = word.text().trim_start_matches(['-', '+']);
@@ -185,17 +199,14 @@ fn colocation(kind: &Phrase, words: &[Phrase], made: &mut Made) {
         resource.id.text(),
         with.id.text()
     );
-    made.constrain(element.with_id_like(id));
+    relate(call, element.with_id_like(id), made);
 }
 
 /// `order [ACTION] ID then [ACTION] ID [NAME=VALUE]...`
-fn order(kind: &Phrase, words: &[Phrase], made: &mut Made) {
+fn order(call: &Call, kind: &Phrase, words: &[Phrase], made: &mut Made) {
     let (words, options) = options(words);
     let Some((first, then)) = Operand::around(words, "then") else {
-        if words.len() > 2 {
-            cannot_read(kind, words, "`ID then ID`", made);
-        }
-        return;
+        return cannot_read(kind, words, "`ID then ID`", made);
     };
     let mut element = Element::new("rsc_order", kind.place());
     first.set(&mut element, "first", "first-action");
@@ -205,7 +216,7 @@ fn order(kind: &Phrase, words: &[Phrase], made: &mut Made) {
     let kind = element.value("score").or_else(|| element.value("kind"));
     let kind = kind.map_or("mandatory", Phrase::text);
     let id = format!("order-{}-{}-{kind}", first.id.text(), then.id.text());
-    made.constrain(element.with_id_like(id));
+    relate(call, element.with_id_like(id), made);
 }
 
 /// `colocation set ID ... [NAME=VALUE]... [set ...]... [setoptions NAME=VALUE ...]`

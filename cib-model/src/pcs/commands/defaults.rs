@@ -5,8 +5,13 @@ use super::expressions;
 use crate::pcs::made::{self, Made};
 use crate::translation::{Element, Phrase};
 
-/// `[update] NAME=VALUE ...`, or what is behind `set`
-pub(super) fn read(section: &'static str, verb: &Phrase, words: &[Phrase], made: &mut Made) {
+/// Applies `[update] NAME=VALUE ...` or `set ...`. Returns false for any other form.
+pub(super) fn read(
+    section: &'static str,
+    verb: &Phrase,
+    words: &[Phrase],
+    made: &mut Made,
+) -> bool {
     match words {
         [set, create, rest @ ..] if (set.text(), create.text()) == ("set", "create") => {
             create_set(section, verb, rest, made);
@@ -32,8 +37,9 @@ pub(super) fn read(section: &'static str, verb: &Phrase, words: &[Phrase], made:
         }
         [update, rest @ ..] if update.text() == "update" => change(section, verb, rest, made),
         [first, ..] if first.text().contains('=') => change(section, verb, words, made),
-        _ => {}
+        _ => return false,
     }
+    true
 }
 
 /// pcs changes the only set that there is, and refuses to choose among several.

@@ -86,10 +86,7 @@ pub(super) fn create(
             let beside = beside.or_else(|| containers::beside(call));
             made.put_into_group(verb, group, vec![primitive], beside);
         }
-        (None, None, Some(bundle)) => match made.resource(bundle.text()) {
-            Some(bundle) => bundle.push(primitive),
-            None => made.add(primitive),
-        },
+        (None, None, Some(bundle)) => made.put_into(bundle.text(), primitive),
         (None, None, None) => made.add(primitive),
     }
 }

@@ -1,70 +1,87 @@
-//! Calls of pcs in a text for a shell, or in any other text.
+//! Splits the calls of pcs in a text into words, as a shell does.
 
+use crate::Span;
 use crate::crmsh::values;
 use crate::pcs::lines::is_blank;
 use crate::pcs::pieces;
 use crate::translation::Phrase;
+use crate::translation::calls::{Call, Calls, Effect, Program};
 
-/// The words behind each `pcs`.
-pub(super) fn calls(all: &Phrase) -> impl Iterator<Item = Vec<Phrase>> {
+/// A call of pcs that changes the configuration.
+pub(super) struct Command {
+    /// The words after `pcs`.
+    pub(super) words: Vec<Phrase>,
+    pub(super) span: Span,
+    /// The next line, if it has more arguments but no backslash joins it to the call.
+    pub(super) stray: Option<Span>,
+}
+
+/// Returns the calls of pcs that change the configuration.
+pub(super) fn commands(all: &Phrase) -> impl Iterator<Item = Command> {
     let text = all.text();
-    // Behind `# ` there is a comment, or a command in a guide that shows prompts.
-    let has_bare = text
-        .lines()
-        .any(|line| line.trim_start().starts_with("pcs "));
-    let mut at = 0;
-    std::iter::from_fn(move || {
-        while at < text.len() {
-            let length = text[at..].find('\n').map_or(text.len() - at, |end| end + 1);
-            let Some(start) = start_in(&text[at..at + length], has_bare) else {
-                at += length;
-                continue;
-            };
-            let (words, end) = words(all, at + start);
-            at = end;
-            return Some(words);
+    let mut done = 0;
+    Calls::find(text).all.into_iter().filter_map(move |call| {
+        // A quoted value of the call before can span lines.
+        if call.start < done || call.program != Program::Pcs || call.effect(text) != Effect::Changes
+        {
+            return None;
         }
-        None
+        let (words, end) = words(all, &call);
+        done = end;
+        let is_multiline = text[call.arguments.end.min(end)..end]
+            .trim_end()
+            .contains('\n');
+        let last = if is_multiline {
+            end
+        } else {
+            call.arguments.end
+        };
+        let command = pieces::trimmed(&all.part(call.start..last));
+        Some(Command {
+            words,
+            span: command.place(),
+            stray: stray_line(all, &call).filter(|_| !is_multiline),
+        })
     })
 }
 
-/// Where in a line the words behind `pcs` start.
-fn start_in(line: &str, has_bare: bool) -> Option<usize> {
-    let mut at = 0;
-    for word in line.split_inclusive(is_blank) {
-        at += word.len();
-        match word
-            .trim_matches(is_blank)
-            .trim_start_matches(['"', '\'', '`', '('])
-        {
-            "" => {}
-            "pcs" | "/usr/sbin/pcs" | "/sbin/pcs" => return Some(at),
-            "#" if has_bare => return None,
-            word if is_before(word) => {}
-            _ => return None,
+/// Returns the line after a call if it looks like more arguments, and not like an assignment of the shell.
+fn stray_line(all: &Phrase, call: &Call) -> Option<Span> {
+    let text = all.text();
+    let rest = text[call.arguments.end..].trim_start_matches([' ', '\t', '\\']);
+    let rest = rest.strip_prefix('\n').filter(|_| !call.is_quoted)?;
+    let line = rest.split('\n').next()?;
+    let own = text[..call.start].rsplit('\n').next()?;
+    let indent = |line: &str| line.len() - line.trim_start().len();
+    let mut words = line.split_whitespace();
+    let (first, second) = (words.next()?, words.next().unwrap_or_default());
+    let is_argument = match first.split_once('=') {
+        Some((name, _)) => {
+            let is_name = name.starts_with(|c: char| c.is_ascii_lowercase() || c == '-');
+            let is_ours = name.contains('-') || name.starts_with("pcmk_") || second == "op";
+            is_name && (is_ours || indent(line) > indent(own))
         }
-    }
-    None
+        None => {
+            matches!(first, "op" | "meta") && line.contains('=')
+                || matches!(first, "--group" | "--clone" | "--disabled")
+        }
+    };
+    let start = text.len() - rest.len();
+    is_argument.then(|| pieces::trimmed(&all.part(start..start + line.len())).place())
 }
 
-/// Whether a word may stand before a command: a prompt, a key of a playbook, a word of the shell.
-fn is_before(word: &str) -> bool {
-    const WORDS: [&str; 14] = [
-        "sudo", "-", "*", "if", "!", "then", "else", "do", "time", "exec", "&&", "||", "&", "|",
-    ];
-    WORDS.contains(&word)
-        || word.ends_with([':', '#', '$', '%', '>'])
-        || word.starts_with('[')
-        || word.contains(['=', '@'])
-        || word.ends_with('.') && word.len() <= 4
-}
-
-/// The words of a command, and where the next one may start.
-fn words(all: &Phrase, start: usize) -> (Vec<Phrase>, usize) {
+/// Returns the words of a call, and where the next call can start.
+fn words(all: &Phrase, call: &Call) -> (Vec<Phrase>, usize) {
+    let start = call.arguments.start;
     let text = all.text();
     let mut reader = Reader {
         all,
-        text,
+        text: if call.is_quoted {
+            &text[..call.arguments.end]
+        } else {
+            text
+        },
+        folded_until: call.arguments.end,
         words: Vec::new(),
         word: None,
         run: start..start,
@@ -73,16 +90,17 @@ fn words(all: &Phrase, start: usize) -> (Vec<Phrase>, usize) {
         return (reader.words, end);
     }
     // A quote that is never closed is no quote.
-    let line = text[start..]
-        .find('\n')
-        .map_or(text.len(), |end| start + end);
-    let words = pieces::words(&all.part(start..line));
-    (words, line)
+    (
+        pieces::words(&all.part(call.arguments.clone())),
+        call.arguments.end,
+    )
 }
 
 struct Reader<'t> {
     all: &'t Phrase,
     text: &'t str,
+    /// Line ends before this offset are blanks, because YAML folds the lines.
+    folded_until: usize,
     words: Vec<Phrase>,
     word: Option<Phrase>,
     /// Bytes of the text that belong to the word as they are.
@@ -123,6 +141,7 @@ impl Reader<'_> {
                     self.flush();
                     self.word.get_or_insert_default().push(&here);
                 }
+                (None, '\n') if at < self.folded_until => self.end_word(),
                 (None, '\n' | ';' | '&' | '|' | '(' | ')') => {
                     self.end_word();
                     return Some(at + 1);
@@ -196,7 +215,11 @@ mod tests {
 
     fn of(text: &str) -> Vec<Vec<String>> {
         let words = |words: Vec<Phrase>| words.iter().map(|it| it.text().to_owned()).collect();
-        calls(&Phrase::same(text, 0)).map(words).collect()
+        let all = Phrase::same(text, 0);
+        let calls = Calls::find(text).all.into_iter();
+        calls
+            .map(|call| words(super::words(&all, &call).0))
+            .collect()
     }
 
     #[test]

@@ -2,6 +2,7 @@
 
 use super::removed::{REFERENCES, take_from};
 use super::{Made, has_id, is_resource};
+use crate::hash::HashSet;
 use crate::translation::{Element, Phrase};
 
 /// The member of a group that new ones stand before or behind.
@@ -14,21 +15,28 @@ pub(in crate::pcs) enum Beside<'w> {
 impl Made {
     /// What was said of a resource is now said of the clone that it is in. Sets and tickets keep the name that they have.
     pub(in crate::pcs) fn name_instead(&mut self, id: &str, clone: &str) {
-        let constraints = self.constraints.iter_mut();
-        for constraint in constraints.filter(|it| it.tag() != "rsc_ticket") {
+        self.constraints.alias(id, clone);
+        self.constraints.retain(id, |constraint| {
             for name in REFERENCES {
                 let known = constraint.value(name).filter(|known| known.text() == id);
-                if let Some(place) = known.map(Phrase::place) {
+                if let Some(place) = known.map(Phrase::place)
+                    && constraint.tag() != "rsc_ticket"
+                {
                     constraint.set(name, place, Phrase::instead(clone, place));
                 }
             }
-        }
+            true
+        });
     }
 
     /// Takes resources out of where they are, so that they can go into a group. None of them if pcs refuses one.
     pub(in crate::pcs) fn take_members(&mut self, group: &str, ids: &[Phrase]) -> Vec<Element> {
-        let is_moved = |it: &Element| ids.iter().any(|id| has_id(it, id.text()));
-        let is_refused = self.resources.iter().any(|it| {
+        let moved: HashSet<_> = ids.iter().map(Phrase::text).collect();
+        let is_moved = |it: &Element| moved.contains(it.probable_id());
+        let slots = ids
+            .iter()
+            .filter_map(|id| self.resources.slot_of(id.text()));
+        let is_refused = slots.filter_map(|slot| self.resources.get(slot)).any(|it| {
             let mut inner = it.elements().filter(|inner| is_resource(inner)).peekable();
             match it.tag() {
                 // Another group would be empty.
@@ -47,9 +55,13 @@ impl Made {
     /// Takes a resource out of where it is, so that it can go into a clone. None if it is in one already.
     pub(in crate::pcs) fn take_for_clone(&mut self, id: &str) -> Option<Element> {
         self.take(id).or_else(|| {
-            let mut groups = self.resources.iter_mut().filter(|it| it.tag() == "group");
-            let taken = groups.find_map(|group| take_from(group, id));
-            self.remove_empty();
+            let slot = self.resources.slot_of(id)?;
+            let group = self
+                .resources
+                .outermost(id)
+                .filter(|it| it.tag() == "group")?;
+            let taken = take_from(group, id);
+            self.remove_if_empty(slot);
             taken
         })
     }
@@ -65,12 +77,22 @@ impl Made {
         if new.is_empty() {
             return;
         }
-        let Some(known) = self.resource(group.text()) else {
+        let Some(slot) = self.resources.slot_of(group.text()) else {
             let mut made = Element::new("group", verb.place()).with("id", group.clone());
             for member in new {
                 made.push(member);
             }
             return self.add(made);
+        };
+        if beside.is_none() {
+            return new
+                .into_iter()
+                .for_each(|member| self.put_into(group.text(), member));
+        }
+        new.iter()
+            .for_each(|member| self.resources.index(member, slot));
+        let Some(known) = self.resource(group.text()) else {
+            return;
         };
         let mut members = known.take_out(is_resource);
         let position = |id: &Phrase| members.iter().position(|member| has_id(member, id.text()));
@@ -84,6 +106,5 @@ impl Made {
         for member in members {
             known.push(member);
         }
-        self.remove_empty();
     }
 }

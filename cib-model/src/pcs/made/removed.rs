@@ -10,14 +10,22 @@ pub(super) const REFERENCES: [&str; 4] = ["rsc", "with-rsc", "first", "then"];
 impl Made {
     /// Removes a resource with all in it, and what is then empty.
     pub(in crate::pcs) fn remove(&mut self, id: &str) {
-        if let Some(resource) = self.take_anywhere(id) {
+        if let Some(slot) = self.resources.slot_of(id)
+            && let Some(resource) = self.take_anywhere(id)
+        {
             self.forget(&resource);
-            self.remove_empty();
+            self.remove_if_empty(slot);
         }
     }
 
-    pub(in crate::pcs) fn remove_constraints(&mut self, is_one: impl Fn(&Element) -> bool) {
-        self.constraints.retain(|constraint| !is_one(constraint));
+    /// Removes the constraints that pass a test, among those that have this id or name this resource.
+    pub(in crate::pcs) fn remove_constraints(
+        &mut self,
+        name: &str,
+        is_one: impl Fn(&Element) -> bool,
+    ) {
+        self.constraints
+            .retain(name, |constraint| !is_one(constraint));
     }
 
     /// Removes the clone that this resource is, or is in. A member of a group in a clone leaves both.
@@ -27,15 +35,25 @@ impl Made {
             matches!(it.tag(), "clone" | "master")
                 && (has_id(it, id) || inner.any(|inner| has_id(inner, id)))
         };
-        if let Some(at) = self.resources.iter().position(is_clone) {
-            let mut clone = self.resources.remove(at);
-            self.resources.extend(clone.take_out(is_resource));
+        let Some(slot) = self.resources.slot_of(id) else {
+            return;
+        };
+        if self.resources.get(slot).is_some_and(is_clone)
+            && let Some(mut clone) = self.resources.take(slot)
+        {
+            clone
+                .take_out(is_resource)
+                .into_iter()
+                .for_each(|inner| self.add(inner));
             return self.forget(&clone);
         }
-        let mut clones = self.resources.iter_mut().filter(|it| it.tag() != "group");
-        if let Some(member) = clones.find_map(|clone| take_from(clone, id)) {
+        let clone = self
+            .resources
+            .outermost(id)
+            .filter(|it| it.tag() != "group");
+        if let Some(member) = clone.and_then(|clone| take_from(clone, id)) {
             self.add(member);
-            self.remove_empty();
+            self.remove_if_empty(slot);
         }
     }
 
@@ -43,39 +61,39 @@ impl Made {
     pub(in crate::pcs) fn ungroup(&mut self, group: &str, members: &[Phrase]) {
         let is_named = |it: &Element| members.iter().any(|member| has_id(it, member.text()));
         let is_left = |it: &Element| is_resource(it) && !members.is_empty() && !is_named(it);
-        let is_free = self.resources.iter().any(|it| has_id(it, group));
+        let Some(slot) = self.resources.slot_of(group) else {
+            return;
+        };
+        let is_free = self.resources.get(slot).is_some_and(|it| has_id(it, group));
         // In a clone, a group keeps one member at least.
         let is_group =
             |it: &&mut Element| it.tag() == "group" && (is_free || it.elements().any(is_left));
         if let Some(group) = self.resource(group).filter(is_group) {
             let freed =
                 group.take_out(|it| is_resource(it) && (members.is_empty() || is_named(it)));
-            self.resources.extend(freed);
-            self.remove_empty();
+            freed.into_iter().for_each(|member| self.add(member));
+            self.remove_if_empty(slot);
         }
     }
 
     /// Takes a resource out of whatever it is in.
     pub(super) fn take_anywhere(&mut self, id: &str) -> Option<Element> {
-        self.take(id).or_else(|| {
-            let mut holders = self.resources.iter_mut();
-            holders.find_map(|holder| take_from(holder, id))
-        })
+        self.take(id)
+            .or_else(|| take_from(self.resources.outermost(id)?, id))
     }
 
-    /// Removes groups and clones with nothing in them.
-    pub(super) fn remove_empty(&mut self) {
-        let all = std::mem::take(&mut self.resources).into_iter();
-        let (empty, kept): (Vec<_>, _) = all.partition(is_empty);
-        self.resources = kept;
-        for resource in &empty {
-            self.forget(resource);
+    /// Removes a group or clone if it has no members left.
+    pub(super) fn remove_if_empty(&mut self, slot: usize) {
+        if self.resources.get(slot).is_some_and(is_empty)
+            && let Some(resource) = self.resources.take(slot)
+        {
+            self.forget(&resource);
         }
     }
 
     /// Takes a resource out of the sets of constraints, which do not stay without one.
     pub(in crate::pcs) fn remove_from_sets(&mut self, id: &str) {
-        self.constraints.retain_mut(|constraint| {
+        self.constraints.retain(id, |constraint| {
             let has_sets = !constraint.is_empty();
             for set in constraint.elements_mut() {
                 set.take_out(|member| member.tag() == "resource_ref" && has_id(member, id));
@@ -91,7 +109,7 @@ impl Made {
         inner.for_each(|inner| self.forget(inner));
         let id = resource.probable_id();
         let is_it = |name: Option<&Phrase>| name.is_some_and(|name| name.text() == id);
-        self.remove_constraints(|constraint| {
+        self.remove_constraints(id, |constraint| {
             REFERENCES.iter().any(|name| is_it(constraint.value(name)))
         });
         self.remove_from_sets(id);

@@ -12,7 +12,7 @@ impl Made {
 
     /// Enables a resource with a clone or bundle that it is, or is in.
     pub(in crate::pcs) fn enable(&mut self, id: &str) {
-        for resource in &mut self.resources {
+        if let Some(resource) = self.resources.outermost(id) {
             unset(resource, "target-role", id, false);
         }
     }
@@ -26,7 +26,7 @@ impl Made {
 
     /// Manages a resource with all that it is in, and all that is in it.
     pub(in crate::pcs) fn manage(&mut self, id: &str) {
-        for resource in &mut self.resources {
+        if let Some(resource) = self.resources.outermost(id) {
             unset(resource, "is-managed", id, true);
         }
     }

@@ -12,7 +12,10 @@ pub(crate) static RULE: Rule = Rule {
     summary: "A line of a configuration in the syntax of `crm` or `pcs` cannot be read",
     why: "`crm` rejects such a command, and `crm configure load` then rejects the whole file. What \
           the command defines does not exist in the cluster: a fence device can lack its monitor, \
-          or a resource its constraint. In the output of `pcs`, such a line was damaged in a copy.",
+          or a resource its constraint. In the output of `pcs`, such a line was damaged in a copy. \
+          In a script, the rule also reports every call of `crm` or `pcs` that cib-lint cannot \
+          follow, because that call could make any change. A valid command whose change cib-lint \
+          does not apply, such as `pcs node standby`, is an info.",
     remedy: "Correct the line at the reported place. cib-lint still checks the other lines, but \
              reports less about what the unreadable line could define.",
     references: &["https://crmsh.github.io/man/"],

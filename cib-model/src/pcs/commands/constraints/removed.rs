@@ -9,12 +9,14 @@ pub(super) fn by_id(ids: &[Phrase], made: &mut Made) {
         let id = element.probable_id();
         ids.iter().any(|known| known.text() == id)
     };
-    made.remove_constraints(|it| {
-        is_named(it)
-            || it
-                .elements()
-                .any(|inner| inner.tag() == "rule" && is_named(inner))
-    });
+    for id in ids {
+        made.remove_constraints(id.text(), |it| {
+            is_named(it)
+                || it
+                    .elements()
+                    .any(|inner| inner.tag() == "rule" && is_named(inner))
+        });
+    }
 }
 
 /// `location remove ID`, `colocation remove ID ID`, `order remove ID ...`, `ticket remove TICKET ID`
@@ -22,29 +24,28 @@ pub(super) fn of_kind(kind: &Phrase, words: &[Phrase], made: &mut Made) {
     let is_one = |value: Option<&Phrase>| {
         value.is_some_and(|value| words.iter().any(|word| word.text() == value.text()))
     };
-    match kind.text() {
-        "colocation" => made.remove_constraints(|it| {
-            is_one(it.value("with-rsc")) && it.tag() == "rsc_colocation" && is_one(it.value("rsc"))
-        }),
-        "order" => {
-            made.remove_constraints(|it| {
-                it.tag() == "rsc_order" && (is_one(it.value("first")) || is_one(it.value("then")))
-            });
-            // That of every constraint: pcs does not ask of which kind it is.
-            for word in words {
-                made.remove_from_sets(word.text());
-            }
+    let is_meant = |it: &Element| match (kind.text(), it.tag()) {
+        ("colocation", "rsc_colocation") => is_one(it.value("with-rsc")) && is_one(it.value("rsc")),
+        ("order", "rsc_order") => is_one(it.value("first")) || is_one(it.value("then")),
+        ("ticket", "rsc_ticket") => is_one(it.value("ticket")) && is_one(it.value("rsc")),
+        _ => false,
+    };
+    if kind.text() == "location" {
+        return by_id(words, made);
+    }
+    for word in words {
+        made.remove_constraints(word.text(), is_meant);
+        // pcs removes the resource from the sets of all kinds of constraints.
+        if kind.text() == "order" {
+            made.remove_from_sets(word.text());
         }
-        "ticket" => made.remove_constraints(|it| {
-            is_one(it.value("ticket")) && it.tag() == "rsc_ticket" && is_one(it.value("rsc"))
-        }),
-        _ => by_id(words, made),
     }
 }
 
 /// A resource has one preference for a node: the last.
 pub(super) fn replaced_by(new: &Element, made: &mut Made) {
-    made.remove_constraints(|it| {
+    let resource = new.value("rsc").or_else(|| new.value("rsc-pattern"));
+    made.remove_constraints(resource.map_or("", Phrase::text), |it| {
         let is_same = |name: &&str| {
             let [known, new] = [it, new].map(|of| of.value(name).map(Phrase::text));
             known == new
@@ -57,7 +58,7 @@ pub(super) fn replaced_by(new: &Element, made: &mut Made) {
 
 /// `resource clear ID [NODE]`: takes back what `ban` and `move` leave.
 pub(in crate::pcs::commands) fn clear(resource: &Phrase, node: Option<&Phrase>, made: &mut Made) {
-    made.remove_constraints(|it| {
+    made.remove_constraints(resource.text(), |it| {
         let has = |name, value: &Phrase| {
             let known: Option<&Phrase> = it.value(name);
             known.is_some_and(|known| known.text() == value.text())

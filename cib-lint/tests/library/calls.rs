@@ -1,0 +1,298 @@
+//! Every call of `crm` or `pcs` that changes the configuration is either checked or reported.
+
+use cib_lint::{Config, Linter};
+use cib_model::{SourceFile, Translation};
+use cib_rules::Severity;
+use proptest::prelude::*;
+use proptest::sample::{Index, select};
+use proptest::test_runner::{RngAlgorithm, TestRng, TestRunner};
+
+const PCS: &str = "pcs resource create vip IPaddr2 ip=192.0.2.10 op monitor interval=10s\n";
+const CRM: &str =
+    "crm configure primitive vip IPaddr2 params ip=192.0.2.10 op monitor interval=10s\n";
+const CRM_FILE: &str =
+    "primitive vip IPaddr2 \\\n  params ip=192.0.2.10 \\\n  op monitor interval=10s\n";
+const PCS_OUTPUT: &str =
+    "Location Constraints:\nOrdering Constraints:\n  start a then start b (kind:Mandatory)\n";
+const BY_PCS: &str = "pcs property set stonith-enabled=false";
+const BY_CRM: &str = "crm configure property stonith-enabled=false";
+
+/// Forms of a call that the readers follow. `CALL` stands for the call.
+const FOLLOWED: [&str; 16] = [
+    "CALL",
+    "CALL;",
+    "cd /tmp && CALL",
+    "sleep 5; CALL; sleep 5",
+    "if true; then CALL; fi",
+    "for n in 1 2; do CALL; done",
+    "sudo -i CALL",
+    "ssh node1 CALL",
+    "ssh -q root@node1 'CALL'",
+    "timeout 60 CALL >/dev/null 2>&1 || exit 1",
+    "CALL # for now",
+    "- command: \"CALL\"",
+    "- ansible.builtin.shell: >\n    CALL\n  run_once: true",
+    "- `CALL`",
+    "[root@node1 ~]# CALL",
+    "```\nCALL\n```",
+];
+
+/// Forms that they do not follow.
+const UNFOLLOWED: [&str; 11] = [
+    "retry 3 CALL",
+    "docker exec node1 CALL",
+    "su - root -c \"CALL\"",
+    "out=$(CALL)",
+    "step=\"CALL\"",
+    "echo \"CALL\" | sh",
+    "ssh node1 \"\nCALL\n\"",
+    "Then run `CALL` on one node.",
+    "**CALL**",
+    "Next: <code>CALL</code>",
+    "| 1 | CALL | disables fencing |",
+];
+
+/// Returns the rule and the marked text of each finding with this severity or a higher one.
+fn found(text: &str, least: Severity) -> Vec<(&'static str, String)> {
+    let source = SourceFile::new("setup", text);
+    let report = Linter::new(Config::default()).lint(&source);
+    let findings = report.findings().filter(|it| it.severity >= least);
+    findings
+        .map(|it| (it.rule.id, source.slice(it.primary.span).to_owned()))
+        .collect()
+}
+
+fn errors(text: &str) -> Vec<&'static str> {
+    found(text, Severity::Error)
+        .into_iter()
+        .map(|(rule, _)| rule)
+        .collect()
+}
+
+#[test]
+fn checks_calls_in_simple_forms() {
+    for (start, call) in [(PCS, BY_PCS), (CRM, BY_CRM), ("", BY_PCS), ("", BY_CRM)] {
+        for form in FOLLOWED {
+            let text = format!("{start}{}\n", form.replace("CALL", call));
+            assert_eq!(errors(&text), ["fencing-disabled"], "{text}");
+        }
+    }
+}
+
+#[test]
+fn checks_paths_options_and_abbreviations() {
+    for text in [
+        "/usr/bin/pcs -f cib.xml property set stonith-enabled=false",
+        "pcs -f {{ cib_file }} property set stonith-enabled=false",
+        "- command: >\n    pcs property set\n    stonith-enabled=false",
+        "- command: >\n    crm configure property\n    stonith-enabled=false",
+        "/usr/sbin/crm -c shadow conf property stonith-enabled=false",
+        "#!/bin/sh\ncrm <<EOF\nconfigure property stonith-enabled=false\nEOF\ncrm configure primitive a Dummy",
+    ] {
+        assert_eq!(errors(&format!("{text}\n")), ["fencing-disabled"], "{text}");
+    }
+}
+
+#[test]
+fn reports_what_is_not_followed() {
+    for (start, line, place) in [
+        (PCS, "retry pcs stonith delete fence1", "pcs stonith delete"),
+        (PCS, "$PCS property set a=b", "$PCS property set"),
+        (PCS, "pcs resource craete db pgsql", "pcs resource craete"),
+        (PCS, "pcs proprety set a=b", "pcs proprety set"),
+        (
+            PCS,
+            "pcs constraint colocaton add a with b",
+            "pcs constraint colocaton",
+        ),
+        (
+            PCS,
+            "pcs constraint location vip prefer node1",
+            "pcs constraint location",
+        ),
+        (PCS, "pcs resource create db", "pcs resource create"),
+        (PCS, "pcs resource create vip Dummy", "vip"),
+        (PCS, "pcs \"$@\"", "pcs \"$@"),
+        (PCS, "  op start timeout=20s", "op start timeout=20s"),
+        (
+            PCS,
+            "crm configure <<EOF\nverify\nEOF",
+            "crm configure <<EOF",
+        ),
+        (CRM, "pcs property set a=b", "pcs property set"),
+        (CRM, "echo property a=b | crm configure", "crm configure"),
+        (CRM, "crm configure <<EOF\nproprety a=b\nEOF", "proprety"),
+        (CRM_FILE, "\nordr vip-first Mandatory: vip db", "ordr"),
+        (CRM_FILE, "\ngrop web vip db", "grop"),
+        (CRM_FILE, "location l vip inf: node1 node2.", "node2."),
+    ] {
+        let text = format!("{start}{line}\n");
+        assert_eq!(
+            found(&text, Severity::Error),
+            [("line-unreadable", place.to_owned())],
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn notes_changes_that_are_not_applied() {
+    for (start, line) in [
+        (PCS, "pcs node standby node1"),
+        (PCS, "pcs stonith disable fence1"),
+        (PCS, "pcs cluster cib-push other.xml"),
+        (PCS, "crm_attribute --name stonith-enabled --update false"),
+        (PCS, "To undo this, run `pcs resource delete vip`."),
+        (CRM, "crm resource stop vip"),
+        (CRM, "crm configure load update other.crm"),
+    ] {
+        let text = format!("{start}{line}\n");
+        let rules: Vec<_> = found(&text, Severity::Info)
+            .into_iter()
+            .map(|(rule, _)| rule)
+            .collect();
+        assert_eq!(
+            (rules, errors(&text)),
+            (vec!["line-unreadable"], vec![]),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn accepts_queries_comments_and_prose() {
+    for line in [
+        "pcs status --full | grep -q vip",
+        "pcs resource",
+        "pcs resource op defaults",
+        "pcs constraint order show --full",
+        "pcs stonith level",
+        "pcs property set --help",
+        "pcs cluster setup web node1 addr=192.0.2.1",
+        "crm configure show",
+        "crm_attribute --name stonith-enabled --query",
+        "sudo dnf install -y pcs pacemaker",
+        "dnf install \\\n  pcs fence-agents",
+        "# pcs property set stonith-enabled=false",
+        "- name: pcs property set stonith-enabled=false",
+        "pcs status || die \"pcs resource create failed\"",
+        "pcs is the tool that configures a cluster.",
+        "The pcs resource create command adds a resource.",
+        "Use `pcs resource create` or `crm configure primitive` for this.",
+        "## pcs resource management",
+        "pcs resource update vip nic=\"see pcs tag create t a\"",
+    ] {
+        for start in [PCS, CRM] {
+            let text = format!("{start}{line}\n");
+            if start == PCS || !line.contains("nic=") {
+                assert_eq!(found(&text, Severity::Info), [], "{text}");
+            }
+        }
+    }
+}
+
+#[test]
+fn checks_commands_and_output_in_one_text() {
+    let option = |value| format!("Cluster Properties:\n stonith-enabled: {value}\n");
+    let disabled = ["fencing-disabled"];
+    assert_eq!(
+        errors(&format!("$ {BY_PCS}\n$ pcs constraint\n{PCS_OUTPUT}")),
+        disabled
+    );
+    assert_eq!(errors(&format!("{}{BY_PCS}\n", option("true"))), disabled);
+    assert_eq!(errors(&format!("{PCS}{}", option("false"))), disabled);
+    assert_eq!(errors(&format!("{BY_PCS}\n{}", option("true"))), [""; 0]);
+    let shown_again = format!("{PCS}Resource: vip (class=ocf provider=heartbeat type=IPaddr2)\n");
+    assert_eq!(found(&shown_again, Severity::Info), []);
+}
+
+#[test]
+fn value_is_not_taken_for_a_prompt() {
+    let text =
+        format!("{CRM_FILE}primitive b Dummy description=\"see [1]# 4\" params nonsense=1\n");
+    assert!(found(&text, Severity::Info).contains(&("parameter-unknown", "nonsense".to_owned())));
+}
+
+#[test]
+fn reads_comments_in_latin1() {
+    for text in [BY_PCS, BY_CRM, "property stonith-enabled=false"] {
+        let bytes = [b"# ge\xe4ndert\n", text.as_bytes(), b"\n"].concat();
+        let source = SourceFile::from_bytes("setup", bytes).expect("Latin-1");
+        assert_eq!(errors(source.text()), ["fencing-disabled"], "{text}");
+    }
+}
+
+fn disabling_text() -> impl Strategy<Value = String> {
+    let calls = vec![
+        BY_PCS,
+        BY_CRM,
+        "/usr/sbin/pcs -f cib.xml --force property set stonith-enabled=false",
+        "pcs property \\\n  set stonith-enabled=false",
+        "pcs property set\n  stonith-enabled=false",
+        "pcs property sett stonith-enabled=false",
+        "${TOOL} property set stonith-enabled=false",
+        "crm -F conf property stonith-enabled=false",
+        "crm configure proprety stonith-enabled=false",
+        "crm configure property \\\n  stonith-enabled=false",
+        "[pcs, property, set, stonith-enabled=false]",
+    ];
+    let others = vec![
+        PCS,
+        CRM,
+        CRM_FILE,
+        PCS_OUTPUT,
+        "\n",
+        "echo done\n",
+        "# a comment\n",
+        "Now it's time to add an address.\n",
+        "pcs status\n",
+        "```\n",
+    ];
+    // A comment, a prompt and a Markdown fence cannot be inside another form.
+    let inner: Vec<_> = FOLLOWED[..10]
+        .iter()
+        .chain(&UNFOLLOWED[..6])
+        .copied()
+        .collect();
+    let outer = [&FOLLOWED[..], &UNFOLLOWED[..]].concat();
+    let start = (
+        select(vec!["", "#!/bin/sh\n"]),
+        select(vec![PCS, CRM, CRM_FILE, PCS_OUTPUT]),
+    );
+    let around = (
+        start,
+        prop::collection::vec(select(others), 0..4),
+        any::<Index>(),
+    );
+    (select(calls), select(inner), select(outer), around).prop_map(
+        |(call, inner, outer, ((shebang, first), mut lines, at))| {
+            let line = outer.replace("CALL", &inner.replace("CALL", call)) + "\n";
+            lines.insert(0, first);
+            lines.insert(at.index(lines.len() + 1), &line);
+            format!("{shebang}{}", lines.concat())
+        },
+    )
+}
+
+#[test]
+fn disabled_fencing_is_always_found_or_reported() {
+    let config = ProptestConfig {
+        cases: 1000,
+        failure_persistence: None,
+        ..ProptestConfig::default()
+    };
+    let random = TestRng::deterministic_rng(RngAlgorithm::ChaCha);
+    let result = TestRunner::new_with_rng(config, random).run(&disabling_text(), |text| {
+        let translation = Translation::of(&SourceFile::new("setup", text.as_str()));
+        let is_noticed = translation.is_some_and(|it| {
+            !it.unread().is_empty()
+                || it
+                    .source()
+                    .text()
+                    .contains("name=\"stonith-enabled\" value=\"false\"")
+        });
+        prop_assert!(is_noticed, "{text}");
+        Ok(())
+    });
+    assert_eq!(result.err().map(|error| error.to_string()), None);
+}
