@@ -84,7 +84,10 @@ pub use kind::FileKind;
 pub use libvirt_uri::{LibvirtUri, UriError, UriErrorKind, UriParameter, UriPart, is_loopback};
 pub use libvirtd::{DaemonProblem, DaemonProblemKind, DaemonValue, LibvirtdConf, WrittenSetting};
 pub use lookalike::Lookalike;
-pub use mask::{Secrets, has_secret, is_all_harmless, is_harmless, masked_text, password_in_uri};
+pub use mask::{
+    Secrets, has_secret, is_all_harmless, is_harmless, is_line_withheld, masked_text,
+    password_in_uri,
+};
 pub use mentions::Mention;
 pub use named::{HeldResourceSet, NamedByConstraint};
 pub use nearest::nearest;

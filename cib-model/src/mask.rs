@@ -12,9 +12,11 @@ mod lines;
 mod named;
 mod quotes;
 mod settings;
+mod statements;
 mod tag;
 mod translated;
 mod uri;
+mod withheld;
 mod words;
 
 use std::borrow::Cow;
@@ -105,7 +107,7 @@ fn earlier(
 ///
 /// Secrets are the values of parameters whose name says so ([`facts::is_secret`]), and passwords in URIs. What says
 /// only that there is a secret (`****`, `lrm://`) stays. Of a text that is not well-formed, what might be a secret
-/// counts as one.
+/// counts as one. In a script or guide with commands of crm or pcs, all text that was not read as configuration is masked, too.
 ///
 /// ```
 /// use cib_model::{SourceFile, masked_text};
@@ -115,13 +117,13 @@ fn earlier(
 /// ```
 pub fn masked_text(source: &SourceFile) -> Cow<'_, str> {
     let text = source.text();
-    let secrets = source.secrets();
+    let secrets = source.masked();
     if secrets.is_empty() {
         return Cow::Borrowed(text);
     }
     let mut masked = String::with_capacity(text.len());
     let mut shown = 0;
-    for secret in secrets {
+    for secret in secrets.iter() {
         masked.push_str(&text[shown..secret.start]);
         // Line ends stay, so that lines keep their numbers.
         let star = |c: char| if matches!(c, '\n' | '\r') { c } else { '*' };
@@ -140,10 +142,60 @@ pub(crate) fn is_secret_at(source: &SourceFile, place: &Range<usize>) -> bool {
     secrets.any(|secret| secret.start <= place.end && place.start < secret.end)
 }
 
+/// Returns whether the line at `offset` is part of a script or guide and was not read as configuration.
+///
+/// [`masked_text`] masks such a line completely, so an excerpt can leave it out.
+///
+/// ```
+/// use cib_model::{SourceFile, is_line_withheld};
+///
+/// let source = SourceFile::new("setup.sh", "P=hunter2\npcs property set no-quorum-policy=stop\n");
+/// assert!(is_line_withheld(&source, 0));
+/// assert!(!is_line_withheld(&source, 10));
+/// ```
+pub fn is_line_withheld(source: &SourceFile, offset: u32) -> bool {
+    let line = source.line_span(offset);
+    let withheld = &source.hidden_found_by(hidden_in).withheld;
+    let first = withheld.get(withheld.partition_point(|it| it.start < line.range().start));
+    first
+        .is_some_and(|it| it.end <= line.range().end && it.len() == source.slice(line).trim().len())
+}
+
+/// The bytes of a source that must not be shown. Both lists are in order.
+#[derive(Debug)]
+pub(crate) struct Hidden {
+    secrets: Vec<Range<usize>>,
+    /// The parts of a script or guide that are not configuration. Messages can still use the words in them.
+    withheld: Vec<Range<usize>>,
+}
+
 impl SourceFile {
     /// The bytes of its secrets, in order.
     fn secrets(&self) -> &[Range<usize>] {
-        self.secrets_found_by(secrets_of)
+        &self.hidden_found_by(hidden_in).secrets
+    }
+
+    /// Returns all bytes that must not be shown, in order.
+    fn masked(&self) -> Cow<'_, [Range<usize>]> {
+        let Hidden { secrets, withheld } = self.hidden_found_by(hidden_in);
+        if withheld.is_empty() {
+            Cow::Borrowed(secrets)
+        } else {
+            Cow::Owned(joined([&secrets[..], withheld].concat()))
+        }
+    }
+}
+
+fn hidden_in(source: &SourceFile) -> Hidden {
+    match Translation::of(source) {
+        Some(translation) => Hidden {
+            secrets: translated::secrets_of(source, &translation),
+            withheld: withheld::of(source.text(), &translation),
+        },
+        None => Hidden {
+            secrets: secrets_of(source),
+            withheld: Vec::new(),
+        },
     }
 }
 
@@ -155,9 +207,6 @@ fn secrets_of(source: &SourceFile) -> Vec<Range<usize>> {
         // Other texts may follow the settings, as in what is collected for a support case.
         let others = secrets_of_any(&settings::without_ordinary_lines(text));
         return joined([settings::secrets(text), others].concat());
-    }
-    if Translation::reads(source) {
-        return translated::secrets_of(source);
     }
     match FileKind::of(source) {
         Some(FileKind::Domain) => joined([secrets(text), domain::secrets(text)].concat()),

@@ -1,11 +1,11 @@
 //! A text with a name, and the way from byte offsets to lines and columns.
 
-use std::ops::Range;
 use std::sync::OnceLock;
 
 use crate::Span;
 use crate::compression::Compression;
 use crate::encoding::Encoding;
+use crate::mask::Hidden;
 
 /// A text to read a configuration from, with the name that findings show.
 #[derive(Debug)]
@@ -16,7 +16,7 @@ pub struct SourceFile {
     compression: Option<Compression>,
     index: OnceLock<Index>,
     /// What must not be shown of it.
-    secrets: OnceLock<Vec<Range<usize>>>,
+    hidden: OnceLock<Hidden>,
 }
 
 /// What finds lines and columns without counting from the start each time: a configuration may be one long line.
@@ -48,7 +48,7 @@ impl SourceFile {
             encoding: Encoding::default(),
             compression: None,
             index: OnceLock::new(),
-            secrets: OnceLock::new(),
+            hidden: OnceLock::new(),
         }
     }
 
@@ -106,9 +106,9 @@ impl SourceFile {
         content(&self.text)
     }
 
-    /// The bytes of its secrets, in order, which `find` looks for once.
-    pub(crate) fn secrets_found_by(&self, find: fn(&Self) -> Vec<Range<usize>>) -> &[Range<usize>] {
-        self.secrets.get_or_init(|| find(self))
+    /// Returns the bytes that must not be shown. `find` is called only once.
+    pub(crate) fn hidden_found_by(&self, find: fn(&Self) -> Hidden) -> &Hidden {
+        self.hidden.get_or_init(|| find(self))
     }
 
     /// The text at `span`, empty where the span is not within the text.
@@ -282,6 +282,6 @@ mod tests {
     fn secrets_are_not_looked_for_in_a_text_of_which_nothing_is_quoted() {
         let log = SourceFile::new("t", "Jun 01 10:12:13 a pacemakerd: <abort>\n");
         assert!(crate::Salvage::of(&log).rest().is_none());
-        assert!(log.secrets.get().is_none(), "a log may be large");
+        assert!(log.hidden.get().is_none(), "a log may be large");
     }
 }

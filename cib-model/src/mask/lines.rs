@@ -16,6 +16,11 @@ pub(super) fn secrets(text: &str) -> Option<Vec<Range<usize>>> {
     if is_pair(text) && has_secret_word(text) {
         return Some(std::iter::once(0..text.len()).collect());
     }
+    Some(named_secrets(text))
+}
+
+/// Returns the bytes of the secrets that follow their names, and of passwords in URIs.
+pub(super) fn named_secrets(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     uri::passwords_in_words(text, 0, &mut found);
     let mut start = 0;
@@ -34,7 +39,7 @@ pub(super) fn secrets(text: &str) -> Option<Vec<Range<usize>>> {
         }
         start += line.len();
     }
-    Some(joined(found))
+    joined(found)
 }
 
 /// The values in `passwd=hunter2` of a text that stands at `offset`.

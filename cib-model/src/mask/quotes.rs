@@ -175,13 +175,14 @@ impl<'s> Secrets<'s> {
 
 /// What is before, between and behind the secrets of a file.
 fn shown_texts(source: &SourceFile) -> impl Iterator<Item = &str> {
-    let secrets = source.secrets();
-    let starts = std::iter::once(0).chain(secrets.iter().map(|secret| secret.end));
-    let ends = secrets.iter().map(|secret| secret.start);
-    let ends = ends.chain([source.text().len()]);
-    starts
-        .zip(ends)
-        .map(|(start, end)| &source.text()[start..end])
+    let mut start = 0;
+    let end = source.text().len();
+    let masked = source.masked().into_owned().into_iter();
+    masked.chain(std::iter::once(end..end)).map(move |secret| {
+        let shown = &source.text()[start..secret.start];
+        start = secret.end;
+        shown
+    })
 }
 
 impl Known {

@@ -1,32 +1,32 @@
-//! The secrets in a configuration in the words of another tool, which may have XML among them.
+//! Finds the secrets in a text for crm or pcs, which may have XML in it.
 
 use std::ops::Range;
 
-use super::{joined, lines};
+use super::{joined, lines, statements};
 use crate::{SourceFile, Span, Translation};
 
-/// The bytes of the secrets. What is XML is looked at as such, and all else line by line. A terminal may have broken a line
-/// within a secret: only who reads the text knows that.
-pub(super) fn secrets_of(source: &SourceFile) -> Vec<Range<usize>> {
+/// Returns the bytes of the secrets: those of the translated configuration, those of commands that did not reach it, and those
+/// that any line names.
+pub(super) fn secrets_of(source: &SourceFile, translation: &Translation) -> Vec<Range<usize>> {
     let text = source.text();
-    let mut found = Vec::new();
-    if let Some(translation) = Translation::of(source) {
-        let secrets = translation.source().secrets().iter();
-        let places = secrets.filter_map(|it| translation.original(Span::from_range(it)));
-        found.extend(places.map(Span::range));
-    }
+    // Only the reader knows where a terminal has broken a line within a secret.
+    let secrets = translation.source().secrets().iter();
+    let places = secrets.filter_map(|it| translation.original(Span::from_range(it)));
+    let mut found: Vec<_> = places.map(Span::range).collect();
+    found.extend(statements::secrets(text, translation));
     let mut start = 0;
     while start < text.len() {
         let rest = &text[start..];
-        let first = has_tag(rest.split('\n').next().unwrap_or_default());
+        let is_xml = has_tag(rest.split('\n').next().unwrap_or_default());
         let same = rest
             .split_inclusive('\n')
-            .take_while(|line| has_tag(line) == first);
+            .take_while(|line| has_tag(line) == is_xml);
         let end = start + same.map(str::len).sum::<usize>();
         let part = &text[start..end];
-        let secrets = match lines::secrets(part) {
-            Some(secrets) => secrets,
-            None => super::secrets(part),
+        let secrets = if is_xml {
+            super::secrets(part)
+        } else {
+            lines::named_secrets(part)
         };
         let moved = secrets
             .into_iter()
@@ -38,5 +38,5 @@ pub(super) fn secrets_of(source: &SourceFile) -> Vec<Range<usize>> {
 }
 
 fn has_tag(line: &str) -> bool {
-    line.contains('<') || line.contains("/>")
+    line.contains('<') || line.contains("/>") || line.contains("nvpair ")
 }

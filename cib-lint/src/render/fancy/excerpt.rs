@@ -6,7 +6,7 @@ use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use cib_model::{Position, SourceFile, masked_text};
+use cib_model::{Position, SourceFile, is_line_withheld, masked_text};
 use miette::{MietteError, MietteSpanContents, SourceCode, SourceSpan, SpanContents};
 
 use crate::Location;
@@ -115,7 +115,7 @@ impl<'a> Lines<'a> {
             let neighbours = [line.saturating_sub(1), line.saturating_add(1)];
             for near in neighbours
                 .into_iter()
-                .filter(|near| (1..=self.last).contains(near))
+                .filter(|near| (1..=self.last).contains(near) && !self.is_withheld(*near))
             {
                 labels_of.entry(near).or_default();
             }
@@ -124,6 +124,13 @@ impl<'a> Lines<'a> {
         for (number, labels) in labels_of {
             self.add(excerpt, number, &labels, places);
         }
+    }
+
+    fn is_withheld(&self, line: u32) -> bool {
+        is_line_withheld(
+            self.source,
+            self.source.offset(Position { line, column: 1 }),
+        )
     }
 
     fn add(&self, excerpt: &mut Excerpt, number: u32, labels: &[usize], places: &[&Location]) {

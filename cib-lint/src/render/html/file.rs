@@ -6,7 +6,7 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
-use cib_model::{Position, SourceFile, masked_text};
+use cib_model::{Position, SourceFile, is_line_withheld, masked_text};
 use maud::{Markup, PreEscaped, html};
 
 use super::card::card;
@@ -164,7 +164,7 @@ impl<'r> File<'r> {
         html! {
             @if first <= last {
                 @let name = if first == last { format!("line {first}") } else { format!("lines {first} to {last}") };
-                @if self.files.is_whole {
+                @if self.files.is_whole && lines.clone().any(|number| !self.is_withheld(number)) {
                     details.folded { summary { (name) } (self.plain(lines)) }
                 } @else {
                     p.folded { (name) }
@@ -175,6 +175,9 @@ impl<'r> File<'r> {
 
     /// Lines without findings.
     fn plain(&self, lines: RangeInclusive<u32>) -> Markup {
+        let related = &self.files.related[self.at];
+        let lines = lines.filter(|number| related.contains(number) || !self.is_withheld(*number));
+        let lines: Vec<_> = lines.collect();
         html! {
             @if !lines.is_empty() {
                 pre { @for number in lines { (self.line(number).shown(&[], true)) } }
@@ -211,6 +214,14 @@ impl<'r> File<'r> {
                 (cards(findings))
             }
         }
+    }
+
+    /// Returns whether a line of a script or guide is not configuration, so that it is left out.
+    fn is_withheld(&self, line: u32) -> bool {
+        is_line_withheld(
+            self.source,
+            self.source.offset(Position { line, column: 1 }),
+        )
     }
 
     fn line(&self, number: u32) -> Line<'_> {

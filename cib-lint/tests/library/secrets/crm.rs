@@ -1,5 +1,7 @@
 //! Secrets in the language of crmsh, whole and damaged.
 
+use cib_model::{SourceFile, masked_text};
+
 use super::keeps;
 use super::marked::{SECRET, names};
 
@@ -95,4 +97,11 @@ fn damaged_texts_of_crm() {
     ] {
         keeps_text(title, &damaged);
     }
+}
+
+#[test]
+fn comment_about_a_pair_does_not_mask_names() {
+    let text = "# the pair in the cellar\nnode maple\nprimitive db mysql params passwd=abc op monitor interval=20s\n";
+    let source = SourceFile::new("crm", text);
+    assert_eq!(masked_text(&source), text.replace("abc", "***"));
 }

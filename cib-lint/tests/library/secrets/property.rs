@@ -140,6 +140,64 @@ fn corosync() -> impl Strategy<Value = String> {
     prop_oneof![named, uri]
 }
 
+/// Generates a script or guide that passes the secret to another program, or in a command that may not reach the configuration.
+fn script() -> impl Strategy<Value = String> {
+    let lines = vec![
+        "echo SECRET | passwd --stdin hacluster",
+        "echo hacluster:SECRET | chpasswd; CALL",
+        "CALL && echo SECRET > /root/key",
+        "CALL # SECRET",
+        "P='a SECRET' CALL",
+        "sshpass -p SECRET ssh node1 CALL",
+        "P=SECRET",
+        "# log in with SECRET",
+        "Log in as hacluster (SECRET).",
+        "pcs host auth node1 node2 -u hacluster -p SECRET",
+        "pcs hots auth node1 addr=n1 -u hacluster -p SECRET",
+        "crm_resource -r f -p NAME -v SECRET",
+        "crm configure set f.NAME SECRET",
+        "crm resource param f set NAME VALUE",
+        "fence_ipmilan -a 192.0.2.1 \\\n  -p SECRET",
+        "pcs stonith update f NAME=VALUE",
+        "pcs stonith update f 'NAME=a SECRET'",
+        "pcs stonith craete f fence_ipmilan NAME=VALUE",
+        "pcs stonith create f fence_ipmilan NAME=VALUE",
+        "pcs stonith create f fence_ipmilan NAME = VALUE",
+        "pcs stonith create f fence_ipmilan NAME=VALUE\npcs stonith update f NAME=other",
+        "retry pcs stonith create f fence_ipmilan NAME=VALUE",
+        "crm configure primitive f stonith:fence_ipmilan params NAME=VALUE",
+        "crm configure primitive f stonith:fence_ipmilan params NAME=VALUE\ncrm configure delete f",
+        "crm configure primitve f stonith:fence_ipmilan params NAME=VALUE",
+    ];
+    let values = vec![
+        "SECRET",
+        "a\\ SECRET",
+        "'a'\\''b SECRET'",
+        "'a<SECRET'",
+        "'a<b>SECRET'",
+        "“a SECRET”",
+        "\"a \\\n  SECRET\"",
+        "\"a;SECRET\"",
+        "\\\n  SECRET",
+        "\nSECRET",
+    ];
+    let calls = vec![
+        "pcs resource create vip IPaddr2 ipp=192.0.2.10",
+        "crm configure primitive vip IPaddr2 params ipp=192.0.2.10",
+    ];
+    let mut names = names();
+    names.retain(|name| !name.contains(char::is_whitespace));
+    (select(lines), select(values), select(names), select(calls)).prop_map(
+        |(line, value, name, call)| {
+            let line = line
+                .replace("CALL", &call.replace("vip", "vip2"))
+                .replace("VALUE", value);
+            let line = line.replace("SECRET", SECRET).replace("NAME", &name);
+            format!("{call}\n{line}\n{}\n", call.replace("vip", "vip3"))
+        },
+    )
+}
+
 /// All that is said of these files.
 fn outputs(sources: &[SourceFile]) -> Vec<(&'static str, String)> {
     let linter = Linter::new(Config::default());
@@ -214,6 +272,15 @@ fn no_format_shows_a_secret_wherever_it_is() {
     check(
         80,
         (cib(), corosync()).prop_map(|(cib, conf)| [cib, conf]),
+        false,
+    );
+}
+
+#[test]
+fn no_format_shows_a_secret_of_a_script() {
+    check(
+        200,
+        script().prop_map(|script| [script, COROSYNC.to_owned()]),
         false,
     );
 }
