@@ -3,16 +3,24 @@
 use cib_rules::Rule;
 use maud::{Markup, html};
 
-use super::{COMMANDS, Part, sections};
+use super::{Part, Section, sections};
 use crate::render::words;
 
-/// The page of a rule. Its examples are folded.
+/// Returns the page of a rule, with its examples folded.
+///
+/// The commands for the examples are left out: next to the user's findings, they look like commands for the user's cluster.
 pub(crate) fn html(rule: &'static Rule) -> Markup {
+    let has_commands = |section: &Section| {
+        section
+            .parts
+            .iter()
+            .any(|part| matches!(part, Part::Commands(_)))
+    };
     html! {
         article.rule-page id={ "rule-" (rule.id) } {
             h3 { (rule.id) }
             p { (words(rule.summary)) "." }
-            @for section in sections(rule) {
+            @for section in sections(rule).filter(|section| !has_commands(section)) {
                 @if section.parts.iter().any(|part| matches!(part, Part::Example { .. })) {
                     details {
                         summary { (section.title) }
@@ -38,10 +46,7 @@ fn shown(part: &Part) -> Markup {
                     pre { (text.text) }
                 }
             }
-            Part::Commands(commands) => {
-                p { (COMMANDS) ":" }
-                pre { (commands.join("\n")) }
-            }
+            Part::Commands(_) => {},
             Part::Link(link) => p { a href=(link) { (link) } },
         }
     }

@@ -134,3 +134,18 @@ fn a_report_about_nothing_says_so() {
     assert!(!body(&report).contains("<article"), "{report}");
     assert!(report.contains("<h1>No problems found in cib.xml.</h1>"));
 }
+
+#[test]
+fn leaves_out_the_commands_of_examples() {
+    let report = report(&[("cib.xml", &cluster(1, "\n"))]);
+    assert!(report.contains("id=\"rule-resource-without-monitor\""));
+    assert!(!report.contains("crm configure monitor") && !report.contains("pcs resource op add"));
+}
+
+#[test]
+fn shows_only_the_configuration_of_a_script() {
+    let script = "#!/bin/sh\nmount /srv\nsudo pcs resource create vip IPaddr2 ipp=192.0.2.1\n";
+    let report = report(&[("setup.sh", script)]);
+    assert!(report.contains("sudo pcs resource create"));
+    assert!(!report.contains("mount /srv") && !report.contains("id=\"line-0-2\""));
+}

@@ -10,7 +10,7 @@ use crate::hash::HashMap;
 use crate::held::{HeldSet, Holder};
 use crate::resource::{Operation, Primitive, Resource};
 use crate::view::Cluster;
-use crate::{has_secret, shell_word};
+use crate::{has_secret, is_harmless, shell_word};
 
 /// Writes commands that change one configuration.
 #[derive(Debug)]
@@ -88,11 +88,21 @@ impl<'v, 'c> Commands<'v, 'c> {
     ///
     /// None where the tool cannot make all changes, or would change other values than those that count.
     pub fn of(&self, changes: &[Change]) -> Option<String> {
-        let commands = changes.iter().map(|change| match self.language {
-            Language::Xml => for_xml(change),
-            Language::Crm => crm::command(self, change),
-            Language::Pcs => pcs::command(self, change),
-        });
+        // If setting a value fails, the value that it replaces must still be there.
+        let is_removal = |change: &&Change| matches!(change, Change::Value { value: None, .. });
+        let (removals, others): (Vec<_>, Vec<_>) = changes.iter().partition(is_removal);
+        // A command shows only a placeholder for a secret, so it cannot move one.
+        if !removals.is_empty() && others.iter().copied().any(sets_secret) {
+            return None;
+        }
+        let commands = others
+            .into_iter()
+            .chain(removals)
+            .map(|change| match self.language {
+                Language::Xml => for_xml(change),
+                Language::Crm => crm::command(self, change),
+                Language::Pcs => pcs::command(self, change),
+            });
         let mut lines: Vec<Line> = Vec::new();
         for line in commands.collect::<Option<Vec<_>>>()? {
             match lines.last_mut() {
@@ -174,6 +184,10 @@ impl<'v, 'c> Commands<'v, 'c> {
     }
 }
 
+fn sets_secret(change: &Change) -> bool {
+    matches!(change, Change::Value { name, value: Some(value), .. } if has_secret(name, value))
+}
+
 /// The primitives that are right in a group or clone.
 fn members<'c>(resource: &'c Resource<'c>) -> Option<(&'c [Primitive<'c>], Container<'c>)> {
     let id = resource.id()?.as_str();
@@ -191,14 +205,15 @@ fn members<'c>(resource: &'c Resource<'c>) -> Option<(&'c [Primitive<'c>], Conta
 
 /// One word of a command. None where it could not be copied.
 pub(super) fn word(text: &str) -> Option<String> {
-    let is_odd = |c: char| c.is_control() || c == '`';
+    let is_odd = |c: char| !is_harmless(c) || c == '`';
     let is_word = !text.is_empty() && !text.starts_with('-') && !text.contains(is_odd);
     is_word.then(|| shell_word(text))
 }
 
-/// A value as a command may show it: a secret is a placeholder. None for one that the text hides.
+/// A value as a command may show it: a secret is a placeholder. None for one that the text hides, and for an empty one,
+/// which makes the tools remove the name.
 pub(super) fn open(name: &str, value: &str) -> Option<String> {
-    if value.contains("****") {
+    if value.is_empty() || value.contains("****") {
         None
     } else if has_secret(name, value) {
         Some(placeholder(name))

@@ -1,6 +1,6 @@
 //! Commands of the crm shell. (Tried with crmsh 4.4; what is older has all of them but `configure set` for operations.)
 
-use super::commands::{Commands, Container, Line, modify, open, pair, word};
+use super::commands::{self, Commands, Container, Line, modify, open};
 use super::{Change, Values};
 use crate::view::BOOTSTRAP_OPTIONS;
 
@@ -94,6 +94,18 @@ pub(super) fn command(to: &Commands<'_, '_>, change: &Change) -> Option<Line> {
         ),
     };
     Some(command.into())
+}
+
+/// Quotes a word for the shell. None if crmsh would reject or alter it: crmsh splits its arguments again, which removes quotes
+/// and backslashes, and crmsh 4.4 fails to set some values that are not ASCII.
+fn word(text: &str) -> Option<String> {
+    let is_kept = text.is_ascii() && !text.contains(['"', '\'', '\\']);
+    commands::word(text).filter(|_| is_kept)
+}
+
+/// Returns `name=value` as one word.
+fn pair(name: &str, value: &str) -> Option<String> {
+    word(&format!("{name}={}", open(name, value)?))
 }
 
 fn value(to: &Commands<'_, '_>, among: &Values, name: &str, value: Option<&str>) -> Option<String> {
