@@ -41,6 +41,7 @@ struct Agent {
     instead: Vec<String>,
     #[serde(default)]
     replaced: bool,
+    instead_since: Option<String>,
     deprecated: Option<String>,
     removed: Option<String>,
     #[serde(default)]
@@ -71,6 +72,13 @@ pub(super) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
             platform.without_classes,
             platform.without_filesystems,
         )?;
+    }
+    writeln!(code, "];")?;
+    writeln!(code, "static SUCCESSORS_SINCE: &[(&str, Version)] = &[")?;
+    for agent in &agents {
+        if let Some(since) = &agent.instead_since {
+            writeln!(code, "    ({:?}, {}),", agent.name, version(since)?)?;
+        }
     }
     writeln!(code, "];")?;
     writeln!(code, "static FORMER_AGENTS: &[FormerAgent] = &[")?;

@@ -66,8 +66,27 @@ fn the_help_speaks_the_language_of_the_text() {
 fn a_fix_of_the_xml_is_a_command_too() {
     let by_pcs = help("option-misspelt", XML, Some(Language::Pcs)).unwrap_or_default();
     let expected =
-        "\n`pcs property unset no_quorum-policy && pcs property set no-quorum-policy=freeze`";
+        "\n`pcs property set no-quorum-policy=freeze && pcs property unset no_quorum-policy`";
     assert!(by_pcs.ends_with(expected), "{by_pcs}");
+}
+
+#[test]
+fn no_command_moves_a_secret() {
+    let text = "primitive f stonith:fence_ipmilan params ip=192.0.2.1 pasword=hunter2\n";
+    for language in [Language::Crm, Language::Pcs] {
+        let help = help("parameter-unknown", text, Some(language)).expect("a finding");
+        assert!(!help.contains('\n'), "{help}");
+    }
+}
+
+#[test]
+fn advises_only_agents_that_the_release_has() {
+    let advice = |version: &str| {
+        let text = format!("primitive vg ocf:heartbeat:LVM\nproperty dc-version={version}\n");
+        help("agent-replaced", &text, None).unwrap_or_default()
+    };
+    assert!(advice("1.1.12").starts_with("keep the agent until you upgrade"));
+    assert_eq!(advice("2.0.5"), "use `ocf:heartbeat:LVM-activate`");
 }
 
 #[test]
@@ -92,6 +111,19 @@ fn commands_are_safe_to_copy() {
         (Change::set(resource(), "nic", "****"), None, None),
         (Change::set(resource(), "nic", "a`b"), None, None),
         (Change::set(resource(), "nic", "a\nb"), None, None),
+        (Change::set(resource(), "nic", "a\u{202e}b"), None, None),
+        (Change::set(resource(), "nic", ""), None, None),
+        // crmsh would reject or alter these values.
+        (
+            Change::set(resource(), "nic", r"a\b"),
+            None,
+            Some(r"pcs resource update vip 'nic=a\b'"),
+        ),
+        (
+            Change::set(resource(), "nic", "it's"),
+            None,
+            Some(r"pcs resource update vip 'nic=it'\''s'"),
+        ),
         // Twice in a set, in the second set, and nowhere.
         (Change::set(device(), "ip", "i"), None, None),
         (Change::unset(device(), "plug"), None, None),

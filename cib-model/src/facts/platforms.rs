@@ -1,6 +1,6 @@
 //! Platforms that a cluster can be upgraded to, and what became of agents.
 
-use super::{FORMER_AGENTS, PLATFORMS};
+use super::{FORMER_AGENTS, PLATFORMS, SUCCESSORS_SINCE};
 use crate::value::Version;
 
 /// A distribution in one of its major releases.
@@ -58,6 +58,12 @@ impl FormerAgent {
     /// Whether the packages of the platform do not have it.
     pub fn is_gone_from(&self, platform: &Platform) -> bool {
         self.gone.contains(&platform.name)
+    }
+
+    /// Returns the release of Pacemaker that came out with the successor. None if all releases can have it.
+    pub fn successor_since(&self) -> Option<Version> {
+        let known = SUCCESSORS_SINCE.iter().find(|(name, _)| *name == self.name);
+        known.map(|(_, since)| *since)
     }
 
     /// What does the same, of that what the platform has.

@@ -73,6 +73,12 @@ fn finding(
     let subject = Subject::new("primitive", primitive.id());
     let message = format!("the agent {agent} of {id} was replaced by `{instead}`");
     let finding = Finding::new(subject, primitive.agent()?.span(), message);
+    let release = upgrade.map_or(cluster.version, |upgrade| upgrade.target);
+    if let Some(since) = former.successor_since().filter(|since| release < *since) {
+        return Some(finding.help(format!(
+            "keep the agent until you upgrade: `{instead}` usually comes with Pacemaker {since} and later"
+        )));
+    }
     let finding = finding.help(format!("use `{instead}`"));
     if !takes_the_same(cluster, primitive, instead) {
         return Some(finding);

@@ -89,6 +89,11 @@ static LVMLOCKD: LockManager = LockManager {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
+    // The init script of cman starts DLM before Pacemaker.
+    let stack = cluster.option("cluster-infrastructure");
+    if stack.is_some_and(|it| it.value.as_str() == "cman") {
+        return;
+    }
     for manager in [&DLM, &LVMLOCKD] {
         let users = cluster.resources().iter().filter_map(|resource| {
             let (needed, reason) = needed_by(cluster, cluster.resolved(resource)?)?;
