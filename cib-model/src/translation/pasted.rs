@@ -8,8 +8,8 @@ mod wrapped;
 
 use std::borrow::Borrow;
 
-use super::Phrase;
 use super::repairs::{Repair, Repairs};
+use super::{Phrase, calls};
 
 /// Its lines, as long as they were. `is_whole` tells lines that are no rest of another one.
 pub(crate) fn read(
@@ -31,13 +31,15 @@ pub(crate) fn read(
 
 /// The same for commands, between which a line may be anything. Only a terminal breaks them, and then it shows prompts.
 pub(crate) fn text(text: &str, repairs: &mut Repairs, is_prompt: impl Fn(&str) -> bool) -> Phrase {
-    let is_script = !text.lines().any(&is_prompt);
+    let is_script = calls::is_script(text) || !text.lines().any(&is_prompt);
     let is_output = |line: &str| {
         ["Error: ", "Warning: "]
             .iter()
             .any(|it| line.starts_with(it))
     };
-    let is_whole = |line: &str| is_script || is_prompt(line) || is_output(line);
+    let is_whole = |line: &str| {
+        is_script || is_prompt(line) || is_output(line) || line.trim_start().starts_with("pcs ")
+    };
     joined(read(text, repairs, is_whole))
 }
 

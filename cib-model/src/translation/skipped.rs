@@ -31,7 +31,7 @@ enum Reason {
     Unknown(Option<&'static str>),
     Unsupported,
     File,
-    /// The call is quoted in a sentence, or follows a `#`.
+    /// The call is quoted in a sentence, is printed, or follows a `#`.
     Ambiguous,
 }
 
@@ -230,7 +230,10 @@ impl Search<'_> {
         let is_certain =
             prefix.is_some() && calls::is_script(text) || prefix == Some(Prefix::Prompt);
         let is_inline_code = before.matches('`').count() % 2 == 1 && !calls::is_script(text);
-        let is_prose = prefix.is_none() && !has_values && self.is_prose(mention);
+        let is_prose = prefix.is_none()
+            && !has_values
+            && (self.is_printed(mention)
+                || is_sentence(&[self.introduction(mention), arguments].concat()));
         match mention.effect {
             Effect::ReadsInput => {
                 let has_document = [before, arguments]
@@ -283,26 +286,29 @@ impl Search<'_> {
             Effect::Changes if prefix == Some(Prefix::Hash) && mention.program == Program::Crm => {
                 Some(Reason::Ambiguous)
             }
+            Effect::Changes if prefix.is_none() && self.is_printed(mention) => {
+                Some(Reason::Ambiguous)
+            }
             Effect::Changes if prefix.is_none() => Some(Reason::Form),
             Effect::Changes if !is_same_tool => Some(Reason::OtherTool),
             Effect::Changes => Some(Reason::Arguments),
         }
     }
 
-    /// Returns whether a mention is part of a sentence, or of a message that a script prints.
-    fn is_prose(&self, mention: &Mention<'_>) -> bool {
-        let text = self.all.text();
-        let before = self
-            .before(mention)
-            .rsplit([';', '|', '&'])
-            .next()
-            .unwrap_or_default();
-        let arguments = &text[mention.arguments.clone()];
-        let is_piped = text[mention.arguments.end..].starts_with('|') || arguments.contains('>');
-        let is_printed = before
-            .split_whitespace()
-            .any(|it| matches!(it, "echo" | "printf"));
-        is_printed && !is_piped || is_sentence(&[before, arguments].concat())
+    /// Returns the words before a mention, up to the previous separator.
+    fn introduction(&self, mention: &Mention<'_>) -> &str {
+        let mut commands = self.before(mention).rsplit([';', '|', '&']);
+        commands.next().unwrap_or_default()
+    }
+
+    /// Returns whether a mention is part of a message that a script prints, and that goes to no file or other command.
+    fn is_printed(&self, mention: &Mention<'_>) -> bool {
+        let (before, after) = self.all.text().split_at(mention.arguments.end);
+        let mut rest = after.chars().take(CONTEXT).take_while(|c| *c != '\n');
+        let mut words = self.introduction(mention).split_whitespace();
+        words.any(|it| matches!(it, "echo" | "printf"))
+            && !before[mention.arguments.start..].contains(['|', '>'])
+            && !rest.any(|c| matches!(c, '|' | '>'))
     }
 }
 

@@ -181,7 +181,10 @@ impl Scanner<'_> {
     fn command(&mut self, text: &str, word: Range<usize>, depth: usize) -> usize {
         /// Shells have only two kinds of quotes, YAML adds one level.
         const DEEPEST: usize = 3;
-        if let Some(program) = Program::named(&text[word.clone()]) {
+        // `pcs() {` defines a function, `crm(8)` is a manual page, and `crm(live)#` a prompt.
+        let program =
+            Program::named(&text[word.clone()]).filter(|_| !text[word.end..].starts_with('('));
+        if let Some(program) = program {
             let arguments = word.end..end_of_arguments(text, word.end);
             let written = &text[arguments.clone()];
             let is_prose = !is_script(text) && !written.contains('=') && is_sentence(written);
