@@ -6,8 +6,10 @@ mod marks;
 mod terminal;
 mod wrapped;
 
-use super::Phrase;
+use std::borrow::Borrow;
+
 use super::repairs::{Repair, Repairs};
+use super::{Phrase, calls};
 
 /// Its lines, as long as they were. `is_whole` tells lines that are no rest of another one.
 pub(crate) fn read(
@@ -29,17 +31,25 @@ pub(crate) fn read(
 
 /// The same for commands, between which a line may be anything. Only a terminal breaks them, and then it shows prompts.
 pub(crate) fn text(text: &str, repairs: &mut Repairs, is_prompt: impl Fn(&str) -> bool) -> Phrase {
-    let is_script = !text.lines().any(&is_prompt);
+    let is_script = calls::is_script(text) || !text.lines().any(&is_prompt);
     let is_output = |line: &str| {
         ["Error: ", "Warning: "]
             .iter()
             .any(|it| line.starts_with(it))
     };
-    let is_whole = |line: &str| is_script || is_prompt(line) || is_output(line);
+    let is_whole = |line: &str| {
+        is_script || is_prompt(line) || is_output(line) || line.trim_start().starts_with("pcs ")
+    };
+    joined(read(text, repairs, is_whole))
+}
+
+/// Joins lines into one text, with a line feed after each.
+pub(crate) fn joined(lines: impl IntoIterator<Item = impl Borrow<Phrase>>) -> Phrase {
     let mut whole = Phrase::default();
-    for line in read(text, repairs, is_whole) {
+    for line in lines {
+        let line = line.borrow();
         let end = line.part(line.text().len()..line.text().len()).place();
-        whole.push(&line);
+        whole.push(line);
         whole.push(&Phrase::instead("\n", end));
     }
     whole
