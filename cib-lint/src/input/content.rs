@@ -19,6 +19,9 @@ pub(crate) fn holds_configuration(path: &Path, text: &str) -> bool {
     has_cib || is_section_below_words(path, text)
 }
 
+/// The number of bytes that [`starts_as_cib`] needs.
+pub(crate) const START: u64 = 4096;
+
 /// Returns whether the first bytes of an XML file are those of a whole CIB.
 pub(crate) fn starts_as_cib(start: &[u8]) -> bool {
     // Without its zeros and its byte order mark, UTF-16 is ASCII.

@@ -75,7 +75,7 @@ pub(crate) fn may_be_configuration(path: &Path) -> bool {
 }
 
 /// Whether a file is called like a CIB.
-pub(crate) fn is_called_cib(path: &Path) -> bool {
+fn is_called_cib(path: &Path) -> bool {
     let name = name(path);
     let words = words(&name);
     let is_cib = |word: &&str| {

@@ -28,7 +28,13 @@ fn place(files: &[(&str, &[u8])]) -> Place {
 
 #[track_caller]
 fn is_unknown(said: &Said) {
-    assert_eq!((said.code, &*said.stderr), (1, ""));
+    assert_eq!((said.code, &*said.other_messages()), (1, ""));
+    assert!(
+        said.stderr
+            .contains("the unknown agent `ocf:heartbeat:Dumy`"),
+        "{}",
+        said.stderr
+    );
     assert!(said.stdout.contains("[agent-misspelt]"), "{}", said.stdout);
 }
 
@@ -196,7 +202,8 @@ fn an_agent_that_does_not_answer_is_told_and_judged_as_before() {
         assert_eq!(said.code, 1);
         assert!(said.stdout.contains("[agent-misspelt]"), "{}", said.stdout);
         let start = "cib-lint: the agent `ocf:heartbeat:Dumy` ";
-        let told = said.stderr.strip_prefix(start).unwrap();
+        let messages = said.other_messages();
+        let told = messages.strip_prefix(start).unwrap();
         assert!(told.starts_with(words), "{told}");
         assert!(
             told.ends_with("using the built-in metadata, if there is any\n"),
@@ -229,10 +236,8 @@ fn only_agents_with_plain_names_are_asked() {
     </resources>"#;
     let place = place(&[("odd.xml", cib), ("Dumy.xml", METADATA)]);
     let said = asked(&place, ANSWERS, &["--installed-agents", "odd.xml"]);
-    let lines = said
-        .stderr
-        .lines()
-        .map(|line| line.split(';').next().unwrap());
+    let messages = said.other_messages();
+    let lines = messages.lines().map(|line| line.split(';').next().unwrap());
     let lines: Vec<_> = lines.collect();
     assert_eq!(
         lines,

@@ -1,6 +1,7 @@
 //! Archives of support tools: which files of them are judged, and what is said of the others.
 
 mod bad;
+mod forms;
 mod layouts;
 mod real;
 
@@ -139,7 +140,13 @@ fn an_archive_beside_a_configuration_is_not_read() {
     let archive = tar(&crm_report("x"));
     fs::write(place.path("x.tar"), archive).unwrap();
     let said = place.run(&["."]);
-    assert_eq!((said.code, &*said.stdout, &*said.stderr), (0, "", ""));
+    assert_eq!((said.code, &*said.stdout), (0, ""));
+    for words in [
+        "`./x.tar` is an archive",
+        "`./report` may have another cluster",
+    ] {
+        assert!(said.stderr.contains(words), "{}", said.stderr);
+    }
     // The folders of the nodes alone are a cluster.
     let files = crm_report("moved").into_iter();
     let of_nodes = files.filter(|(path, _)| path.contains("/node"));

@@ -139,7 +139,7 @@ fn a_compressed_file_is_linted_and_not_fixed() {
     let [bz2, gz] = [bzip2(text.as_bytes()), gzip(text.as_bytes())];
     let place = Place::new(&[("pe-input-0.bz2", &bz2), ("my cib", &gz)]);
     let said = place.run(&["pe-input-0.bz2"]);
-    assert_eq!((said.code, &*said.stderr), (1, ""));
+    assert_eq!((said.code, &*said.other_messages()), (1, ""));
     assert!(
         said.stdout.starts_with("pe-input-0.bz2:5:"),
         "{}",
@@ -180,7 +180,10 @@ fn compressed_data_without_a_text_is_2_and_says_why() {
             &packed[..packed.len() - 9],
             "is truncated or damaged: its bzip2 data",
         ),
-        (&*gzip(b"PK\x03\x04"), "is an archive of several files"),
+        (
+            &*gzip(b"7z\xbc\xaf\x27\x1c"),
+            "is an archive of several files",
+        ),
         (&*gzip(&[0; 100]), "is a binary file"),
         (&*gzip(b""), "is empty"),
         (

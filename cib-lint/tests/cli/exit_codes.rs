@@ -128,7 +128,7 @@ fn what_cannot_be_a_configuration_is_2_and_says_what_was_expected() {
         "is a binary file (expected: the XML of a CIB",
     );
     refused(
-        b"PK\x03\x04\0\0",
+        b"7z\xbc\xaf\x27\x1c",
         "is an archive of several files; unpack it",
     );
     refused(

@@ -35,7 +35,7 @@ fn fix_applies_safe_fixes_and_reports_what_remains() {
     assert_eq!(said.code, 1);
     assert_eq!(place.read("cib.xml"), device("node1:vm1,Node2:vm2"));
     assert_eq!(
-        said.stderr,
+        said.other_messages(),
         "cib-lint: fixed cib.xml:4: remove the second entry (hostlist-duplicate)\n"
     );
     let rules = ["hostlist-upper-case", "hypervisor-uri-alias"];
@@ -52,7 +52,7 @@ fn unsafe_fixes_are_applied_where_they_are_asked_for() {
     let said = place.run(&["--fix", "--unsafe-fixes", "cib.xml"]);
     assert_eq!(said.code, 1, "the alias remains");
     assert_eq!(place.read("cib.xml"), device("node1:vm1,node2:vm2"));
-    assert_eq!(said.stderr.lines().count(), 2, "{}", said.stderr);
+    assert_eq!(said.other_messages().lines().count(), 2, "{}", said.stderr);
 }
 
 #[test]
@@ -350,7 +350,11 @@ fn fancy_tells_how_many_can_be_fixed_and_concise_stays_one_line_a_finding() {
         let place = with_file(&device(hosts));
         let said = place.run(&["--format", "fancy", "cib.xml"]);
         let (report, _) = said.stdout.split_once("\nrun `cib-lint explain ").unwrap();
-        report.lines().last().unwrap().to_owned()
+        let mut lines = report.lines();
+        lines
+            .rfind(|it| !it.contains(": not checked: "))
+            .unwrap()
+            .to_owned()
     };
     assert_eq!(
         hint("node1:vm1,node1:vm1,Node2:vm2"),

@@ -218,7 +218,7 @@ fn what_is_plainly_something_else_is_skipped_in_silence() {
         ("README.md", b"Save the `<cib>` here.\n"),
         ("mysql.cnf", b"[mysqld]\nport = 3306\n"),
         ("picture.png", b"\x89PNG\r\n\x1a\n\0\0"),
-        ("photos.zip", b"PK\x03\x04\0\0"),
+        ("photos.zip", &crate::sample::zip(&[("a.png", b"\x89PNG")])),
         ("backup.gz", b"\x1f\x8b\x08\0truncated"),
         ("latin1.txt", b"caf\xe9\n"),
         (
@@ -258,9 +258,9 @@ fn what_cannot_be_read_is_no_copy() {
             "is truncated or damaged",
         ),
         (
-            "cib-2.xml.zst",
-            b"\x28\xb5\x2f\xfd\0".to_vec(),
-            "is compressed with zstd, which is not supported; unpack it first with `unzstd`",
+            "cib-2.xml.lz4",
+            b"\x04\x22\x4d\x18\0".to_vec(),
+            "is compressed with lz4, which is not supported; unpack it first with `unlz4`",
         ),
     ] {
         let said = lint(&[("cib.xml", text.as_bytes()), (name, &content)]);

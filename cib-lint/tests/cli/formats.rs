@@ -42,8 +42,9 @@ fn odd_texts_are_told_as_texts_in_every_format() {
     let place = Place::new(&[("cib.xml", cib.as_bytes()), (odd_name, cib.as_bytes())]);
     let findings = |format: &str, read: fn(&str) -> Vec<Told>| {
         let said = place.run(&["cib.xml", odd_name, "--format", format]);
-        assert_eq!((said.code, &*said.stderr), (1, ""), "{format}");
+        assert_eq!((said.code, &*said.other_messages()), (1, ""), "{format}");
         let mut all = read(&said.stdout);
+        all.retain(|(_, rule, _)| rule != "not-checked");
         all.sort();
         all
     };

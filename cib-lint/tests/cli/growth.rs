@@ -9,6 +9,8 @@ use cib_tests::not_checked::require;
 use cib_tests::repeated::{self, Nodes};
 use cib_tests::tools::Tool;
 
+use crate::place::Place;
+
 /// How many there are of what a configuration has much of, and how many times more in the large one.
 const FEW: usize = 40;
 const TIMES: usize = 4;
@@ -158,6 +160,44 @@ fn no_format_takes_the_square_of_its_input() {
     ] {
         let [few, many] = few_and_many(&arguments, few, |size| shape.cib(size));
         let wrong = grown_too_fast(&format!("{arguments:?}"), &few, &many);
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    }
+}
+
+#[test]
+fn allows_and_init_are_not_quadratic() {
+    if !require("how the work for allows grows", &[Tool::Valgrind]) {
+        return;
+    }
+    let cib = |size: usize, comment: &str| {
+        let resource =
+            |at| format!("{comment}<primitive id=\"r{at}\" class=\"systemd\" type=\"s{at}\"/>\n");
+        format!(
+            "<resources>{}</resources>",
+            (0..size).map(resource).collect::<String>()
+        )
+    };
+    let comment = "<!-- cib-lint: allow(resource-without-monitor) old -->";
+    let [few, many] = [250, 250 * TIMES].map(|size| {
+        let place = Place::new(&[("cib.xml", cib(size, "").as_bytes())]);
+        let path = place.path("cib.xml");
+        let count = |arguments: &[&str], stdin| {
+            instructions::count(Path::new(env!("CARGO_BIN_EXE_cib-lint")), arguments, stdin)
+                .unwrap()
+        };
+        let init = count(&["init", path.to_str().unwrap()], String::new());
+        let settings = place
+            .read("cib-lint.toml")
+            .replace("reason = \"\"", "reason = \"old\"");
+        place.write("cib-lint.toml", settings);
+        [
+            init,
+            count(&[path.to_str().unwrap()], String::new()),
+            count(&["--no-config", "-"], cib(size, comment)),
+        ]
+    });
+    for ((name, few), many) in ["init", "settings", "comments"].iter().zip(&few).zip(&many) {
+        let wrong = grown_too_fast(name, few, many);
         assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     }
 }

@@ -18,11 +18,18 @@ pub(crate) struct Said {
 
 impl Place {
     pub(crate) fn new(files: &[(&str, &[u8])]) -> Self {
-        let dir = TempDir::new().unwrap();
+        let place = Self(TempDir::new().unwrap());
         for (name, bytes) in files {
-            fs::write(dir.path().join(name), bytes).unwrap();
+            place.write(name, bytes);
         }
-        Self(dir)
+        place
+    }
+
+    /// Writes a file, and creates its folder.
+    pub(crate) fn write(&self, name: &str, bytes: impl AsRef<[u8]>) {
+        let path = self.path(name);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(path, bytes).unwrap();
     }
 
     pub(crate) fn command(&self, args: &[&str]) -> Command {
@@ -63,6 +70,20 @@ impl Place {
             .collect();
         names.sort();
         names
+    }
+}
+
+impl Said {
+    /// Returns stderr without the lines about what could not be judged, which excerpts of a CIB get.
+    pub(crate) fn other_messages(&self) -> String {
+        let is_unjudged = |line: &str| {
+            line.strip_prefix("cib-lint: ")
+                .is_some_and(|it| it.contains(": not checked: "))
+        };
+        self.stderr
+            .split_inclusive('\n')
+            .filter(|it| !is_unjudged(it))
+            .collect()
     }
 }
 

@@ -139,7 +139,7 @@ fn checkstyle(report: &str) -> Vec<Told> {
 
 fn markdown(report: &str) -> Vec<Told> {
     let rows = report.lines().skip_while(|line| !line.starts_with("|---"));
-    let rows = rows.skip(1).map(|row| {
+    let rows = rows.skip(1).take_while(|row| !row.is_empty()).map(|row| {
         let cells: Vec<&str> = row.split('|').map(str::trim).collect();
         assert_eq!(cells.len(), 6, "{row}");
         let (place, problem) = (cells[2], cells[3]);

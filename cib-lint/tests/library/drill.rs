@@ -6,6 +6,7 @@
 )]
 
 mod possible;
+mod scenario;
 mod start;
 mod why;
 
@@ -153,7 +154,7 @@ fn the_json_is_as_its_schema_says() {
     }
     let printed = run(&["--format", "json", "--event", "web2 fails", EXAMPLE]);
     let report: Value = serde_json::from_slice(&printed.stdout).unwrap();
-    let wanted = serde_json::json!({"schema": 1, "events": [{
+    let wanted = serde_json::json!({"schema": 1, "not_checked": [], "events": [{
     "event": "node-fails", "subject": "web2", "known": true, "placement": [
         {"resource": "db", "node": "web1", "role": "promoted"},
         {"resource": "fence-web1", "node": null, "role": "stopped"},

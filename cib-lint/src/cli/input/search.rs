@@ -1,13 +1,16 @@
 //! Searches the folders below one that has no cluster itself, such as the root of a repository.
 
 use std::collections::BTreeMap;
+use std::fs::File;
+use std::io::Read as _;
 use std::path::{Path, PathBuf};
 
 use ignore::{DirEntry, WalkBuilder};
 
 use super::archive::Archive;
 use super::folder;
-use crate::input::{Note, names};
+use crate::input::archive::Role;
+use crate::input::{Note, content};
 use crate::render::plain;
 
 const VERSION_CONTROL: [&str; 4] = [".git", ".hg", ".jj", ".svn"];
@@ -58,18 +61,13 @@ pub(super) fn below(top: &Path) -> Found {
     found
 }
 
-/// Returns a note for each folder with a CIB close below a folder that is not searched, because it has a cluster itself.
+/// Returns a note for each subfolder with a configuration or an archive, in a folder that is not searched because it has a CIB.
 #[cold]
 pub(super) fn unsearched(top: &Path) -> Vec<Note> {
-    const DEEPEST: usize = 3;
-    let entries = walker(top).max_depth(Some(DEEPEST)).build().flatten();
-    let cibs = entries.filter(|entry| {
-        let path = entry.path();
-        entry.depth() > 1
-            && !is_folder(entry)
-            && names::is_called_cib(path)
-            && !names::is_spare(path)
-    });
+    // The folder can be a home folder, and the user has not asked for a search.
+    const MOST_ENTRIES: usize = 10_000;
+    let entries = walker(top).build().take(MOST_ENTRIES).flatten();
+    let cibs = entries.filter(|entry| entry.depth() > 1 && may_have_cib(entry.path()));
     let folders = cibs.filter_map(|entry| {
         entry
             .path()
@@ -82,12 +80,25 @@ pub(super) fn unsearched(top: &Path) -> Vec<Note> {
     let notes = folders.iter().map(|folder| {
         let name = folder.to_string_lossy();
         let message = format!(
-            "not checked: the folder `{}` has another CIB; name the folder to check it",
+            "not checked: the folder `{}` may have another cluster; name the folder to check it",
             plain(&name)
         );
         Note::skipped(&name, message)
     });
     notes.collect()
+}
+
+fn may_have_cib(path: &Path) -> bool {
+    let starts_as_cib = || {
+        let mut start = Vec::new();
+        let read =
+            File::open(path).and_then(|file| file.take(content::START).read_to_end(&mut start));
+        read.is_ok() && content::starts_as_cib(&start)
+    };
+    match Role::of(&path.to_string_lossy()) {
+        None | Some(Role::Corosync | Role::Running | Role::Stopped | Role::Controller) => false,
+        Some(role) => path.is_file() && (role != Role::Xml || starts_as_cib()),
+    }
 }
 
 fn walker(top: &Path) -> WalkBuilder {

@@ -7,8 +7,6 @@ use crate::input::content;
 
 /// The number of gaps of one kind that are kept. One is enough to make the check incomplete.
 const MOST_GAPS: usize = 5;
-/// The number of bytes that show whether an XML file is a CIB.
-const START: u64 = 4096;
 
 /// What an archive has of a cluster.
 #[derive(Debug, Default)]
@@ -103,7 +101,8 @@ impl Contents {
         room: &mut Room,
     ) -> io::Result<()> {
         let mut bytes = Vec::new();
-        file.take(size.min(START)).read_to_end(&mut bytes)?;
+        file.take(size.min(content::START))
+            .read_to_end(&mut bytes)?;
         if role == Role::Xml && !content::starts_as_cib(&bytes) {
             return Ok(());
         }

@@ -156,12 +156,14 @@ impl Texts {
             .filter(|it| it.is_part && it.role != Role::Corosync);
         let homes: Vec<_> = parts.map(|it| folder(&it.path).to_owned()).collect();
         self.all.retain_mut(|text| {
-            if text.is_part || !homes.iter().any(|home| text.path.starts_with(home)) {
-                return true;
+            let is_earlier = !text.is_part && homes.iter().any(|home| text.path.starts_with(home));
+            match text.role {
+                Role::Corosync => return !is_earlier,
+                Role::Text => {}
+                _ if is_earlier => text.role = Role::Copy,
+                _ => {}
             }
-            let is_cib = !matches!(text.role, Role::Corosync | Role::Text);
-            text.role = Role::Copy;
-            is_cib
+            true
         });
     }
 }

@@ -15,6 +15,10 @@ const LONGEST_LINK: u64 = 4096;
 /// Visits every entry. Only those that can describe a cluster are unpacked.
 pub(super) fn each(file: impl Read + Seek, meter: &Meter, visit: Visit<'_>) -> io::Result<()> {
     let mut archive = ZipArchive::new(file)?;
+    // In a truncated archive, the library can find the directory of an archive inside it.
+    if archive.offset() != 0 {
+        return Err(io::ErrorKind::UnexpectedEof.into());
+    }
     for index in 0..archive.len() {
         let raw = archive.by_index_raw(index)?;
         let mut entry = Entry {

@@ -1,0 +1,210 @@
+//! Archives as they arrive: in other formats, nested, damaged, or with several clusters.
+
+use crate::encodings::{bzip2, gzip};
+use crate::place::{Place, Said};
+use crate::sample::{ha_text, healthy, tar, unfenced, with_other_nodes, zip, zstd};
+
+fn lint(archive: &[u8]) -> Said {
+    Place::new(&[("x", archive)]).run(&["x"])
+}
+
+#[track_caller]
+fn assert_unfenced(said: &Said, file: &str) {
+    let mut lines = said.stdout.lines();
+    let is_found = lines.any(|it| it.starts_with(file) && it.contains("[fencing-disabled]"));
+    assert!(
+        is_found && said.code == 1,
+        "{file}: {}{}",
+        said.stdout,
+        said.stderr
+    );
+}
+
+#[test]
+fn reads_zip_zstd_and_nested_archives() {
+    let cib = unfenced();
+    let member = [("r/cib.xml", cib.as_bytes())];
+    let packed = gzip(&tar(&member));
+    for (archive, file) in [
+        (zip(&member), "x!cib.xml"),
+        (zip(&[("r\\cib.xml", cib.as_bytes())]), "x!cib.xml"),
+        (zstd(&tar(&member)), "x!cib.xml"),
+        (zstd(cib.as_bytes()), "x:"),
+        (bzip2(&packed), "x!cib.xml"),
+        (gzip(&zip(&member)), "x!cib.xml"),
+        ([&*packed, &[0; 2000]].concat(), "x!cib.xml"),
+        (zip(&[("in.tgz", &packed)]), "x!in.tgz!cib.xml"),
+        (
+            tar(&[("a.zip", &zip(&[("b.tgz", &packed)]))]),
+            "x!a.zip!b.tgz!cib.xml",
+        ),
+    ] {
+        assert_unfenced(&lint(&archive), file);
+        crate::bytes::assert_same(&[("x", &archive)]);
+    }
+}
+
+#[test]
+fn names_what_is_nested_too_deeply() {
+    let cib = healthy();
+    let mut archive = tar(&[("cib.xml", cib.as_bytes())]);
+    for _ in 0..4 {
+        archive = tar(&[("cib.xml", cib.as_bytes()), ("in.tar", &archive)]);
+    }
+    let said = lint(&archive);
+    assert_eq!(said.code, 2);
+    assert!(
+        said.stderr.contains("x!in.tar!in.tar!in.tar!in.tar is"),
+        "{}",
+        said.stderr
+    );
+}
+
+#[test]
+fn checks_every_cluster_of_an_archive() {
+    let (good, same_nodes) = (healthy(), unfenced());
+    let other = with_other_nodes(&same_nodes);
+    let inner = tar(&[("cib.xml", other.as_bytes())]);
+    for (name, bytes) in [
+        ("cib-test.xml", other.as_bytes()),
+        ("cib-test.xml", same_nodes.as_bytes()),
+        ("test/cib.xml", same_nodes.as_bytes()),
+        ("test.xml", other.as_bytes()),
+        ("cib.xml.bak", other.as_bytes()),
+        (
+            "test.crm",
+            b"node 1: beta1\nnode 2: beta2\nproperty stonith-enabled=false\n",
+        ),
+        ("report.tar", &inner),
+    ] {
+        let said = lint(&tar(&[("cib.xml", good.as_bytes()), (name, bytes)]));
+        assert_unfenced(&said, &format!("x!{name}"));
+    }
+    let appended = [tar(&[("a/cib.xml", good.as_bytes())]), inner].concat();
+    assert_unfenced(&lint(&appended), "x!cib.xml");
+}
+
+#[test]
+fn corosync_conf_stays_with_its_cluster() {
+    let conf = |node: &str| {
+        let member = |id| {
+            format!(
+                "  node {{\n    name: {node}{id}\n    nodeid: {id}\n    ring0_addr: 192.0.2.{id}\n  }}\n"
+            )
+        };
+        format!(
+            "totem {{\n  version: 2\n}}\nnodelist {{\n{}{}}}\n",
+            member(1),
+            member(2)
+        )
+    };
+    let archive = |second: &str| {
+        tar(&[
+            ("a/cib.xml", healthy().as_bytes()),
+            ("a/etc/corosync.conf", conf("alpha").as_bytes()),
+            ("b/cib.xml", with_other_nodes(&healthy()).as_bytes()),
+            ("b/corosync.conf", conf(second).as_bytes()),
+        ])
+    };
+    assert!(!lint(&archive("beta")).stdout.contains("-not-in-c"));
+    assert!(lint(&archive("gamma")).stdout.contains("-not-in-c"));
+}
+
+#[test]
+fn broken_member_is_reported_beside_a_good_one() {
+    let (good, live) = (healthy(), unfenced());
+    for (name, text) in [
+        ("cib.xml.live", &live[..400]),
+        ("cib.xml.live", &format!("Warning: no known hosts\n{live}")),
+        ("cib.xml.live", ""),
+        ("corosync.conf", ""),
+        ("corosync.conf", "tot"),
+    ] {
+        let name = format!("alpha1/{name}");
+        let files = [
+            ("alpha1/RUNNING", &b""[..]),
+            ("alpha1/cib.xml", good.as_bytes()),
+            (&name, text.as_bytes()),
+        ];
+        let said = lint(&tar(&files));
+        assert_ne!(said.code, 0, "{name}: {text}");
+        assert!((said.stdout + &said.stderr).contains(&name[7..]), "{name}");
+    }
+}
+
+#[test]
+fn stopped_node_and_other_programs_are_no_damage() {
+    let said = lint(&tar(&[
+        ("alpha1/STOPPED", b""),
+        ("alpha1/cib.xml", healthy().as_bytes()),
+        ("alpha1/cib.xml.live", b"Signon to CIB failed\n"),
+        ("usr/lib/tmpfiles.d/corosync.conf", b"d /run/corosync\n"),
+        (
+            "etc/dbus-1/system.d/corosync-signals.conf",
+            b"<busconfig/>\n",
+        ),
+        ("etc/libvirt/qemu/vm.xml", b"<domain type='kvm'/>\n"),
+    ]));
+    assert_eq!(said.code, 0, "{}", said.stderr);
+}
+
+#[test]
+fn missing_end_and_wrong_checksum_are_damage() {
+    let cib = healthy();
+    let member = [("cib.xml", cib.as_bytes())];
+    let whole = tar(&member);
+    let flipped = |mut bytes: Vec<u8>, at: fn(&[u8]) -> usize| {
+        let at = at(&bytes);
+        bytes[at] ^= 1;
+        bytes
+    };
+    let zip_checksum = |bytes: &[u8]| {
+        bytes
+            .windows(4)
+            .rposition(|it| it == b"PK\x01\x02")
+            .unwrap()
+            + 16
+    };
+    let mut outer = ::zip::ZipWriter::new(std::io::Cursor::new(Vec::new()));
+    let stored = ::zip::write::SimpleFileOptions::default()
+        .compression_method(::zip::CompressionMethod::Stored);
+    outer.start_file("in.zip", stored).unwrap();
+    std::io::Write::write_all(&mut outer, &zip(&member)).unwrap();
+    let outer = outer.finish().unwrap().into_inner();
+    for archive in [
+        outer[..outer.len() - 30].to_vec(),
+        whole[..whole.len() - 1024].to_vec(),
+        flipped(gzip(&whole), |it| it.len() - 6),
+        flipped(zstd(&whole), |it| it.len() - 1),
+        flipped(zip(&member), zip_checksum),
+    ] {
+        let said = lint(&archive);
+        assert_eq!(said.code, 2, "{}", said.stderr);
+        assert!(
+            said.stderr.contains("truncated or damaged"),
+            "{}",
+            said.stderr
+        );
+    }
+}
+
+#[test]
+fn only_the_cib_in_ha_txt_has_to_be_text() {
+    let text = ha_text(&unfenced());
+    let log = b"#==[ Log File ]====#\n# /var/log/messages\n\0\0\0\xff\n";
+    let utf16: Vec<_> = format!("\u{feff}{text}")
+        .encode_utf16()
+        .flat_map(u16::to_le_bytes)
+        .collect();
+    for bytes in [
+        [text.as_bytes(), log].concat(),
+        [log, text.as_bytes()].concat(),
+        format!("\u{feff}{text}").into_bytes(),
+        utf16,
+    ] {
+        assert_unfenced(&lint(&bytes), "x:");
+        assert_unfenced(&lint(&tar(&[("ha.txt", &bytes)])), "x!ha.txt");
+    }
+    let said = lint(ha_text(&healthy().replace("alpha2", "\0\0")).as_bytes());
+    assert!(said.stdout.contains("[xml-syntax]"), "{}", said.stdout);
+}

@@ -1,0 +1,232 @@
+//! Random inputs with a disabling command, a cut or a second cluster: no run passes without saying so.
+//!
+//! The seed is fixed. `PROPTEST_RNG_SEED` and `PROPTEST_CASES` try others.
+
+use proptest::prelude::*;
+use proptest::sample::{Index, select};
+use proptest::test_runner::{Config, RngSeed};
+
+use crate::encodings::{bzip2, gzip};
+use crate::place::{Place, Said};
+use crate::sample::{ha_text, healthy, tar, unfenced, with_other_nodes, zip, zstd};
+
+type Files = Vec<(String, Vec<u8>)>;
+
+/// One way to pack files.
+#[derive(Debug, Clone, Copy)]
+enum Layer {
+    Folder,
+    Tar,
+    TarGz,
+    TarBz2,
+    TarZst,
+    Zip,
+}
+
+impl Layer {
+    fn pack(self, files: Files) -> Files {
+        let members: Vec<_> = files
+            .iter()
+            .map(|(name, bytes)| (&**name, &**bytes))
+            .collect();
+        let (name, bytes) = match self {
+            Self::Folder => {
+                return files
+                    .into_iter()
+                    .map(|(name, it)| (format!("d/{name}"), it))
+                    .collect();
+            }
+            Self::Tar => ("a.tar", tar(&members)),
+            Self::TarGz => ("a.tgz", gzip(&tar(&members))),
+            Self::TarBz2 => ("a.tar.bz2", bzip2(&tar(&members))),
+            Self::TarZst => ("a.tar.zst", zstd(&tar(&members))),
+            Self::Zip => ("a.zip", zip(&members)),
+        };
+        vec![(name.to_owned(), bytes)]
+    }
+}
+
+fn layers() -> impl Strategy<Value = Vec<Layer>> {
+    use Layer::{Folder, Tar, TarBz2, TarGz, TarZst, Zip};
+    prop::collection::vec(select(&[Folder, Tar, TarGz, TarBz2, TarZst, Zip][..]), 0..3)
+}
+
+fn packed(files: Files, layers: &[Layer]) -> Files {
+    layers.iter().fold(files, |files, layer| layer.pack(files))
+}
+
+/// Options that keep `fencing-disabled`, and silence the findings about syntax.
+fn options() -> impl Strategy<Value = &'static [&'static str]> {
+    const OPTIONS: &[&[&str]] = &[
+        &[],
+        &["--select", "fencing-disabled"],
+        &["--category", "safety"],
+        &["--ignore", "schema", "--fail-on", "error"],
+        &["--severity", "schema=info"],
+    ];
+    select(OPTIONS)
+}
+
+/// Checks the files: by name if there is only one and `by_name` is set, else their folder.
+fn run(files: &Files, by_name: bool, options: &[&str]) -> Said {
+    let place = Place::new(&[]);
+    for (name, bytes) in files {
+        place.write(name, bytes);
+    }
+    let path = match &files[..] {
+        [(name, _)] if by_name => name,
+        _ => ".",
+    };
+    place.run(&[&[path], options].concat())
+}
+
+fn config() -> Config {
+    let config = Config::default();
+    let is_set = |name| std::env::var_os(name).is_some();
+    Config {
+        cases: if is_set("PROPTEST_CASES") {
+            config.cases
+        } else {
+            96
+        },
+        rng_seed: if is_set("PROPTEST_RNG_SEED") {
+            config.rng_seed
+        } else {
+            RngSeed::Fixed(1)
+        },
+        failure_persistence: None,
+        ..config
+    }
+}
+
+const SCRIPTS: &[&[&str]] = &[
+    &[
+        "pcs resource create a ocf:pacemaker:Dummy op monitor interval=10s",
+        "pcs resource defaults update resource-stickiness=1",
+    ],
+    &[
+        "#!/bin/sh",
+        "set -e",
+        "pcs resource create a ocf:pacemaker:Dummy op monitor interval=10s",
+    ],
+    &[
+        "crm configure primitive a ocf:pacemaker:Dummy op monitor interval=10s",
+        "echo done",
+    ],
+    &[
+        "node 1: alpha1\nnode 2: alpha2",
+        "primitive a ocf:pacemaker:Dummy op monitor interval=10s",
+    ],
+];
+
+const COMMANDS: &[&str] = &[
+    "pcs property set stonith-enabled=false",
+    "pcs -f cib.xml property set stonith-enabled=false",
+    "/usr/sbin/pcs property set stonith-enabled=false --force",
+    "pcs proprety set stonith-enabled=false",
+    "pcs property set \\\n  stonith-enabled=false",
+    "crm configure property stonith-enabled=false",
+    "crm -F conf property stonith-enabled=false",
+    "crm configure proprety stonith-enabled=false",
+    "crm_attribute --name stonith-enabled --update false",
+];
+
+/// Shell syntax around a command, which is at `@`.
+const CONTEXTS: &[&str] = &[
+    "@",
+    "sudo @",
+    "sudo -i @",
+    "cd /tmp && @",
+    "true; @;",
+    "false || @",
+    "ssh alpha1 @",
+    "ssh alpha1 '@'",
+    "timeout 60 @",
+    "LANG=C @",
+    "if true; then @; fi",
+    "for i in 1; do @; done",
+    "(@)",
+    "{ @; }",
+    "out=$(@)",
+    "bash -c \"@\"",
+    "@ > /dev/null 2>&1",
+    "[root@alpha1 ~]# @",
+];
+
+proptest! {
+    #![proptest_config(config())]
+
+    #[test]
+    fn disabling_command_never_passes(
+        script in select(SCRIPTS),
+        command in select(COMMANDS),
+        context in select(CONTEXTS),
+        at: Index,
+        is_compressed: bool,
+        options in options(),
+    ) {
+        let (before, after) = context.rsplit_once('@').unwrap();
+        let call = format!("{before}{command}{after}");
+        let mut lines = script.to_vec();
+        lines.insert(1 + at.index(lines.len()), &call);
+        let text = lines.join("\n") + "\n";
+        let bytes = if is_compressed { zstd(text.as_bytes()) } else { text.clone().into_bytes() };
+        let said = run(&vec![("setup".to_owned(), bytes)], true, options);
+        prop_assert_ne!(said.code, 0, "{}", text);
+    }
+
+    /// The cut is in the file, or in one of the archives around it.
+    #[test]
+    fn cut_never_passes(
+        form in 0..4_usize,
+        inner in layers(),
+        outer in layers(),
+        at: Index,
+        by_name: bool,
+        options in options(),
+    ) {
+        let cib = healthy();
+        let (name, bytes) = match form {
+            0 => ("cib.xml", cib.into_bytes()),
+            1 => ("cib.xml.gz", gzip(cib.as_bytes())),
+            2 => ("pe-input-1.bz2", bzip2(cib.as_bytes())),
+            _ => ("ha.txt", ha_text(&cib).trim_end().as_bytes().to_vec()),
+        };
+        let outer = &outer[..outer.len().min(1)];
+        let mut files = packed(vec![(name.to_owned(), bytes)], &inner);
+        prop_assert_eq!(run(&packed(files.clone(), outer), by_name, options).code, 0);
+        let (name, bytes) = &mut files[0];
+        // The end marker of a tar archive has two blocks, and one is enough.
+        let spare = if name.ends_with("a.tar") { 512 } else { 0 };
+        bytes.truncate(at.index(bytes.len() - spare));
+        let said = run(&packed(files, outer), by_name, options);
+        prop_assert_ne!(said.code, 0, "{}", said.stderr);
+    }
+
+    #[test]
+    fn second_cluster_is_checked_or_named(
+        first in select(&["cib.xml", "one/cib.xml", "alpha1/cib.xml.live", "ha.txt"][..]),
+        second in select(&["second.xml", "second/cib.xml", "cib-second.xml", "cib-second.xml.bak", "second/deep/cib.xml", "second/ha.txt", "second.crm"][..]),
+        has_other_nodes: bool,
+        inner in layers(),
+        outer in layers(),
+        by_name: bool,
+        options in options(),
+    ) {
+        let file = |name: &str, cib: String| {
+            let text = match name.rsplit('.').next() {
+                Some("txt") => ha_text(&cib),
+                Some("crm") => "property stonith-enabled=false\n".to_owned(),
+                _ => cib,
+            };
+            (name.to_owned(), text.into_bytes())
+        };
+        let cib = if has_other_nodes { with_other_nodes(&unfenced()) } else { unfenced() };
+        let mut files = packed(vec![file(second, cib)], &inner[..inner.len().min(1)]);
+        let name = files[0].0.split('/').next().unwrap().to_owned();
+        files.push(file(first, healthy()));
+        let said = run(&packed(files, &outer), by_name, options);
+        let is_named = said.stderr.lines().any(|it| it.contains("not checked") && it.contains(&name));
+        prop_assert!(said.stdout.contains("[fencing-disabled]") || is_named, "{}", said.stderr);
+    }
+}

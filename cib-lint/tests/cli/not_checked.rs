@@ -1,0 +1,270 @@
+//! The record of what was not checked, in every command and format.
+
+use serde_json::Value;
+
+use crate::place::Place;
+use crate::sample::{healthy, unfenced};
+use crate::told::FORMATS;
+
+fn truncated() -> String {
+    unfenced().split("<resources>").next().unwrap().to_owned()
+}
+
+const UNCLOSED_QUOTE: &str =
+    "node 1: a\nnode 2: b\nprimitive f stonith:fence_xvm\nproperty stonith-enabled=\"false\n";
+
+fn with_failure() -> String {
+    let db = r#"<primitive id="db" class="systemd" type="db"><operations><op id="m" name="monitor" interval="30s" timeout="100s"/></operations></primitive></resources>"#;
+    let status = r#"<status><node_state id="1" uname="alpha1" in_ccm="true" crmd="online" join="member"><lrm id="1"><lrm_resources>
+<lrm_resource id="db" class="systemd" type="db"><lrm_rsc_op id="db_last_failure_0" operation_key="db_start_0" operation="start"
+ call-id="9" rc-code="1" op-status="0" interval="0" transition-key="4:2:0:x"/></lrm_resource></lrm_resources></lrm></node_state></status></cib>"#;
+    healthy()
+        .replace("</resources>", db)
+        .replace("</cib>", status)
+}
+
+fn json(place: &Place, args: &[&str]) -> Value {
+    serde_json::from_str(&place.run(args).stdout).unwrap()
+}
+
+fn assert_valid(report: &Value, schema: &str) {
+    let schema = std::fs::read_to_string(format!("{}/{schema}", env!("CARGO_MANIFEST_DIR")));
+    // One pattern in the schema of SARIF is not a valid regular expression.
+    let schema = schema.unwrap().replace("{2}]?$", "{2}$");
+    let schema: Value = serde_json::from_str(&schema).unwrap();
+    assert!(jsonschema::is_valid(&schema, report), "{report}");
+}
+
+#[test]
+fn unread_input_fails_whatever_is_silenced() {
+    for (name, text, rule) in [
+        ("cib.xml", &*truncated(), "xml-syntax"),
+        ("cluster.crm", UNCLOSED_QUOTE, "line-unreadable"),
+        (
+            "cluster.crm",
+            "primitive p Dummy \\\n\tparams \\",
+            "line-unreadable",
+        ),
+        (
+            "corosync.conf",
+            "totem {\n  version: 2\n",
+            "corosync-malformed",
+        ),
+    ] {
+        let allow = format!("[[allow]]\nrule = \"{rule}\"\nsubject = \"*\"\nreason = \"x\"\n");
+        let place = Place::new(&[(name, text.as_bytes()), ("allow.toml", allow.as_bytes())]);
+        place.run(&[name, "--output", "json:known.json"]);
+        for options in [
+            &["--select", "fence-race"][..],
+            &["--target", "3.0"],
+            &["--exit-zero"],
+            &["--baseline", "known.json"],
+            &["--config", "allow.toml", "--select", rule],
+            &["--severity", &format!("{rule}=info"), "--select", rule],
+        ] {
+            let said = place.run(&[&[name, "--format", "fancy"], options].concat());
+            assert_eq!(said.code, 2, "{name} {options:?}: {}", said.stdout);
+            assert!(!said.stdout.contains("No problems"), "{}", said.stdout);
+            let said = place.run(&[&[name], options].concat());
+            assert!(
+                said.stderr.contains("could not be read: "),
+                "{name} {options:?}"
+            );
+        }
+        assert_eq!(place.run(&[name, "--diff"]).code, 2);
+        assert_eq!(place.run(&["init", name]).code, 2);
+    }
+}
+
+#[test]
+fn every_format_shows_the_record() {
+    let place = Place::new(&[
+        ("cut.xml", truncated().as_bytes()),
+        ("failed.xml", with_failure().as_bytes()),
+    ]);
+    for format in FORMATS.iter().map(|(name, _)| *name).chain(["fancy"]) {
+        let said = place.run(&[
+            "--format",
+            format,
+            "--select",
+            "fence-race",
+            "cut.xml",
+            "failed.xml",
+            "none.xml",
+        ]);
+        let shown = if format == "concise" {
+            &said.stderr
+        } else {
+            &said.stdout
+        };
+        for words in [
+            "it is incomplete",
+            "cannot read none.xml",
+            "--category state",
+        ] {
+            assert!(shown.contains(words), "{format}, {words}: {shown}");
+        }
+        assert!(!said.stdout.contains("No problems"), "{format}");
+        assert_eq!(said.code, 2, "{format}");
+    }
+}
+
+#[test]
+fn json_and_sarif_follow_their_schemas() {
+    let place = Place::new(&[
+        ("cut.xml", truncated().as_bytes()),
+        ("failed.xml", with_failure().as_bytes()),
+    ]);
+    let report = json(
+        &place,
+        &["--format", "json", "none.xml", "cut.xml", "failed.xml"],
+    );
+    assert_valid(&report, "../docs/report-v1.schema.json");
+    let entries = report["not_checked"].as_array().unwrap().iter();
+    let entries: Vec<_> = entries
+        .map(|it| ["kind", "cause", "file"].map(|key| it[key].as_str().unwrap()))
+        .collect();
+    let expected = [
+        ["unread", "input", "none.xml"],
+        ["unread", "syntax", "cut.xml"],
+        ["unjudged", "status", "failed.xml"],
+    ];
+    assert_eq!(entries, expected);
+    let log = json(&place, &["--format", "sarif", "cut.xml", "failed.xml"]);
+    assert_valid(&log, "tests/library/schemas/sarif-2.1.0.json");
+    let invocation = &log["runs"][0]["invocations"][0];
+    assert_eq!(invocation["executionSuccessful"], false);
+    assert_eq!(invocation["toolExecutionNotifications"][1]["level"], "note");
+    for command in ["fencing", "needs"] {
+        let report = json(&place, &[command, "--format", "json", "failed.xml"]);
+        assert_valid(&report, &format!("../docs/{command}-v1.schema.json"));
+        assert_eq!(report["not_checked"][0]["cause"], "status");
+    }
+}
+
+#[test]
+fn healthy_cluster_has_an_empty_record() {
+    let place = Place::new(&[("cib.xml", healthy().as_bytes())]);
+    let said = place.run(&["--format", "fancy", "cib.xml"]);
+    let expected = (0, "No problems found in cib.xml.\n", "");
+    assert_eq!((said.code, &*said.stdout, &*said.stderr), expected);
+    for command in [&[][..], &["fencing"], &["needs"], &["drill"]] {
+        let report = json(
+            &place,
+            &[command, &["--format", "json", "cib.xml"]].concat(),
+        );
+        assert_eq!(report["not_checked"], Value::Array(Vec::new()));
+    }
+}
+
+#[test]
+fn skipped_failures_are_named_without_failing() {
+    let place = Place::new(&[("cib.xml", with_failure().as_bytes())]);
+    let said = place.run(&["cib.xml", "--fail-on", "error"]);
+    let expected = "cib-lint: cib.xml: not checked: the status section, with failures of `db`; \
+                    list them with `cib-lint --category state`\n";
+    assert_eq!((said.code, &*said.stderr), (0, expected));
+    let said = place.run(&["cib.xml", "--category", "state"]);
+    assert_eq!((said.code, &*said.stderr), (1, ""));
+}
+
+#[test]
+fn many_clusters_give_at_most_three_lines() {
+    let unknown = with_failure().replace("class=\"systemd\"", "class=\"ocf\" provider=\"own\"");
+    let start = unknown.find("<nodes>").unwrap();
+    let end = unknown.find("<resources>").unwrap();
+    let cib = [&unknown[..start], "<nodes/>", &unknown[end..]].concat();
+    let place = Place::new(&[("a.xml", cib.as_bytes()), ("b.xml", cib.as_bytes())]);
+    let said = place.run(&["a.xml", "b.xml"]);
+    let lines: Vec<_> = said.stderr.lines().collect();
+    assert_eq!(lines.len(), 3, "{}", said.stderr);
+    assert!(lines.iter().all(|it| it.ends_with("(also in 1 more file)")));
+}
+
+#[test]
+fn other_commands_refuse_an_unread_line() {
+    let place = Place::new(&[("cluster.crm", UNCLOSED_QUOTE.as_bytes())]);
+    for command in ["fencing", "needs", "drill"] {
+        let said = place.run(&[command, "cluster.crm"]);
+        assert_eq!((said.code, &*said.stdout), (2, ""), "{command}");
+        assert!(
+            said.stderr.starts_with("cib-lint: cluster.crm:4:"),
+            "{}",
+            said.stderr
+        );
+    }
+}
+
+#[test]
+fn record_has_no_secret() {
+    let text = "primitive f stonith:fence_ipmilan params passwd=Lion88 ip=\"x\n";
+    let place = Place::new(&[("cluster.crm", text.as_bytes())]);
+    for format in ["json", "concise"] {
+        let said = place.run(&["cluster.crm", "--select", "fence-race", "--format", format]);
+        assert!(!(said.stdout + &said.stderr).contains("Lion88"), "{format}");
+    }
+}
+
+#[test]
+fn empty_diff_says_what_it_means() {
+    let place = Place::new(&[
+        ("a.xml", healthy().as_bytes()),
+        ("b.xml", healthy().as_bytes()),
+    ]);
+    let said = place.run(&["--diff", "a.xml", "b.xml"]);
+    assert_eq!((said.code, &*said.stdout), (0, ""));
+    for words in ["nothing to fix", "`cib-lint --baseline OLD NEW`"] {
+        assert!(said.stderr.contains(words), "{}", said.stderr);
+    }
+}
+
+#[test]
+fn own_reports_are_not_input() {
+    let place = Place::new(&[(
+        "c/cluster.crm",
+        b"primitive db pgsql params pgdata=/srv/pg\n",
+    )]);
+    let alone = place.run(&["c"]);
+    for format in FORMATS.iter().map(|(name, _)| *name).chain(["fancy"]) {
+        let (file, output) = (format!("c/{format}"), format!("{format}:c/{format}"));
+        for _ in 0..2 {
+            let said = place.run(&["c", "--output", &output]);
+            assert_eq!(
+                (said.code, &said.stdout, &*said.stderr),
+                (1, &alone.stdout, ""),
+                "{format}"
+            );
+        }
+        let said = place.run(&[&file]);
+        assert_eq!(said.code, 2, "{format}");
+        assert!(said.stderr.contains("is a report"), "{}", said.stderr);
+    }
+}
+
+#[test]
+fn output_never_replaces_an_unread_input() {
+    let cib = healthy();
+    let files = [
+        ("binary.xml", &b"\0\0"[..]),
+        ("empty.zip", &crate::sample::zip(&[("notes", b"x")])),
+        ("c/cib.xml", cib.as_bytes()),
+        ("c/cib.xml.bak", cib.as_bytes()),
+        (
+            "c/setup.sh",
+            b"#!/bin/sh\npcs property set stonith-enabled=true\n",
+        ),
+    ];
+    let place = Place::new(&files);
+    for (name, bytes) in files {
+        let input = name.split('/').next().unwrap();
+        let said = place.run(&[input, "--output", &format!("json:{name}")]);
+        assert!(said.stderr.contains("this run reads that file"), "{name}");
+        assert_eq!(std::fs::read(place.path(name)).unwrap(), bytes);
+    }
+    if cfg!(unix) {
+        let mut command = place.command(&["-", "--output", "json:c/cib.xml"]);
+        command.stdin(std::fs::File::open(place.path("c/cib.xml")).unwrap());
+        assert_eq!(command.output().unwrap().status.code(), Some(2));
+        assert_eq!(place.read("c/cib.xml"), cib);
+    }
+}

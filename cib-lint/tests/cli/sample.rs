@@ -1,0 +1,81 @@
+//! A small healthy cluster in each form that cib-lint reads, and ways to pack it.
+
+use std::io::{Cursor, Write as _};
+
+use zip::write::{SimpleFileOptions, ZipWriter};
+
+/// Two nodes with a fence device each. cib-lint finds nothing in it.
+pub(crate) fn healthy() -> String {
+    let device = |number: u8, delay: &str| {
+        format!(
+            r#"      <primitive id="fence{number}" class="stonith" type="external/libvirt">
+        <instance_attributes id="p{number}">
+          <nvpair id="h{number}" name="hostlist" value="alpha{number}"/>
+          <nvpair id="u{number}" name="hypervisor_uri" value="qemu+ssh://host{number}/system"/>{delay}
+        </instance_attributes>
+        <operations><op id="m{number}" name="monitor" interval="60s" timeout="60s"/></operations>
+      </primitive>
+"#
+        )
+    };
+    format!(
+        r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="7" num_updates="0">
+  <configuration>
+    <crm_config>
+      <cluster_property_set id="cib-bootstrap-options">
+        <nvpair id="fencing" name="stonith-enabled" value="true"/>
+      </cluster_property_set>
+    </crm_config>
+    <nodes><node id="1" uname="alpha1"/><node id="2" uname="alpha2"/></nodes>
+    <resources>
+{}{}    </resources>
+    <constraints>
+      <rsc_location id="ban1" rsc="fence1" node="alpha1" score="-INFINITY"/>
+      <rsc_location id="ban2" rsc="fence2" node="alpha2" score="-INFINITY"/>
+    </constraints>
+  </configuration>
+</cib>"#,
+        device(1, r#"<nvpair id="d" name="pcmk_delay_base" value="10s"/>"#),
+        device(2, "")
+    )
+}
+
+/// The same cluster with fencing disabled.
+pub(crate) fn unfenced() -> String {
+    healthy().replace("value=\"true\"", "value=\"false\"")
+}
+
+/// Gives the nodes of a cluster other names.
+pub(crate) fn with_other_nodes(cib: &str) -> String {
+    cib.replace("alpha", "beta")
+}
+
+/// Returns `ha.txt` of supportconfig with this output of `cibadmin -Q`.
+pub(crate) fn ha_text(cib: &str) -> String {
+    format!("#==[ Command ]====#\n# /usr/sbin/cibadmin -Q\n{cib}\n")
+}
+
+pub(crate) fn tar(files: &[(&str, &[u8])]) -> Vec<u8> {
+    let mut archive = tar::Builder::new(Vec::new());
+    for (path, bytes) in files {
+        let mut header = tar::Header::new_gnu();
+        header.set_size(bytes.len() as u64);
+        archive.append_data(&mut header, path, *bytes).unwrap();
+    }
+    archive.into_inner().unwrap()
+}
+
+pub(crate) fn zip(files: &[(&str, &[u8])]) -> Vec<u8> {
+    let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
+    for (path, bytes) in files {
+        archive
+            .start_file(*path, SimpleFileOptions::default())
+            .unwrap();
+        archive.write_all(bytes).unwrap();
+    }
+    archive.finish().unwrap().into_inner()
+}
+
+pub(crate) fn zstd(bytes: &[u8]) -> Vec<u8> {
+    ruzstd::encoding::compress_to_vec(bytes, ruzstd::encoding::CompressionLevel::Fastest)
+}

@@ -1,0 +1,87 @@
+//! The drill names its scenario, and does not claim what it does not know.
+
+use super::{cluster, drill_of, stdout};
+
+const MONITOR: &str = r#"<operations><op id="m" name="monitor" interval="10s"/></operations>"#;
+
+fn service(meta: &str) -> String {
+    let meta = meta.split_once('=').map_or(String::new(), |(name, value)| {
+        format!(r#"<meta_attributes id="s"><nvpair id="s1" name="{name}" value="{value}"/></meta_attributes>"#)
+    });
+    format!(
+        r#"<group id="g">{meta}<primitive id="a" class="systemd" type="a">{MONITOR}</primitive></group>"#
+    )
+}
+
+/// Adds a status section in which `a` runs on `n2`.
+fn running(cib: &str) -> String {
+    let state = |at, lrm: &str| {
+        format!(
+            r#"<node_state id="{at}" uname="n{at}" in_ccm="true" crmd="online" join="member">{lrm}</node_state>"#
+        )
+    };
+    let started = r#"<lrm id="2"><lrm_resources><lrm_resource id="a" class="systemd" type="a">
+<lrm_rsc_op id="a_last_0" operation_key="a_start_0" operation="start" call-id="5" rc-code="0" op-status="0" interval="0"
+ transition-key="3:1:0:x" transition-magic="0:0;3:1:0:x"/></lrm_resource></lrm_resources></lrm>"#;
+    cib.replace(
+        "</cib>",
+        &format!(
+            "<status>{}{}</status></cib>",
+            state(1, ""),
+            state(2, started)
+        ),
+    )
+}
+
+#[test]
+fn why_answers_for_the_present_if_there_is_a_status() {
+    let cib = cluster(&service("resource-stickiness=100"), "");
+    let cold = stdout(&drill_of(&cib, &["--why", "a"]));
+    assert!(
+        cold.starts_with("After a cold start") && cold.contains("a runs on n1"),
+        "{cold}"
+    );
+    let now = stdout(&drill_of(&running(&cib), &["--why", "a"]));
+    assert!(
+        now.starts_with("Now, ") && now.contains("a runs on n2"),
+        "{now}"
+    );
+}
+
+#[test]
+fn pacemaker_does_not_restart_what_it_does_not_manage() {
+    for (meta, words) in [
+        ("maintenance=true", "NOT NOTICED: in maintenance"),
+        ("is-managed=false", "NOT RESTARTED: `is-managed` is `false`"),
+    ] {
+        let cib = running(&cluster(&service(meta), ""));
+        let table = stdout(&drill_of(&cib, &[]));
+        assert!(
+            table.contains(words) && !table.contains("again and again"),
+            "{table}"
+        );
+        assert!(!stdout(&drill_of(&cib, &["--format", "json"])).contains("restarts"));
+    }
+}
+
+#[test]
+fn cluster_that_never_settles_is_no_outage() {
+    // `b` follows the unpromoted instance, and its stickiness then draws the promotion to its node.
+    let clone = r#"<clone id="c"><meta_attributes id="t"><nvpair id="t1" name="promotable" value="true"/></meta_attributes>
+<primitive id="db" class="ocf" provider="pacemaker" type="Stateful"/></clone>
+<primitive id="b" class="systemd" type="b"><meta_attributes id="u">
+<nvpair id="u1" name="resource-stickiness" value="10"/></meta_attributes></primitive>"#;
+    let constraints = r#"<rsc_colocation id="w" score="INFINITY" rsc="b" with-rsc="c" with-rsc-role="Unpromoted"/>"#;
+    let cib = running(&cluster(&(service("") + clone), constraints));
+    let printed = drill_of(&cib, &[]);
+    let table = stdout(&printed);
+    assert!(
+        table.contains("soon   not known, because the cluster never settles"),
+        "{table}"
+    );
+    assert!(
+        table.contains("`db`") && !table.contains("RUNS NOWHERE: g"),
+        "{table}"
+    );
+    assert_eq!(printed.status.code(), Some(0));
+}
