@@ -143,6 +143,8 @@ fn notes_changes_that_are_not_applied() {
         (PCS, "pcs cluster cib-push other.xml"),
         (PCS, "crm_attribute --name stonith-enabled --update false"),
         (PCS, "To undo this, run `pcs resource delete vip`."),
+        (PCS, "echo pcs property set stonith-enabled=true"),
+        (PCS, "Or:\n```\npcs resource create vip Dummy\n```"),
         (CRM, "crm resource stop vip"),
         (CRM, "crm configure load update other.crm"),
     ] {
@@ -167,6 +169,8 @@ fn accepts_queries_comments_and_prose() {
         "pcs resource op defaults",
         "pcs constraint order show --full",
         "pcs stonith level",
+        "pcs() { command true; }",
+        "hdbadm ALL=(ALL) NOPASSWD: /usr/sbin/crm_attribute -n site -v SOK",
         "pcs property set --help",
         "pcs cluster setup web node1 addr=192.0.2.1",
         "crm configure show",
@@ -180,14 +184,25 @@ fn accepts_queries_comments_and_prose() {
         "The pcs resource create command adds a resource.",
         "Use `pcs resource create` or `crm configure primitive` for this.",
         "## pcs resource management",
-        "pcs resource update vip nic=\"see pcs tag create t a\"",
     ] {
         for start in [PCS, CRM] {
             let text = format!("{start}{line}\n");
-            if start == PCS || !line.contains("nic=") {
-                assert_eq!(found(&text, Severity::Info), [], "{text}");
-            }
+            assert_eq!(found(&text, Severity::Info), [], "{text}");
         }
+    }
+}
+
+#[test]
+fn accepts_values_and_output_that_resemble_calls() {
+    for lines in [
+        "pcs resource update vip nic=\"see pcs tag create t a\"",
+        "$ pcs resource defaults\nresource-stickiness=100",
+    ] {
+        assert_eq!(
+            found(&format!("{PCS}{lines}\n"), Severity::Info),
+            [],
+            "{lines}"
+        );
     }
 }
 

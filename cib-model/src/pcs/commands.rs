@@ -24,6 +24,11 @@ use crate::{Flaw, SourceFile, shown};
 pub(super) fn read(source: &SourceFile, repairs: &mut Repairs) -> Made {
     let mut made = Made::new();
     let text = pasted::text(source.text(), repairs, is_prompt);
+    // A guide can show alternatives, of which the user runs only one.
+    let is_guide = text
+        .text()
+        .lines()
+        .any(|line| is_prompt(line.trim_start()) || line.trim_start().starts_with("```"));
     let mut created = HashSet::default();
     for command in shell::commands(&text) {
         let call = Call::new(&command.words);
@@ -36,7 +41,12 @@ pub(super) fn read(source: &SourceFile, repairs: &mut Repairs) -> Made {
                     && !is_repeated
                     && let Some(id) = call.words.get(2)
                 {
-                    made.sheet.unread.push(created_again(id));
+                    let flaws = if is_guide {
+                        &mut made.sheet.ignored
+                    } else {
+                        &mut made.sheet.unread
+                    };
+                    flaws.push(created_again(id));
                 }
                 exists || carry_out(&call, &mut made)
             }
@@ -65,7 +75,7 @@ pub(super) fn read(source: &SourceFile, repairs: &mut Repairs) -> Made {
 fn created_again(id: &Phrase) -> Flaw {
     Flaw {
         message: format!(
-            "{} already exists: pcs rejects this command, and it is not checked",
+            "an earlier command creates {}, too: this command is not checked",
             shown(id.text())
         ),
         help: "remove one of the two commands, or give one resource another name".to_owned(),

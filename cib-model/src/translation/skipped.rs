@@ -2,7 +2,12 @@
 //!
 //! This check does not depend on the forms that the readers follow. It looks at every word that names one of the programs.
 
+mod loose;
+mod reason;
+
 use std::ops::Range;
+
+use reason::Reason;
 
 use super::calls::{self, Call, Calls, Effect, Prefix, Program, is_sentence};
 use super::{Phrase, Repairs, pasted};
@@ -20,19 +25,6 @@ pub(super) struct Skipped {
     pub(super) command: Span,
     /// Whether the call was understood, and only its change was not applied.
     pub(super) is_understood: bool,
-}
-
-/// Why a call was not read.
-#[derive(Debug, Clone, Copy)]
-enum Reason {
-    Arguments,
-    Form,
-    OtherTool,
-    Unknown(Option<&'static str>),
-    Unsupported,
-    File,
-    /// The call is quoted in a sentence, is printed, or follows a `#`.
-    Ambiguous,
 }
 
 /// Returns the skipped calls of a text. `read` has the commands that a reader has read, in order.
@@ -60,7 +52,7 @@ pub(super) fn find(text: &str, language: Language, read: &[Span]) -> Vec<Skipped
     };
     let mut skipped = Vec::new();
     let mut done = 0;
-    for word in words(text) {
+    for word in loose::words(text) {
         if word.start >= done
             && let Some(mention) = search.mention(word)
         {
@@ -71,16 +63,6 @@ pub(super) fn find(text: &str, language: Language, read: &[Span]) -> Vec<Skipped
     skipped
 }
 
-fn words(text: &str) -> impl Iterator<Item = Range<usize>> {
-    let is_delimiter = |c: char| c.is_whitespace() || "\"'`“”‘’(),;|&=<>[]*:#\\".contains(c);
-    let mut at = 0;
-    text.split_inclusive(is_delimiter).map(move |piece| {
-        let start = at;
-        at += piece.len();
-        start..start + piece.trim_end_matches(is_delimiter).len()
-    })
-}
-
 /// A word that runs `crm` or `pcs`, or may do so.
 struct Mention<'s> {
     program: Program,
@@ -89,7 +71,24 @@ struct Mention<'s> {
     /// From the program's name to the end of its second subcommand.
     subcommands: Range<usize>,
     arguments: Range<usize>,
+    /// The text of the arguments.
+    written: &'s str,
     effect: Effect,
+}
+
+impl Mention<'_> {
+    fn prefix(&self) -> Option<Prefix> {
+        self.call.map(|call| call.prefix)
+    }
+
+    fn has_values(&self) -> bool {
+        self.written.contains('=')
+    }
+
+    /// Returns whether more than two subcommands follow the name.
+    fn has_operands(&self) -> bool {
+        self.written.split_whitespace().nth(2).is_some()
+    }
 }
 
 struct Search<'t> {
@@ -117,18 +116,27 @@ impl Search<'_> {
         let calls = &self.calls.all;
         let call = calls.get(calls.partition_point(|call| call.start < word.start));
         let call = call.filter(|call| call.start == word.start);
-        let mut arguments =
-            call.map_or_else(|| arguments(text, word.end), |it| it.arguments.clone());
+        let mut arguments = call.map_or_else(
+            || loose::arguments(text, word.end),
+            |it| it.arguments.clone(),
+        );
         let (program, mut effect) = match named {
-            Some(program) => (program, effect(program, &text[arguments.clone()])),
-            None => effect_of_alias(&lower, &text[arguments.clone()])?,
+            Some(program) => (program, loose::effect(program, &text[arguments.clone()])),
+            None => loose::effect_of_alias(&lower, &text[arguments.clone()])?,
         };
-        let is_short = calls::operands(program, &text[arguments.clone()])
-            .nth(2)
-            .is_none();
+        let count = calls::operands(program, &text[arguments.clone()])
+            .take(3)
+            .count();
+        // A query such as `pcs property` is complete, and the next line is its output.
+        let is_incomplete = match count {
+            0 => true,
+            1 => call.is_none(),
+            2 => effect == Effect::Changes,
+            _ => false,
+        };
         if named.is_some()
-            && is_short
-            && let Some(longer) = continued(program, text, &arguments)
+            && is_incomplete
+            && let Some(longer) = loose::continued(program, text, &arguments)
         {
             (arguments, effect) = (longer, Effect::Changes);
         }
@@ -149,6 +157,7 @@ impl Search<'_> {
             program,
             call,
             subcommands: word.start..end,
+            written: &text[arguments.clone()],
             arguments,
             effect,
         })
@@ -221,78 +230,106 @@ impl Search<'_> {
 
     /// Returns why a call was not read. None if the text only talks about the program.
     fn reason(&self, mention: &Mention<'_>) -> Option<Reason> {
-        let text = self.all.text();
-        let (before, arguments) = (self.before(mention), &text[mention.arguments.clone()]);
-        let prefix = mention.call.map(|call| call.prefix);
-        let has_values = arguments.contains('=');
-        let has_operands = arguments.split_whitespace().nth(2).is_some();
-        let is_same_tool = self.is_same_tool(mention);
-        let is_certain =
-            prefix.is_some() && calls::is_script(text) || prefix == Some(Prefix::Prompt);
-        let is_inline_code = before.matches('`').count() % 2 == 1 && !calls::is_script(text);
-        let is_prose = prefix.is_none()
-            && !has_values
-            && (self.is_printed(mention)
-                || is_sentence(&[self.introduction(mention), arguments].concat()));
         match mention.effect {
-            Effect::ReadsInput => {
-                let has_document = [before, arguments]
-                    .iter()
-                    .any(|it| it.contains("<<") && !it.contains("<<<"));
-                let has_input = has_document
-                    || arguments.contains("<<<")
-                    || before
-                        .trim_end()
-                        .trim_end_matches("sudo")
-                        .trim_end()
-                        .ends_with('|');
-                let reason = if is_same_tool {
-                    Reason::Form
-                } else {
-                    Reason::OtherTool
-                };
-                (has_input && !(has_document && is_same_tool)).then_some(reason)
-            }
-            Effect::Unknown { has_subject, meant } => {
-                let is_variable = calls::operands(mention.program, arguments)
-                    .take(2)
-                    .any(|it| values::is_unknown(it) || it.starts_with('$'));
-                let is_likely = (meant.is_some() || has_subject && prefix != Some(Prefix::Hash))
-                    && has_operands;
-                let is_call = is_certain
-                    || prefix.is_some() && (has_values || is_likely || is_variable)
-                    || has_values && is_likely;
-                is_call.then_some(if is_variable {
-                    Reason::Form
-                } else {
-                    Reason::Unknown(meant)
-                })
-            }
             Effect::Nothing => None,
-            _ if !is_certain
-                && !has_operands
-                && !has_values
-                && (is_inline_code || prefix.is_none_or(|it| it == Prefix::Hash)) =>
-            {
-                None
+            Effect::ReadsInput => self.reason_for_input(mention),
+            Effect::Unknown { has_subject, meant } => {
+                self.reason_for_unknown(mention, has_subject, meant)
             }
-            _ if is_prose && !is_inline_code => None,
-            Effect::Loads => (!self.shows_file).then_some(Reason::File),
-            Effect::Unsupported => Some(Reason::Unsupported),
-            Effect::Changes if is_inline_code && !has_values => Some(Reason::Ambiguous),
-            Effect::Changes if prefix == Some(Prefix::Hash) && !is_same_tool => {
-                Some(Reason::Ambiguous)
-            }
-            Effect::Changes if prefix == Some(Prefix::Hash) && mention.program == Program::Crm => {
-                Some(Reason::Ambiguous)
-            }
-            Effect::Changes if prefix.is_none() && self.is_printed(mention) => {
-                Some(Reason::Ambiguous)
-            }
-            Effect::Changes if prefix.is_none() => Some(Reason::Form),
-            Effect::Changes if !is_same_tool => Some(Reason::OtherTool),
-            Effect::Changes => Some(Reason::Arguments),
+            Effect::Loads => (self.is_call(mention) && !self.shows_file).then_some(Reason::File),
+            Effect::Unsupported => self.is_call(mention).then_some(Reason::Unsupported),
+            Effect::Changes => self.reason_for_change(mention),
         }
+    }
+
+    fn reason_for_change(&self, mention: &Mention<'_>) -> Option<Reason> {
+        if self.is_inline_code(mention) && !mention.has_values() {
+            return mention.has_operands().then_some(Reason::Ambiguous);
+        }
+        let is_same_tool = self.is_same_tool(mention);
+        self.is_call(mention).then(|| match mention.prefix() {
+            Some(Prefix::Hash) if !is_same_tool || mention.program == Program::Crm => {
+                Reason::Ambiguous
+            }
+            None if self.is_printed(mention) => Reason::Ambiguous,
+            None => Reason::Form,
+            Some(_) if is_same_tool => Reason::Arguments,
+            Some(_) => Reason::OtherTool,
+        })
+    }
+
+    /// Handles `crm configure` without a command. The reader of crm follows only here-documents.
+    fn reason_for_input(&self, mention: &Mention<'_>) -> Option<Reason> {
+        let before = self.before(mention);
+        let has_document = [before, mention.written]
+            .iter()
+            .any(|it| it.contains("<<") && !it.contains("<<<"));
+        let is_piped = before.replace("||", "").contains('|');
+        if has_document {
+            (!self.is_same_tool(mention)).then_some(Reason::OtherTool)
+        } else {
+            let is_table = before.trim_start().starts_with('|');
+            let is_command = mention.call.is_some() || mention.written.contains("conf");
+            (is_command && (is_piped && !is_table || mention.written.contains("<<<")))
+                .then_some(Reason::Form)
+        }
+    }
+
+    fn reason_for_unknown(
+        &self,
+        mention: &Mention<'_>,
+        has_subject: bool,
+        meant: Option<&'static str>,
+    ) -> Option<Reason> {
+        let mut subcommands = calls::operands(mention.program, mention.written).take(2);
+        let is_variable = subcommands.any(|it| values::is_unknown(it) || it.starts_with('$'));
+        // `# pcs resource management` is a heading.
+        let is_similar = meant.is_some() || has_subject && mention.prefix() != Some(Prefix::Hash);
+        let is_likely = is_similar && mention.has_operands();
+        let is_call = match mention.call {
+            Some(_) => self.is_certain(mention) || mention.has_values() || is_likely || is_variable,
+            None => mention.has_values() && (is_likely || is_variable),
+        };
+        is_call.then_some(if is_variable {
+            Reason::Form
+        } else {
+            Reason::Unknown(meant)
+        })
+    }
+
+    /// Returns whether a mention with known subcommands is a call, and not part of a sentence or message.
+    fn is_call(&self, mention: &Mention<'_>) -> bool {
+        if self.is_certain(mention) || mention.has_values() {
+            return true;
+        }
+        match mention.prefix() {
+            Some(Prefix::Hash) => mention.has_operands(),
+            Some(_) => true,
+            None => {
+                let is_permission = ["Cmnd_Alias", "NOPASSWD:"]
+                    .iter()
+                    .any(|it| self.before(mention).contains(it));
+                let sentence = [self.introduction(mention), mention.written].concat();
+                mention.has_operands()
+                    && !(is_permission
+                        || self.is_inline_code(mention)
+                        || self.is_printed(mention)
+                        || is_sentence(&sentence))
+            }
+        }
+    }
+
+    /// Returns whether a mention is in a position where a shell runs it.
+    fn is_certain(&self, mention: &Mention<'_>) -> bool {
+        mention
+            .prefix()
+            .is_some_and(|it| it == Prefix::Prompt || calls::is_script(self.all.text()))
+    }
+
+    /// Returns whether a mention is between backticks in Markdown or reStructuredText.
+    fn is_inline_code(&self, mention: &Mention<'_>) -> bool {
+        let backticks = self.before(mention).replace("``", "`").matches('`').count();
+        backticks % 2 == 1 && !calls::is_script(self.all.text())
     }
 
     /// Returns the words before a mention, up to the previous separator.
@@ -309,119 +346,5 @@ impl Search<'_> {
         words.any(|it| matches!(it, "echo" | "printf"))
             && !before[mention.arguments.start..].contains(['|', '>'])
             && !rest.any(|c| matches!(c, '|' | '>'))
-    }
-}
-
-/// Returns the arguments of a call in an unknown form: everything up to the next separator.
-fn arguments(text: &str, start: usize) -> Range<usize> {
-    let rest = &text[start..];
-    let end = rest.char_indices().find(|(at, c)| match c {
-        ';' | '|' | '&' | '`' => true,
-        '\n' => !rest[..*at].ends_with('\\'),
-        '#' => rest[..*at].ends_with(' '),
-        _ => *at > CONTEXT,
-    });
-    start..start + end.map_or(rest.len(), |(at, _)| at)
-}
-
-/// Extends the arguments to the next lines if these complete a command, as the items of a YAML list do.
-fn continued(program: Program, text: &str, arguments: &Range<usize>) -> Option<Range<usize>> {
-    const MOST_LINES: usize = 6;
-    let rest = text[arguments.end..].strip_prefix('\n')?;
-    let mut start = arguments.end + 1;
-    for whole in rest.split('\n').take(MOST_LINES) {
-        // Inline code can span lines.
-        let line = whole.split('`').next().filter(|it| !it.trim().is_empty())?;
-        if !line.contains('=') && is_sentence(line.trim_end_matches(',')) {
-            return None;
-        }
-        let end = start + line.len();
-        if line.contains('=') {
-            let is_change = Effect::of(program, &text[arguments.start..end]) == Effect::Changes;
-            return is_change.then_some(arguments.start..end);
-        }
-        start += whole.len() + 1;
-    }
-    None
-}
-
-/// Classifies a call, also at a prompt of crm such as `crm(live)resource# `.
-fn effect(program: Program, arguments: &str) -> Effect {
-    let at_prompt = arguments
-        .strip_prefix('(')
-        .and_then(|it| it.split_once(')'));
-    match at_prompt {
-        Some((_, typed)) => Effect::of(program, &typed.replacen(['#', '>'], " ", 1)),
-        None => Effect::of(program, arguments),
-    }
-}
-
-/// Classifies a word that may stand for one of the programs (`$PCS`, `run_crm`), or that names a tool of Pacemaker.
-fn effect_of_alias(name: &str, arguments: &str) -> Option<(Program, Effect)> {
-    const WRITING: [(&str, &str); 3] = [
-        ("crm_attribute", "-v --update --attr-value -D --delete"),
-        (
-            "crm_resource",
-            "-p --set-parameter -d --delete-parameter -D --delete -B --ban -M --move",
-        ),
-        (
-            "cibadmin",
-            "-C --create -M --modify -R --replace -D --delete -P --patch -E --erase",
-        ),
-    ];
-    if let Some((_, options)) = WRITING.iter().find(|(tool, _)| name.ends_with(tool)) {
-        let mut words = arguments.split([' ', '=']);
-        let writes = words.any(|word| options.split(' ').any(|option| option == word));
-        return writes.then_some((Program::Pcs, Effect::Unsupported));
-    }
-    let changes = |program, arguments: &str| Effect::of(program, arguments) == Effect::Changes;
-    let is_crm = name.contains("crm")
-        && name.starts_with('$')
-        && changes(Program::Crm, &format!("configure {arguments}"));
-    if is_crm || changes(Program::Crm, arguments) {
-        return Some((Program::Crm, Effect::Changes));
-    }
-    changes(Program::Pcs, arguments).then_some((Program::Pcs, Effect::Changes))
-}
-
-impl Reason {
-    /// Returns the message and the help. `name` is the program as the text writes it.
-    fn explain(self, name: &str, program: Program) -> (String, String) {
-        let tool = program.name();
-        let run = "run the commands on a test cluster, then check the output of `cibadmin --query`";
-        let (problem, help) = match self {
-            Self::Arguments => (
-                format!("cannot read the arguments of this call of {name}"),
-                format!("compare the command with `{tool} help`"),
-            ),
-            Self::Form => (
-                format!("cannot follow this call of {name}"),
-                format!("write the call on its own line, starting with `{tool}`, or {run}"),
-            ),
-            Self::OtherTool => (
-                format!("cannot read this call of {name} in a file for another tool"),
-                "move the commands of `crm` and `pcs` to separate files".to_owned(),
-            ),
-            Self::Unknown(meant) => (
-                format!("this call of {name} has an unknown subcommand"),
-                meant.map_or_else(
-                    || format!("compare the command with `{tool} help`"),
-                    |it| format!("write `{it}`"),
-                ),
-            ),
-            Self::Unsupported => (
-                format!("cib-lint ignores this call of {name}"),
-                run.to_owned(),
-            ),
-            Self::File => (
-                format!("cib-lint does not read what this call of {name} loads"),
-                "check the loaded file, too".to_owned(),
-            ),
-            Self::Ambiguous => (
-                format!("this call of {name} may be a comment or an example"),
-                format!("if it is meant to run, write it on its own line, starting with `{tool}`"),
-            ),
-        };
-        (format!("{problem}: its change is not checked"), help)
     }
 }

@@ -148,7 +148,13 @@ fn a_command_makes_what_pcs_makes() {
 fn made(commands: &str) -> BTreeMap<String, String> {
     let source = SourceFile::new("pcs", format!("{BASE}{commands}"));
     let translation = Translation::of(&source).unwrap();
-    assert!(translation.unread().is_empty(), "{commands}");
+    // pcs refuses to create a resource of the base again.
+    let is_refused = commands.starts_with("pcs resource create A ");
+    assert_eq!(
+        translation.unread().len(),
+        usize::from(is_refused),
+        "{commands}"
+    );
     entries(translation.source().text(), 2)
 }
 
