@@ -8,6 +8,7 @@
 mod asked;
 mod domain;
 mod glance;
+mod hidden;
 mod lines;
 mod named;
 mod quotes;
@@ -23,9 +24,11 @@ use std::borrow::Cow;
 use std::collections::HashSet;
 use std::ops::Range;
 
-use crate::{FileKind, SourceFile, Translation, facts};
+use crate::{FileKind, SourceFile, facts};
 use asked::Asked;
 use glance::may_tell;
+pub(crate) use hidden::Hidden;
+pub use hidden::is_line_withheld;
 pub use quotes::Secrets;
 use tag::{Quoted, Tag};
 use words::{has_secret_as_value, has_secret_word, is_between_lines, is_pair};
@@ -140,63 +143,6 @@ pub fn masked_text(source: &SourceFile) -> Cow<'_, str> {
 pub(crate) fn is_secret_at(source: &SourceFile, place: &Range<usize>) -> bool {
     let mut secrets = source.secrets().iter();
     secrets.any(|secret| secret.start <= place.end && place.start < secret.end)
-}
-
-/// Returns whether the line at `offset` is part of a script or guide and was not read as configuration.
-///
-/// [`masked_text`] masks such a line completely, so an excerpt can leave it out.
-///
-/// ```
-/// use cib_model::{SourceFile, is_line_withheld};
-///
-/// let source = SourceFile::new("setup.sh", "P=hunter2\npcs property set no-quorum-policy=stop\n");
-/// assert!(is_line_withheld(&source, 0));
-/// assert!(!is_line_withheld(&source, 10));
-/// ```
-pub fn is_line_withheld(source: &SourceFile, offset: u32) -> bool {
-    let line = source.line_span(offset);
-    let withheld = &source.hidden_found_by(hidden_in).withheld;
-    let first = withheld.get(withheld.partition_point(|it| it.start < line.range().start));
-    first
-        .is_some_and(|it| it.end <= line.range().end && it.len() == source.slice(line).trim().len())
-}
-
-/// The bytes of a source that must not be shown. Both lists are in order.
-#[derive(Debug)]
-pub(crate) struct Hidden {
-    secrets: Vec<Range<usize>>,
-    /// The parts of a script or guide that are not configuration. Messages can still use the words in them.
-    withheld: Vec<Range<usize>>,
-}
-
-impl SourceFile {
-    /// The bytes of its secrets, in order.
-    fn secrets(&self) -> &[Range<usize>] {
-        &self.hidden_found_by(hidden_in).secrets
-    }
-
-    /// Returns all bytes that must not be shown, in order.
-    fn masked(&self) -> Cow<'_, [Range<usize>]> {
-        let Hidden { secrets, withheld } = self.hidden_found_by(hidden_in);
-        if withheld.is_empty() {
-            Cow::Borrowed(secrets)
-        } else {
-            Cow::Owned(joined([&secrets[..], withheld].concat()))
-        }
-    }
-}
-
-fn hidden_in(source: &SourceFile) -> Hidden {
-    match Translation::of(source) {
-        Some(translation) => Hidden {
-            secrets: translated::secrets_of(source, &translation),
-            withheld: withheld::of(source.text(), &translation),
-        },
-        None => Hidden {
-            secrets: secrets_of(source),
-            withheld: Vec::new(),
-        },
-    }
 }
 
 /// The bytes of all secrets of a file of its kind.

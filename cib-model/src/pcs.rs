@@ -104,7 +104,9 @@ fn read_output(source: &SourceFile, made: &Made, repairs: &mut Repairs) -> Sheet
                 let section = Section::of(heading.text()).unwrap_or(Section::Other);
                 read(section, &heading, &entries, &mut sheet);
                 sheet.output.push(heading.place());
-                entries.iter().for_each(|entry| sheet.note_read(entry));
+                for entry in &entries {
+                    sheet.note_read(entry);
+                }
                 headings.push(heading.text().to_owned());
             }
             None => without_heading(&entries, &mut sheet, repairs),

@@ -83,6 +83,7 @@ fn checks_calls_in_simple_forms() {
 fn checks_paths_options_and_abbreviations() {
     for text in [
         "/usr/bin/pcs -f cib.xml property set stonith-enabled=false",
+        "pcs \"$@\" property set stonith-enabled=false",
         "pcs -f {{ cib_file }} property set stonith-enabled=false",
         "- command: >\n    pcs property set\n    stonith-enabled=false",
         "- command: >\n    crm configure property\n    stonith-enabled=false",
@@ -196,6 +197,7 @@ fn accepts_queries_comments_and_prose() {
 fn accepts_values_and_output_that_resemble_calls() {
     for lines in [
         "pcs resource update vip nic=\"see pcs tag create t a\"",
+        "pcs alert create id=a path=/bin/alert\npcs alert recipient add a value=root",
         "$ pcs resource defaults\nresource-stickiness=100",
     ] {
         assert_eq!(

@@ -57,12 +57,15 @@ pub(crate) fn is_unknown(value: &str) -> bool {
 
 /// The length of a placeholder that a text begins with and that may have blanks in it: `{{ ip }}` or `$(hostname -s)`.
 pub(crate) fn placeholder_length(text: &str) -> Option<usize> {
+    /// Without a limit, a line of placeholders that are never closed takes quadratic time.
+    const LONGEST: usize = 1000;
     if text.starts_with("{{") {
-        return text.find("}}").map(|end| end + 2);
+        let mut pairs = text.as_bytes().windows(2).take(LONGEST);
+        return pairs.position(|it| it == b"}}").map(|end| end + 2);
     }
     let mut depth = 0_usize;
     let inside = text.strip_prefix('$').filter(|it| it.starts_with('('))?;
-    for (at, c) in inside.char_indices() {
+    for (at, c) in inside.char_indices().take(LONGEST) {
         match c {
             '(' => depth += 1,
             ')' => depth -= 1,

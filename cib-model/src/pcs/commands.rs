@@ -33,27 +33,21 @@ pub(super) fn read(source: &SourceFile, repairs: &mut Repairs) -> Made {
     for command in shell::commands(&text) {
         let call = Call::new(&command.words);
         let words: Vec<_> = call.words.iter().map(Phrase::text).collect();
-        let is_read = match &words[..] {
-            ["resource" | "stonith", "create", id, _, ..] => {
-                let is_repeated = !created.insert(words.join(" "));
-                let exists = made.has(id);
-                if exists
-                    && !is_repeated
-                    && let Some(id) = call.words.get(2)
-                {
-                    let flaws = if is_guide {
-                        &mut made.sheet.ignored
-                    } else {
-                        &mut made.sheet.unread
-                    };
-                    flaws.push(created_again(id));
-                }
-                exists || carry_out(&call, &mut made)
+        let is_read = if let ["resource" | "stonith", "create", id, _, ..] = words[..] {
+            let is_repeated = !created.insert(words.join(" "));
+            let exists = made.has(id);
+            let flaws = if is_guide {
+                &mut made.sheet.ignored
+            } else {
+                &mut made.sheet.unread
+            };
+            if exists && !is_repeated {
+                flaws.extend(call.words.get(2).map(created_again));
             }
-            _ => {
-                note_unknown_resource(&call, &mut made);
-                carry_out(&call, &mut made)
-            }
+            exists || carry_out(&call, &mut made)
+        } else {
+            note_unknown_resource(&call, &mut made);
+            carry_out(&call, &mut made)
         };
         if is_read {
             made.sheet.commands.push(command.span);
@@ -102,14 +96,18 @@ fn note_unknown_resource(call: &Call, made: &mut Made) {
     };
     let mut ids = call.words.get(ids).unwrap_or_default().iter();
     if let Some(id) = ids.find(|id| !made.has(id.text())) {
-        made.sheet.ignored.push(Flaw {
-            message: format!(
-                "no earlier command creates {}: this change to it is not checked",
-                shown(id.text())
-            ),
-            help: "run the command, then check the output of `pcs config`".to_owned(),
-            span: id.place(),
-        });
+        made.sheet.ignored.push(not_created(id));
+    }
+}
+
+fn not_created(id: &Phrase) -> Flaw {
+    Flaw {
+        message: format!(
+            "no earlier command creates {}: this change to it is not checked",
+            shown(id.text())
+        ),
+        help: "run the command, then check the output of `pcs config`".to_owned(),
+        span: id.place(),
     }
 }
 
@@ -132,6 +130,7 @@ fn carry_out(call: &Call, made: &mut Made) -> bool {
         ("tag", "update") => settings::update_tag(rest, made),
         ("tag", "delete" | "remove") => settings::remove(made, "tags", rest),
         ("alert", "create") => settings::alert(verb, rest, made),
+        ("alert", "recipient") => return settings::recipient(rest, made),
         ("alert", "update") => settings::update_alert(rest, made),
         ("alert", "delete" | "remove") => settings::remove(made, "alerts", rest),
         _ => return false,

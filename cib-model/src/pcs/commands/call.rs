@@ -23,8 +23,10 @@ impl Call {
         let mut words = words.iter();
         while let Some(word) = words.next() {
             let text = word.text();
-            // `-5` is a score.
-            let is_option = text.starts_with("--") || text == "-f";
+            // `-5` is a score. A variable before the subcommand holds options: `pcs "$@" resource ...`.
+            let is_option = text.starts_with("--")
+                || text == "-f"
+                || call.words.is_empty() && text.starts_with('$');
             if !is_option {
                 call.words.push(word.clone());
             } else if let Some((name, value)) = word.split_once('=') {

@@ -40,7 +40,7 @@ pub(super) fn read(call: &Call, kind: &Phrase, rest: &[Phrase], made: &mut Made)
             with_sets(kind, rest, made);
         }
         ("colocation", [add, rest @ ..]) if add.text() == "add" => {
-            colocation(call, kind, rest, made)
+            colocation(call, kind, rest, made);
         }
         ("order", [add, rest @ ..]) if add.text() == "add" => order(call, kind, rest, made),
         ("order", rest) => order(call, kind, rest, made),

@@ -145,6 +145,23 @@ pub(super) fn update_alert(words: &[Phrase], made: &mut Made) {
     }
 }
 
+/// Applies `alert recipient add ALERT value=VALUE id=ID options ... meta ...`. Returns false for another form.
+pub(super) fn recipient(words: &[Phrase], made: &mut Made) -> bool {
+    let [add, id, rest @ ..] = words else {
+        return false;
+    };
+    let recipient =
+        Element::new("recipient", add.place()).with_id_like(format!("{}-recipient", id.text()));
+    let recipient = change_alert(recipient, rest, made);
+    let alerts = made.sheet.known("alerts");
+    let alert = alerts.and_then(|all| all.elements_mut().find(|it| it.probable_id() == id.text()));
+    match alert {
+        Some(alert) => alert.push(recipient),
+        None => made.sheet.ignored.push(super::not_created(id)),
+    }
+    true
+}
+
 fn change_alert(mut alert: Element, words: &[Phrase], made: &mut Made) -> Element {
     let (own, parts) = parts(words, &["options", "meta"]);
     made.give(&mut alert, own);

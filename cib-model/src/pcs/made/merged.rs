@@ -25,12 +25,16 @@ impl Made {
             let new = section.take_out(|_| true);
             let known = output.section(section.tag(), section.place());
             if matches!(section.tag(), "crm_config" | "rsc_defaults" | "op_defaults") {
-                new.into_iter().for_each(|set| merge_set(known, set));
+                for set in new {
+                    merge_set(known, set);
+                }
                 continue;
             }
             let ids: HashSet<_> = new.iter().map(Element::probable_id).collect();
             known.take_out(|it| ids.contains(it.probable_id()));
-            new.into_iter().for_each(|element| known.push(element));
+            for element in new {
+                known.push(element);
+            }
         }
     }
 
@@ -82,6 +86,8 @@ fn merge_set(section: &mut Element, mut set: Element) {
         known.take_out(|pair| names.contains(&name(pair)));
     }
     if let Some(first) = section.elements_mut().next() {
-        later.into_iter().for_each(|pair| first.push(pair));
+        for pair in later {
+            first.push(pair);
+        }
     }
 }

@@ -89,8 +89,9 @@ impl Made {
                 .into_iter()
                 .for_each(|member| self.put_into(group.text(), member));
         }
-        new.iter()
-            .for_each(|member| self.resources.index(member, slot));
+        for member in &new {
+            self.resources.index(member, slot);
+        }
         let Some(known) = self.resource(group.text()) else {
             return;
         };

@@ -71,7 +71,9 @@ impl Made {
         if let Some(group) = self.resource(group).filter(is_group) {
             let freed =
                 group.take_out(|it| is_resource(it) && (members.is_empty() || is_named(it)));
-            freed.into_iter().for_each(|member| self.add(member));
+            for member in freed {
+                self.add(member);
+            }
             self.remove_if_empty(slot);
         }
     }

@@ -161,6 +161,13 @@ fn is_configure(word: &str) -> bool {
 fn pcs(words: &[&str]) -> Effect {
     match words {
         [] => Effect::Nothing,
+        // The variable holds options: `pcs "$@" resource ...`.
+        [options, rest @ ..]
+            if options.starts_with('$') && rest.first().is_some_and(|it| is_pcs_subject(it)) =>
+        {
+            pcs(rest)
+        }
+        ["alert", "recipient", "add", ..] => Effect::Changes,
         ["property", pair, ..] if pair.contains('=') => Effect::Changes,
         ["cluster", "cib-push" | "edit", ..]
         | ["config", "restore", ..]
@@ -172,6 +179,10 @@ fn pcs(words: &[&str]) -> Effect {
         | ["resource", "ban" | "move-with-constraint", _] => Effect::Unsupported,
         _ => by_table(&PCS, PCS_OTHERS, words),
     }
+}
+
+fn is_pcs_subject(word: &str) -> bool {
+    PCS.iter().any(|it| it.name == word) || has(PCS_OTHERS, word)
 }
 
 fn crm(words: &[&str], arguments: &str) -> Effect {
@@ -242,11 +253,11 @@ fn is_query(verb: &str, rest: &[&str]) -> bool {
         ("op", ["defaults", rest @ ..]) | ("defaults", ["set", rest @ ..]) if !rest.is_empty() => {
             rest.iter().all(|it| *it == "set") || rest.iter().take(2).any(|it| has(QUERIES, it))
         }
-        ("op", ["defaults"]) | ("defaults", ["set"]) | ("group", ["list", ..]) => true,
-        ("param" | "meta" | "secret" | "attribute" | "utilization", [_, "show" | "check", _]) => {
-            true
-        }
-        ("attribute" | "utilization", [] | [_]) => true,
+        ("op", ["defaults"])
+        | ("defaults", ["set"])
+        | ("group", ["list", ..])
+        | ("param" | "meta" | "secret" | "attribute" | "utilization", [_, "show" | "check", _])
+        | ("attribute" | "utilization", [] | [_]) => true,
         (_, [query, ..]) => has(LISTING, verb) && has(QUERIES, query),
         (_, []) => has(LISTING, verb),
     }
