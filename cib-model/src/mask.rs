@@ -8,22 +8,27 @@
 mod asked;
 mod domain;
 mod glance;
+mod hidden;
 mod lines;
 mod named;
 mod quotes;
 mod settings;
+mod statements;
 mod tag;
 mod translated;
 mod uri;
+mod withheld;
 mod words;
 
 use std::borrow::Cow;
 use std::collections::HashSet;
 use std::ops::Range;
 
-use crate::{FileKind, SourceFile, Translation, facts};
+use crate::{FileKind, SourceFile, facts};
 use asked::Asked;
 use glance::may_tell;
+pub(crate) use hidden::Hidden;
+pub use hidden::is_line_withheld;
 pub use quotes::Secrets;
 use tag::{Quoted, Tag};
 use words::{has_secret_as_value, has_secret_word, is_between_lines, is_pair};
@@ -105,7 +110,7 @@ fn earlier(
 ///
 /// Secrets are the values of parameters whose name says so ([`facts::is_secret`]), and passwords in URIs. What says
 /// only that there is a secret (`****`, `lrm://`) stays. Of a text that is not well-formed, what might be a secret
-/// counts as one.
+/// counts as one. In a script or guide with commands of crm or pcs, all text that was not read as configuration is masked, too.
 ///
 /// ```
 /// use cib_model::{SourceFile, masked_text};
@@ -115,13 +120,13 @@ fn earlier(
 /// ```
 pub fn masked_text(source: &SourceFile) -> Cow<'_, str> {
     let text = source.text();
-    let secrets = source.secrets();
+    let secrets = source.masked();
     if secrets.is_empty() {
         return Cow::Borrowed(text);
     }
     let mut masked = String::with_capacity(text.len());
     let mut shown = 0;
-    for secret in secrets {
+    for secret in secrets.iter() {
         masked.push_str(&text[shown..secret.start]);
         // Line ends stay, so that lines keep their numbers.
         let star = |c: char| if matches!(c, '\n' | '\r') { c } else { '*' };
@@ -140,13 +145,6 @@ pub(crate) fn is_secret_at(source: &SourceFile, place: &Range<usize>) -> bool {
     secrets.any(|secret| secret.start <= place.end && place.start < secret.end)
 }
 
-impl SourceFile {
-    /// The bytes of its secrets, in order.
-    fn secrets(&self) -> &[Range<usize>] {
-        self.secrets_found_by(secrets_of)
-    }
-}
-
 /// The bytes of all secrets of a file of its kind.
 fn secrets_of(source: &SourceFile) -> Vec<Range<usize>> {
     let text = source.text();
@@ -155,9 +153,6 @@ fn secrets_of(source: &SourceFile) -> Vec<Range<usize>> {
         // Other texts may follow the settings, as in what is collected for a support case.
         let others = secrets_of_any(&settings::without_ordinary_lines(text));
         return joined([settings::secrets(text), others].concat());
-    }
-    if Translation::reads(source) {
-        return translated::secrets_of(source);
     }
     match FileKind::of(source) {
         Some(FileKind::Domain) => joined([secrets(text), domain::secrets(text)].concat()),
