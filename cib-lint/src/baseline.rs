@@ -123,7 +123,6 @@ impl Baseline {
 
     /// Applies the baseline to the files of a review whose indexes are `wanted`. `alias` returns another name under which the
     /// baseline may have a file. Returns the indexes of the files whose cluster the baseline does not have.
-    #[cold]
     pub(crate) fn apply_to(
         mut self,
         review: &mut Review,

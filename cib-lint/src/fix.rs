@@ -91,7 +91,6 @@ impl Linter {
     /// assert_eq!(fixed.applied[0].line, 4);
     /// assert!(fixed.refused.is_empty());
     /// ```
-    #[cold]
     pub fn fix(&self, source: &SourceFile, least: Safety) -> Fixed {
         let strict = self.with_all_rules();
         let mut fixed = Fixed {

@@ -369,7 +369,6 @@ impl Linter {
     }
 
     /// What is wrong with a text that cannot be read as it stands, and with the configuration in it.
-    #[cold]
     fn salvaged(
         &self,
         salvage: &Salvage,
@@ -394,7 +393,6 @@ impl Linter {
     }
 
     /// What is wrong with a configuration in the words of another tool, and with these words.
-    #[cold]
     fn translated(
         &self,
         translation: &Translation,

@@ -32,7 +32,6 @@ pub enum LiveError {
 /// # Errors
 ///
 /// [`LiveError`] if no cluster answers on this machine.
-#[cold]
 pub fn query() -> Result<Vec<u8>, LiveError> {
     let answer = program::run("cibadmin", ["--query"], LIMIT).map_err(LiveError::NotRun)?;
     let answer = answer.ok_or(LiveError::TimedOut)?;

@@ -69,7 +69,6 @@ impl<'a, T> Attr<'a, T> {
     }
 
     /// A value with any places.
-    #[cold]
     pub(crate) fn placed(value: Cow<'a, str>, name_span: Span, value_span: Span) -> Self {
         Self {
             content: Content::Other(Box::new(Other {

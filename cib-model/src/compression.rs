@@ -113,7 +113,6 @@ impl Compression {
     /// assert_eq!(&start, b"<cib");
     /// # Ok::<(), std::io::Error>(())
     /// ```
-    #[cold]
     pub fn reader<'r>(self, packed: impl Read + 'r) -> Box<dyn Read + 'r> {
         match self {
             Self::Bzip2 => Box::new(Streams::<_, BzDecoder<_>>::new(BufReader::new(packed))),

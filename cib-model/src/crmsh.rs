@@ -52,7 +52,6 @@ use crate::translation::{Draft, Gap, Phrase, Repair, Repairs, Translation};
 use crate::{Flaw, Language, SourceFile, Span, shown};
 
 /// Translates a text in the language of crmsh.
-#[cold]
 pub(crate) fn translate(source: &SourceFile) -> Translation {
     let mut repairs = Repairs::default();
     let commands = commands::read(source, &mut repairs);

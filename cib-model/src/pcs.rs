@@ -46,7 +46,6 @@ pub(crate) fn is_output<'t>(text: &str, said: impl Iterator<Item = &'t str>) -> 
 }
 
 /// Translates the output of `pcs config`, commands of pcs, or a text with both.
-#[cold]
 pub(crate) fn translate(source: &SourceFile) -> Translation {
     if json::is_one(source.text()) {
         return json::translate(source);

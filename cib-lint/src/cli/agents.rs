@@ -99,7 +99,6 @@ fn named<'s>(sources: impl Iterator<Item = &'s SourceFile>) -> BTreeSet<String> 
 }
 
 /// The agents whose metadata is in a directory.
-#[cold]
 fn in_folder(folder: &Path) -> Result<Vec<Agent>, FolderError> {
     let mut files = Vec::new();
     add_files(folder, DEEPEST, &mut files)?;

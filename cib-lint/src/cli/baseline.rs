@@ -48,7 +48,6 @@ fn identity(path: &Path) -> std::path::PathBuf {
     path.canonicalize().unwrap_or_else(|_| path.to_owned())
 }
 
-#[cold]
 fn apply(
     path: &Path,
     scope: &Scope,

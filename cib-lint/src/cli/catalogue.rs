@@ -15,7 +15,6 @@ use crate::render::plain;
 const ALIKE: f64 = 0.8;
 
 /// Prints the page of a rule.
-#[cold]
 pub(super) fn explain(id: &str, color: Color) -> u8 {
     let Some(rule) = cib_rules::find(id) else {
         output::complain(&unknown(id));
@@ -29,7 +28,6 @@ pub(super) fn explain(id: &str, color: Color) -> u8 {
 }
 
 /// Prints the list of all rules.
-#[cold]
 pub(super) fn rules(format: ListFormat, color: Color) -> u8 {
     done(output::print(Stream::Stdout, |out| match format {
         ListFormat::Text => table(

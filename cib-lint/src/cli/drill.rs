@@ -58,7 +58,6 @@ fn scenario(report: &DrillReport) -> &'static str {
 }
 
 /// Shows what follows each event. A service that runs nowhere is like a finding.
-#[cold]
 pub(super) fn show(args: &DrillArgs, color: Color) -> u8 {
     let answer = one_cib::with(&args.cluster, |parsed, _, _| {
         let cluster = Cluster::new(parsed, args.cluster.pacemaker);

@@ -18,7 +18,6 @@ struct NoNodes {
 }
 
 /// Shows how every node is fenced. A node that is not is like a finding.
-#[cold]
 pub(super) fn show(args: &FencingArgs, color: Color) -> u8 {
     let answer = one_cib::with(&args.cluster, |parsed, companions, not_checked| {
         let cluster = Cluster::new(parsed, args.cluster.pacemaker);

@@ -90,7 +90,6 @@ fn quoted(name: &str) -> String {
 }
 
 /// Leaves the fixed text where the input came from. What was standard input goes on to stdout, changed or not.
-#[cold]
 pub(super) fn keep(read: &Read, fixed: &Fixed) -> Result<(), KeepError> {
     let bytes = |source: &SourceFile| {
         let bytes = source.to_bytes().map(Cow::into_owned);
@@ -138,7 +137,6 @@ fn named(fixed: &Fixed, attempt: &Attempt) -> String {
 }
 
 /// Prints what fixing would change. Something to change counts as a finding.
-#[cold]
 pub(super) fn diff(
     scopes: &[Scope],
     jobs: &[Job<Read>],

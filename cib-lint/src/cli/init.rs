@@ -44,7 +44,6 @@ const HEAD: &str = "\
 # fence-race = \"error\"
 ";
 
-#[cold]
 pub(super) fn init(args: &InitArgs) -> u8 {
     let inputs = input::read(&args.paths, false, args.archive.unpack_limit);
     inputs.tell();

@@ -14,7 +14,6 @@ use crate::not_checked::unjudged;
 struct Incomplete;
 
 /// Shows what resources need of each other. A need that no constraint ensures is like a finding.
-#[cold]
 pub(super) fn show(args: &NeedsArgs, color: Color) -> u8 {
     let answer = one_cib::with(&args.cluster, |parsed, _, not_checked| {
         let cluster = Cluster::new(parsed, args.cluster.pacemaker);

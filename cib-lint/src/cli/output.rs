@@ -72,7 +72,6 @@ pub(super) fn report(
 }
 
 /// Writes the report to a file, whole or not at all.
-#[cold]
 pub(super) fn file(path: &Path, reported: &Reported, format: Format) -> Result<(), OutputError> {
     let look = Look {
         color: false,

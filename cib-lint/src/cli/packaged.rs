@@ -12,7 +12,6 @@ use super::{CLEAN, TROUBLE};
 use crate::manual;
 
 /// Prints what a shell needs to complete the arguments.
-#[cold]
 pub(super) fn completions(shell: Shell) -> u8 {
     print(Ok(
         manual::completions(shell, with_rules(Args::command())).into()
@@ -20,7 +19,6 @@ pub(super) fn completions(shell: Shell) -> u8 {
 }
 
 /// Prints the manual page.
-#[cold]
 pub(super) fn manual() -> u8 {
     let see_also = "cib-gen(1), crm_verify(8), cibadmin(8)";
     print(manual::page(&Args::command(), see_also))

@@ -14,7 +14,6 @@ const PATIENCE: Duration = Duration::from_secs(1);
 const TICK: Duration = Duration::from_millis(200);
 
 /// What `work` makes of each of the things, in their order. `done` says what has happened to them.
-#[cold]
 pub(super) fn each<T: Sync, R: Send>(
     things: &[T],
     done: &'static str,

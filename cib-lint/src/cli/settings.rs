@@ -90,7 +90,6 @@ fn nearest(start: &Path) -> Option<PathBuf> {
 }
 
 impl Settings {
-    #[cold]
     pub(super) fn read(path: &Path) -> Result<Self, SettingsError> {
         let name = path.display().to_string();
         let shown = || plain(&name).into_owned();

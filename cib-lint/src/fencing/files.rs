@@ -9,14 +9,12 @@ use crate::cluster;
 /// CIB, that cannot be read, or that lists no nodes.
 ///
 /// Of several CIBs each is a cluster of its own, which the other files say nothing about.
-#[cold]
 pub fn of_files(sources: &[SourceFile], pacemaker: Option<Version>) -> Vec<Option<FencingReport>> {
     each(sources, pacemaker, FencingReport::new)
 }
 
 /// The same for pictures.
 #[cfg(feature = "cli")]
-#[cold]
 pub(crate) fn of_files_to_be_shown(
     sources: &[SourceFile],
     pacemaker: Option<Version>,

@@ -35,7 +35,6 @@ pub(super) fn malformed_companion(error: &XmlError) -> Finding {
 }
 
 /// What is said of a file that is something else. `tag` is its first, where it is well-formed.
-#[cold]
 pub(super) fn foreign_document(
     source: &SourceFile,
     tag: Option<Span>,

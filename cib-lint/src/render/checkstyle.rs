@@ -8,13 +8,11 @@ use super::{NOT_CHECKED, xml};
 use crate::{NotChecked, Report, Review};
 
 /// Writes the report as checkstyle does.
-#[cold]
 pub fn checkstyle(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     write(report, &[], out)
 }
 
 /// Writes what there is to do as [`checkstyle`] does, and an item for each part that was not checked.
-#[cold]
 pub fn checkstyle_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     write(&review.report, &review.unreported(), out)
 }

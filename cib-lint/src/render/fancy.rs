@@ -42,7 +42,6 @@ pub fn fancy(
 }
 
 /// Writes what there is to do as [`fancy`] does, how much is accepted, and what was not checked.
-#[cold]
 pub fn fancy_review(
     review: &Review,
     sources: &[SourceFile],

@@ -11,7 +11,6 @@ use super::{NOT_CHECKED, plain};
 use crate::{FileReport, Report, ReportedFinding, Review};
 
 /// Writes one workflow command for every finding.
-#[cold]
 pub fn github(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     for file in &report.files {
         for finding in &file.findings {
@@ -22,7 +21,6 @@ pub fn github(report: &Report, out: &mut dyn Write) -> io::Result<()> {
 }
 
 /// Writes what there is to do as [`github`] does, an error for what could not be read, and a notice for what could not be judged.
-#[cold]
 pub fn github_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     github(&review.report, out)?;
     for entry in review.unreported() {

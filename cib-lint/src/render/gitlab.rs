@@ -33,13 +33,11 @@ struct Lines {
 }
 
 /// Writes the report as JSON that GitLab reads.
-#[cold]
 pub fn gitlab(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     write(report, &[], out)
 }
 
 /// Writes what there is to do as [`gitlab`] does, and an issue for each part that was not checked.
-#[cold]
 pub fn gitlab_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     write(&review.report, &review.unreported(), out)
 }

@@ -28,7 +28,6 @@ const SCRIPT: &str = include_str!("html/report.js");
 ///
 /// `sources` are those of the report's files, in their order. So are `fencing`, which [`of_files`](crate::fencing::of_files)
 /// tells; a file without one has no picture.
-#[cold]
 pub fn html(
     review: &Review,
     sources: &[SourceFile],

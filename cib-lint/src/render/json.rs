@@ -26,7 +26,6 @@ pub fn json(report: &Report, out: &mut dyn Write) -> io::Result<()> {
 
 /// Writes what there is to do as [`json`] does, with `allowed`, `not_checked`, and the clusters and fingerprints that a
 /// baseline needs.
-#[cold]
 pub fn json_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     indented::write(review, out)
 }

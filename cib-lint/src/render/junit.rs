@@ -12,14 +12,12 @@ use super::{NOT_CHECKED, xml};
 use crate::{FileReport, NotChecked, Report, ReportedFinding, Review};
 
 /// Writes the report as JUnit does.
-#[cold]
 pub fn junit(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     write(report, &[], out)
 }
 
 /// Writes what there is to do as [`junit`] does, and a suite for what was not checked: a test with an error for what could not
 /// be read, and a skipped test for what could not be judged.
-#[cold]
 pub fn junit_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     write(&review.report, &review.unreported(), out)
 }

@@ -8,13 +8,11 @@ use super::summary::{total, verdict};
 use crate::{Report, ReportedFinding, Review};
 
 /// Writes a heading with the numbers, and a table with the findings, the worst first.
-#[cold]
 pub fn markdown(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     write(report, &total(report), out)
 }
 
 /// Writes what there is to do as [`markdown`] does, and a list of what was not checked.
-#[cold]
 pub fn markdown_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     write(&review.report, &verdict(review), out)?;
     let entries = review.unreported();

@@ -40,7 +40,6 @@ pub fn sarif_with_sources(
 
 /// Writes what there is to do as [`sarif_with_sources`] does, what is accepted as suppressed results, and what was not checked
 /// as notifications.
-#[cold]
 pub fn sarif_review(
     review: &Review,
     sources: &[SourceFile],

@@ -56,7 +56,6 @@ pub(in crate::cli) fn read_bytes(path: &Path, bytes: Vec<u8>, most_gib: u64) -> 
 }
 
 /// Adds the cluster in a folder. A folder without a CIB is searched downward.
-#[cold]
 fn add_folder(path: &Path, parts: &mut Vec<Part>) {
     let folder = match folder::files_in(path) {
         Ok(files) => folder::read(files, Depth::Named),
@@ -153,7 +152,6 @@ impl Inputs {
     }
 
     /// Adds the cluster of an archive, or what it has besides the same configuration. `known` has the places of the others.
-    #[cold]
     fn add_archive(
         &mut self,
         archive: &Archive,

@@ -65,7 +65,6 @@ impl Folder {
 }
 
 /// Reads these files of one folder. What is plainly something else is skipped.
-#[cold]
 pub(super) fn read(mut paths: Vec<PathBuf>, depth: Depth) -> Folder {
     let older = take_older_inputs(&mut paths);
     let mut folder = Folder::default();

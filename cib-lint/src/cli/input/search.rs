@@ -24,7 +24,6 @@ pub(super) struct Found {
 }
 
 /// Lists the folders below `top`, without what `.gitignore` excludes. Links to folders are not followed.
-#[cold]
 pub(super) fn below(top: &Path) -> Found {
     let mut found = Found::default();
     let mut archive: Option<PathBuf> = None;
@@ -62,7 +61,6 @@ pub(super) fn below(top: &Path) -> Found {
 }
 
 /// Returns a note for each subfolder with a configuration or an archive, in a folder that is not searched because it has a CIB.
-#[cold]
 pub(super) fn unsearched(top: &Path) -> Vec<Note> {
     // The folder can be a home folder, and the user has not asked for a search.
     const MOST_ENTRIES: usize = 10_000;

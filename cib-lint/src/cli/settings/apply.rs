@@ -11,7 +11,6 @@ use crate::{Choice, UnknownChoice};
 
 /// Adds the settings to the arguments. A flag takes the place of the setting of its name; severities of flags come behind
 /// those of the file, so that they count.
-#[cold]
 pub(in crate::cli) fn apply(settings: &Settings, args: &mut LintArgs) -> Result<(), SettingsError> {
     let file = &settings.file;
     let choice = |name: &str| {
