@@ -3,10 +3,8 @@
 //! These types are a promise to whoever reads the report; they change only by additions. So they are apart from those
 //! that hold a report in memory.
 
-mod indented;
-
 use std::collections::BTreeMap;
-use std::io::{self, Write};
+use std::io::{self, BufWriter, Write};
 
 use cib_model::Position;
 use serde::ser::SerializeSeq as _;
@@ -21,13 +19,22 @@ use crate::{
 
 /// Writes the report as JSON, in the shape in which it serialises.
 pub fn json(report: &Report, out: &mut dyn Write) -> io::Result<()> {
-    indented::write(report, out)
+    write_pretty(report, out)
 }
 
 /// Writes what there is to do as [`json`] does, with `allowed`, `not_checked`, and the clusters and fingerprints that a
 /// baseline needs.
 pub fn json_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    indented::write(review, out)
+    write_pretty(review, out)
+}
+
+/// Writes a value as indented JSON, followed by a newline.
+fn write_pretty(value: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
+    let mut out = BufWriter::new(out);
+    serde_json::to_writer_pretty(&mut out, value)?;
+    out.write_all(b"\n")?;
+    out.into_inner()?;
+    Ok(())
 }
 
 impl Serialize for Review {
