@@ -8,8 +8,8 @@ use std::sync::OnceLock;
 use cib_model::facts::{Platform, Profile, Schema};
 use cib_model::schema::Judgement;
 use cib_model::{
-    Agent, Cluster, Commands, Companions, DateTime, FileId, FileKind, Language, Layout, Parsed,
-    Root, Salvage, Secrets, SourceFile, Span, Translation, Upgrade, Version, WellFormed, parse,
+    Agent, Cluster, Commands, Companions, DateTime, FileId, FileKind, Language, Parsed, Root,
+    Salvage, Secrets, SourceFile, Span, Translation, Upgrade, Version, WellFormed, parse,
 };
 use cib_rules::{Context, Finding, Rule, Severity, reading};
 
@@ -83,8 +83,6 @@ type Found = Vec<(&'static Rule, Finding)>;
 pub struct Linter {
     config: Config,
     processors: Processors,
-    /// Whether the program ends after the report.
-    ends_soon: bool,
     /// Whether only the place, severity and message of each finding are shown.
     is_brief: bool,
 }
@@ -95,7 +93,6 @@ impl Linter {
         Self {
             config,
             processors: Processors::default(),
-            ends_soon: false,
             is_brief: false,
         }
     }
@@ -104,13 +101,6 @@ impl Linter {
     #[cfg(feature = "cli")]
     pub(crate) fn alone(mut self) -> Self {
         self.processors.are_idle = true;
-        self
-    }
-
-    /// The same where the program ends after one report.
-    #[cfg(feature = "cli")]
-    pub(crate) fn for_one_report(mut self) -> Self {
-        self.ends_soon = true;
         self
     }
 
@@ -285,9 +275,7 @@ impl Linter {
             if parsed.root == Root::Unknown {
                 return Err(parsed.root_tag);
             }
-            let found = self.configured(&parsed, judge, companions, Language::Xml, survey);
-            self.let_go(parsed.source, &found, parsed.cib);
-            Ok(found)
+            Ok(self.configured(&parsed, judge, companions, Language::Xml, survey))
         };
         threads::beside(threads, own, || {
             judge();
@@ -308,7 +296,7 @@ impl Linter {
             let finding = malformed_companion(&malformed.it).in_file(malformed.file);
             self.keep(&mut findings, reading::XML_SYNTAX, finding);
         }
-        let cluster = self.view(parsed);
+        let cluster = Cluster::with_agents(parsed, self.config.pacemaker, &self.config.agents);
         survey.inspect(parsed.source.name(), &cluster, self);
         let language = self.config.commands.unwrap_or(language);
         let platform = self.config.platform;
@@ -341,31 +329,7 @@ impl Linter {
             }
         });
         found.push(findings);
-        self.let_go(parsed.source, &found, context);
-        self.let_go(parsed.source, &found, cluster);
         found
-    }
-
-    /// The configuration as Pacemaker understands it. Another thread may still be at its schema.
-    fn view<'c>(&self, parsed: &'c Parsed<'c>) -> Cluster<'c> {
-        let Config {
-            pacemaker, agents, ..
-        } = &self.config;
-        let size = parsed.source.text().len();
-        threads::ahead(
-            self.processors.threads_beside_others(size),
-            |layout| Cluster::with_layout(parsed, *pacemaker, agents, layout),
-            || Layout::of(&parsed.cib),
-        )
-    }
-
-    /// Frees what is not needed any more. When the program ends, the system does that at once: a large model has a million parts.
-    /// A report fits where the tree of the text was; only a larger one needs the memory that the model leaves.
-    fn let_go<T>(&self, source: &SourceFile, found: &[Found], thing: T) {
-        let report = found.iter().map(Vec::len).sum::<usize>() * size_of::<ReportedFinding>();
-        if self.ends_soon && report < source.text().len() / 2 * 3 {
-            std::mem::forget(thing);
-        }
     }
 
     /// What is wrong with a text that cannot be read as it stands, and with the configuration in it.

@@ -19,42 +19,17 @@ impl Processors {
 
     /// How many threads a text of this size gets.
     pub(crate) fn threads(&self, size: usize) -> usize {
-        if self.are_idle {
-            self.threads_from(Self::WORTH_THREADS, size)
+        let least = if self.are_idle {
+            Self::WORTH_THREADS
         } else {
-            self.threads_beside_others(size)
-        }
-    }
-
-    /// The same where other threads may be at work.
-    pub(crate) fn threads_beside_others(&self, size: usize) -> usize {
-        self.threads_from(Self::WORTH_MORE_THREADS, size)
-    }
-
-    fn threads_from(&self, least: usize, size: usize) -> usize {
+            Self::WORTH_MORE_THREADS
+        };
         if size < least {
             return 1;
         }
         // The system reads several files to answer this.
         *self.number.get_or_init(available)
     }
-}
-
-/// Runs `own`, which gets the result of `other` by calling its argument. With several threads, `other` starts at once in another
-/// thread. With one, it runs at that call.
-pub(crate) fn ahead<T, A: Send>(
-    threads: usize,
-    own: impl FnOnce(&mut dyn FnMut() -> A) -> T,
-    other: impl Fn() -> A + Sync,
-) -> T {
-    thread::scope(|scope| {
-        let spawn = || thread::Builder::new().spawn_scoped(scope, &other).ok();
-        let mut begun = (threads > 1).then(spawn).flatten();
-        own(&mut || {
-            let answer = begun.take().and_then(|it| it.join().ok());
-            answer.unwrap_or_else(&other)
-        })
-    })
 }
 
 /// How many threads run at the same time.
@@ -108,17 +83,4 @@ pub(crate) fn each<T: Sync, R: Send, W: FnMut(&T) -> R>(
     let mut results = results.into_inner().unwrap_or_else(PoisonError::into_inner);
     results.sort_unstable_by_key(|(at, _)| *at);
     results.into_iter().map(|(_, result)| result).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use std::thread;
-
-    #[test]
-    fn an_answer_ahead_comes_from_another_thread_only_where_there_are_several() {
-        let here = thread::current().id();
-        let answering = |threads| super::ahead(threads, |ask| ask(), || thread::current().id());
-        assert_eq!(answering(1), here);
-        assert_ne!(answering(2), here);
-    }
 }

@@ -44,16 +44,7 @@ pub fn is_harmless(c: char) -> bool {
 
 /// Whether all characters of a text are [harmless](is_harmless).
 pub fn is_all_harmless(text: &str) -> bool {
-    const EACH: u64 = u64::from_ne_bytes([1; 8]);
-    // Nearly all texts have only the bytes from a blank to `~`. Any other has its highest bit set, or gets it by one of these sums.
-    let are_ordinary = |bytes: &[u8; 8]| {
-        let bytes = u64::from_ne_bytes(*bytes);
-        (bytes | bytes.wrapping_sub(0x20 * EACH) | bytes.wrapping_add(EACH)) & (0x80 * EACH) == 0
-    };
-    let (whole, _) = text.as_bytes().as_chunks();
-    let last = text.as_bytes().last_chunk();
-    whole.iter().all(are_ordinary) && last.is_some_and(are_ordinary)
-        || text.chars().all(is_harmless)
+    text.chars().all(is_harmless)
 }
 
 /// The bytes of a URI that are, or may be, a password: whoever shows the URI, or a part of it, hides them.

@@ -59,7 +59,7 @@ impl Finding {
     /// A finding at `span` of the CIB.
     pub fn new(subject: Subject, span: Span, message: impl Into<String>) -> Self {
         Self {
-            message: tight(message.into()),
+            message: message.into(),
             primary: Label {
                 file: FileId::Cib,
                 span,
@@ -153,7 +153,7 @@ impl Finding {
     pub fn related_in(mut self, file: FileId, span: Span, text: impl Into<String>) -> Self {
         if !span.is_none() {
             let text = text.into();
-            add(&mut self.related, Label { file, span, text });
+            self.related.push(Label { file, span, text });
         }
         self
     }
@@ -175,30 +175,16 @@ impl Finding {
     /// Says what to change: the help then shows the command for it. Several changes are made together.
     #[must_use]
     pub fn change(mut self, change: Change) -> Self {
-        add(&mut self.changes, change);
+        self.changes.push(change);
         self
     }
 
     /// Says what to do.
     #[must_use]
     pub fn help(mut self, help: impl Into<String>) -> Self {
-        self.help = Some(tight(help.into()));
+        self.help = Some(help.into());
         self
     }
-}
-
-/// A text without spare room: `format!` reserves twice what it needs, and a report keeps thousands of texts.
-fn tight(mut text: String) -> String {
-    text.shrink_to_fit();
-    text
-}
-
-/// Adds to a list that seldom has more than one thing: by itself it makes room for four.
-fn add<T>(list: &mut Vec<T>, thing: T) {
-    if list.is_empty() {
-        list.reserve_exact(1);
-    }
-    list.push(thing);
 }
 
 impl Subject {

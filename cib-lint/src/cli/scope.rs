@@ -146,9 +146,6 @@ fn linter(config: Config, args: &LintArgs, is_alone: bool) -> Linter {
     if args.fixes.fix || args.fixes.diff {
         return linter;
     }
-    if is_alone {
-        linter = linter.for_one_report();
-    }
     // A brief linter computes no fingerprints.
     if args.baseline.is_none() && args.formats(Stream::Stdout).all(|it| it == Format::Concise) {
         linter = linter.brief();

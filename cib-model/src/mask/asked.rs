@@ -1,44 +1,22 @@
 //! What was asked of a text before: it has few names and values, and each many times.
 
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 
 use super::{password_in_value, tag, uri};
 use crate::facts;
 use crate::hash::HashMap;
 
-/// So many names are known without a look into a table.
-const SLOTS: usize = 128;
-
+#[derive(Default)]
 pub(super) struct Asked<'t> {
     names: RefCell<HashMap<&'t str, bool>>,
     values: RefCell<HashMap<&'t str, bool>>,
-    /// Names that are none of secrets, each in the slot that it hashes to.
-    harmless: [Cell<&'t str>; SLOTS],
-}
-
-impl Default for Asked<'_> {
-    fn default() -> Self {
-        Self {
-            names: RefCell::default(),
-            values: RefCell::default(),
-            harmless: [const { Cell::new("") }; SLOTS],
-        }
-    }
 }
 
 impl<'t> Asked<'t> {
     /// Whether a name is that of a secret.
     pub(super) fn is_secret(&self, name: &'t str) -> bool {
-        let slot = &self.harmless[slot(name)];
-        if slot.get() == name {
-            return false;
-        }
         let mut names = self.names.borrow_mut();
-        let is_secret = *names.entry(name).or_insert_with(|| facts::is_secret(name));
-        if !is_secret {
-            slot.set(name);
-        }
-        is_secret
+        *names.entry(name).or_insert_with(|| facts::is_secret(name))
     }
 
     /// The same for a name that is written in the value of an attribute. One that cannot be read may be any.
@@ -60,11 +38,4 @@ impl<'t> Asked<'t> {
             !found.is_empty() || password_in_value(value, true).is_some()
         })
     }
-}
-
-/// Names differ in their length and in how they begin and end.
-fn slot(name: &str) -> usize {
-    let end = |byte: Option<&u8>| byte.copied().map_or(0, usize::from);
-    let bytes = name.as_bytes();
-    (end(bytes.first()) + 5 * end(bytes.last()) + 3 * bytes.len()) % SLOTS
 }
