@@ -314,9 +314,7 @@ impl Linter {
             let mut context = context.another();
             let commands = Commands::new(&cluster, language);
             move |rule| {
-                if !context.is_idle(rule) {
-                    (rule.check)(&mut context);
-                }
+                (rule.check)(&mut context);
                 let found = context.take_findings().into_iter();
                 let found = found.map(|it| {
                     if context.advises {

@@ -1,4 +1,4 @@
-//! Rules that have nothing to look at. They need not run, and their code is then not even loaded.
+//! Detects rules that need a companion file or a profile that is absent.
 
 use crate::catalogue::find;
 use crate::rule::{Context, Example, Rule};
