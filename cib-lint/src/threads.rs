@@ -1,7 +1,12 @@
 //! What is done with one configuration in several threads: where it is huge, or the only one.
 
-use std::sync::{Mutex, OnceLock, PoisonError};
+use std::sync::OnceLock;
 use std::thread;
+
+#[cfg(feature = "cli")]
+use rayon::prelude::*;
+#[cfg(feature = "cli")]
+use rayon::{ThreadBuilder, ThreadPoolBuilder};
 
 /// The processors of this machine, and who else uses them.
 #[derive(Debug, Default)]
@@ -48,39 +53,64 @@ pub(crate) fn beside<T>(threads: usize, own: impl FnOnce() -> T, other: impl FnO
     })
 }
 
-/// What workers, one in each thread, make of each of the things, in their order.
+/// Maps the items in order. Each batch of items gets its own function from `worker`, which can therefore keep state.
+///
+/// The work is sequential without the feature `cli`, within another thread pool, and if no thread can be started.
 pub(crate) fn each<T: Sync, R: Send, W: FnMut(&T) -> R>(
+    #[cfg_attr(
+        not(feature = "cli"),
+        expect(unused_variables, reason = "there is no thread pool")
+    )]
     threads: usize,
-    things: &[T],
+    items: &[T],
     worker: impl Fn() -> W + Sync,
 ) -> Vec<R> {
-    let rest = Mutex::new(things.iter().enumerate());
-    let results = Mutex::new(Vec::with_capacity(things.len()));
-    // Neighbours often need the same answer, and one would wait while the other works it out: threads begin at both ends.
-    let take = |thread: usize| {
-        let mut rest = rest.lock().unwrap_or_else(PoisonError::into_inner);
-        if thread.is_multiple_of(2) {
-            rest.next()
-        } else {
-            rest.next_back()
+    #[cfg(feature = "cli")]
+    if let Some(results) = in_pool(threads.min(items.len()), || {
+        // Several batches per thread, because some items take much longer than others.
+        let batches = items
+            .par_iter()
+            .with_max_len(items.len().div_ceil(threads * 8));
+        batches.map_init(&worker, |work, item| work(item)).collect()
+    }) {
+        return results;
+    }
+    items.iter().map(worker()).collect()
+}
+
+/// Runs `work` in a temporary thread pool. Returns `None` if the caller should work sequentially instead.
+#[cfg(feature = "cli")]
+fn in_pool<R: Send>(threads: usize, work: impl FnOnce() -> R + Send) -> Option<R> {
+    // A pool thread that waits for nested work starts on further clusters, and would keep them all in memory.
+    if threads < 2 || rayon::current_thread_index().is_some() {
+        return None;
+    }
+    let builder = ThreadPoolBuilder::new().num_threads(threads);
+    builder
+        .build_scoped(ThreadBuilder::run, |pool| pool.install(work))
+        .ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use std::thread;
+
+    use super::each;
+
+    #[test]
+    fn results_keep_their_order_with_any_number_of_threads() {
+        let items: Vec<u32> = (0..100).collect();
+        for threads in [1, 2, 7] {
+            assert_eq!(each(threads, &items, || |item: &u32| *item), items);
         }
-    };
-    let work = |thread| {
-        let mut worker = worker();
-        while let Some((at, thing)) = take(thread) {
-            let result = worker(thing);
-            let mut results = results.lock().unwrap_or_else(PoisonError::into_inner);
-            results.push((at, result));
-        }
-    };
-    thread::scope(|scope| {
-        for number in 1..threads {
-            // Where there are no threads, this one does all of it.
-            let _ = thread::Builder::new().spawn_scoped(scope, move || work(number));
-        }
-        work(0);
-    });
-    let mut results = results.into_inner().unwrap_or_else(PoisonError::into_inner);
-    results.sort_unstable_by_key(|(at, _)| *at);
-    results.into_iter().map(|(_, result)| result).collect()
+    }
+
+    #[test]
+    fn nested_work_stays_on_its_thread() {
+        let inner = || each(2, &[(); 4], || |(): &()| thread::current().id());
+        let stays = each(2, &[(); 4], || {
+            |(): &()| inner() == [thread::current().id(); 4]
+        });
+        assert_eq!(stays, [true; 4]);
+    }
 }

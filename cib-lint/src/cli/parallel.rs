@@ -22,35 +22,26 @@ pub(super) fn each<T: Sync, R: Send>(
     if things.is_empty() {
         return Vec::new();
     }
-    let processors = threads::available();
-    let next = AtomicUsize::new(0);
-    let (sender, finished) = mpsc::channel();
-    let mut results = thread::scope(|scope| {
-        for _ in 0..processors.min(things.len()) {
-            let (sender, next, work) = (sender.clone(), &next, &work);
-            scope.spawn(move || {
-                loop {
-                    let at = next.fetch_add(1, Ordering::Relaxed);
-                    let Some(thing) = things.get(at) else { break };
-                    // Who listens leaves only when nobody sends any more.
-                    let _ = sender.send((at, work(thing)));
-                }
-            });
-        }
-        drop(sender);
-        let mut results = Vec::with_capacity(things.len());
-        let mut progress = Progress::new(things.len(), done);
-        loop {
-            match finished.recv_timeout(progress.patience()) {
-                Ok(result) => results.push(result),
-                Err(RecvTimeoutError::Timeout) => {}
-                Err(RecvTimeoutError::Disconnected) => return results,
+    let finished = &AtomicUsize::new(0);
+    thread::scope(|scope| {
+        // Dropping the sender ends the progress line.
+        let (_running, ended) = mpsc::channel::<()>();
+        let show = move || {
+            let mut progress = Progress::new(things.len(), done);
+            while ended.recv_timeout(progress.patience()) == Err(RecvTimeoutError::Timeout) {
+                progress.move_to(finished.load(Ordering::Relaxed));
             }
-            progress.move_to(results.len());
-        }
-    });
-    results.sort_by_key(|(at, _)| *at);
-    results.into_iter().map(|(_, result)| result).collect()
+        };
+        // If no thread can be started, there is no progress line.
+        let _ = thread::Builder::new().spawn_scoped(scope, show);
+        threads::each(threads::available(), things, || {
+            |thing: &T| {
+                let result = work(thing);
+                finished.fetch_add(1, Ordering::Relaxed);
+                result
+            }
+        })
+    })
 }
 
 /// Nothing at first, then `12 of 400 archives read, 3s`, if stderr is a terminal.
