@@ -1,93 +1,63 @@
-//! The same work for many things at once, with a line of progress where people would start to wonder.
+//! Parallel work on many inputs, with a progress line if it takes long.
 
-use std::io::{self, IsTerminal as _, Write as _};
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::mpsc::{self, RecvTimeoutError};
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::thread;
-use std::time::{Duration, Instant};
+use std::time::Duration;
+
+use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
 use crate::threads;
 
-/// Whoever waits longer sees the progress.
-const PATIENCE: Duration = Duration::from_secs(1);
-/// How often it is written anew.
+/// The time after which the progress line appears.
+const DELAY: Duration = Duration::from_secs(1);
+/// The time between two updates of the line.
 const TICK: Duration = Duration::from_millis(200);
 
-/// What `work` makes of each of the things, in their order. `done` says what has happened to them.
+/// Maps the items in parallel and in order. `done` completes the progress line: `12 of 400 archives read, 3s`.
 pub(super) fn each<T: Sync, R: Send>(
-    things: &[T],
+    items: &[T],
     done: &'static str,
     work: impl Fn(&T) -> R + Sync,
 ) -> Vec<R> {
-    if things.is_empty() {
+    if items.is_empty() {
         return Vec::new();
     }
-    let finished = &AtomicUsize::new(0);
+    let bar = &hidden_bar(items.len(), done);
     thread::scope(|scope| {
         // Dropping the sender ends the progress line.
-        let (_running, ended) = mpsc::channel::<()>();
-        let show = move || {
-            let mut progress = Progress::new(things.len(), done);
-            while ended.recv_timeout(progress.patience()) == Err(RecvTimeoutError::Timeout) {
-                progress.move_to(finished.load(Ordering::Relaxed));
-            }
-        };
+        let (_running, ended) = mpsc::channel();
         // If no thread can be started, there is no progress line.
-        let _ = thread::Builder::new().spawn_scoped(scope, show);
-        threads::each(threads::available(), things, || {
-            |thing: &T| {
-                let result = work(thing);
-                finished.fetch_add(1, Ordering::Relaxed);
+        let _ = thread::Builder::new().spawn_scoped(scope, move || show(bar, &ended));
+        threads::each(threads::available(), items, || {
+            |item: &T| {
+                let result = work(item);
+                bar.inc(1);
                 result
             }
         })
     })
 }
 
-/// Nothing at first, then `12 of 400 archives read, 3s`, if stderr is a terminal.
-///
-/// Not with indicatif: that needs libm, which every start of the command would load.
-struct Progress {
-    since: Instant,
-    length: usize,
-    done: &'static str,
-    /// The line that is shown. None is shorter than the one before it.
-    line: String,
+fn hidden_bar(length: usize, done: &'static str) -> ProgressBar {
+    let bar = ProgressBar::with_draw_target(Some(length as u64), ProgressDrawTarget::hidden());
+    if let Ok(style) = ProgressStyle::with_template("{pos} of {len} {msg}, {elapsed}") {
+        bar.set_style(style);
+    }
+    bar.with_message(done)
 }
 
-impl Progress {
-    fn new(length: usize, done: &'static str) -> Self {
-        Self {
-            since: Instant::now(),
-            length,
-            done,
-            line: String::new(),
-        }
+/// Draws the bar on stderr, if that is a terminal, from [`DELAY`] until the channel is closed.
+fn show(bar: &ProgressBar, ended: &Receiver<()>) {
+    let is_running_after = |time| ended.recv_timeout(time) == Err(RecvTimeoutError::Timeout);
+    if !is_running_after(DELAY) {
+        return;
     }
-
-    /// How long nothing has to be written.
-    fn patience(&self) -> Duration {
-        PATIENCE.saturating_sub(self.since.elapsed()).max(TICK)
+    bar.set_draw_target(ProgressDrawTarget::stderr());
+    bar.tick();
+    while is_running_after(TICK) {
+        bar.tick();
     }
-
-    fn move_to(&mut self, position: usize) {
-        let elapsed = self.since.elapsed();
-        if elapsed < PATIENCE || !io::stderr().is_terminal() {
-            return;
-        }
-        let Self { length, done, .. } = self;
-        self.line = format!("{position} of {length} {done}, {}s", elapsed.as_secs());
-        // Nobody is left to tell if this fails.
-        let _ = write!(io::stderr(), "\r{}", self.line);
-    }
-}
-
-impl Drop for Progress {
-    fn drop(&mut self) {
-        if !self.line.is_empty() {
-            let _ = write!(io::stderr(), "\r{}\r", " ".repeat(self.line.len()));
-        }
-    }
+    bar.finish_and_clear();
 }
 
 #[cfg(test)]
