@@ -1,5 +1,8 @@
 //! What tables for a terminal have in common: colours, and lines of a width.
 
+use textwrap::core::Fragment;
+use textwrap::wrap_algorithms::wrap_first_fit;
+
 const RESET: &str = "\u{1b}[0m";
 
 /// How a text looks where there are colours.
@@ -37,35 +40,72 @@ impl Style {
     }
 }
 
-/// A text in lines of that width: broken between words, and in words that are longer than a line.
+/// A word that is measured in characters, like the columns of the tables.
+#[derive(Debug)]
+struct Word<'t> {
+    text: &'t str,
+    width: usize,
+}
+
+impl<'t> Word<'t> {
+    fn new(text: &'t str) -> Self {
+        let width = text.chars().count();
+        Self { text, width }
+    }
+}
+
+impl Fragment for Word<'_> {
+    fn width(&self) -> f64 {
+        columns(self.width)
+    }
+
+    fn whitespace_width(&self) -> f64 {
+        1.0
+    }
+
+    fn penalty_width(&self) -> f64 {
+        0.0
+    }
+}
+
+fn columns(width: usize) -> f64 {
+    u32::try_from(width).unwrap_or(u32::MAX).into()
+}
+
+fn fill(words: &[Word<'_>], width: usize) -> Vec<String> {
+    let join = |line: &[Word<'_>]| {
+        let words: Vec<_> = line.iter().map(|word| word.text).collect();
+        words.join(" ")
+    };
+    let lines = wrap_first_fit(words, &[columns(width)]);
+    lines.into_iter().map(join).collect()
+}
+
+/// Joins words into lines of that width. A longer word is never broken: it sticks out.
+pub(crate) fn wrap_unbroken<'t>(words: impl Iterator<Item = &'t str>, width: usize) -> Vec<String> {
+    fill(&words.map(Word::new).collect::<Vec<_>>(), width)
+}
+
+/// Breaks a text into lines of that width: between words, and within words that are longer than a line.
 pub(crate) fn wrap(text: &str, width: usize) -> Vec<String> {
-    let mut lines = vec![String::new()];
-    let mut column = 0;
-    for word in text.split(' ') {
-        let length = word.chars().count();
-        let is_first = column == 0;
-        if !is_first && column + 1 + length <= width {
-            if let Some(line) = lines.last_mut() {
-                line.push(' ');
-                line.push_str(word);
-            }
-            column += 1 + length;
-            continue;
+    let mut words = Vec::new();
+    for mut word in text.trim_start_matches(' ').split(' ') {
+        while let (text, rest) = word.split_at(breaking_point(word, width))
+            && !rest.is_empty()
+        {
+            // With the full width, the part gets a line of its own.
+            words.push(Word { text, width });
+            word = rest;
         }
-        let mut rest = word;
-        let mut is_new = !is_first;
-        loop {
-            let (part, behind) = rest.split_at(breaking_point(rest, width));
-            match lines.last_mut() {
-                Some(line) if !is_new => line.push_str(part),
-                _ => lines.push(part.to_owned()),
-            }
-            column = part.chars().count();
-            if behind.is_empty() {
-                break;
-            }
-            (rest, is_new) = (behind, true);
-        }
+        words.push(Word::new(word));
+    }
+    let mut lines = fill(&words, width);
+    // A line break replaces a whole run of spaces.
+    for line in &mut lines {
+        *line = line.trim_start_matches(' ').to_owned();
+    }
+    if lines.len() > 1 {
+        lines.retain(|line| !line.is_empty());
     }
     lines
 }
@@ -89,6 +129,7 @@ mod tests {
         assert_eq!(wrap("", 5), [""]);
         assert_eq!(wrap("one two three", 7), ["one two", "three"]);
         assert_eq!(wrap("one abcdefghij k", 5), ["one", "abcde", "fghij", "k"]);
+        assert_eq!(wrap("one  two", 3), ["one", "two"]);
         assert_eq!(wrap("äöüß é", 4), ["äöüß", "é"]);
         assert_eq!(wrap("node1.example.com", 10), ["node1.", "example.", "com"]);
     }

@@ -3,6 +3,9 @@
 use cib_rules::{Rule, Severity};
 
 use super::{COMMANDS, Part, sections};
+use crate::terminal::wrap_unbroken;
+
+const INDENT: &str = "  ";
 
 const RESET: &str = "\u{1b}[0m";
 const BOLD: &str = "\u{1b}[1m";
@@ -78,33 +81,31 @@ fn paint(style: &str, text: &str, color: bool) -> String {
 /// Markdown, broken into lines and indented. Paragraphs and items stay apart, and code as it is.
 fn wrap(words: &str, width: usize, page: &mut String) {
     let mut is_code = false;
-    let mut column = 0;
+    let mut paragraph = Vec::new();
     for line in words.lines() {
         let fence = line.trim_start().starts_with("```");
-        let apart = fence || is_code || line.is_empty() || line.starts_with("- ");
+        let is_verbatim = fence || is_code || line.is_empty();
         is_code ^= fence;
-        if apart && column > 0 {
-            page.push('\n');
-            column = 0;
+        if is_verbatim || line.starts_with("- ") {
+            flush(&mut paragraph, width, page);
         }
-        if fence || is_code || line.is_empty() {
-            let indent = if line.is_empty() { "" } else { "  " };
+        if is_verbatim {
+            let indent = if line.is_empty() { "" } else { INDENT };
             page.extend([indent, line, "\n"]);
-            continue;
-        }
-        for word in line.split_whitespace() {
-            let length = word.chars().count();
-            if column > 0 && column + 1 + length > width {
-                page.push('\n');
-                column = 0;
-            }
-            page.push_str(if column == 0 { "  " } else { " " });
-            column += length + if column == 0 { 2 } else { 1 };
-            page.push_str(word);
+        } else {
+            paragraph.extend(line.split_whitespace());
         }
     }
-    if column > 0 {
-        page.push('\n');
+    flush(&mut paragraph, width, page);
+}
+
+/// Moves the words of a paragraph to the page.
+fn flush(paragraph: &mut Vec<&str>, width: usize, page: &mut String) {
+    if paragraph.is_empty() {
+        return;
+    }
+    for line in wrap_unbroken(paragraph.drain(..), width - INDENT.len()) {
+        page.extend([INDENT, &line, "\n"]);
     }
 }
 

@@ -45,17 +45,7 @@ impl Cell {
 
 /// Breaks a text into lines between words. A longer word sticks out, because half a name can read as another name.
 pub(super) fn wrap_words(text: &str, width: usize) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in text.split(' ') {
-        match lines.last_mut() {
-            Some(line) if line.chars().count() + 1 + word.chars().count() <= width => {
-                line.push(' ');
-                line.push_str(word);
-            }
-            _ => lines.push(word.to_owned()),
-        }
-    }
-    lines
+    crate::terminal::wrap_unbroken(text.split(' '), width)
 }
 
 /// What is said of one node.
