@@ -2,17 +2,12 @@
 
 mod sides;
 
+use anstyle::{AnsiColor, Style};
 use cib_model::SourceFile;
 use similar::udiff::UnifiedDiffHunk;
 use similar::{Change, TextDiff};
 
 use crate::render::plain;
-
-const RED: &str = "\u{1b}[31m";
-const GREEN: &str = "\u{1b}[32m";
-const CYAN: &str = "\u{1b}[36m";
-const BOLD: &str = "\u{1b}[1m";
-const RESET: &str = "\u{1b}[0m";
 
 /// The lines that change, each with three around it; nothing where none does. Secrets are stars: where only a secret
 /// gives way to another, a line with stars gives way to one that may look the same.
@@ -70,17 +65,17 @@ fn without_color(before: &SourceFile, after: &SourceFile) -> String {
 
 fn painted(at: usize, line: &str) -> String {
     let paint = match line.bytes().next() {
-        _ if at < 2 => BOLD,
-        Some(b'+') => GREEN,
-        Some(b'-') => RED,
-        Some(b'@') => CYAN,
+        _ if at < 2 => Style::new().bold(),
+        Some(b'+') => AnsiColor::Green.on_default(),
+        Some(b'-') => AnsiColor::Red.on_default(),
+        Some(b'@') => AnsiColor::Cyan.on_default(),
         _ => return line.to_owned(),
     };
     let (content, end) = match line.strip_suffix('\n') {
         Some(content) => (content, "\n"),
         None => (line, ""),
     };
-    format!("{paint}{content}{RESET}{end}")
+    format!("{paint}{content}{paint:#}{end}")
 }
 
 #[cfg(test)]

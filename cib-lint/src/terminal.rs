@@ -1,9 +1,8 @@
 //! What tables for a terminal have in common: colours, and lines of a width.
 
+use anstyle::AnsiColor;
 use textwrap::core::Fragment;
 use textwrap::wrap_algorithms::wrap_first_fit;
-
-const RESET: &str = "\u{1b}[0m";
 
 /// How a text looks where there are colours.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -23,19 +22,19 @@ pub(crate) enum Style {
 
 impl Style {
     pub(crate) fn paint(self, text: &str, color: bool) -> String {
-        let code = match self {
-            Self::Normal => "",
-            Self::Strong => "\u{1b}[1m",
-            Self::Faint => "\u{1b}[2m",
-            Self::Good => "\u{1b}[32m",
-            Self::Doubtful => "\u{1b}[33m",
-            Self::Bad => "\u{1b}[1;31m",
-            Self::Alarm => "\u{1b}[1;97;41m",
+        let style = match self {
+            Self::Normal => anstyle::Style::new(),
+            Self::Strong => anstyle::Style::new().bold(),
+            Self::Faint => anstyle::Style::new().dimmed(),
+            Self::Good => AnsiColor::Green.on_default(),
+            Self::Doubtful => AnsiColor::Yellow.on_default(),
+            Self::Bad => AnsiColor::Red.on_default().bold(),
+            Self::Alarm => AnsiColor::BrightWhite.on(AnsiColor::Red).bold(),
         };
-        if code.is_empty() || !color || text.is_empty() {
+        if !color || text.is_empty() {
             text.to_owned()
         } else {
-            format!("{code}{text}{RESET}")
+            format!("{style}{text}{style:#}")
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use std::io::{self, Write as _};
 
+use anstyle::AnsiColor;
 use cib_lint::live::LiveError;
 use cib_lint::write::WriteError;
 use cib_model::{EncodingError, Secrets, SourceError, SourceFile};
@@ -154,7 +155,7 @@ impl Messages {
     }
 
     pub(super) fn error(&mut self, failure: &Failure) {
-        let mut text = self.headed("31", "error", &failure.to_string());
+        let mut text = self.headed(AnsiColor::Red, "error", &failure.to_string());
         let (place, reason) = match failure {
             Failure::Refused { place, reason, .. } => (place.as_deref(), reason.as_deref()),
             _ => (None, None),
@@ -177,7 +178,7 @@ impl Messages {
     /// A line of the summary, without the secrets in the input files.
     pub(super) fn summary(&mut self, heading: &str, mut text: String, secrets: &Secrets<'_>) {
         secrets.hide_in_message(&mut text);
-        say(&self.headed("32", heading, &text));
+        say(&self.headed(AnsiColor::Green, heading, &text));
     }
 
     pub(super) fn finding(&mut self, said: &Said) {
@@ -188,9 +189,9 @@ impl Messages {
 
     fn remark(&self, is_warning: bool, message: &str) -> String {
         if is_warning {
-            self.headed("33", "warning", message)
+            self.headed(AnsiColor::Yellow, "warning", message)
         } else {
-            self.headed("36", "note", message)
+            self.headed(AnsiColor::Cyan, "note", message)
         }
     }
 
@@ -199,23 +200,24 @@ impl Messages {
             text.extend([" --> ", &disarmed(place), "\n"]);
         }
         if let Some(help) = help {
-            text.push_str(&self.headed("36", "help", help));
+            text.push_str(&self.headed(AnsiColor::Cyan, "help", help));
         }
     }
 
     pub(super) fn warning(&mut self, message: &str) {
-        say(&self.headed("33", "warning", message));
+        say(&self.headed(AnsiColor::Yellow, "warning", message));
     }
 
     pub(super) fn help(&mut self, help: &str) {
-        say(&self.headed("36", "help", help));
+        say(&self.headed(AnsiColor::Cyan, "help", help));
     }
 
-    fn headed(&self, color: &str, head: &str, message: &str) -> String {
+    fn headed(&self, color: AnsiColor, head: &str, message: &str) -> String {
         // File names and messages of cib-lint and `cibadmin` are not escaped yet.
         let message = disarmed(message);
         if self.color {
-            format!("\u{1b}[1;{color}m{head}\u{1b}[0m: {message}\n")
+            let style = color.on_default().bold();
+            format!("{style}{head}{style:#}: {message}\n")
         } else {
             format!("{head}: {message}\n")
         }

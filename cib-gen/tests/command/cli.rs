@@ -335,7 +335,9 @@ fn colour_is_for_terminals_and_on_request() {
     let painted = diff(&["--color", "always"]);
     assert!(painted.stdout.contains("\u{1b}[32m+"), "{painted:?}");
     assert!(
-        painted.stderr.contains("\u{1b}[1;36mnote\u{1b}[0m: "),
+        painted
+            .stderr
+            .contains("\u{1b}[1m\u{1b}[36mnote\u{1b}[0m: "),
         "{painted:?}"
     );
 }

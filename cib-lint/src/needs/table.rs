@@ -4,24 +4,14 @@ use std::io::{self, Write};
 
 use super::{Need, NeedsReport, Order, Place};
 use crate::render::plain;
+use crate::terminal::Style;
 
 /// The captions of the columns, in their order.
 const CAPTIONS: [&str; 5] = ["RESOURCE", "NEEDS", "FROM", "SAME NODE", "STARTS AFTER IT"];
 
-const BAD: &str = "\u{1b}[1;31m";
-const GOOD: &str = "\u{1b}[32m";
-const STRONG: &str = "\u{1b}[1m";
-const RESET: &str = "\u{1b}[0m";
-
 /// Writes the report as a table. Colours only repeat what the text says.
 pub fn table(report: &NeedsReport, color: bool, out: &mut dyn Write) -> io::Result<()> {
-    let paint = |style: &str, text: &str| {
-        if color {
-            format!("{style}{text}{RESET}")
-        } else {
-            text.to_owned()
-        }
-    };
+    let paint = |style: Style, text: &str| style.paint(text, color);
     if report.needs.is_empty() {
         return writeln!(
             out,
@@ -39,10 +29,14 @@ pub fn table(report: &NeedsReport, color: bool, out: &mut dyn Write) -> io::Resu
             *width = cell.chars().count().max(*width);
         }
     }
-    writeln!(out, "{}", paint(STRONG, &line(&CAPTIONS, &widths)))?;
+    writeln!(out, "{}", paint(Style::Strong, &line(&CAPTIONS, &widths)))?;
     for (cells, is_met) in &rows {
         let line = line(cells, &widths);
-        let line = if *is_met { line } else { paint(BAD, &line) };
+        let line = if *is_met {
+            line
+        } else {
+            paint(Style::Bad, &line)
+        };
         writeln!(out, "{line}")?;
     }
     let gaps = report.gaps().count();
@@ -51,9 +45,12 @@ pub fn table(report: &NeedsReport, color: bool, out: &mut dyn Write) -> io::Resu
         all => format!("{all} needs"),
     };
     let (style, summary) = match gaps {
-        0 => (GOOD, format!("{all}, all ensured by constraints or groups")),
+        0 => (
+            Style::Good,
+            format!("{all}, all ensured by constraints or groups"),
+        ),
         _ => (
-            BAD,
+            Style::Bad,
             format!("{all}, {gaps} NOT ENSURED by constraints or groups"),
         ),
     };

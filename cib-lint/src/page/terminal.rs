@@ -1,5 +1,6 @@
 //! The page of a rule for a terminal.
 
+use anstyle::{AnsiColor, Style};
 use cib_rules::{Rule, Severity};
 
 use super::{COMMANDS, Part, sections};
@@ -7,11 +8,7 @@ use crate::terminal::wrap_unbroken;
 
 const INDENT: &str = "  ";
 
-const RESET: &str = "\u{1b}[0m";
-const BOLD: &str = "\u{1b}[1m";
-const RED: &str = "\u{1b}[31m";
-const YELLOW: &str = "\u{1b}[33m";
-const CYAN: &str = "\u{1b}[36m";
+const BOLD: Style = Style::new().bold();
 
 /// The page of a rule for a terminal of that many columns. Blank lines are only between its sections, so that it fits one
 /// screen where the rule allows.
@@ -62,17 +59,17 @@ pub(crate) fn severity(severity: Severity, color: bool) -> String {
     paint(style(severity), &format!("{:7}", severity.name()), color)
 }
 
-fn style(severity: Severity) -> &'static str {
+fn style(severity: Severity) -> Style {
     match severity {
-        Severity::Error => RED,
-        Severity::Warning => YELLOW,
-        Severity::Info => CYAN,
+        Severity::Error => AnsiColor::Red.on_default(),
+        Severity::Warning => AnsiColor::Yellow.on_default(),
+        Severity::Info => AnsiColor::Cyan.on_default(),
     }
 }
 
-fn paint(style: &str, text: &str, color: bool) -> String {
+fn paint(style: Style, text: &str, color: bool) -> String {
     if color {
-        format!("{style}{text}{RESET}")
+        format!("{style}{text}{style:#}")
     } else {
         text.to_owned()
     }

@@ -230,7 +230,7 @@ fn colour_only_repeats_what_is_said() {
     let plain = said(&gap, &["fencing", "cib.xml"]).1;
     let coloured = said(&gap, &["fencing", "--color", "always", "cib.xml"]).1;
     assert!(!plain.contains('\u{1b}'));
-    assert!(coloured.contains("\u{1b}[1;97;41mCANNOT BE FENCED\u{1b}[0m"));
+    assert!(coloured.contains("\u{1b}[1m\u{1b}[97m\u{1b}[41mCANNOT BE FENCED\u{1b}[0m"));
     let mut stripped = String::new();
     for part in coloured.split('\u{1b}') {
         let behind = part.split_once('m').filter(|_| part.starts_with('['));
