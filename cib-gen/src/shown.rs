@@ -1,6 +1,6 @@
 //! Texts of others as a message shows them: no secret, and nothing that a terminal would obey.
 
-use cib_model::{is_harmless, password_in_uri};
+use cib_model::{comma_list, is_harmless, password_in_uri, prose_list, truncated_list};
 
 /// How many names a message lists.
 const MOST: usize = 12;
@@ -29,19 +29,16 @@ pub(crate) fn without_secrets(uri: &str) -> String {
 
 /// Names in backticks, the last behind an "or".
 pub(crate) fn either<S: AsRef<str>>(names: &[S]) -> String {
-    match names.split_last() {
-        Some((last, others)) if !others.is_empty() => {
-            format!("{} or `{}`", listed(others), last.as_ref())
-        }
-        _ => listed(names),
-    }
+    prose_list(names.iter().map(quoted), "or")
 }
 
 /// Names in backticks, with commas between.
 pub(crate) fn listed<S: AsRef<str>>(names: &[S]) -> String {
-    let quoted = names.iter().map(|name| format!("`{}`", name.as_ref()));
-    let quoted: Vec<_> = quoted.collect();
-    quoted.join(", ")
+    comma_list(names.iter().map(quoted))
+}
+
+fn quoted(name: impl AsRef<str>) -> String {
+    format!("`{}`", name.as_ref())
 }
 
 /// Names in backticks, as a command prints them: one per line.
@@ -54,10 +51,7 @@ pub(crate) fn per_line<S: AsRef<str>>(names: &[S]) -> String {
 
 /// The first names, and how many more there are.
 pub(crate) fn some(names: &[String]) -> String {
-    match names.len().checked_sub(MOST) {
-        None | Some(0) => listed(names),
-        Some(more) => format!("{} and {more} more", listed(&names[..MOST])),
-    }
+    truncated_list(names.iter().map(quoted), MOST)
 }
 
 #[cfg(test)]

@@ -1,5 +1,7 @@
 //! Names, lists and numbers as sentences for people show them.
 
+use cib_model::{comma_list, prose_list, truncated_list};
+
 use crate::render::plain;
 
 /// Names in a document can have any length.
@@ -27,14 +29,7 @@ fn cut(text: &str, most: usize) -> String {
 
 /// "a, b and c"
 pub(crate) fn list(names: &[String]) -> String {
-    match names {
-        [] => String::new(),
-        [one] => name(one),
-        [before @ .., last] => {
-            let before: Vec<String> = before.iter().map(|it| name(it)).collect();
-            format!("{} and {}", before.join(", "), name(last))
-        }
-    }
+    prose_list(names.iter().map(|it| name(it)), "and")
 }
 
 /// "a, b and 29 more"
@@ -43,8 +38,7 @@ pub(crate) fn short_list(names: &[String], most: usize) -> String {
     if names.len() <= most + 1 {
         return list(names);
     }
-    let first: Vec<String> = names.iter().take(most).map(|it| name(it)).collect();
-    format!("{} and {} more", first.join(", "), names.len() - most)
+    truncated_list(names.iter().map(|it| name(it)), most)
 }
 
 /// "a, b, c", or "a, b and 29 more"
@@ -52,8 +46,7 @@ pub(crate) fn row(names: &[String], most: usize) -> String {
     if names.len() > most + 1 {
         return short_list(names, most);
     }
-    let names: Vec<String> = names.iter().map(|it| name(it)).collect();
-    names.join(", ")
+    comma_list(names.iter().map(|it| name(it)))
 }
 
 /// "1 node", "2 nodes"

@@ -29,6 +29,7 @@ mod kind;
 mod libvirt_uri;
 mod libvirtd;
 pub mod limits;
+mod list;
 mod lookalike;
 mod mask;
 mod mentions;
@@ -84,6 +85,7 @@ pub use held::{HeldMeta, HeldRule, HeldSet, Holder, SetKind};
 pub use kind::FileKind;
 pub use libvirt_uri::{LibvirtUri, UriError, UriErrorKind, UriParameter, UriPart, is_loopback};
 pub use libvirtd::{DaemonProblem, DaemonProblemKind, DaemonValue, LibvirtdConf, WrittenSetting};
+pub use list::{comma_list, prose_list, truncated_list};
 pub use lookalike::Lookalike;
 pub use mask::{
     Secrets, has_secret, is_all_harmless, is_harmless, is_line_withheld, masked_text,

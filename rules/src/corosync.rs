@@ -2,7 +2,7 @@
 
 use cib_model::corosync::{Entry, Member};
 use cib_model::facts::CorosyncValue;
-use cib_model::{CorosyncConf, FileId, InFile, NoQuorumPolicy, NodeFencing, Span};
+use cib_model::{CorosyncConf, FileId, InFile, NoQuorumPolicy, NodeFencing, Span, prose_list};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::Context;
@@ -100,13 +100,8 @@ pub(crate) fn takes(value: &CorosyncValue) -> String {
             format!("write a whole number from {least} to {most}, with nothing after it")
         }
         CorosyncValue::Choice { values, .. } => {
-            let mut words: Vec<_> = values.iter().map(|word| shown(word)).collect();
-            let last = words.pop().unwrap_or_default();
-            if words.is_empty() {
-                format!("write {last}")
-            } else {
-                format!("write {} or {last}", words.join(", "))
-            }
+            let words = values.iter().map(|word| shown(word));
+            format!("write {}", prose_list(words, "or"))
         }
         CorosyncValue::Text => "write a value".to_owned(),
     }

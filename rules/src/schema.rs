@@ -2,8 +2,8 @@
 
 use cib_model::schema::{Problem, RelatedRole, SchemaRange, Violation};
 
-use cib_model::Version;
 use cib_model::facts::{self, Schema};
+use cib_model::{Version, prose_list};
 
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::Context;
@@ -90,12 +90,7 @@ pub(crate) fn versions(range: SchemaRange) -> String {
 
 /// Names in backticks, with `word` before the last one.
 pub(crate) fn listed(names: &[&str], word: &str) -> String {
-    let names: Vec<_> = names.iter().map(|name| shown(name)).collect();
-    match names.as_slice() {
-        [] => String::new(),
-        [one] => one.clone(),
-        [start @ .., last] => format!("{} {word} {last}", start.join(", ")),
-    }
+    prose_list(names.iter().map(|name| shown(name)), word)
 }
 
 /// `2.10` of `pacemaker-2.10`.

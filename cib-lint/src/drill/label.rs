@@ -1,5 +1,7 @@
 //! What happens, in words: the first column of the table.
 
+use cib_model::{comma_list, prose_list};
+
 use super::EventKind;
 use crate::names::name;
 
@@ -29,21 +31,12 @@ pub(super) fn of_services(names: &[&str], place: &str) -> String {
 
 /// "a, b or c"
 pub(super) fn any_of(names: &[&str]) -> String {
-    let shown = |names: &[&str]| {
-        let names: Vec<_> = names.iter().map(|it| name(it)).collect();
-        names.join(", ")
-    };
-    match names {
-        [] => String::new(),
-        [one] => name(one),
-        [first @ .., last] if names.len() <= MOST_NAMES + 1 => {
-            format!("{} or {}", shown(first), name(last))
-        }
-        _ => {
-            let (first, rest) = names.split_at(MOST_NAMES);
-            format!("{} or {} others", shown(first), rest.len())
-        }
+    let shown = names.iter().map(|it| name(it));
+    if names.len() <= MOST_NAMES + 1 {
+        return prose_list(shown, "or");
     }
+    let first = comma_list(shown.take(MOST_NAMES));
+    format!("{first} or {} others", names.len() - MOST_NAMES)
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use cib_model::{Cluster, DateTime, Membership, ResolvedPrimitive, shown};
+use cib_model::{Cluster, DateTime, Membership, ResolvedPrimitive, shown, truncated_list};
 
 use super::{Cause, NotChecked};
 
@@ -72,9 +72,5 @@ fn entry(
 
 /// Formats "`a`, `b`, `c` and 2 more".
 fn list(names: &BTreeSet<String>) -> String {
-    let first: Vec<_> = names.iter().take(MOST_NAMES).map(|it| shown(it)).collect();
-    match names.len() - first.len() {
-        0 => first.join(", "),
-        more => format!("{} and {more} more", first.join(", ")),
-    }
+    truncated_list(names.iter().map(|it| shown(it)), MOST_NAMES)
 }

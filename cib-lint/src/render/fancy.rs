@@ -9,7 +9,7 @@ use std::fmt;
 use std::io::{self, Write};
 use std::ops::Range;
 
-use cib_model::SourceFile;
+use cib_model::{SourceFile, truncated_list};
 use cib_rules::Severity;
 use miette::{Diagnostic, GraphicalReportHandler, GraphicalTheme, LabeledSpan};
 
@@ -95,7 +95,7 @@ fn findings(
 /// "`db` (line 31), `app` (line 40) and 4 more"
 fn places_of(report: &Report, Alike { first, others }: &Alike<'_>) -> String {
     const MOST: usize = 5;
-    let places = others.iter().take(MOST).map(|other| {
+    let places = others.iter().map(|other| {
         let line = other.finding.primary.start.line;
         let name = plain(other.name_beside(*first));
         let file = report.files.get(other.home);
@@ -104,11 +104,7 @@ fn places_of(report: &Report, Alike { first, others }: &Alike<'_>) -> String {
             None => format!("`{name}` (line {line})"),
         }
     });
-    let places = places.collect::<Vec<_>>().join(", ");
-    match others.len().saturating_sub(MOST) {
-        0 => places,
-        more => format!("{places} and {more} more"),
-    }
+    truncated_list(places, MOST)
 }
 
 fn summary(

@@ -2,6 +2,7 @@
 
 use super::cursor::Cursor;
 use super::values::implied;
+use crate::list::prose_list;
 use crate::translation::{Element, Phrase};
 use crate::{Flaw, Span, shown};
 
@@ -76,11 +77,7 @@ impl Detail {
 }
 
 fn listed(words: &[&str]) -> String {
-    let words: Vec<_> = words.iter().map(|word| format!("`{word}`")).collect();
-    let (last, others) = words
-        .split_last()
-        .map_or(("", &[][..]), |(last, others)| (last, others));
-    format!("{} or {last}", others.join(", "))
+    prose_list(words.iter().map(|word| format!("`{word}`")), "or")
 }
 
 /// Reads resources as long as they come. `owner` is the id of the constraint.

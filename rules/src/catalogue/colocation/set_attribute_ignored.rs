@@ -3,7 +3,7 @@
 use crate::finding::{Finding, Subject, shown};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
-use cib_model::{Attr, Boolean, ResourceSet, Scalar as _, Span, facts};
+use cib_model::{Attr, Boolean, ResourceSet, Scalar as _, Span, facts, prose_list};
 
 pub(crate) const RULE: Rule = Rule {
     id: "set-attribute-ignored",
@@ -88,15 +88,7 @@ fn check(cx: &mut Context<'_>) {
 
 /// The kinds of these constraints, in words.
 fn kinds(tags: &[&str]) -> String {
-    let kinds: Vec<_> = tags
-        .iter()
-        .map(|tag| tag.trim_start_matches("rsc_"))
-        .collect();
-    match kinds.split_last() {
-        Some((last, [])) => (*last).to_owned(),
-        Some((last, before)) => format!("{} and {last}", before.join(", ")),
-        None => String::new(),
-    }
+    prose_list(tags.iter().map(|tag| tag.trim_start_matches("rsc_")), "and")
 }
 
 /// The attributes of a set that only some constraints read, with their places and values.

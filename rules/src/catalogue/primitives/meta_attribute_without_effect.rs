@@ -3,7 +3,7 @@
 use cib_model::facts::{self, MetaAttribute, MetaKind};
 use cib_model::{
     Attr, Boolean, Cluster, ClusterResource, HeldMeta, Holder, Integer, ResourceElement,
-    Scalar as _, Span, Upgrade, Version,
+    Scalar as _, Span, Upgrade, Version, prose_list,
 };
 
 use crate::belongs::{may_move, move_to};
@@ -365,10 +365,5 @@ fn kinds(known: &MetaAttribute) -> String {
         MetaKind::Bundle => Some("bundles"),
         MetaKind::Defaults => None,
     });
-    let words: Vec<_> = words.collect();
-    match words.split_last() {
-        Some((last, [])) => (*last).to_owned(),
-        Some((last, before)) => format!("{} and {last}", before.join(", ")),
-        None => String::new(),
-    }
+    prose_list(words, "and")
 }
