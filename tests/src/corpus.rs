@@ -23,30 +23,21 @@ pub struct CorpusFile {
     pub bytes: Vec<u8>,
 }
 
-/// All CIBs of the corpus, sorted by path; `None` where there is no corpus, which is announced as not checked.
+/// Returns all CIBs of the corpus, sorted by path. Without [`LOCATION`], reports `what` as not checked and returns `None`.
 ///
-/// An empty corpus counts as none: a test over no files would say nothing.
+/// A folder that is unreadable or has no CIB is an error: a test over no files would always pass.
 pub fn files(what: &str) -> io::Result<Option<Vec<CorpusFile>>> {
-    let files = match folder() {
-        Some(folder) => files_in(&folder)?,
-        None => Vec::new(),
-    };
-    if files.is_empty() {
+    let Some(folder) = env::var_os(LOCATION).filter(|folder| !folder.is_empty()) else {
         not_checked::announce(what, &format!("a folder of CIBs, named by {LOCATION}"));
         return Ok(None);
+    };
+    let files = files_in(Path::new(&folder))?;
+    if files.is_empty() {
+        return Err(io::Error::other(format!(
+            "{LOCATION} names a folder without XML files"
+        )));
     }
     Ok(Some(files))
-}
-
-fn folder() -> Option<PathBuf> {
-    if let Some(folder) = env::var_os(LOCATION) {
-        return Some(folder.into());
-    }
-    if !not_checked::are_tools_asked() {
-        return None;
-    }
-    let beside = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../shared/corpus/scheduler");
-    beside.is_dir().then_some(beside)
 }
 
 fn files_in(folder: &Path) -> io::Result<Vec<CorpusFile>> {

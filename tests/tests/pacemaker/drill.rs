@@ -351,7 +351,7 @@ fn real_clusters_go_on_as_the_scheduler_goes_on() {
     if !require(what, &[Tool::CrmSimulate, Tool::Cibadmin]) {
         return;
     }
-    let Ok(Some(files)) = corpus::files(what) else {
+    let Some(files) = corpus::files(what).unwrap() else {
         return;
     };
     let mut tally = Tally::default();
@@ -405,11 +405,12 @@ fn numbers(usual: u64) -> Vec<u64> {
 }
 
 /// Every so many clusters of the corpus.
+#[expect(clippy::unwrap_used, reason = "an unreadable corpus fails the test")]
 fn play_corpus(what: &str, step: usize, is_wanted: fn(&Event<'_>) -> bool) -> Option<Tally> {
     if !require(what, &[Tool::CrmSimulate, Tool::Cibadmin]) {
         return None;
     }
-    let files = corpus::files(what).ok()??;
+    let files = corpus::files(what).unwrap()?;
     let mut tally = Tally::default();
     for file in files.iter().step_by(step) {
         let name = file.path.file_name().unwrap_or_default().to_string_lossy();
