@@ -13,7 +13,7 @@ use std::time::{Duration, Instant};
 use cib_model::schema::Judgement;
 use cib_model::{Cluster, Companions, DateTime, Parsed, SourceFile, parse};
 use cib_rules::{ALL, Context};
-use cib_tests::grown;
+use cib_tests::large_cib;
 
 /// The least of so many times: what else the machine does only adds to a time.
 const RUNS: usize = 7;
@@ -64,7 +64,7 @@ fn main() {
     // `cargo bench` adds arguments of its own.
     let size = std::env::args().find_map(|it| it.parse().ok());
     let size = size.unwrap_or(1_000);
-    let source = SourceFile::new("grown", grown::cib(size));
+    let source = SourceFile::new("grown", large_cib::cib(size));
     let Ok(parsed) = parse(&source) else { return };
     let alone = least(|| {
         black_box(roxmltree::Document::parse(source.text()).is_ok());

@@ -148,14 +148,14 @@ mod grown {
     use cib_model::schema::Judgement;
     use cib_model::{Cluster, Companions, DateTime, parse};
     use cib_rules::{ALL, Context};
-    use cib_tests::grown;
+    use cib_tests::large_cib;
 
     use super::{Bencher, BytesCount, SourceFile};
 
     const SIZES: [usize; 4] = [100, 1_000, 10_000, 100_000];
 
     fn source(resources: usize) -> SourceFile {
-        SourceFile::new("grown", grown::cib(resources))
+        SourceFile::new("grown", large_cib::cib(resources))
     }
 
     /// The text to the model.

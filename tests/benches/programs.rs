@@ -20,7 +20,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-use cib_tests::grown::{self, Shape};
+use cib_tests::large_cib::{self, Shape};
 use cib_tests::run::Invocation;
 use nix::sys::resource::{UsageWho, getrusage};
 
@@ -195,7 +195,7 @@ fn compare(folders: &[&OsString]) -> Outcome<()> {
     table.row("a cluster from a guide", "cib-lint", &[LINT], &small);
     formats(&table, &small);
     for resources in [64, 120, 600, 1_000, 10_000, 100_000] {
-        let path = file(&format!("{resources}.xml"), &grown::cib(resources))?;
+        let path = file(&format!("{resources}.xml"), &large_cib::cib(resources))?;
         table.row(
             &format!("{resources} resources"),
             "cib-lint",
@@ -204,7 +204,7 @@ fn compare(folders: &[&OsString]) -> Outcome<()> {
         );
         if matches!(resources, 64 | 600) {
             // Its status has failures, after which nothing is known.
-            let text = grown::cib(resources);
+            let text = large_cib::cib(resources);
             let (healthy, _) = text.split_once("<status>").unwrap_or((&text, ""));
             let healthy = file("healthy.xml", &format!("{healthy}</cib>"))?;
             table.row("  drill", "cib-lint", &["drill"], &healthy);

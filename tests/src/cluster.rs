@@ -22,8 +22,8 @@ use std::io;
 use std::time::Duration;
 
 use crate::cib_file::CibFile;
-use crate::not_checked;
 use crate::run::{Invocation, Ran, RunError, poll};
+use crate::skip;
 use node::Node;
 
 pub use containers::{Containers, NODES, Site, companions};
@@ -81,19 +81,19 @@ impl OneNodeCluster {
 
     /// The cluster for a test: [`start`](Self::start), or `None` where the machine cannot run one.
     ///
-    /// `what` completes the sentence "not checked: ...", see [`not_checked::unless_required`].
+    /// `what` completes the sentence "not checked: ...", see [`skip::unless_required`].
     ///
     /// # Panics
     ///
     /// If the cluster does not start on a machine that can run one, or is expected to.
     pub fn require(what: &str, seed_cib: Option<&str>) -> Option<Self> {
-        if !not_checked::are_tools_asked() {
+        if !skip::are_tools_asked() {
             return None;
         }
         match Self::start(seed_cib) {
             Ok(cluster) => Some(cluster),
             Err(ClusterError::Unavailable(needs)) => {
-                not_checked::unless_required(what, &needs);
+                skip::unless_required(what, &needs);
                 None
             }
             Err(error) => fail(&error),

@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::Path;
 
-use crate::not_checked::are_tools_asked;
 use crate::run::{Invocation, RunError, SEARCH_PATH};
+use crate::skip::are_tools_asked;
 
 /// Programs that are asked. Whatever else stands in a text is no command, or one of the system.
 const PROGRAMS: [&str; 16] = [
@@ -119,7 +119,7 @@ fn said(program: &str, arguments: &[&str]) -> Result<String, RunError> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::not_checked::require;
+    use crate::skip::require;
     use crate::tools::Tool;
 
     #[test]

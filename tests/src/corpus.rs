@@ -9,7 +9,7 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use crate::not_checked;
+use crate::skip;
 
 /// The environment variable that names the folder of CIBs.
 pub const LOCATION: &str = "CIB_CORPUS";
@@ -28,7 +28,7 @@ pub struct CorpusFile {
 /// A folder that is unreadable or has no CIB is an error: a test over no files would always pass.
 pub fn files(what: &str) -> io::Result<Option<Vec<CorpusFile>>> {
     let Some(folder) = env::var_os(LOCATION).filter(|folder| !folder.is_empty()) else {
-        not_checked::announce(what, &format!("a folder of CIBs, named by {LOCATION}"));
+        skip::announce(what, &format!("a folder of CIBs, named by {LOCATION}"));
         return Ok(None);
     };
     let files = files_in(Path::new(&folder))?;

@@ -9,12 +9,12 @@
 //!   fenced for real.
 //! - [`commands`]: whether a command that is advised exists, with its options.
 //! - [`corpus`]: real CIBs, where somebody has some.
-//! - [`extent`]: how much the longest comparisons compare.
-//! - [`grown`]: CIBs of any size.
+//! - [`sample_size`]: how much the longest comparisons compare.
+//! - [`large_cib`]: CIBs of any size.
 //! - [`growth`]: whether the work grows with them, and not faster.
 //! - [`instructions`]: how much a program does, whatever else the machine has to do.
 //! - [`libvirt_host`]: libvirt's daemon, alive, in namespaces of its own.
-//! - [`not_checked`]: what happens on a machine that lacks one of these.
+//! - [`skip`]: what happens on a machine that lacks one of these.
 //! - [`repeated`]: a CIB many times over.
 //! - [`run`]: how every program is run: with nothing inherited, and within a time limit.
 //!
@@ -22,7 +22,7 @@
 //!
 //! ```no_run
 //! use cib_tests::cluster::OneNodeCluster;
-//! use cib_tests::not_checked::require;
+//! use cib_tests::skip::require;
 //! use cib_tests::tools::{self, Tool};
 //!
 //! // #[test]
@@ -49,12 +49,12 @@ pub mod cib_file;
 pub mod cluster;
 pub mod commands;
 pub mod corpus;
-pub mod extent;
-pub mod grown;
 pub mod growth;
 pub mod instructions;
+pub mod large_cib;
 pub mod libvirt_host;
-pub mod not_checked;
 pub mod repeated;
 pub mod run;
+pub mod sample_size;
+pub mod skip;
 pub mod tools;

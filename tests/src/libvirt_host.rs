@@ -14,8 +14,8 @@ use std::time::Duration;
 use tempfile::TempDir;
 
 use crate::cluster::{ClusterError, enclosure};
-use crate::not_checked;
 use crate::run::{Invocation, Ran, RunError};
+use crate::skip;
 use crate::tools::{Tool, file_with};
 
 const SCRIPT: &str = include_str!("libvirt_host.sh");
@@ -39,14 +39,14 @@ pub fn require(what: &str) -> bool {
         Tool::Ip,
         Tool::Nsenter,
     ];
-    if !not_checked::require(what, &tools) {
+    if !skip::require(what, &tools) {
         return false;
     }
     let is_root = fs::metadata("/proc/self").is_ok_and(|process| process.uid() == 0);
     let probe = || unshare().args(["-c", PROBE]).run();
     let can = is_root && probe().is_ok_and(|ran| ran.code == 0);
     if !can {
-        not_checked::announce(what, "root, and namespaces");
+        skip::announce(what, "root, and namespaces");
     }
     can
 }

@@ -1,6 +1,6 @@
 //! Real tools that need no cluster, each fed from memory.
 //!
-//! A test asks [`require`](crate::not_checked::require) for them first.
+//! A test asks [`require`](crate::skip::require) for them first.
 
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};

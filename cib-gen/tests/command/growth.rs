@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use cib_tests::instructions;
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 use crate::common::CIB_GEN;

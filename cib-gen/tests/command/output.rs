@@ -12,8 +12,8 @@ use std::path::Path;
 
 use crate::common::{URI, cib_gen, generated};
 use cib_tests::cib_file::CibFile;
-use cib_tests::not_checked::require;
 use cib_tests::run::Ran;
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 fn run(args: &[&str], path: &Path) -> Ran {

@@ -12,8 +12,8 @@ use crate::common::{CIB_GEN, cib_gen};
 use cib_gen::probe::{self, Reply, Subject};
 use cib_gen::{Encryption, Spec, Surroundings, checklist, plan};
 use cib_tests::libvirt_host::{LibvirtHost, Login};
-use cib_tests::not_checked::require;
 use cib_tests::run::{Invocation, Ran};
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 /// A hypervisor of a specification.

@@ -11,7 +11,7 @@ use crate::bases::{
 use cib_gen::{Encryption, Error, Generated, Layout, Note, Problem, Spec, Surroundings, generate};
 use cib_model::SourceFile;
 use cib_tests::cib_file::CibFile;
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 /// The setup of the article as crmsh writes it, with what it forgot: the monitors, and a host in the URIs.

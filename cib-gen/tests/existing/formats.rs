@@ -18,8 +18,8 @@ use crate::bases::{MONITOR, ON, ban, cib, device, nodes, option, spec};
 use cib_gen::{Encryption, Format, Generated, Problem, Spec, Surroundings, emit, generate};
 use cib_model::SourceFile;
 use cib_tests::cib_file::CibFile;
-use cib_tests::not_checked::require;
 use cib_tests::run::{Invocation, Ran};
+use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 use said::{said, steps};
 

@@ -11,7 +11,7 @@ use crate::bases::{ON, cib, merged, nodes, refused, spec};
 use cib_gen::{Generated, Note, Problem, Surroundings, generate};
 use cib_model::{Cluster, SourceFile, Version, facts, parse, schema};
 use cib_tests::cib_file::CibFile;
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 const SECTIONS: &str =

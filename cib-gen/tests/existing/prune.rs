@@ -9,7 +9,7 @@ use crate::bases::{ON, cib, merged, nodes, spec};
 use cib_gen::{Encryption, Error, Generated, Note, Problem, Spec, Surroundings, generate};
 use cib_model::{SourceFile, apply_edits};
 use cib_tests::cib_file::CibFile;
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 fn merge(spec: &Spec, base: &str) -> Result<Generated, Error> {

@@ -11,7 +11,7 @@ use cib_gen::{Encryption, Spec, Surroundings, generate};
 use cib_lint::fencing::{self, FencingReport};
 use cib_lint::{Config, Linter, ReportedFinding, Severity};
 use cib_model::SourceFile;
-use cib_tests::extent::usual_or;
+use cib_tests::sample_size::usual_or;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;

@@ -8,7 +8,7 @@
 use crate::bases::{ON, cib, findings};
 use cib_gen::{Agent, Encryption, Note, Spec, Surroundings, generate};
 use cib_model::SourceFile;
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 const PAGE: &str = include_str!("../../../docs/agents.md");

@@ -13,8 +13,8 @@ use cib_gen::{
 };
 use cib_lint::{Config, Linter, Severity};
 use cib_model::SourceFile;
-use cib_tests::not_checked::{require, unless_required};
 use cib_tests::run::Invocation;
+use cib_tests::skip::{require, unless_required};
 use cib_tests::tools::{self, Tool};
 
 /// What differs in the checklist differs by these.

@@ -8,8 +8,8 @@
 use crate::bases::{self, ON, cib, edits, nodes, option, pairs, spec};
 use cib_gen::{Encryption, Error, Generated, Input, Note, Problem, Spec, Surroundings, generate};
 use cib_model::{SourceFile, Version};
-use cib_tests::not_checked::require;
 use cib_tests::run::Invocation;
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 const PROVIDER: &str = "quorum {\n  provider: corosync_votequorum\n}\n";

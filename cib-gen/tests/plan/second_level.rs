@@ -13,8 +13,8 @@ use crate::bases::TWO_HOSTS;
 use cib_gen::{Encryption, Spec, Surroundings, generate};
 use cib_tests::cib_file::CibFile;
 use cib_tests::cluster::OneNodeCluster;
-use cib_tests::not_checked::require;
 use cib_tests::run::Ran;
+use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 /// Two hosts of documentation (RFC 5737), of which the first answers that it is not there, and the second nothing; what
@@ -168,7 +168,7 @@ fn a_guest_is_taken_for_stopped_when_its_watchdog_has_had_its_time() {
         return;
     };
     if !cluster.is_isolated() {
-        cib_tests::not_checked::announce(what, "namespaces of its own");
+        cib_tests::skip::announce(what, "namespaces of its own");
         return;
     }
     let ran = cluster.run("sh", &["-c", LIKE_SBD], "").unwrap();

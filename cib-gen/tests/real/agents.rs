@@ -14,8 +14,8 @@ use std::time::Duration;
 use cib_gen::{Encryption, Generated, Spec, Surroundings, generate};
 use cib_model::SourceFile;
 use cib_tests::cluster::{Containers, NODES};
-use cib_tests::not_checked::require;
 use cib_tests::run::Ran;
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 use tempfile::TempDir;
 

@@ -10,8 +10,8 @@
 use std::time::Duration;
 
 use cib_tests::cluster::{NODE, OneNodeCluster};
-use cib_tests::not_checked::require;
 use cib_tests::run::{Invocation, Ran};
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 use crate::common::{CIB_GEN, URI, configuration, generated, triple};

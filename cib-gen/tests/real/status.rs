@@ -10,7 +10,7 @@
 use std::time::Duration;
 
 use cib_tests::cluster::{ClusterError, NODE, OneNodeCluster};
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 use crate::common::{CIB_GEN, URI, cib_gen, triple};

@@ -14,8 +14,8 @@ mod specs;
 
 use std::thread;
 
-use cib_tests::extent::usual_or;
-use cib_tests::not_checked::require;
+use cib_tests::sample_size::usual_or;
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 use documents::Documents;
 use proptest::test_runner::{Config, RngSeed, TestRunner};

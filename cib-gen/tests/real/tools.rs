@@ -3,7 +3,7 @@
 //! Tried with Pacemaker 2.1.5 and cluster-glue 1.0.12 of Debian 12.
 
 use cib_tests::cib_file::CibFile;
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 use crate::common::{self, configuration, generated, triple};

@@ -8,7 +8,7 @@ use std::os::unix::process::CommandExt as _;
 use std::path::Path;
 use std::process::Command;
 
-use cib_tests::not_checked;
+use cib_tests::skip;
 
 use crate::fix::device;
 use crate::place::{Place, Said};
@@ -55,7 +55,7 @@ fn set(path: &Path, name: &str, value: &[u8]) -> bool {
     let set = xattr::set(path, name, value);
     if let Err(error) = &set {
         let what = format!("whether `--fix` keeps {name}");
-        not_checked::announce(
+        skip::announce(
             &what,
             &format!("a file system and a user that can set it: {error}"),
         );
@@ -123,7 +123,7 @@ fn of_1234(group: u32, mode: u32) -> Option<Place> {
     let given = chown(place.0.path(), Some(1234), Some(1234))
         .and_then(|()| chown(&path, Some(1234), Some(group)));
     if given.is_err() {
-        not_checked::announce("what `--fix` refuses to lose", "root");
+        skip::announce("what `--fix` refuses to lose", "root");
         return None;
     }
     fs::set_permissions(path, Permissions::from_mode(mode)).unwrap();

@@ -3,10 +3,10 @@
 
 use std::path::Path;
 
-use cib_tests::grown::Shape;
 use cib_tests::instructions::{self, Instructions};
-use cib_tests::not_checked::require;
+use cib_tests::large_cib::Shape;
 use cib_tests::repeated::{self, Nodes};
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 use crate::place::Place;

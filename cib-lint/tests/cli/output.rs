@@ -44,7 +44,7 @@ fn colour_that_is_asked_for_comes_even_with_no_color_set() {
 #[test]
 fn on_a_terminal_the_format_is_fancy_and_no_color_turns_colours_off() {
     if !Path::new("/usr/bin/script").exists() {
-        return cib_tests::not_checked::announce("colours on a terminal", "bsdutils");
+        return cib_tests::skip::announce("colours on a terminal", "bsdutils");
     }
     let place = Place::new(&[("cib.xml", BROKEN.as_bytes())]);
     let on_terminal = |no_color: &str| {

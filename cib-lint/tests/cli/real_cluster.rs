@@ -1,8 +1,8 @@
 //! `--live` on a real cluster.
 
 use cib_tests::cluster::OneNodeCluster;
-use cib_tests::not_checked::{announce, require};
 use cib_tests::run::Invocation;
+use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
 
 #[test]

@@ -9,8 +9,8 @@ use cib_lint::render::{self, Look};
 use cib_lint::{Config, Linter, Report, Safety, diff};
 use cib_model::SourceFile;
 use cib_tests::corpus;
-use cib_tests::extent::usual_or;
 use cib_tests::growth::assert_follows_size;
+use cib_tests::sample_size::usual_or;
 use proptest::prelude::*;
 
 const MARKER: &str = "hunter2";

@@ -9,8 +9,8 @@ use std::time::Duration;
 
 use super::enclosure::{Enclosure, NAMESPACES};
 use super::{ClusterError, node, seed};
-use crate::not_checked;
 use crate::run::{Invocation, Ran, RunError, poll};
+use crate::skip;
 use crate::tools::Tool;
 
 pub use site::{NODES, Site, companions};
@@ -102,13 +102,13 @@ impl Containers {
     ///
     /// As [`require`](Self::require).
     pub fn require_site(what: &str, site: Site) -> Option<Self> {
-        if !not_checked::require(what, &TOOLS) {
+        if !skip::require(what, &TOOLS) {
             return None;
         }
         match Self::start(site) {
             Ok(cluster) => Some(cluster),
             Err(ClusterError::Unavailable(needs)) => {
-                not_checked::announce(what, &needs);
+                skip::announce(what, &needs);
                 None
             }
             Err(error) => super::fail(&error),

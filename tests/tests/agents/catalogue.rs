@@ -10,8 +10,8 @@ use std::path::Path;
 
 use agents_importer::{self as agents, collect};
 use cib_model::{Agent, AgentMeant, facts};
-use cib_tests::not_checked::{announce, require};
 use cib_tests::run::Invocation;
+use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
 use toml::{Table, Value};
 

@@ -11,8 +11,8 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 
 use cib_model::{Agent, ParameterKind, facts};
-use cib_tests::not_checked::require;
 use cib_tests::run::{Invocation, Ran};
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 /// Those that find out only when they are to do something that they lack what they need.

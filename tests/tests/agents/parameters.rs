@@ -15,8 +15,8 @@ use cib_lint::{Config, Linter, Safety, Severity};
 use cib_model::{Agent, Cluster, ReadBoolean, SourceFile, facts, parse};
 use cib_rules::{Example, find};
 use cib_tests::cases;
-use cib_tests::not_checked::{announce, are_tools_asked, require};
 use cib_tests::run::{Invocation, Ran};
+use cib_tests::skip::{announce, are_tools_asked, require};
 use cib_tests::tools::Tool;
 
 const AGENTS: &str = "/usr/lib/ocf/resource.d/heartbeat";

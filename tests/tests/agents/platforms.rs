@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use cib_model::facts;
-use cib_tests::not_checked::{are_tools_asked, unless_required};
+use cib_tests::skip::{are_tools_asked, unless_required};
 
 /// Agents of resource-agents by their provider's folder.
 const HEARTBEAT: &str = "/usr/lib/ocf/resource.d/heartbeat";

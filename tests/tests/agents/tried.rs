@@ -14,8 +14,8 @@ use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 use std::thread;
 
-use cib_tests::not_checked::{announce, require, unless_required};
 use cib_tests::run::{Invocation, Ran, RunError};
+use cib_tests::skip::{announce, require, unless_required};
 use cib_tests::tools::Tool;
 use serde::Deserialize;
 

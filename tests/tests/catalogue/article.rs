@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 use cib_lint::{Config, Linter, Report};
 use cib_model::SourceFile;
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 /// What stands beside the CIB.

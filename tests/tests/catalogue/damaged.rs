@@ -7,7 +7,7 @@ mod promises;
 
 use cib_rules::ALL;
 use cib_tests::cases;
-use cib_tests::extent::usual_or;
+use cib_tests::sample_size::usual_or;
 use promises::BETWEEN_FILES;
 
 /// Numbers that look random and are the same each time (xorshift).

@@ -12,7 +12,7 @@ use cib_lint::{Config, Linter, Report, ReportedFix, Safety};
 use cib_model::{SourceFile, Span, facts, parse};
 use cib_rules::{ALL, Area, Example, Rule, Severity};
 use cib_tests::cases::{self, unmark, whole_document};
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 pub(crate) fn linter(rules: &[&'static Rule], example: &Example) -> Linter {

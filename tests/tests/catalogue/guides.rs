@@ -6,8 +6,8 @@ use std::path::Path;
 use cib_lint::{Config, Linter};
 use cib_model::SourceFile;
 use cib_tests::cib_file::CibFile;
-use cib_tests::not_checked::require;
 use cib_tests::run::Invocation;
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 /// The rules that hold operations and meta-attributes against what agents ask for and can do.

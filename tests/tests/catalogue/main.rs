@@ -2,12 +2,12 @@
 
 mod advice;
 mod article;
+mod conventions;
 mod corpus;
 mod damaged;
 mod examples;
 mod guides;
 mod healthy;
-mod laws;
 mod mistakes;
 mod needs;
 mod shortcuts;

@@ -16,8 +16,8 @@ use cib_model::corosync::{CorosyncConf, Generation};
 use cib_model::{FileKind, SourceFile};
 use cib_rules::{ALL, Rule, find};
 use cib_tests::cases;
-use cib_tests::not_checked::{announce, require};
 use cib_tests::run::Invocation;
+use cib_tests::skip::{announce, require};
 use cib_tests::tools::{self, Tool};
 use tempfile::NamedTempFile;
 

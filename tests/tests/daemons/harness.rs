@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use cib_tests::cib_file::CibFile;
 use cib_tests::cluster::{ClusterError, Containers, NODE, NODES, OneNodeCluster};
 use cib_tests::corpus;
-use cib_tests::not_checked::{announce, require, unless_required};
+use cib_tests::skip::{announce, require, unless_required};
 use cib_tests::tools::Tool;
 
 const SOME_PROPERTY: &str = r#"<crm_config><cluster_property_set id="some">

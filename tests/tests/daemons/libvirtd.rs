@@ -5,8 +5,8 @@ use std::time::Duration;
 use cib_lint::{Config, Linter};
 use cib_model::{LibvirtdConf, SourceFile, facts};
 use cib_tests::libvirt_host::{self, LibvirtHost};
-use cib_tests::not_checked::require;
 use cib_tests::run::RunError;
+use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 /// Files that the daemon takes.

@@ -21,7 +21,7 @@ use std::time::Duration;
 
 use cib_model::Version;
 use cib_tests::cluster::OneNodeCluster;
-use cib_tests::not_checked;
+use cib_tests::skip;
 
 /// The release that the tools of Debian 12 are of.
 const TOOLS: Version = Version::new(2, 1, 5);
@@ -70,7 +70,7 @@ fn with_agent(
     let live = OneNodeCluster::require(what, None)?;
     if !live.is_isolated() {
         // The script would be laid over the machine's own agent.
-        not_checked::announce(what, "a node in namespaces of its own");
+        skip::announce(what, "a node in namespaces of its own");
         return None;
     }
     let folder = tempfile::tempdir().unwrap();

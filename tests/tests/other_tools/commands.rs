@@ -12,9 +12,9 @@ use cib_model::{Language, SourceFile, facts, parse};
 use cib_rules::{ALL, Example, Rule};
 use cib_tests::cases::{self, unmark, whole_document};
 use cib_tests::cib_file::CibFile;
-use cib_tests::extent::usual_or;
-use cib_tests::not_checked::require;
 use cib_tests::run::Invocation;
+use cib_tests::sample_size::usual_or;
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 /// pcs works on the file. Both tools refuse changes of what has other mistakes, as most examples do: then a user has to insist.

@@ -8,9 +8,9 @@ use std::fs;
 use std::path::Path;
 
 use cib_tests::corpus::{self, CorpusFile};
-use cib_tests::extent::{is_full, usual_or};
-use cib_tests::not_checked::{announce, require};
 use cib_tests::run::{Invocation, Ran};
+use cib_tests::sample_size::{is_full, usual_or};
+use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
 
 use super::shown::{Found, Shower, found, of_each};

@@ -27,9 +27,9 @@ use std::fs;
 use std::time::Duration;
 
 use cib_rules::find;
-use cib_tests::extent::{is_full, usual_or};
-use cib_tests::not_checked::{announce, require};
 use cib_tests::run::Invocation;
+use cib_tests::sample_size::{is_full, usual_or};
+use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
 
 use cases::Cases;

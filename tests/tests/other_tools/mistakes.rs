@@ -19,9 +19,9 @@ use std::thread;
 use cib_model::Span;
 use cib_rules::{ALL, Area, Example, Rule};
 use cib_tests::cases::{self, unmark, whole_document};
-use cib_tests::extent::is_full;
-use cib_tests::not_checked::{announce, require};
 use cib_tests::run::{Invocation, Ran};
+use cib_tests::sample_size::is_full;
+use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
 
 /// The releases that the page is about: those of Debian 12, whose crmsh 4.4.1 calls itself so.

@@ -8,7 +8,7 @@
 use std::fmt::Write as _;
 
 use cib_model::{Cluster, ColocationConflict, SourceFile, Version, parse};
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 /// The release that the tools of Debian 12 are of.

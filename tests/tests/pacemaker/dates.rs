@@ -8,8 +8,8 @@
 use std::fmt::Write as _;
 
 use cib_model::{Cluster, Date, DateExpression, Scalar as _, SourceFile, Version, parse};
-use cib_tests::not_checked::require;
 use cib_tests::run::Invocation;
+use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 /// Forms of days, right and wrong. Those that mean the current day are left out: the two clocks would differ.

@@ -14,8 +14,8 @@ use cib_model::{Cluster, SourceFile, Version, parse};
 use cib_rules::ALL;
 use cib_tests::cases;
 use cib_tests::cib_file::CibFile;
-use cib_tests::not_checked::{announce, are_tools_asked, require};
 use cib_tests::run::{Invocation, SEARCH_PATH};
+use cib_tests::skip::{announce, are_tools_asked, require};
 use cib_tests::tools::{self, Tool};
 use tempfile::TempDir;
 

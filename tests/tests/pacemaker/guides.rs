@@ -10,7 +10,7 @@ use std::fs;
 use std::path::Path;
 
 use cib_model::{Cluster, SourceFile, parse};
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 /// The guide that Pacemaker itself warns of: its orders have a score instead of a kind.

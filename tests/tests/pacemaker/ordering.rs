@@ -12,9 +12,9 @@ use std::{fs, thread};
 
 use crate::random::Random;
 use cib_model::{Cluster, SourceFile, Version, parse};
-use cib_tests::extent::{seed, usual_or};
-use cib_tests::not_checked::require;
 use cib_tests::run::Invocation;
+use cib_tests::sample_size::{seed, usual_or};
+use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 /// The release that the tools of Debian 12 are of.

@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 
 use cib_model::{Cluster, FenceDevice, SourceFile, Version, parse};
 use cib_tests::corpus;
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 /// The release that the tools of Debian 12 are of.

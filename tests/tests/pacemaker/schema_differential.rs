@@ -23,8 +23,8 @@ mod run;
 mod verdict;
 
 use cib_model::facts::{Schema, schemas};
-use cib_tests::extent::{seed, usual_or};
-use cib_tests::not_checked::{announce, require};
+use cib_tests::sample_size::{seed, usual_or};
+use cib_tests::skip::{announce, require};
 use cib_tests::tools::{Tool, schema_file};
 
 use documents::Source;

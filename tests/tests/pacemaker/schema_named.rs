@@ -3,7 +3,7 @@
 use cib_lint::{Config, Linter, Report, Severity};
 use cib_model::{SourceFile, Version, facts};
 use cib_rules::{ALL, Category};
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 /// The release of the tools.

@@ -12,8 +12,8 @@ use std::time::Duration;
 
 use cib_tests::cib_file::CibFile;
 use cib_tests::cluster::{NODE, OneNodeCluster};
-use cib_tests::not_checked::require;
 use cib_tests::run::Ran;
+use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 /// "Update was older than existing configuration"

@@ -19,7 +19,7 @@ use cib_model::{SourceFile, Span, Version, parse};
 use cib_rules::{ALL, Category, Rule};
 use cib_tests::cib_file::CibFile;
 use cib_tests::corpus;
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 use roxmltree::{Document, Node};
 

@@ -1,8 +1,8 @@
 //! What the view says of a configuration is what real Pacemaker does with it.
 
 use cib_model::{Cluster, SourceFile, Version, parse};
-use cib_tests::not_checked::require;
 use cib_tests::run::Invocation;
+use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 /// The release that the tools of Debian 12 are of.

@@ -2,8 +2,8 @@
 
 use cib_gen::{Format, Problem};
 use cib_tests::cib_file::CibFile;
-use cib_tests::not_checked::require;
 use cib_tests::run::Ran;
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 use crate::bases::{MONITOR, ON, ban, cib, device, nodes};

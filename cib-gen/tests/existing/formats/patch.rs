@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use cib_gen::{Format, Surroundings, emit, generate};
 use cib_model::SourceFile;
 use cib_tests::cib_file::CibFile;
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 use proptest::prelude::*;
 

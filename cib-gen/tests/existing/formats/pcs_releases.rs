@@ -5,8 +5,8 @@ use std::os::unix::fs::PermissionsExt as _;
 
 use cib_gen::Format;
 use cib_tests::cib_file::CibFile;
-use cib_tests::not_checked::require;
 use cib_tests::run::{Invocation, Ran, SEARCH_PATH};
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 use crate::formats::changes::{both, level, whole};

@@ -61,7 +61,7 @@ fn the_time_for_a_large_base_grows_with_its_size_alone() {
 
 /// In a base of so many resources.
 fn says_one_device_that_is_new(size: usize) {
-    let base = cib_tests::grown::cib(size);
+    let base = cib_tests::large_cib::cib(size);
     assert!(base.len() > 500 * size, "{}", base.len());
     let after = base.replacen(
         "</resources>",

@@ -9,7 +9,7 @@ use std::cmp::Ordering;
 use cib_gen::{Format, Surroundings, emit, generate};
 use cib_model::{SourceFile, Version};
 use cib_tests::cib_file::CibFile;
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 use crate::bases::{ON, cib, nodes, spec};

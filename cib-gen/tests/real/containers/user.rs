@@ -5,8 +5,8 @@ use std::path::Path;
 use std::time::Duration;
 
 use cib_tests::cluster::Containers;
-use cib_tests::not_checked::announce;
 use cib_tests::run::Ran;
+use cib_tests::skip::announce;
 
 const CIB_GEN: &str = env!("CARGO_BIN_EXE_cib-gen");
 

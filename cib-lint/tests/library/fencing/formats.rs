@@ -2,8 +2,8 @@
 
 use cib_lint::fencing::{self, FencingReport};
 use cib_model::{SourceFile, parse};
-use cib_tests::not_checked::require;
 use cib_tests::run::Invocation;
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 use serde_json::Value;
 

@@ -3,8 +3,8 @@
 use std::fs;
 use std::os::unix::fs::MetadataExt as _;
 
-use cib_tests::not_checked::require;
 use cib_tests::run::{Invocation, Ran};
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 use tempfile::TempDir;
 

@@ -2,8 +2,8 @@
 
 use cib_model::drill::{Drill, InstanceRole};
 use cib_model::{Cluster, SourceFile, parse};
-use cib_tests::extent::{seed, usual_or};
-use cib_tests::not_checked::require;
+use cib_tests::sample_size::{seed, usual_or};
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 use super::prepared::without_status;

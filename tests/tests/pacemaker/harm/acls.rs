@@ -1,8 +1,8 @@
 //! What wrong access control lists do: asked is `cibadmin --show-access`, which says what a user may do.
 
 use cib_tests::cib_file::CibFile;
-use cib_tests::not_checked::require;
 use cib_tests::run::Ran;
+use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 use super::{bad, good};

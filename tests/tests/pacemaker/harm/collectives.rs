@@ -1,6 +1,6 @@
 //! What becomes of clones, bundles and remote nodes that cannot be what they say.
 
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 use super::plan::{fenceless, plan};

@@ -1,6 +1,6 @@
 //! What missing fencing does.
 
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 use super::{bad, good, simulate};

@@ -1,6 +1,6 @@
 //! What the scheduler does with resources that need each other, and does not know it.
 
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 use super::plan::{Plan, plan};

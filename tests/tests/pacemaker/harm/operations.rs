@@ -1,6 +1,6 @@
 //! What becomes of operations that Pacemaker drops or reads otherwise than they seem.
 
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 use super::plan::{Plan, fenceless, plan, running_resource};

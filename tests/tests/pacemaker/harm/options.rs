@@ -1,6 +1,6 @@
 //! What cluster options do that are not what they seem to be.
 
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 use super::{bad, good, simulate};

@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use cib_tests::not_checked::require;
 use cib_tests::run::{Invocation, Ran};
+use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 use super::{bad, good, healthy, simulate};

@@ -3,7 +3,7 @@
 
 use cib_rules::{Example, find};
 use cib_tests::cases;
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 use super::{running, simulate};

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use cib_model::{SourceFile, parse};
 use cib_rules::find;
 use cib_tests::cases;
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 use super::{bad, good, running, simulate};

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use cib_tests::not_checked::require;
+use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 use super::{bad, good, simulate};

@@ -1,4 +1,4 @@
-//! The laws of the catalogue.
+//! The conventions for the names and texts of rules.
 
 use std::collections::BTreeSet;
 use std::fs;
