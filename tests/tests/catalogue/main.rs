@@ -10,4 +10,5 @@ mod guides;
 mod healthy;
 mod mistakes;
 mod needs;
+mod public_paths;
 mod shortcuts;
