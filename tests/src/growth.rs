@@ -1,40 +1,63 @@
-//! How the work for something grows with its size.
+//! Checks that processor time grows linearly with the size of the input.
 //!
-//! A limit in seconds would judge the machine and who else uses it. What takes the square of a size takes sixteen times as
-//! long for four times as much, on every machine.
+//! A limit in seconds would depend on the machine and its load. A ratio does not: quadratic work takes 16 times as long for
+//! 4 times the input on every machine.
 
 use std::time::Duration;
 
 use nix::time::{ClockId, clock_gettime};
 
-/// How many times larger the large one of two is.
+/// The ratio of the large input to the small one.
 const TIMES: usize = 4;
-/// Between what grows with the size and what grows with its square: memory that no cache holds has its price, too.
-const MOST: u32 = 9;
-/// Other work on the machine can disturb a measure, but hardly each time.
-const TRIES: usize = 3;
-/// What takes less in all has more of other things in it.
-const LEAST: Duration = Duration::from_millis(20);
+/// The highest accepted ratio of the times. It is above [`TIMES`] because large inputs miss the caches more often.
+const MAX_RATIO: f64 = 9.0;
+/// Below this ratio, fixed costs dominate and would hide quadratic work.
+const MIN_RATIO: f64 = 1.5;
+/// Other processes can disturb a measurement, but hardly all of them.
+const TRIES: usize = 5;
+/// Shorter work is repeated until it has taken this long.
+const MIN_TIME: Duration = Duration::from_millis(20);
 
-/// Does something at a quarter of a size and at the size, in this thread.
+/// Runs `work` with a quarter of `size` and with `size`, in this thread, and compares the processor times.
 ///
 /// # Panics
 ///
-/// If its processor time grows much faster than the size, each time.
+/// If in every attempt the time grows much faster than the size, or so little that the input is too small to tell.
 #[track_caller]
 pub fn assert_follows_size(size: usize, mut work: impl FnMut(usize)) {
-    let mut takes = |size| {
-        let start = processor_time();
-        work(size);
-        processor_time().saturating_sub(start)
-    };
-    let mut measured = Vec::new();
-    let follows = (0..TRIES).any(|_| {
-        let (small, large) = (takes(size / TIMES), takes(size));
-        measured.push((small, large));
-        large < small.max(LEAST) * MOST
+    let small = size / TIMES;
+    // Tables that are built on first use must not count.
+    work(small);
+    let mut ratios = Vec::new();
+    let is_linear = (0..TRIES).any(|_| {
+        let base = mean_time(|| work(small));
+        let ratio = mean_time(|| work(size)).div_duration_f64(base);
+        ratios.push(ratio);
+        (MIN_RATIO..MAX_RATIO).contains(&ratio)
     });
-    assert!(follows, "for {} and for {size}: {measured:?}", size / TIMES);
+    let problem = if ratios.iter().all(|ratio| *ratio < MIN_RATIO) {
+        "the input is too small to tell how the time grows"
+    } else {
+        "the time grows faster than the input"
+    };
+    assert!(
+        is_linear,
+        "{problem}: from {small} to {size}, by factors of {ratios:.1?}"
+    );
+}
+
+/// Returns the mean processor time of one run.
+fn mean_time(mut work: impl FnMut()) -> Duration {
+    let start = processor_time();
+    let mut runs = 0;
+    loop {
+        work();
+        runs += 1;
+        let elapsed = processor_time().saturating_sub(start);
+        if elapsed >= MIN_TIME {
+            return elapsed / runs;
+        }
+    }
 }
 
 /// What this thread has had of the processors.
@@ -65,7 +88,21 @@ mod tests {
         let micros = |size: usize| Duration::from_micros(size.try_into().unwrap_or(u64::MAX));
         assert_follows_size(4000, |size| work(micros(size) * 25));
         let squared = |size: usize| work(micros(size * size) / 40);
-        let noticed = panic::catch_unwind(|| assert_follows_size(4000, squared));
+        let noticed = panic::catch_unwind(|| assert_follows_size(2000, squared));
         assert!(noticed.is_err());
+    }
+
+    #[test]
+    #[should_panic(expected = "grows faster")]
+    fn quadratic_work_is_noticed_even_if_it_is_short() {
+        assert_follows_size(100, |size| {
+            work(Duration::from_micros((size * size) as u64));
+        });
+    }
+
+    #[test]
+    #[should_panic(expected = "too small")]
+    fn an_input_that_hardly_affects_the_time_is_rejected() {
+        assert_follows_size(100, |_| work(Duration::from_millis(5)));
     }
 }
