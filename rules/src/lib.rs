@@ -18,6 +18,8 @@ mod guests;
 mod idle;
 mod incapable;
 mod needs;
+mod no_quorum;
+mod node_modes;
 mod parameters;
 mod profiles;
 mod published;

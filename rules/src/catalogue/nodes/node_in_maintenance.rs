@@ -1,10 +1,7 @@
 //! `node-in-maintenance`: a node in maintenance mode
 
-use cib_model::{Boolean, Scalar as _, Setting};
-use foldhash::{HashSet, HashSetExt as _};
-
-use crate::finding::{Finding, Subject, shown};
-use crate::fix::Safety;
+use crate::finding::shown;
+use crate::node_modes::report_nodes_with;
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
@@ -46,36 +43,11 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    let cluster = cx.cluster;
-    let mut known = HashSet::new();
-    for node in cluster.nodes().unwrap_or_default() {
-        if let Some(setting) = cluster.node_attribute(node, "maintenance").filter(is_on) {
-            known.insert(node.name.to_ascii_lowercase());
-            let finding = found(&node.name, &setting);
-            cx.report(finding.fix_by_removing(cluster, setting.pair, Safety::Manual));
-        }
-    }
-    for status in cluster.node_statuses() {
-        let setting = cluster
-            .transient_attribute(&status, "maintenance")
-            .filter(is_on);
-        if let Some(setting) =
-            setting.filter(|_| !known.contains(&status.name.to_ascii_lowercase()))
-        {
-            cx.report(found(status.name, &setting));
-        }
-    }
-}
-
-fn is_on(setting: &Setting<'_>) -> bool {
-    Boolean::read(setting.value.as_str()) == Ok(true) && !setting.conditional
-}
-
-fn found(name: &str, setting: &Setting<'_>) -> Finding {
-    let message = format!(
-        "the node {} is in maintenance mode: Pacemaker does not start, stop or monitor its resources",
-        shown(name)
-    );
-    Finding::new(Subject::new("node", name), setting.value.span(), message)
-        .help("end maintenance mode when the work is done")
+    let help = "end maintenance mode when the work is done";
+    report_nodes_with(cx, "maintenance", help, |name, _| {
+        format!(
+            "the node {} is in maintenance mode: Pacemaker does not start, stop or monitor its resources",
+            shown(name)
+        )
+    });
 }

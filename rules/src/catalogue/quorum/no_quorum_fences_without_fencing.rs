@@ -1,9 +1,7 @@
 //! `no-quorum-fences-without-fencing`: a policy that needs fencing, while fencing is disabled
 
-use cib_model::NoQuorumPolicy;
-
-use crate::alone::has_one_vote;
 use crate::finding::{Finding, shown};
+use crate::no_quorum::{QuorumRisk, quorum_risk};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
@@ -61,12 +59,9 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let Some((NoQuorumPolicy::Fence, setting)) = cluster.no_quorum_policy_at(cx.now) else {
+    let Some((QuorumRisk::FencesWithoutFencing, setting)) = quorum_risk(cx) else {
         return;
     };
-    if cluster.fencing_enabled() != Some(false) || has_one_vote(cx) {
-        return;
-    }
     let message = format!(
         "the policy {} needs fencing, which is disabled: Pacemaker uses `stop`",
         shown(setting.value.as_str())

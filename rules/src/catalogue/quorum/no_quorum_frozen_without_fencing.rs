@@ -1,9 +1,7 @@
 //! `no-quorum-frozen-without-fencing`: a partition that keeps running and is not fenced
 
-use cib_model::NoQuorumPolicy;
-
-use crate::alone::has_one_vote;
 use crate::finding::Finding;
+use crate::no_quorum::{QuorumRisk, quorum_risk};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
@@ -45,12 +43,9 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let Some((NoQuorumPolicy::Freeze, setting)) = cluster.no_quorum_policy_at(cx.now) else {
+    let Some((QuorumRisk::FrozenWithoutFencing, setting)) = quorum_risk(cx) else {
         return;
     };
-    if cluster.fencing_enabled() != Some(false) || setting.conditional || has_one_vote(cx) {
-        return;
-    }
     let message = "`no-quorum-policy` is `freeze`, but fencing is disabled: after a split, both \
                    partitions run the same resources";
     let mut finding = Finding::of_option(&setting, message)

@@ -1,11 +1,11 @@
 //! `no-quorum-ignored`: a cluster that continues without quorum
 
 use cib_model::corosync::EvenSplit;
-use cib_model::{Change, NoQuorumPolicy, Values};
+use cib_model::{Change, Values};
 
-use crate::alone::has_one_vote;
 use crate::corosync::confs;
 use crate::finding::Finding;
+use crate::no_quorum::{QuorumRisk, quorum_risk};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
@@ -51,15 +51,9 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    let cluster = cx.cluster;
-    let Some((NoQuorumPolicy::Ignore, setting)) = cluster.no_quorum_policy_at(cx.now) else {
+    let Some((QuorumRisk::Ignored, setting)) = quorum_risk(cx) else {
         return;
     };
-    let larger = cluster.members().is_some_and(|members| members.len() > 2);
-    let is_only_way = cluster.is_before_corosync_2() || has_one_vote(cx);
-    if larger || is_only_way || cluster.fencing_enabled() == Some(false) {
-        return;
-    }
     let message = "quorum loss is ignored: in a split, each partition fences the other to take over its resources";
     let finding = Finding::of_option(&setting, message);
     let two_node = confs(cx).into_iter().find_map(|conf| {

@@ -1,8 +1,9 @@
 //! `no-quorum-ignored-in-larger-cluster`: three or more nodes that continue without quorum
 
-use cib_model::{Change, NoQuorumPolicy, Values};
+use cib_model::{Change, Values};
 
 use crate::finding::Finding;
+use crate::no_quorum::{QuorumRisk, quorum_risk};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
@@ -55,14 +56,9 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    let cluster = cx.cluster;
-    let Some((NoQuorumPolicy::Ignore, setting)) = cluster.no_quorum_policy_at(cx.now) else {
+    let Some((QuorumRisk::IgnoredInLargerCluster { members }, setting)) = quorum_risk(cx) else {
         return;
     };
-    let members = cluster.members().map_or(0, |members| members.len());
-    if members <= 2 || cluster.fencing_enabled() == Some(false) {
-        return;
-    }
     let message = format!(
         "quorum loss is ignored in a cluster of {members} nodes: a single isolated node can fence \
          the others"

@@ -1,9 +1,9 @@
 //! `no-quorum-ignored-without-fencing`: neither quorum nor fencing protects the data
 
-use cib_model::{Change, NoQuorumPolicy, Values};
+use cib_model::{Change, Values};
 
-use crate::alone::has_one_vote;
 use crate::finding::Finding;
+use crate::no_quorum::{QuorumRisk, quorum_risk};
 use crate::rule::{Area, Category, Context, Example, Rule, Severity};
 use crate::sources;
 
@@ -49,12 +49,9 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let Some((NoQuorumPolicy::Ignore, setting)) = cluster.no_quorum_policy_at(cx.now) else {
+    let Some((QuorumRisk::IgnoredWithoutFencing, setting)) = quorum_risk(cx) else {
         return;
     };
-    if cluster.fencing_enabled() != Some(false) || has_one_vote(cx) {
-        return;
-    }
     let message = "quorum loss is ignored and fencing is disabled: in a split, both partitions \
                    run all resources";
     let help = if cluster.is_before_corosync_2() {
