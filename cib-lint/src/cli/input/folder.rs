@@ -58,7 +58,7 @@ impl Folder {
             Some(archive) => self.archives.push(archive),
             None => match Input::Found(path.to_owned()).named() {
                 Ok(read) => self.files.push(read),
-                Err(error) => self.notes.push(Note::unread(path_name(path), error)),
+                Err(error) => self.notes.push(Note::unread(&path_name(path), error)),
             },
         }
     }
