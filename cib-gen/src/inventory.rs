@@ -18,7 +18,7 @@ impl Inventory {
     /// # Errors
     ///
     /// [`InventoryProblem`] says which file is none, does not fit the hypervisor's driver, or is there twice; its
-    /// [`Place`] is in [`Input::Domain`](crate::Input::Domain) with the number of the file.
+    /// [`Place`](crate::Place) is in [`Input::Domain`](crate::Input::Domain) with the number of the file.
     pub fn of_files(hypervisor: Hypervisor, files: &[SourceFile]) -> Result<Self, Error> {
         let mut domains: Vec<FoundDomain> = Vec::new();
         for (number, file) in files.iter().enumerate() {

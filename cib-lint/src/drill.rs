@@ -78,7 +78,7 @@ pub struct DrillReport {
     pub found: Vec<PlacedInstance>,
     /// Why it is not known what runs now, so that nothing is known but the start: words behind `because`.
     pub doubt: Option<String>,
-    /// Why it is not known what the cluster makes of [`found`](Self::found), so that [`running`](Self::running) is empty.
+    /// Why it is not known what the cluster makes of [`found`](Self::found), so that `running` is empty.
     pub unsettled: Option<String>,
     /// What can happen, and what follows.
     pub events: Vec<PlayedEvent>,

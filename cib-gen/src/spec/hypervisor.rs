@@ -44,7 +44,7 @@ impl Hypervisor {
     ///
     /// # Errors
     ///
-    /// [`Problem::Uri`] says what is wrong with it.
+    /// [`Problem::Uri`](crate::Problem::Uri) says what is wrong with it.
     pub fn check(&self, encryption: Encryption) -> Result<Vec<Note>, Error> {
         uri::check(&self.uri, self.agent, encryption).map_err(|problem| problem.in_spec(None))
     }
