@@ -148,7 +148,7 @@ pub enum Problem {
         /// The device.
         device: String,
         /// The parameter.
-        parameter: String,
+        parameter: Box<str>,
         /// What is wrong with it.
         reason: String,
         /// What to do.

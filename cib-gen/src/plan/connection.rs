@@ -15,7 +15,7 @@ pub(super) fn check(devices: &[Device]) -> Result<(), Error> {
         if let Some(defect) = defects.find(|defect| defect.is_fatal) {
             let problem = Problem::Connection {
                 device: device.id.clone(),
-                parameter: parameters[defect.parameter].0.to_owned(),
+                parameter: parameters[defect.parameter].0.into(),
                 reason: defect.problem,
                 help: defect.help,
             };

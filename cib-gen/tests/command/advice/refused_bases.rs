@@ -37,6 +37,7 @@ fn unreadable() -> Vec<Tried> {
 }
 
 /// Clusters in which the specification cannot be had.
+#[expect(clippy::too_many_lines, reason = "a list of cases")]
 fn against() -> Vec<Tried> {
     let one = hypervisor(URI, "");
     let names = nodes(&["a", "b"]);
