@@ -1,4 +1,4 @@
-//! The parts of the view that need nothing but the model, so that another thread can work them out.
+//! The parts of the view that need nothing but the model, so that a caller can compute them in advance.
 
 use super::fencing::Topology;
 use super::locations::Locations;
