@@ -25,6 +25,8 @@ const MIN_TIME: Duration = Duration::from_millis(20);
 /// If in every attempt the time grows much faster than the size, or so little that the input is too small to tell.
 #[track_caller]
 pub fn assert_follows_size(size: usize, mut work: impl FnMut(usize)) {
+    #[cfg(target_os = "linux")]
+    let _pinned = one_processor::pin();
     let small = size / TIMES;
     // Tables that are built on first use must not count.
     work(small);
@@ -68,6 +70,34 @@ fn mean_time(mut work: impl FnMut()) -> Duration {
 fn processor_time() -> Duration {
     let time = clock_gettime(ClockId::CLOCK_THREAD_CPUTIME_ID);
     time.expect("the clock of this thread").into()
+}
+
+/// The linter moves the work for large inputs to other threads, whose time is not measured, unless it sees only one processor.
+#[cfg(target_os = "linux")]
+mod one_processor {
+    use nix::sched::{CpuSet, sched_getaffinity, sched_getcpu, sched_setaffinity};
+    use nix::unistd::Pid;
+
+    const THIS_THREAD: Pid = Pid::from_raw(0);
+
+    /// Restores the previous processors when dropped.
+    pub(super) struct Pinned(CpuSet);
+
+    /// Restricts this thread to its current processor, if the system allows it.
+    pub(super) fn pin() -> Option<Pinned> {
+        let previous = sched_getaffinity(THIS_THREAD).ok()?;
+        let mut current = CpuSet::new();
+        current.set(sched_getcpu().ok()?).ok()?;
+        sched_setaffinity(THIS_THREAD, &current).ok()?;
+        Some(Pinned(previous))
+    }
+
+    impl Drop for Pinned {
+        fn drop(&mut self) {
+            // On failure, the rest of the test is only slower.
+            let _ = sched_setaffinity(THIS_THREAD, &self.0);
+        }
+    }
 }
 
 #[cfg(test)]
