@@ -186,7 +186,7 @@ fn check_words(fact: &UriParameterFact, parameter: &UriParameter<'_>) -> Option<
     Some(defect)
 }
 
-/// A missing file is not fatal here: ssh and libvirt have defaults to fall back on.
+/// A missing file is fatal only as the key of libssh. The ssh command and libvirt have defaults to fall back on.
 fn check_file(
     uri: &LibvirtUri<'_>,
     fact: &UriParameterFact,
@@ -201,7 +201,8 @@ fn check_file(
         let relative = file::check_path(path).filter(|_| !is_expanded);
         relative.or_else(|| file::check_key(path).filter(|_| is_key))
     };
-    let mut defect = check_part(&parameter.value, check)?.not_fatal();
+    let mut defect = check_part(&parameter.value, check)?;
+    defect.is_fatal = is_key && transport.starts_with("libssh");
     defect.problem = format!("has a `{}` that {}", fact.name, defect.problem);
     if defect.range.is_empty() {
         defect.range = parameter.name.range.clone();

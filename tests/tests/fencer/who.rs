@@ -113,13 +113,13 @@ fn who_may_use_a_device_is_who_the_fencer_says() {
             .stdout
     };
     assert!((0..1000).any(|_| written().contains("pingd")));
-    let late = super::device("late", "null", "", &[("hostlist", "a")]);
+    let late = super::device("d99", "null", "", &[("hostlist", "a")]);
     let create = ["--create", "--scope", "resources", "--xml-pipe"];
     assert_eq!(live.run("cibadmin", &create, late).unwrap().code, 0);
     wait_for_devices(&live, ours.len() + 1);
     let ran = live.run("stonith_admin", &["--list-registered"], "");
     let mut theirs = devices_in(&ran.unwrap().stdout);
-    assert!(theirs.remove("late"));
+    assert!(theirs.remove("d99"));
     let wrong = ours.symmetric_difference(&theirs);
     let wrong: Vec<_> = wrong
         .map(|id| CASES[id[1..].parse::<usize>().unwrap()])

@@ -14,7 +14,7 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "A fence device cannot use a key or certificate file",
     why: "Pacemaker runs the agent without a shell, in a directory of its own. Nothing expands `~` or `$HOME`, \
-          and a relative path leads nowhere. The agent then refuses every action. In a URI this is a warning, \
+          and a relative path leads nowhere. The agent then refuses every action. In a URI this is usually a warning, \
           because ssh and libvirt can fall back on default files.",
     remedy: "Write the absolute path. For ssh, name the private key, not the file that ends in `.pub`.",
     references: &[sources::FENCING_LIBRARY, sources::FENCE_VIRT],
