@@ -185,7 +185,7 @@ fn write(reported: &Reported, args: &LintArgs, stream: Stream, color: Color) -> 
         color,
     ));
     let errors: Vec<_> = results.into_iter().filter_map(Result::err).collect();
-    errors.iter().for_each(|error| output::complain(error));
+    output::complain_each(&errors);
     errors.is_empty()
 }
 
@@ -203,5 +203,5 @@ fn tell_record(review: &Review, format: Format, status: u8) {
     if format == Format::Concise {
         lines.extend(lines::unjudged(&review.not_checked));
     }
-    lines.iter().for_each(|line| output::complain(line));
+    output::complain_each(&lines);
 }

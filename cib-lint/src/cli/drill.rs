@@ -1,6 +1,6 @@
 //! `cib-lint drill`: what the cluster does when a node or a service fails.
 
-use cib_model::Cluster;
+use cib_model::{Cluster, NodeStatus};
 
 use super::args::{Color, DrillArgs, DrillFormat};
 use super::one_cib::Answer;
@@ -36,7 +36,7 @@ impl Incomplete {
 
 /// Returns the event that `--why` alone is about: the present if the status section has a running cluster, else a cold start.
 fn default_event(cluster: &Cluster<'_>) -> &'static str {
-    if !cluster.node_statuses().iter().any(|node| node.is_member()) {
+    if !cluster.node_statuses().iter().any(NodeStatus::is_member) {
         "start"
     } else if cluster.resource("now").is_none() {
         "now"

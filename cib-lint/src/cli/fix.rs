@@ -159,9 +159,7 @@ pub(super) fn diff(
             let fixed = linter.fix(before, args.fixes.least_safety());
             tell_refused(&fixed);
             let review = linter.review(std::slice::from_ref(&fixed.source));
-            lines::unread(&review.not_checked)
-                .iter()
-                .for_each(|line| output::complain(line));
+            output::complain_each(&lines::unread(&review.not_checked));
             is_complete &= review.is_complete();
             is_same &= before.text() == fixed.source.text();
             let mut left = fixed.report.findings().filter_map(|it| it.fix.as_ref());

@@ -60,9 +60,7 @@ pub(super) fn with<T>(
     let mut unread: Vec<_> = flaws.collect();
     unread.extend(syntax::of_companions(&sources, &companions, &secrets));
     if !unread.is_empty() {
-        lines::unread(&unread)
-            .iter()
-            .for_each(|line| output::complain(line));
+        output::complain_each(&lines::unread(&unread));
         return Ok(None);
     }
     let report = ask(&parsed, &companions, &mut not_checked)?;
@@ -76,7 +74,7 @@ impl<T> Answer<T> {
     /// Prints what could not be judged on stderr, for formats that have no place for it.
     pub(super) fn tell(&self) {
         let lines = lines::unjudged(&self.not_checked);
-        lines.iter().for_each(|line| output::complain(line));
+        output::complain_each(&lines);
     }
 }
 

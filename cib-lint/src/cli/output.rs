@@ -134,6 +134,13 @@ pub(super) fn complain(error: &dyn Display) {
     let _ = writeln!(io::stderr(), "cib-lint: {error}");
 }
 
+/// Prints each message on stderr.
+pub(super) fn complain_each(messages: &[impl Display]) {
+    for message in messages {
+        complain(message);
+    }
+}
+
 /// The format where none is asked for.
 pub(super) fn default_format(stream: Stream) -> Format {
     if stream.is_terminal() {

@@ -28,11 +28,14 @@ pub(super) struct Job<F> {
     pub(super) files: Vec<F>,
 }
 
-/// Returns the scopes, at least one, and the clusters in their order.
+/// The scopes, at least one, and the clusters in their order.
+type Assigned = (Vec<Scope>, Vec<Job<Read>>);
+
+/// Reads the settings of each cluster.
 pub(super) fn assign(
     args: &LintArgs,
     clusters: Vec<Vec<Read>>,
-) -> Result<(Vec<Scope>, Vec<Job<Read>>), Box<dyn Error>> {
+) -> Result<Assigned, Box<dyn Error>> {
     let (mut paths, mut jobs) = (Vec::new(), Vec::new());
     for (path, files) in clusters.into_iter().flat_map(|it| by_settings(args, it)) {
         let scope = paths.iter().position(|it| *it == path).unwrap_or_else(|| {

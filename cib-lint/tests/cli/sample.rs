@@ -1,8 +1,9 @@
 //! A small healthy cluster in each form that cib-lint reads, and ways to pack it.
 
-use std::io::{Cursor, Write as _};
+use std::io::Write as _;
 
-use zip::write::{SimpleFileOptions, ZipWriter};
+use flate2::write::DeflateEncoder;
+use rawzip::{CompressionMethod, ZipArchiveWriter};
 
 /// Two nodes with a fence device each. cib-lint finds nothing in it.
 pub(crate) fn healthy() -> String {
@@ -65,15 +66,35 @@ pub(crate) fn tar(files: &[(&str, &[u8])]) -> Vec<u8> {
     archive.into_inner().unwrap()
 }
 
+/// Packs files as `zip` does: it compresses all but other zip files.
 pub(crate) fn zip(files: &[(&str, &[u8])]) -> Vec<u8> {
-    let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
+    let mut packed = Vec::new();
+    let mut archive = ZipArchiveWriter::new(&mut packed);
     for (path, bytes) in files {
-        archive
-            .start_file(*path, SimpleFileOptions::default())
+        let is_zip = bytes.starts_with(b"PK");
+        let method = if is_zip {
+            CompressionMethod::STORE
+        } else {
+            CompressionMethod::DEFLATE
+        };
+        let (mut entry, config) = archive
+            .new_file(*path)
+            .compression_method(method)
+            .start()
             .unwrap();
-        archive.write_all(bytes).unwrap();
+        let inner: Box<dyn std::io::Write> = if is_zip {
+            Box::new(&mut entry)
+        } else {
+            Box::new(DeflateEncoder::new(&mut entry, flate2::Compression::fast()))
+        };
+        let mut writer = config.wrap(inner);
+        writer.write_all(bytes).unwrap();
+        let (inner, descriptor) = writer.finish().unwrap();
+        drop(inner);
+        entry.finish(descriptor).unwrap();
     }
-    archive.finish().unwrap().into_inner()
+    archive.finish().unwrap();
+    packed
 }
 
 pub(crate) fn zstd(bytes: &[u8]) -> Vec<u8> {

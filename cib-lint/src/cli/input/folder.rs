@@ -50,15 +50,15 @@ impl Folder {
     }
 
     /// Adds an archive. One beside a CIB is left out, unless it has the name of a CIB.
-    fn add_archive(&mut self, path: PathBuf) {
-        if self.has_cib() && !names::promises_configuration(&path) {
-            return self.skip(&path, "is an archive");
+    fn add_archive(&mut self, path: &Path) {
+        if self.has_cib() && !names::promises_configuration(path) {
+            return self.skip(path, "is an archive");
         }
-        match Archive::of_file(&path) {
+        match Archive::of_file(path) {
             Some(archive) => self.archives.push(archive),
-            None => match Input::Found(path.clone()).named() {
+            None => match Input::Found(path.to_owned()).named() {
                 Ok(read) => self.files.push(read),
-                Err(error) => self.notes.push(Note::unread(&path_name(&path), error)),
+                Err(error) => self.notes.push(Note::unread(&path_name(path), error)),
             },
         }
     }
@@ -81,12 +81,12 @@ pub(super) fn read(mut paths: Vec<PathBuf>, depth: Depth) -> Folder {
                 texts.push((path, source));
             }
             Ok(Found::Ours(source)) if source.text().contains("<cib") => {
-                folder.skip(&path, "quotes a CIB")
+                folder.skip(&path, "quotes a CIB");
             }
             Ok(Found::Other(source)) => match ForeignSyntax::of(&source) {
                 Some(syntax) => translated.push((path, source, syntax)),
                 None if Translation::reads(&source) => {
-                    folder.skip(&path, "has crm or pcs commands")
+                    folder.skip(&path, "has crm or pcs commands");
                 }
                 None => {}
             },
@@ -118,9 +118,9 @@ pub(super) fn read(mut paths: Vec<PathBuf>, depth: Depth) -> Folder {
     folder
         .notes
         .extend(copies.iter().map(|it| Note::skipped(&first(it), it)));
-    archives
-        .into_iter()
-        .for_each(|path| folder.add_archive(path));
+    for path in &archives {
+        folder.add_archive(path);
+    }
     folder
 }
 

@@ -8,6 +8,14 @@ fn lint(archive: &[u8]) -> Said {
     Place::new(&[("x", archive)]).run(&["x"])
 }
 
+/// Writes the path `r/cib.xml` in a zip file as some tools for Windows do.
+fn with_backslashes(mut zip: Vec<u8>) -> Vec<u8> {
+    while let Some(at) = zip.windows(5).position(|it| it == b"r/cib") {
+        zip[at + 1] = b'\\';
+    }
+    zip
+}
+
 #[track_caller]
 fn assert_unfenced(said: &Said, file: &str) {
     let mut lines = said.stdout.lines();
@@ -27,12 +35,13 @@ fn reads_zip_zstd_and_nested_archives() {
     let packed = gzip(&tar(&member));
     for (archive, file) in [
         (zip(&member), "x!cib.xml"),
-        (zip(&[("r\\cib.xml", cib.as_bytes())]), "x!cib.xml"),
+        (with_backslashes(zip(&member)), "x!cib.xml"),
         (zstd(&tar(&member)), "x!cib.xml"),
         (zstd(cib.as_bytes()), "x:"),
         (bzip2(&packed), "x!cib.xml"),
         (gzip(&zip(&member)), "x!cib.xml"),
         ([&*packed, &[0; 2000]].concat(), "x!cib.xml"),
+        ([tar(&member), vec![0; 2 << 20]].concat(), "x!cib.xml"),
         (zip(&[("in.tgz", &packed)]), "x!in.tgz!cib.xml"),
         (
             tar(&[("a.zip", &zip(&[("b.tgz", &packed)]))]),
@@ -165,12 +174,7 @@ fn missing_end_and_wrong_checksum_are_damage() {
             .unwrap()
             + 16
     };
-    let mut outer = ::zip::ZipWriter::new(std::io::Cursor::new(Vec::new()));
-    let stored = ::zip::write::SimpleFileOptions::default()
-        .compression_method(::zip::CompressionMethod::Stored);
-    outer.start_file("in.zip", stored).unwrap();
-    std::io::Write::write_all(&mut outer, &zip(&member)).unwrap();
-    let outer = outer.finish().unwrap().into_inner();
+    let outer = zip(&[("in.zip", &zip(&member))]);
     for archive in [
         outer[..outer.len() - 30].to_vec(),
         whole[..whole.len() - 1024].to_vec(),

@@ -9,6 +9,8 @@ use super::{Entry, Kind, Visit};
 
 /// The most bytes between two files: the names of the next one, which the library keeps in memory.
 const NAMES: u64 = 1 << 20;
+/// The most zero bytes that do not count for that limit: tar pads an archive to its record size.
+const PADDING: u64 = 32 << 20;
 const BLOCK: u64 = 512;
 
 /// Visits every entry. Fails if the archive is damaged or lacks its end marker.
@@ -18,6 +20,7 @@ pub(super) fn each(unpacked: &mut dyn Read, visit: Visit<'_>) -> io::Result<()> 
         inner: unpacked,
         position: &position,
         limit: &limit,
+        padding: PADDING,
     });
     // Reading past the end marker reaches the checksum of the compression, and archives that were appended with `cat`.
     archive.set_ignore_zeros(true);
@@ -69,6 +72,7 @@ struct Bounded<'r> {
     inner: &'r mut dyn Read,
     position: &'r Cell<u64>,
     limit: &'r Cell<u64>,
+    padding: u64,
 }
 
 impl Read for Bounded<'_> {
@@ -79,6 +83,12 @@ impl Read for Bounded<'_> {
         }
         let read = (&mut self.inner).take(left).read(buffer)?;
         self.position.set(self.position.get() + read as u64);
+        // Only near the limit, so that the content of files is not scanned.
+        if left <= NAMES && buffer[..read].iter().all(|byte| *byte == 0) {
+            let zeros = self.padding.min(read as u64);
+            self.padding -= zeros;
+            self.limit.set(self.limit.get().saturating_add(zeros));
+        }
         Ok(read)
     }
 }

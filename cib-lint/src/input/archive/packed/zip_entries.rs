@@ -2,7 +2,8 @@
 
 use std::io::{self, Read, Seek};
 
-use zip::{DateTime, ZipArchive};
+use flate2::read::DeflateDecoder;
+use rawzip::{CompressionMethod, RECOMMENDED_BUFFER_SIZE, ZipArchive, ZipFileHeaderRecord};
 
 use super::meter::{Meter, Metered};
 use super::{Entry, Kind, Visit};
@@ -14,53 +15,71 @@ const LONGEST_LINK: u64 = 4096;
 
 /// Visits every entry. Only those that can describe a cluster are unpacked.
 pub(super) fn each(file: impl Read + Seek, meter: &Meter, visit: Visit<'_>) -> io::Result<()> {
-    let mut archive = ZipArchive::new(file)?;
-    // In a truncated archive, the library can find the directory of an archive inside it.
-    if archive.offset() != 0 {
-        return Err(io::ErrorKind::UnexpectedEof.into());
-    }
-    for index in 0..archive.len() {
-        let raw = archive.by_index_raw(index)?;
-        let mut entry = Entry {
-            // Some tools for Windows write backslashes.
-            path: String::from_utf8_lossy(raw.name_raw()).replace('\\', "/"),
-            kind: if raw.is_dir() {
-                Kind::Folder
-            } else {
-                Kind::Other
-            },
-            size: raw.size(),
-            changed: raw.last_modified().map_or(0, sortable),
-        };
-        let is_link = raw.is_symlink();
-        drop(raw);
-        if matches!(entry.kind, Kind::Folder) || Role::of(&entry.path).is_none() {
+    let mut buffer = vec![0; RECOMMENDED_BUFFER_SIZE];
+    let archive = ZipArchive::from_seekable(file, &mut buffer).map_err(io::Error::other)?;
+    let mut records = archive.entries(&mut buffer);
+    let (mut count, mut has_first) = (0, false);
+    while let Some(record) = records.next_entry().map_err(io::Error::other)? {
+        count += 1;
+        has_first |= record.local_header_offset() == 0;
+        let mut entry = described(&record);
+        if !matches!(entry.kind, Kind::File) {
             visit(entry, &mut io::empty())?;
             continue;
         }
-        // The entry is encrypted, or compressed with another method than deflate.
-        let Ok(inner) = archive.by_index(index) else {
-            entry.kind = Kind::Unsupported;
-            visit(entry, &mut io::empty())?;
-            continue;
+        let stored = archive
+            .get_entry(record.wayfinder())
+            .map_err(io::Error::other)?;
+        let unpacked: Box<dyn Read> = match record.compression_method() {
+            CompressionMethod::STORE => Box::new(stored.reader()),
+            _ => Box::new(DeflateDecoder::new(stored.reader())),
         };
+        let inner = stored.verifying_reader(unpacked);
         let mut content = Metered { inner, meter };
-        entry.kind = if is_link {
+        if record.mode().is_symlink() {
             let mut target = String::new();
             content
                 .by_ref()
                 .take(LONGEST_LINK)
                 .read_to_string(&mut target)?;
-            Kind::SymbolicLink(target)
-        } else {
-            Kind::File
-        };
+            entry.kind = Kind::SymbolicLink(target);
+        }
         visit(entry, &mut content)?;
+    }
+    // In a truncated archive, the library can find the directory of an archive inside it.
+    if !has_first || count < archive.entries_hint() {
+        return Err(io::ErrorKind::UnexpectedEof.into());
     }
     Ok(())
 }
 
-/// Returns a number that grows with the time.
-fn sortable(time: DateTime) -> u64 {
-    u64::from(time.datepart()) << 16 | u64::from(time.timepart())
+fn described(record: &ZipFileHeaderRecord<'_>) -> Entry {
+    // Some tools for Windows write backslashes.
+    let path = String::from_utf8_lossy(record.file_path().as_bytes()).replace('\\', "/");
+    let methods = [CompressionMethod::STORE, CompressionMethod::DEFLATE];
+    let kind = if path.ends_with('/') {
+        Kind::Folder
+    } else if Role::of(&path).is_none() {
+        Kind::Other
+    } else if methods.contains(&record.compression_method()) && !record.flags().is_encrypted() {
+        Kind::File
+    } else {
+        Kind::Unsupported
+    };
+    let time = record.last_modified();
+    let parts = [
+        time.month(),
+        time.day(),
+        time.hour(),
+        time.minute(),
+        time.second(),
+    ];
+    Entry {
+        path,
+        kind,
+        size: record.uncompressed_size_hint(),
+        changed: parts.into_iter().fold(time.year().into(), |changed, part| {
+            changed << 8 | u64::from(part)
+        }),
+    }
 }
