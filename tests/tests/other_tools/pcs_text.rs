@@ -103,6 +103,13 @@ fn texts_of_many_releases_have_no_finding_that_their_xml_lacks() {
         };
         let mut more = beyond(&found, &expected);
         more.retain(|rule, _| !has_reason(rule));
+        // cib-lint does not apply `pcs node attribute`, and reports that.
+        let ignored = read(&name).matches("pcs -- node attribute").count();
+        assert_eq!(
+            more.remove("line-unreadable").unwrap_or_default(),
+            ignored,
+            "{name}"
+        );
         assert!(more.is_empty(), "{name}: {more:?}");
         let less = beyond(&expected, &found);
         let kept = found.values().sum::<usize>();
