@@ -40,10 +40,6 @@ pub(crate) struct Unpacked {
 
 /// The files of a cluster that are judged together.
 #[derive(Debug, Default)]
-#[cfg_attr(
-    not(feature = "cli"),
-    expect(dead_code, reason = "only the command reads several archives")
-)]
 pub(crate) struct Cluster {
     pub(crate) files: Vec<Text>,
     /// What is configured, if there are several nodes: the archives of all of them have the same.
