@@ -1,14 +1,22 @@
 //! The configuration to merge into.
 
-mod mistaken;
+pub(crate) mod context;
+pub(crate) mod ids;
+pub(crate) mod membership;
+pub(crate) mod release;
 pub(crate) mod schema;
 mod shape;
+pub(crate) mod status;
+pub(crate) mod version;
+mod wrong_file;
 
-use cib_model::{Cib, Cluster, Parsed, Root, Scalar as _, SourceFile, Version, facts, parse};
+use cib_model::value::Scalar as _;
+use cib_model::xml::Root;
+use cib_model::{Cib, Cluster, Parsed, SourceFile, Version, facts, parse};
 
-use crate::error::{Error, Input, Problem};
-use crate::names::Ids;
-use crate::release::release_of_new_documents;
+use crate::base::ids::Ids;
+use crate::base::release::release_of_new_documents;
+use crate::diagnostic::error::{Error, Input, Problem};
 
 /// A whole configuration, with everything that a merge has to know of it.
 #[derive(Debug)]
@@ -78,7 +86,7 @@ pub(crate) fn read_base(source: &SourceFile) -> Result<Parsed<'_>, Error> {
     let is_readable = parsed
         .as_ref()
         .is_ok_and(|parsed| parsed.root != Root::Unknown);
-    if !is_readable && let Some(error) = mistaken::for_base(source) {
+    if !is_readable && let Some(error) = wrong_file::for_base(source) {
         return Err(error);
     }
     parsed.map_err(|error| not_xml(&error))

@@ -13,17 +13,16 @@ mod situation;
 mod text;
 mod virtd;
 
-use crate::error::Error;
-use crate::note::Note;
-use crate::plan::work_out;
-use crate::spec::Spec;
-use crate::surroundings::Surroundings;
-
 pub use corosync::corosync_conf;
 pub use domain::container_xml;
-pub use item::{Content, Item, Proof, Section};
-
+pub use item::{Content, Item, Section, Verification};
 use situation::Situation;
+
+use crate::base::context::ClusterContext;
+use crate::diagnostic::error::Error;
+use crate::diagnostic::note::Note;
+use crate::plan::work_out;
+use crate::spec::Spec;
 
 /// The checklist. Its `Display` is Markdown that is also readable in a terminal.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -41,10 +40,10 @@ pub struct Checklist {
 /// Lists the settings outside the configuration that the fencing of these guests requires.
 ///
 /// ```
-/// use cib_gen::{Encryption, Spec, Surroundings, checklist};
+/// use cib_gen::{Encryption, Spec, ClusterContext, checklist};
 ///
 /// let spec = Spec::new("lxc+ssh://root@h/", ["a", "b"], Encryption::Required)?;
-/// let list = checklist(&spec, &Surroundings::default())?;
+/// let list = checklist(&spec, &ClusterContext::default())?;
 /// assert_eq!(list.hypervisors[0].title, "Hypervisor h: lxc+ssh://root@h/");
 /// assert!(list.to_string().contains("stonith -t external/libvirt hostlist=a hypervisor_uri=lxc+ssh://root@h/ -S"));
 /// # Ok::<(), cib_gen::Error>(())
@@ -52,8 +51,8 @@ pub struct Checklist {
 ///
 /// # Errors
 ///
-/// As for [`generate`](crate::generate).
-pub fn checklist(spec: &Spec, surroundings: &Surroundings<'_>) -> Result<Checklist, Error> {
+/// As for [`generate`](crate::generate::generate).
+pub fn checklist(spec: &Spec, surroundings: &ClusterContext<'_>) -> Result<Checklist, Error> {
     surroundings.read(|base, corosync| {
         let plan = work_out(spec, base, corosync, surroundings.pacemaker)?;
         let situation = Situation {

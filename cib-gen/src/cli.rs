@@ -1,29 +1,24 @@
 //! The command: flags, files, the running cluster, the terminal.
 
 mod arguments;
-mod checklist;
 mod cluster;
+mod commands;
 mod discover;
 mod done;
 mod findings;
-mod generate;
 mod guests;
 mod input;
 mod message;
 mod output;
-mod packaged;
-mod probe;
 mod source;
-mod spec;
 mod summary;
 mod table;
 
 use std::io::{self, IsTerminal as _, Write as _};
 use std::process::ExitCode;
 
-use clap::Parser as _;
-
 use arguments::{Arguments, Command};
+use clap::Parser as _;
 use done::Done;
 use message::{Failure, Messages, colored};
 
@@ -46,12 +41,16 @@ pub fn main() -> ExitCode {
 
 fn run(arguments: &Arguments, messages: &mut Messages) -> Result<Done, Failure> {
     match &arguments.command {
-        None => generate::run(&arguments.generate, arguments.color, messages).map(Done::from),
-        Some(Command::Spec(wanted)) => spec::run(wanted, messages).map(Done::from),
-        Some(Command::Checklist(wanted)) => checklist::run(wanted, messages).map(Done::from),
-        Some(Command::Probe(wanted)) => probe::run(wanted, messages),
-        Some(Command::Completions { shell }) => Ok(packaged::completions(*shell).into()),
-        Some(Command::Man) => packaged::manual().map(Done::from),
+        None => {
+            commands::generate::run(&arguments.generate, arguments.color, messages).map(Done::from)
+        }
+        Some(Command::Spec(wanted)) => commands::spec::run(wanted, messages).map(Done::from),
+        Some(Command::Checklist(wanted)) => {
+            commands::checklist::run(wanted, messages).map(Done::from)
+        }
+        Some(Command::Probe(wanted)) => commands::probe::run(wanted, messages),
+        Some(Command::Completions { shell }) => Ok(commands::packaged::completions(*shell).into()),
+        Some(Command::Man) => commands::packaged::manual().map(Done::from),
     }
 }
 

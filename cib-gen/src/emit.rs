@@ -10,14 +10,13 @@ mod pcs;
 mod statement;
 mod tree;
 
+use changes::{Unsaid, objects};
 use cib_model::{Parsed, SourceFile};
+use tree::Tree;
 
 use crate::base::{read_base, writer};
-use crate::error::{Error, Input, Problem};
-use crate::generated::Generated;
-use changes::Unsaid;
-use changes::objects;
-use tree::Tree;
+use crate::diagnostic::error::{Error, Input, Problem};
+use crate::generate::output::Generated;
 
 /// What somebody has who has no configuration yet: `cibadmin --empty`.
 const EMPTY: &str = r#"<cib admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_config/><nodes/><resources/><constraints/></configuration><status/></cib>"#;
@@ -64,13 +63,13 @@ impl Format {
     }
 }
 
-/// Writes what was [generated](crate::generate) from the base in a format.
+/// Writes what was [generated](crate::generate::generate) from the base in a format.
 ///
 /// ```
-/// use cib_gen::{Encryption, Format, Spec, Surroundings, emit, generate};
+/// use cib_gen::{Encryption, Format, Spec, ClusterContext, emit, generate};
 ///
 /// let spec = Spec::new("lxc+ssh://root@192.168.122.1/", ["a", "b"], Encryption::Required)?;
-/// let generated = generate(&spec, &Surroundings::default())?;
+/// let generated = generate(&spec, &ClusterContext::default())?;
 /// let script = emit(&generated, None, Format::Crmsh)?;
 /// assert!(script.contains("\nlocation fence-a-ban fence-a -inf: a\n"));
 /// # Ok::<(), cib_gen::Error>(())

@@ -1,29 +1,37 @@
 //! From a specification and what it meets to a configuration that is checked.
 
-use cib_model::{Edit, FenceDevice, SourceFile, Span};
+mod document;
+mod elements;
+pub(crate) mod merge;
+pub(crate) mod output;
+mod prune;
+mod verify;
 
+use cib_model::cluster::FenceDevice;
+use cib_model::text::Edit;
+use cib_model::{SourceFile, Span};
+
+use crate::base::context::ClusterContext;
 use crate::base::{self, Base};
-use crate::document::document;
-use crate::error::{Error, Input, Problem};
-use crate::generated::Generated;
-use crate::merge::{self, Merged, merge};
-use crate::note::Note;
+use crate::diagnostic::error::{Error, Input, Problem};
+use crate::diagnostic::note::Note;
+use crate::generate::document::document;
+use crate::generate::merge::{Merged, merge};
+use crate::generate::output::Generated;
+use crate::generate::prune::prune;
 use crate::plan::{self, Plan, work_out};
-use crate::prune::prune;
 use crate::spec::Spec;
-use crate::surroundings::Surroundings;
-use crate::usable;
 
 /// Makes a configuration for a specification: a new one, or the base with what it lacks.
 ///
 /// # Errors
 ///
 /// [`Problem`] says what of the surroundings, or of the specification in them, stands in the way.
-pub fn generate(spec: &Spec, surroundings: &Surroundings<'_>) -> Result<Generated, Error> {
+pub fn generate(spec: &Spec, surroundings: &ClusterContext<'_>) -> Result<Generated, Error> {
     let mut generated = match prune(spec, surroundings)? {
         None => made(spec, surroundings)?,
         Some(pruned) => {
-            let rest = Surroundings {
+            let rest = ClusterContext {
                 base: Some(&pruned.source),
                 ..*surroundings
             };
@@ -38,7 +46,7 @@ pub fn generate(spec: &Spec, surroundings: &Surroundings<'_>) -> Result<Generate
 }
 
 /// A new configuration, or a base in which nothing is left to remove with the specification merged into it.
-fn made(spec: &Spec, surroundings: &Surroundings<'_>) -> Result<Generated, Error> {
+fn made(spec: &Spec, surroundings: &ClusterContext<'_>) -> Result<Generated, Error> {
     surroundings.read(|base, corosync| {
         let mut plan = work_out(spec, base, corosync, surroundings.pacemaker)?;
         let Some(base) = base else {
@@ -65,10 +73,10 @@ fn made(spec: &Spec, surroundings: &Surroundings<'_>) -> Result<Generated, Error
 /// Works out what the configuration has to have, beside what the base has; nothing is written.
 ///
 /// ```
-/// use cib_gen::{Encryption, Spec, Surroundings, plan};
+/// use cib_gen::{Encryption, Spec, ClusterContext, plan};
 ///
 /// let spec = Spec::new("lxc+ssh://root@h/", ["a", "b"], Encryption::Required)?;
-/// let plan = plan(&spec, &Surroundings::default())?;
+/// let plan = plan(&spec, &ClusterContext::default())?;
 /// assert_eq!(plan.devices[0].id, "fence-a");
 /// assert_eq!(plan.devices[0].parameter("pcmk_delay_base"), Some("10s"));
 /// assert_eq!(plan.devices[1].parameter("pcmk_delay_base"), None);
@@ -78,7 +86,7 @@ fn made(spec: &Spec, surroundings: &Surroundings<'_>) -> Result<Generated, Error
 /// # Errors
 ///
 /// [`Problem`] says what of the specification does not fit the surroundings.
-pub fn plan(spec: &Spec, surroundings: &Surroundings<'_>) -> Result<Plan, Error> {
+pub fn plan(spec: &Spec, surroundings: &ClusterContext<'_>) -> Result<Plan, Error> {
     surroundings.read(|base, corosync| work_out(spec, base, corosync, surroundings.pacemaker))
 }
 
@@ -86,13 +94,13 @@ pub fn plan(spec: &Spec, surroundings: &Surroundings<'_>) -> Result<Plan, Error>
 /// it.
 fn check(
     spec: &Spec,
-    surroundings: &Surroundings<'_>,
+    surroundings: &ClusterContext<'_>,
     planned: &Plan,
     merged: &Merged,
     before: &Base<'_>,
 ) -> Result<(), Error> {
     let source = SourceFile::new("the result", merged.document.as_str());
-    let result = Surroundings {
+    let result = ClusterContext {
         base: Some(&source),
         ..*surroundings
     };
@@ -104,7 +112,7 @@ fn check(
             .into_iter()
             .next()
         else {
-            return usable::check(planned, &result.cluster, &before.cluster);
+            return verify::check(planned, &result.cluster, &before.cluster);
         };
         Err(overridden(&again, result, &edit, before))
     })

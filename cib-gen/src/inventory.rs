@@ -5,12 +5,10 @@ mod file;
 mod found;
 
 use cib_model::SourceFile;
+pub use found::{CalledBy, FoundDomain, HypervisorDomains, Inventory, Naming};
 
-use crate::error::{Error, InventoryProblem};
-
+use crate::diagnostic::error::{Error, InventoryProblem};
 use crate::spec::{Hypervisor, Spec, same_hypervisor};
-
-pub use found::{CalledBy, Found, FoundDomain, Inventory, Naming};
 
 impl Inventory {
     /// The domains of one hypervisor, each in a file as `virsh dumpxml` prints it.
@@ -18,7 +16,7 @@ impl Inventory {
     /// # Errors
     ///
     /// [`InventoryProblem`] says which file is none, does not fit the hypervisor's driver, or is there twice; its
-    /// [`Place`](crate::Place) is in [`Input::Domain`](crate::Input::Domain) with the number of the file.
+    /// [`Place`](crate::diagnostic::error::Place) is in [`Input::Domain`](crate::diagnostic::error::Input::Domain) with the number of the file.
     pub fn of_files(hypervisor: Hypervisor, files: &[SourceFile]) -> Result<Self, Error> {
         let mut domains: Vec<FoundDomain> = Vec::new();
         for (number, file) in files.iter().enumerate() {
@@ -32,7 +30,7 @@ impl Inventory {
             }
             domains.push(domain);
         }
-        Ok(Self::new(vec![Found {
+        Ok(Self::new(vec![HypervisorDomains {
             hypervisor,
             domains,
         }]))

@@ -1,6 +1,6 @@
 //! The command `cib-gen`.
 
 fn main() -> std::process::ExitCode {
-    cib_lint::interrupt::prepare();
+    cib_lint::system::signals::prepare();
     cib_gen::main()
 }

@@ -1,50 +1,36 @@
 //! What there has to be: devices, their delays, the option that switches fencing on. Plain data.
 
-mod action;
-pub(crate) mod ban;
-mod connection;
 mod delay;
 mod device;
-mod fencing;
-mod first;
+pub(crate) mod devices;
+pub(crate) mod existing;
 mod hypervisor;
-mod known;
 mod options;
-mod others;
-mod parameter;
-mod parameters;
-mod quorum;
-mod second;
-mod shared;
-pub(crate) mod stale;
-mod timeout;
 pub(crate) mod topology;
-pub(crate) mod watchdog;
 
-use cib_model::{Cluster, CorosyncConf, Version};
-
-use crate::base::Base;
-use crate::base::schema::is_future;
-use crate::error::Error;
-use crate::membership::Membership;
-use crate::names::Ids;
-use crate::note::Note;
-use crate::release::release_of_new_documents;
-use crate::spec::Spec;
-
+use cib_model::corosync::CorosyncConf;
+use cib_model::{Cluster, Version};
 use delay::Race;
-use topology::Topology;
-
 pub(crate) use delay::current as current_delay;
 pub use device::{Device, Target};
+pub use devices::parameter::Parameter;
+pub(crate) use devices::parameter::{DELAY, DELAY_MAX};
+pub(crate) use devices::watchdog::OPTION as WATCHDOG_TIMEOUT;
+pub(crate) use existing::stale::is_named_for_host;
 pub use options::ClusterOption;
+pub(crate) use options::timeout::OPTION as FENCING_TIMEOUT;
 pub(crate) use options::{contains, setting as option_setting};
-pub use parameter::Parameter;
-pub(crate) use parameter::{DELAY, DELAY_MAX};
-pub(crate) use stale::is_named_for_host;
-pub(crate) use timeout::OPTION as FENCING_TIMEOUT;
 pub use topology::Level;
-pub(crate) use watchdog::OPTION as WATCHDOG_TIMEOUT;
+use topology::Topology;
+
+use crate::base::Base;
+use crate::base::ids::Ids;
+use crate::base::membership::Membership;
+use crate::base::release::release_of_new_documents;
+use crate::base::schema::is_future;
+use crate::diagnostic::error::Error;
+use crate::diagnostic::note::Note;
+use crate::spec::Spec;
 
 /// What a configuration has to have for the guests of a [`Spec`] to be fenced.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -97,7 +83,7 @@ pub(crate) fn work_out(
         notes.extend(hypervisor::check(guest, spec, &membership)?);
     }
     let mut devices = devices(spec, &membership, &mut ids)?;
-    shared::note_left_behind(&devices, spec, &mut notes);
+    devices::shared::note_left_behind(&devices, spec, &mut notes);
     let levels = topology::levels(spec, cluster, &devices, &mut ids, &mut notes)?;
     let topology = Topology {
         levels: &levels,
@@ -110,19 +96,23 @@ pub(crate) fn work_out(
         topology,
     };
     race.decide(&mut devices, &mut notes)?;
-    let mut options = fencing::decide(base, version, &mut notes)?;
-    options.extend(timeout::decide(spec, base, version, &mut devices)?);
+    let mut options = options::fencing::decide(base, version, &mut notes)?;
+    options.extend(options::timeout::decide(spec, base, version, &mut devices)?);
     options.extend(delay::by_priority(spec, base, version, &mut notes)?);
-    options.extend(watchdog::decide(spec, base, version)?);
-    options.extend(quorum::decide(spec, base, version, &mut notes)?);
+    options.extend(devices::watchdog::decide(spec, base, version)?);
+    options.extend(options::quorum::decide(spec, base, version, &mut notes)?);
     topology.note_untried(&devices, &mut notes);
-    notes.extend(watchdog::notes(spec, &membership, &devices));
+    notes.extend(devices::watchdog::notes(spec, &membership, &devices));
     if let Some(cluster) = cluster {
         note_base(spec, cluster, &devices, topology, &mut notes);
     }
-    notes.extend(ban::note_only_node(&membership, &devices));
-    notes.extend(others::uncovered(&membership, &devices, topology));
-    notes.extend(quorum::decisive_hosts(spec, &membership));
+    notes.extend(devices::ban::note_only_node(&membership, &devices));
+    notes.extend(existing::foreign::uncovered(
+        &membership,
+        &devices,
+        topology,
+    ));
+    notes.extend(options::quorum::decisive_hosts(spec, &membership));
     Ok(Plan {
         version,
         devices,
@@ -140,16 +130,16 @@ fn note_base(
     topology: Topology<'_, '_>,
     notes: &mut Vec<Note>,
 ) {
-    ban::note_overruled(cluster, devices, notes);
+    devices::ban::note_overruled(cluster, devices, notes);
     delay::note_removed(cluster, devices, notes);
-    parameters::note_prompts(cluster, devices, notes);
-    let stale = stale::devices(cluster, devices);
-    others::note(cluster, devices, topology, &stale, notes);
-    let mut left = stale::levels(spec, cluster, devices);
+    devices::parameters::note_prompts(cluster, devices, notes);
+    let stale = existing::stale::devices(cluster, devices);
+    existing::foreign::note(cluster, devices, topology, &stale, notes);
+    let mut left = existing::stale::levels(spec, cluster, devices);
     let planned = topology.levels;
     left.retain(|level| !planned.iter().any(|own| own.id == topology::id_of(level)));
-    notes.extend(watchdog::left_behind(&left, cluster));
-    let left = stale::ids(&stale, &left).into_iter();
+    notes.extend(devices::watchdog::left_behind(&left, cluster));
+    let left = existing::stale::ids(&stale, &left).into_iter();
     notes.extend(left.map(|id| Note::LeftBehind { id }));
     notes.extend(note_schema(cluster));
 }
@@ -161,12 +151,12 @@ pub(crate) fn devices(
     ids: &mut Ids,
 ) -> Result<Vec<Device>, Error> {
     let mut devices = Vec::new();
-    first::add(spec, membership, ids, &mut devices)?;
-    second::add(spec, membership, ids, &mut devices)?;
-    connection::check(&devices)?;
+    devices::first_level::add(spec, membership, ids, &mut devices)?;
+    devices::second_level::add(spec, membership, ids, &mut devices)?;
+    devices::connection::check(&devices)?;
     if let Some(cluster) = membership.cluster {
-        known::check_layouts(spec, &devices, cluster)?;
-        action::forbid_idle(&mut devices, cluster);
+        existing::matching::check_layouts(spec, &devices, cluster)?;
+        existing::noop_actions::forbid_idle(&mut devices, cluster);
     }
     Ok(devices)
 }

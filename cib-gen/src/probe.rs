@@ -5,10 +5,10 @@
 //!
 //! ```
 //! use cib_gen::probe::{self, Reply, Subject};
-//! use cib_gen::{Encryption, Spec, Surroundings, plan};
+//! use cib_gen::{Encryption, Spec, ClusterContext, plan};
 //!
 //! let spec = Spec::new("lxc+ssh://root@h/", ["a", "b:vm-b"], Encryption::Required)?;
-//! let plan = plan(&spec, &Surroundings::default())?;
+//! let plan = plan(&spec, &ClusterContext::default())?;
 //! let first = probe::connections(&spec);
 //! assert_eq!(first[0].call.line(), "virsh -q -c lxc+ssh://root@h/ list --all --name");
 //!
@@ -21,17 +21,18 @@
 //! # Ok::<(), cib_gen::Error>(())
 //! ```
 
-mod meaning;
+pub(crate) mod command;
+mod diagnose;
 mod verdict;
 
-use crate::agent::Agent;
-use crate::call::{self, Call};
-use crate::plan::{Device, Plan, Target};
-use crate::spec::{Guest, SecondLevel, Spec};
-
-pub use meaning::Obstacle;
-pub(crate) use meaning::packages;
+pub use diagnose::Obstacle;
+pub(crate) use diagnose::packages;
 pub use verdict::{Verdict, verdicts};
+
+use crate::agent::Agent;
+use crate::plan::{Device, Plan, Target};
+use crate::probe::command::Call;
+use crate::spec::{Guest, SecondLevel, Spec};
 
 /// Something to ask, and what about.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -107,9 +108,9 @@ pub fn connections(spec: &Spec) -> Vec<Question> {
     let hypervisors = spec.hypervisors().iter().enumerate();
     let own = hypervisors.filter(|(_, hypervisor)| hypervisor.agent.talks_to_libvirt());
     let used = own.filter(|(at, _)| spec.guests().iter().any(|guest| guest.hypervisor == *at));
-    let question = |(at, hypervisor): (usize, &crate::Hypervisor)| Question {
+    let question = |(at, hypervisor): (usize, &crate::spec::Hypervisor)| Question {
         subject: Subject::Hypervisor(at),
-        call: call::names(&hypervisor.uri),
+        call: command::names(&hypervisor.uri),
     };
     used.map(question).collect()
 }
@@ -129,10 +130,10 @@ pub fn details(spec: &Spec, plan: &Plan, replies: &[(Subject, Reply)]) -> Vec<Qu
         if answers(guest) {
             questions.push(Question {
                 subject: Subject::Domain(at),
-                call: call::dominfo(&spec.hypervisor_of(guest).uri, &target.domain),
+                call: command::dominfo(&spec.hypervisor_of(guest).uri, &target.domain),
             });
         }
-        let status = call::domain_status(device, target);
+        let status = command::domain_status(device, target);
         let status = status.filter(|_| device.guest_agent() == Some(Agent::Virsh));
         questions.extend(status.map(|call| Question {
             subject: Subject::Status(at),
@@ -145,8 +146,8 @@ pub fn details(spec: &Spec, plan: &Plan, replies: &[(Subject, Reply)]) -> Vec<Qu
         let call = match device.guest_agent() {
             Some(Agent::Libvirt) => first
                 .filter(|guest| answers(guest))
-                .map(|_| call::glue_status(device)),
-            Some(Agent::Xvm | Agent::Virt) => call::domains(device),
+                .map(|_| command::glue_status(device)),
+            Some(Agent::Xvm | Agent::Virt) => command::domains(device),
             // Whoever gets an answer about a domain has reached the host.
             Some(Agent::Virsh) | None => None,
         };
@@ -157,7 +158,7 @@ pub fn details(spec: &Spec, plan: &Plan, replies: &[(Subject, Reply)]) -> Vec<Qu
         let second = first.and_then(|guest| second_level(spec, guest, device));
         questions.extend(second.map(|second| Question {
             subject: Subject::SecondLevel(at),
-            call: call::board_status(device, second.plug.as_deref()),
+            call: command::board_status(device, second.plug.as_deref()),
         }));
     }
     questions

@@ -1,42 +1,31 @@
 //! What is wanted: the guests, their hypervisors, and how they are watched. Everything in a [`Spec`] is valid.
 
-pub(crate) mod address;
-mod apart;
-mod direct;
 mod file;
 mod guest;
-mod hypervisor;
-mod mistaken;
+pub(crate) mod hypervisor;
 mod name;
-pub(crate) mod parameters;
-mod policy;
+mod quorum;
 mod sbd;
-pub(crate) mod second;
-mod table;
-mod text;
 pub(crate) mod time;
-pub(crate) mod told;
-mod uri;
-mod way;
 
-use cib_model::{Duration, Scalar as _, Span};
-
-use crate::agent::Agent;
-use crate::error::{Error, Problem};
-use crate::note::Note;
-
-pub(crate) use address::ADDRESS;
+use cib_model::Span;
+use cib_model::value::{Duration, Scalar as _};
+pub(crate) use file::wrong_file::DOMAINS;
 pub use guest::{Guest, Monitor};
 pub use hypervisor::Hypervisor;
-pub(crate) use mistaken::DOMAINS;
+pub(crate) use hypervisor::address::ADDRESS;
+pub(crate) use hypervisor::connection::{DEFAULT_URI, are_own_ssh_options, earlier_ssh_options};
+pub use hypervisor::second_level::SecondLevel;
+pub use hypervisor::uri::Encryption;
+pub(crate) use hypervisor::uri::same_hypervisor;
 pub(crate) use name::{check_node, split as split_guest};
-pub(crate) use policy::{NO_QUORUM_POLICY, Policy};
+pub(crate) use quorum::{NO_QUORUM_POLICY, Policy};
 pub use sbd::Sbd;
 pub(crate) use sbd::{SBD_AGENT, SBD_NAME};
-pub use second::SecondLevel;
-pub use uri::Encryption;
-pub(crate) use uri::same_hypervisor;
-pub(crate) use way::{DEFAULT_URI, are_own_ssh_options, earlier_ssh_options};
+
+use crate::agent::Agent;
+use crate::diagnostic::error::{Error, Problem};
+use crate::diagnostic::note::Note;
 
 /// The guests to fence. The first one is protected in a cluster of two nodes.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -213,10 +202,10 @@ impl Spec {
         encryption: Encryption,
         span: Option<Span>,
     ) -> Result<usize, Error> {
-        let checked = uri::check(&hypervisor.uri, hypervisor.agent, encryption);
+        let checked = hypervisor::uri::check(&hypervisor.uri, hypervisor.agent, encryption);
         let mut notes = checked.map_err(|problem| problem.in_spec(span))?;
-        let checked =
-            told::check(&hypervisor).and_then(|told| self.check_apart(&hypervisor).map(|()| told));
+        let checked = hypervisor::validate::check(&hypervisor)
+            .and_then(|told| self.check_apart(&hypervisor).map(|()| told));
         notes.extend(checked.map_err(|problem| problem.in_spec(span))?);
         self.check_second_level(&hypervisor)?;
         // A machine with two drivers is fenced by one second level.

@@ -1,24 +1,18 @@
-//! The command line: arguments, files, colours, exit codes.
+//! The `cib-lint` command: arguments, files, colours and exit codes. The checks themselves do not depend on this module.
 //!
-//! Everything here is about the process that the command is; what is wrong with a configuration is found without it.
+//! ```no_run
+//! fn main() -> std::process::ExitCode {
+//!     cib_lint::cli::main()
+//! }
+//! ```
 
 mod agents;
 mod args;
 mod baseline;
-mod catalogue;
-mod check;
-mod drill;
-mod fencing;
-mod fix;
-mod init;
+mod commands;
 mod input;
-mod needs;
-mod one_cib;
 mod output;
-mod overwrite;
-mod packaged;
 mod parallel;
-mod scope;
 mod select;
 mod settings;
 
@@ -26,12 +20,12 @@ use std::ffi::OsString;
 use std::process::ExitCode;
 use std::time::SystemTime;
 
-use cib_model::DateTime;
+use args::{Args, Command, LintArgs};
+use cib_model::value::DateTime;
 use clap::error::ErrorKind;
 use clap::{CommandFactory as _, Parser as _};
 
-use crate::render::hint;
-use args::{Args, Command, LintArgs};
+use crate::report::hints;
 
 /// Nothing at or above `--fail-on`.
 const CLEAN: u8 = 0;
@@ -53,14 +47,14 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
 
 fn command(args: Args) -> u8 {
     match args.command {
-        Some(Command::Fencing(show)) => fencing::show(&show, args.color),
-        Some(Command::Needs(show)) => needs::show(&show, args.color),
-        Some(Command::Drill(show)) => drill::show(&show, args.color),
-        Some(Command::Explain { rule }) => catalogue::explain(&rule, args.color),
-        Some(Command::Rules { format }) => catalogue::rules(format, args.color),
-        Some(Command::Init(init)) => init::init(&init),
-        Some(Command::Completions { shell }) => packaged::completions(shell),
-        Some(Command::Man) => packaged::manual(),
+        Some(Command::Fencing(show)) => commands::fencing::show(&show, args.color),
+        Some(Command::Needs(show)) => commands::needs::show(&show, args.color),
+        Some(Command::Drill(show)) => commands::drill::show(&show, args.color),
+        Some(Command::Explain { rule }) => commands::catalogue::explain(&rule, args.color),
+        Some(Command::Rules { format }) => commands::catalogue::rules(format, args.color),
+        Some(Command::Init(init)) => commands::init::init(&init),
+        Some(Command::Completions { shell }) => commands::packaged::completions(shell),
+        Some(Command::Man) => commands::packaged::manual(),
         None => lint(&args.lint, args.color),
     }
 }
@@ -79,7 +73,7 @@ fn lint(args: &LintArgs, color: args::Color) -> u8 {
     if let Err(error) = is_possible(args) {
         return usage(&error);
     }
-    check::check(args, color).unwrap_or_else(|error| {
+    commands::check::check(args, color).unwrap_or_else(|error| {
         output::complain(&error);
         TROUBLE
     })
@@ -104,11 +98,11 @@ fn is_possible(args: &LintArgs) -> Result<(), clap::Error> {
     let (kind, message) = if args.fixes.fix && args.live {
         let message = format!(
             "--{} cannot change a running cluster; --live --{} shows what it would fix",
-            hint::FIX,
-            hint::DIFF
+            hints::FIX,
+            hints::DIFF
         );
         (ErrorKind::ArgumentConflict, message)
-    } else if let Some(message) = scope::conflicting_profiles(&args.profile) {
+    } else if let Some(message) = settings::scope::conflicting_profiles(&args.profile) {
         (ErrorKind::ArgumentConflict, message)
     } else {
         return Ok(());

@@ -18,41 +18,25 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
-mod agents;
-mod asked;
-mod change;
-mod changes;
-mod choice;
-mod course;
-mod failure;
+mod build;
+mod describe;
 mod files;
-mod gather;
 #[cfg(feature = "html")]
 mod html;
 mod json;
-mod label;
-mod members;
-mod places;
-mod possible;
-mod rows;
-mod scores;
-mod spot;
-mod stage;
-mod start;
+mod query;
 mod table;
 #[cfg(test)]
 mod tests;
-mod unknown;
 
-use serde::Serialize;
-
+pub use build::scores::{NodeScores, Scores};
 pub use files::of_files;
 #[cfg(feature = "html")]
 pub use html::html;
 pub use json::{json, json_with_record};
-pub use scores::{NodeScores, Scores};
+pub use query::unknown::UnknownEvent;
+use serde::Serialize;
 pub use table::{event_table, scores_table, table};
-pub use unknown::UnknownEvent;
 
 /// What the cluster does when something fails.
 ///

@@ -4,7 +4,8 @@
 //!
 //! ```
 //! use cib_lint::fencing::{self, FencingReport};
-//! use cib_model::{Cluster, Companions, SourceFile, parse};
+//! use cib_model::{Cluster, SourceFile, parse};
+//! use cib_model::input::Companions;
 //!
 //! let source = SourceFile::new("cib.xml", r#"<nodes><node id="1" uname="node1"/></nodes>"#);
 //! let parsed = parse(&source)?;
@@ -14,32 +15,28 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
+mod build;
 mod dot;
 mod files;
-mod fill;
-mod findings;
 mod graph;
-mod hidden;
 mod json;
-mod lists;
+mod labels;
 mod mermaid;
 mod svg;
 mod table;
-mod words;
-
-use serde::Serialize;
 
 pub use dot::dot;
 pub use files::of_files;
 #[cfg(feature = "cli")]
 pub(crate) use files::of_files_to_be_shown;
 pub use json::{json, json_with_record};
+pub(crate) use labels::summary;
 pub use mermaid::mermaid;
+use serde::Serialize;
 #[cfg(feature = "html")]
 pub(crate) use svg::STYLE;
 pub use svg::svg;
 pub use table::table;
-pub(crate) use words::summary;
 
 /// How each node of a cluster is fenced.
 ///

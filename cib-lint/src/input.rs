@@ -1,6 +1,12 @@
-//! What the bytes of a file are: one of the files of a cluster, an archive with several, or something else.
+//! Sorts raw files into clusters: decodes them, unpacks archives, and recognizes the files that are not configuration.
 //!
-//! The command reads files and folders, and asks here. Who has bytes already calls [`read`].
+//! This module does no I/O. The command reads files and folders itself; a caller that already has the bytes uses [`read`].
+//!
+//! ```
+//! let files = vec![("cib.xml".to_owned(), b"<nodes/>".to_vec())];
+//! let inputs = cib_lint::input::read(files);
+//! assert_eq!(inputs.sources.len(), 1);
+//! ```
 
 pub(crate) mod archive;
 pub(crate) mod content;
@@ -10,13 +16,15 @@ pub(crate) mod reports;
 
 use std::path::Path;
 
-use cib_model::{FileKind, Lookalike, Salvage, SourceError, SourceFile, Translation};
-
-use crate::render::plain;
-use crate::{Linter, NotChecked};
 use archive::Form;
-
+use cib_model::SourceFile;
+use cib_model::input::{FileKind, OtherFormat, SourceError, Translation};
+use cib_model::xml::XmlRecovery;
 pub(crate) use note::Note;
+
+use crate::linter::Linter;
+use crate::report::not_checked::NotChecked;
+use crate::text::sanitize::plain;
 
 /// How many GiB of an archive are unpacked where nobody says otherwise.
 pub(crate) const UNPACK_LIMIT: u64 = 4;
@@ -29,7 +37,7 @@ pub struct Inputs {
     pub sources: Vec<SourceFile>,
     /// What could not be read, and what was chosen of an archive: a sentence each.
     pub notes: Vec<String>,
-    /// The files that were not checked. Add them to [`Review::not_checked`](crate::Review::not_checked).
+    /// The files that were not checked. Add them to [`Review::not_checked`](crate::linter::suppress::review::Review::not_checked).
     pub not_checked: Vec<NotChecked>,
 }
 
@@ -131,7 +139,7 @@ pub(crate) fn fit(source: SourceFile) -> Result<SourceFile, Unfit> {
     }
     match foreign(&source) {
         Some(reason) => Err(Unfit::Foreign { name, reason }),
-        None if !source.content().starts_with('<') && Salvage::of(&source).rest().is_none() => {
+        None if !source.content().starts_with('<') && XmlRecovery::of(&source).rest().is_none() => {
             Err(Unfit::UnknownKind { name })
         }
         // What is not even XML is worth a finding with its place.
@@ -141,7 +149,7 @@ pub(crate) fn fit(source: SourceFile) -> Result<SourceFile, Unfit> {
 
 /// What is said of a file that is known to be something else, and of XML of another kind.
 fn foreign(source: &SourceFile) -> Option<String> {
-    if let Some(kind) = Lookalike::of(source) {
+    if let Some(kind) = OtherFormat::of(source) {
         return Some(format!("{}; {}", kind.message(), kind.help()));
     }
     // Linting a text looks for its secrets first, which takes long in a large log.

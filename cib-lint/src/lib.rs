@@ -18,51 +18,30 @@
 //! assert_eq!(finding.primary.start.line, 3);
 //! ```
 
-mod advice;
-mod allow;
-mod baseline;
-mod choice;
 #[cfg(feature = "cli")]
 pub mod cli;
-mod cluster;
-#[cfg(feature = "diff")]
-pub mod diff;
+mod compat;
 pub mod drill;
+pub mod explain;
 #[cfg(feature = "fencing")]
 pub mod fencing;
-mod fix;
-mod identity;
 #[cfg(feature = "input")]
 pub mod input;
-#[cfg(feature = "live")]
-pub mod installed;
-#[cfg(all(feature = "live", feature = "write"))]
-pub mod interrupt;
 mod linter;
-#[cfg(feature = "live")]
-pub mod live;
-#[cfg(feature = "manual")]
-pub mod manual;
-mod names;
 pub mod needs;
-mod not_checked;
-pub mod page;
-#[cfg(feature = "live")]
-pub mod program;
 pub mod render;
 mod report;
-mod review;
-mod terminal;
-mod threads;
-#[cfg(feature = "write")]
-pub mod write;
+#[doc(hidden)]
+pub mod system;
+mod text;
 
-pub use allow::Allow;
-pub use baseline::{Baseline, BaselineError};
-pub use choice::{Choice, UnknownChoice};
 pub use cib_rules::{Area, Rule, Safety, Severity};
-pub use fix::{Attempt, Fixed, Refusal};
+pub use compat::*;
+pub use linter::fix::{Attempt, FixRejection, Fixed};
+pub use linter::selector::{RuleSelector, UnknownChoice};
+pub use linter::suppress::allow::Allow;
+pub use linter::suppress::baseline::{Baseline, BaselineError};
+pub use linter::suppress::review::{Allowed, Review};
 pub use linter::{Config, Linter};
-pub use not_checked::{Cause, NotChecked};
+pub use report::not_checked::{Cause, NotChecked};
 pub use report::{Counts, FileReport, Location, Report, ReportedFinding, ReportedFix};
-pub use review::{Allowed, Review};

@@ -1,27 +1,37 @@
 //! A source to a report.
 
+pub(crate) mod fix;
+pub(crate) mod load;
+mod read_errors;
+pub(crate) mod selector;
+pub(crate) mod suppress;
 mod survey;
-mod unread;
+pub(crate) mod threads;
 
 use std::sync::OnceLock;
 
-use cib_model::facts::{Platform, Profile, Schema};
-use cib_model::schema::Judgement;
-use cib_model::{
-    Agent, Cluster, Commands, Companions, DateTime, FileId, FileKind, Language, Parsed, Root,
-    Salvage, Secrets, SourceFile, Span, Translation, Upgrade, Version, WellFormed, parse,
-};
-use cib_rules::{Context, Finding, Rule, Severity, reading};
-
-use crate::advice;
-use crate::allow::Allow;
-use crate::choice::Choice;
-use crate::not_checked::syntax;
-use crate::report::{FileReport, Report, ReportedFinding};
-use crate::review::{Origin, Review};
-use crate::threads::{self, Processors};
+use cib_model::change::Commands;
+use cib_model::cib::WellFormed;
+use cib_model::cluster::Upgrade;
+use cib_model::facts::{Agent, Platform, Profile, Schema};
+use cib_model::input::{Companions, FileId, FileKind, Translation};
+use cib_model::schema::ValidationReport;
+use cib_model::secrets::Secrets;
+use cib_model::text::Language;
+use cib_model::value::DateTime;
+use cib_model::xml::{Root, XmlRecovery};
+use cib_model::{Cluster, Parsed, SourceFile, Span, Version, parse};
+use cib_rules::finding::Finding;
+use cib_rules::{Context, Rule, Severity, reading};
+use read_errors::{flawed, foreign_document, malformed_companion, moved};
 use survey::Survey;
-use unread::{flawed, foreign_document, malformed_companion, moved};
+
+use crate::linter::selector::RuleSelector;
+use crate::linter::suppress::allow::Allow;
+use crate::linter::suppress::review::{Origin, Review};
+use crate::linter::threads::Processors;
+use crate::report::not_checked::syntax;
+use crate::report::{FileReport, Report, ReportedFinding, help};
 
 /// What to look for, and for whom.
 #[derive(Debug, Clone)]
@@ -51,7 +61,7 @@ pub struct Config {
     /// The rules that run, in this order.
     pub rules: Vec<&'static Rule>,
     /// How bad the findings of some rules are for this user. Of several that cover a rule the last counts.
-    pub severities: Vec<(Choice, Severity)>,
+    pub severities: Vec<(RuleSelector, Severity)>,
     /// Findings that are accepted.
     pub allows: Vec<Allow>,
 }
@@ -229,7 +239,7 @@ impl Linter {
         }
         // Nearly every configuration has findings: each needs its line, and none may quote a secret.
         let prepare_findings = || {
-            Secrets::of([source]).are_none();
+            Secrets::of([source]).is_empty();
             source.position(0);
         };
         let threads = self.threads(source);
@@ -237,7 +247,7 @@ impl Linter {
         let (tag, salvage) = match threads::beside(threads, read, prepare_findings) {
             Ok(text) => match self.well_formed(&text, companions, threads, survey) {
                 Ok(found) => return found,
-                Err(tag) => (Some(tag), Salvage::of(source)),
+                Err(tag) => (Some(tag), XmlRecovery::of(source)),
             },
             Err(salvage) => (None, salvage),
         };
@@ -265,7 +275,8 @@ impl Linter {
         let Config {
             schema, pacemaker, ..
         } = self.config;
-        let judge = || judgement.get_or_init(|| Judgement::of(text.clone(), schema, pacemaker));
+        let judge =
+            || judgement.get_or_init(|| ValidationReport::of(text.clone(), schema, pacemaker));
         if threads == 1 {
             // The model then gets the memory that this needs for a while.
             judge();
@@ -286,7 +297,7 @@ impl Linter {
     fn configured<'j>(
         &self,
         parsed: &Parsed<'_>,
-        judge: impl FnOnce() -> &'j Judgement<'j>,
+        judge: impl FnOnce() -> &'j ValidationReport<'j>,
         companions: &Companions<'_>,
         language: Language,
         survey: &mut Survey,
@@ -311,16 +322,16 @@ impl Linter {
         context.shows_commands = language != Language::Xml;
         let rules = &self.config.rules;
         let mut found = threads::each(self.threads(parsed.source), rules, || {
-            let mut context = context.another();
+            let mut context = context.fork();
             let commands = Commands::new(&cluster, language);
             move |rule| {
                 (rule.check)(&mut context);
                 let found = context.take_findings().into_iter();
                 let found = found.map(|it| {
                     if context.advises {
-                        (*rule, advice::with_command(it, &commands))
+                        (*rule, help::with_command(it, &commands))
                     } else {
-                        (*rule, advice::left_out(it))
+                        (*rule, help::left_out(it))
                     }
                 });
                 found.collect::<Found>()
@@ -333,7 +344,7 @@ impl Linter {
     /// What is wrong with a text that cannot be read as it stands, and with the configuration in it.
     fn salvaged(
         &self,
-        salvage: &Salvage,
+        salvage: &XmlRecovery,
         companions: &Companions<'_>,
         survey: &mut Survey,
     ) -> Found {
@@ -401,7 +412,7 @@ impl Linter {
         let Config {
             schema, pacemaker, ..
         } = self.config;
-        let judgement = Judgement::new(parsed, schema, pacemaker);
+        let judgement = ValidationReport::new(parsed, schema, pacemaker);
         let found = self.configured(parsed, || &judgement, companions, language, survey);
         let found = found.into_iter().flatten();
         let moved = found.filter_map(|(rule, finding)| Some((rule, moved(finding, &original)?)));

@@ -3,6 +3,6 @@
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
-    cib_lint::interrupt::prepare();
+    cib_lint::system::signals::prepare();
     cib_lint::cli::run(std::env::args_os())
 }

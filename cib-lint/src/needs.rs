@@ -16,10 +16,10 @@
 mod json;
 mod table;
 
-use cib_model::{Cluster, NeedOrder, NeedPlace};
-use serde::Serialize;
-
+use cib_model::Cluster;
+use cib_model::cluster::{NeedOrder, NeedPlace};
 pub use json::{json, json_with_record};
+use serde::Serialize;
 pub use table::table;
 
 /// What the resources of a cluster need of each other.

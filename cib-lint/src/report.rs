@@ -1,12 +1,18 @@
 //! What was found, with every place worked out.
 
 mod fix;
+pub(crate) mod help;
+#[cfg(feature = "html")]
+pub(crate) mod hints;
+pub(crate) mod identity;
+pub(crate) mod not_checked;
 
-use cib_model::{FileId, Position, Secrets, SourceFile, Span};
-use cib_rules::{Finding, Rule, Severity, Subject};
-
-use crate::advice;
-
+use cib_model::input::FileId;
+use cib_model::secrets::Secrets;
+use cib_model::text::Position;
+use cib_model::{SourceFile, Span};
+use cib_rules::finding::Finding;
+use cib_rules::{Rule, Severity, Subject};
 pub use fix::ReportedFix;
 
 /// What was found in one or several files.
@@ -148,12 +154,12 @@ impl ReportedFinding {
 
 /// Takes the secrets out of all that a finding says. Only the edits of its fix keep them.
 fn hide(finding: &mut Finding, secrets: &Secrets<'_>) {
-    if secrets.are_none() {
+    if secrets.is_empty() {
         return;
     }
     let command = |finding: &Finding| {
         let help = finding.help.as_deref();
-        help.and_then(|help| advice::split(help).1.map(str::to_owned))
+        help.and_then(|help| help::split(help).1.map(str::to_owned))
     };
     let before = command(finding);
     let labels = std::iter::once(&mut finding.primary).chain(&mut finding.related);
@@ -167,7 +173,7 @@ fn hide(finding: &mut Finding, secrets: &Secrets<'_>) {
         && let Some(help) = &mut finding.help
     {
         // A command with a masked value would do harm.
-        *help = advice::split(help).0.to_owned();
+        *help = help::split(help).0.to_owned();
     }
     secrets.hide_in_value(&mut finding.subject.id);
 }

@@ -1,29 +1,30 @@
-//! What somebody should change in a configuration, as data, and the commands that do it.
+//! Suggested changes to a configuration, as data, and the crm and pcs commands that make them.
 //!
-//! A [`Change`] names no tool. [`Commands`] knows the configuration and the tool of the user, and writes the command; where the tool
-//! has none, or where it would change something else, there is no command.
+//! A [`Change`] is independent of the tool. [`Commands`] writes the command for the user's tool. It writes none if the tool has no
+//! such command, or if the command would change something else.
+//!
+//! ```
+//! use cib_model::change::{Change, ChangeTarget, Commands};
+//! use cib_model::text::Language;
+//! use cib_model::{Cluster, SourceFile, parse};
+//!
+//! let source = SourceFile::new("cib.xml", "<crm_config/>");
+//! let parsed = parse(&source)?;
+//! let cluster = Cluster::new(&parsed, None);
+//! let change = Change::set(ChangeTarget::ClusterOptions, "stonith-enabled", "true");
+//! let command = Commands::new(&cluster, Language::Pcs).of(&[change]);
+//! assert_eq!(command.unwrap(), "pcs property set stonith-enabled=true");
+//! # Ok::<(), cib_model::XmlError>(())
+//! ```
 
 mod commands;
 mod crm;
 mod edited;
 mod pcs;
 
-use crate::attr::Attr;
-use crate::held::{HeldSet, Holder, SetKind};
-use crate::resource::Operation;
-
 pub use commands::Commands;
 
-/// The tool in whose words a user has a configuration.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Language {
-    /// The CIB itself, as `cibadmin` and editors have it.
-    Xml,
-    /// The crm shell, of SUSE.
-    Crm,
-    /// pcs, of Red Hat.
-    Pcs,
-}
+use crate::cib::{Attr, Operation, Scope, ScopedSet, SetKind};
 
 /// One thing to change.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -32,7 +33,7 @@ pub enum Change {
     /// A name gets this value; without one, the name goes.
     Value {
         /// Where the name is.
-        among: Values,
+        among: ChangeTarget,
         /// The name.
         name: String,
         /// Its new value.
@@ -101,7 +102,8 @@ pub enum Change {
 /// The names and values that a change is among. The ids are those of resources, the names those of nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 #[expect(missing_docs, reason = "the names are those of Pacemaker")]
-pub enum Values {
+#[doc(alias = "Values")]
+pub enum ChangeTarget {
     ClusterOptions,
     ResourceDefaults,
     OperationDefaults,
@@ -115,17 +117,19 @@ impl Change {
     /// A name gets a value.
     ///
     /// ```
-    /// use cib_model::{Change, Cluster, Commands, Language, SourceFile, Values, parse};
+    /// use cib_model::change::{Change, Commands, ChangeTarget};
+    /// use cib_model::{Cluster, SourceFile, parse};
+    /// use cib_model::text::Language;
     ///
     /// let source = SourceFile::new("cib.xml", r#"<resources><clone id="c"><primitive id="d"/></clone></resources>"#);
     /// let parsed = parse(&source)?;
     /// let cluster = Cluster::new(&parsed, None);
-    /// let change = Change::set(Values::MetaAttributes("c".to_owned()), "notify", "true");
+    /// let change = Change::set(ChangeTarget::MetaAttributes("c".to_owned()), "notify", "true");
     /// let by_pcs = Commands::new(&cluster, Language::Pcs).of(&[change]);
     /// assert_eq!(by_pcs.as_deref(), Some("pcs resource meta c notify=true"));
     /// # Ok::<(), cib_model::XmlError>(())
     /// ```
-    pub fn set(among: Values, name: impl Into<String>, value: impl Into<String>) -> Self {
+    pub fn set(among: ChangeTarget, name: impl Into<String>, value: impl Into<String>) -> Self {
         Self::Value {
             among,
             name: name.into(),
@@ -134,7 +138,7 @@ impl Change {
     }
 
     /// A name goes.
-    pub fn unset(among: Values, name: impl Into<String>) -> Self {
+    pub fn unset(among: ChangeTarget, name: impl Into<String>) -> Self {
         Self::Value {
             among,
             name: name.into(),
@@ -143,7 +147,7 @@ impl Change {
     }
 
     /// A name gets a value that only the user knows: the command has a placeholder.
-    pub fn fill(among: Values, name: &str) -> Self {
+    pub fn fill(among: ChangeTarget, name: &str) -> Self {
         Self::set(among, name, commands::placeholder(name))
     }
 
@@ -161,18 +165,18 @@ impl Change {
     }
 }
 
-impl Values {
+impl ChangeTarget {
     /// Those of a set. None for sets that no command changes.
-    pub fn of(held: HeldSet<'_>) -> Option<Self> {
+    pub fn of(held: ScopedSet<'_>) -> Option<Self> {
         let id = || held.holder.id().to_owned();
         let values = match (held.holder, held.kind) {
-            (Holder::Cluster, _) => Self::ClusterOptions,
-            (Holder::RscDefaults, _) => Self::ResourceDefaults,
-            (Holder::OpDefaults, _) => Self::OperationDefaults,
-            (Holder::Node(node), SetKind::Instance) => {
+            (Scope::Cluster, _) => Self::ClusterOptions,
+            (Scope::RscDefaults, _) => Self::ResourceDefaults,
+            (Scope::OpDefaults, _) => Self::OperationDefaults,
+            (Scope::Node(node), SetKind::Instance) => {
                 Self::NodeAttributes(node.uname.as_ref().map(Attr::as_str)?.to_owned())
             }
-            (Holder::Resource(_) | Holder::Group(_) | Holder::Primitive(_), kind) => match kind {
+            (Scope::Resource(_) | Scope::Group(_) | Scope::Primitive(_), kind) => match kind {
                 SetKind::Meta => Self::MetaAttributes(id()),
                 SetKind::Instance => Self::Parameters(id()),
                 SetKind::Utilization => Self::Utilization(id()),

@@ -1,229 +1,55 @@
-//! The document and its sections: everything in a CIB that has no file of its own here.
+//! The elements of a CIB as written, and how to read, write and edit them.
+//!
+//! One model serves both directions: a value that was read has a span, a value that was built has none, and the two are equal if
+//! their texts are. Parsing drops nothing. Unknown elements and attributes are kept in [`Extra`], as a flat list so that deep
+//! nesting cannot overflow the stack. [`Edits`] changes a document as text, and keeps every other byte.
+//!
+//! ```
+//! use cib_model::{SourceFile, parse};
+//!
+//! let xml = r#"<resources><primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2"/></resources>"#;
+//! let source = SourceFile::new("cib.xml", xml);
+//! let parsed = parse(&source)?;
+//! let agent = parsed.cib.primitives().next().unwrap().kind.as_ref().unwrap();
+//! assert_eq!(source.slice(agent.span()), "IPaddr2");
+//! # Ok::<(), cib_model::XmlError>(())
+//! ```
 
-use crate::acl::Acls;
-use crate::attributes::AttributeSet;
-use crate::constraint::Constraints;
-use crate::element::elements;
-use crate::resource::Resources;
-use crate::status::Status;
-use crate::value::{Boolean, Id, Integer, Score, Text, Version};
+pub(crate) mod attr;
+pub(crate) mod edit;
+pub(crate) mod element;
+pub(crate) mod elements;
+pub(crate) mod gap;
+pub(crate) mod parse;
+pub(crate) mod query;
+mod write;
 
-elements! {
-    /// A whole Cluster Information Base: what the cluster should be, and what it was last seen to be.
-    ///
-    /// A document that holds one section only, as `cibadmin --query --scope resources` prints it, is read as a CIB
-    /// in which every other section is absent.
-    Cib {
-        attributes {
-            crm_feature_set: Version = "crm_feature_set",
-            /// The schema that Pacemaker judges the document by, such as `pacemaker-3.9`.
-            validate_with: Text = "validate-with",
-            /// The first number of the version triple; only administrators raise it.
-            admin_epoch: Integer = "admin_epoch",
-            /// The second number; every change of the configuration raises it.
-            epoch: Integer = "epoch",
-            /// The third number; every change of the status raises it.
-            num_updates: Integer = "num_updates",
-            cib_last_written: Text = "cib-last-written",
-            update_origin: Text = "update-origin",
-            update_client: Text = "update-client",
-            update_user: Text = "update-user",
-            have_quorum: Boolean = "have-quorum",
-            dc_uuid: Text = "dc-uuid",
-            execution_date: Text = "execution-date",
-            no_quorum_panic: Boolean = "no-quorum-panic",
-            remote_tls_port: Integer = "remote-tls-port",
-            remote_clear_port: Integer = "remote-clear-port",
-        }
-        children {
-            configuration: one Configuration = "configuration",
-            status: one Status = "status",
-        }
-    }
-
-    /// What administrators write. An absent section says nothing; an empty one says that there is nothing.
-    Configuration {
-        attributes {}
-        children {
-            crm_config: one CrmConfig = "crm_config",
-            nodes: one Nodes = "nodes",
-            resources: one Resources = "resources",
-            constraints: one Constraints = "constraints",
-            fencing_topology: one FencingTopology = "fencing-topology",
-            rsc_defaults: one RscDefaults = "rsc_defaults",
-            op_defaults: one OpDefaults = "op_defaults",
-            acls: one Acls = "acls",
-            tags: one Tags = "tags",
-            alerts: one Alerts = "alerts",
-        }
-    }
-
-    /// The cluster options.
-    CrmConfig {
-        attributes {}
-        children {
-            property_sets: many AttributeSet = "cluster_property_set",
-        }
-    }
-
-    /// The cluster's members and remote nodes. Empty means "not known yet": the controller fills it.
-    Nodes {
-        attributes {}
-        children {
-            nodes: many Node = "node",
-        }
-    }
-
-    /// One node.
-    Node {
-        attributes {
-            /// Corosync's number for a member, the name for a remote node: plain text, not an XML ID.
-            id: Text = "id",
-            /// The name that constraints and fence devices use.
-            uname: Text = "uname",
-            kind: Text = "type",
-            description: Text = "description",
-            score: Score = "score",
-        }
-        children {
-            instance_attributes: many AttributeSet = "instance_attributes",
-            utilization: many AttributeSet = "utilization",
-        }
-    }
-
-    /// The order in which fence devices are tried.
-    FencingTopology {
-        attributes {}
-        children {
-            levels: many FencingLevel = "fencing-level",
-        }
-    }
-
-    /// One level of one target: all its devices must succeed.
-    FencingLevel {
-        attributes {
-            id: Id = "id",
-            target: Text = "target",
-            target_pattern: Text = "target-pattern",
-            target_attribute: Text = "target-attribute",
-            target_value: Text = "target-value",
-            index: Integer = "index",
-            /// Ids of fence devices, separated by commas.
-            devices: Text = "devices",
-        }
-        children {}
-    }
-
-    /// Defaults for the meta-attributes of every resource.
-    RscDefaults {
-        attributes {}
-        children {
-            meta_attributes: many AttributeSet = "meta_attributes",
-        }
-    }
-
-    /// Defaults for the options of every operation.
-    OpDefaults {
-        attributes {}
-        children {
-            meta_attributes: many AttributeSet = "meta_attributes",
-        }
-    }
-
-    /// Names for sets of objects.
-    Tags {
-        attributes {}
-        children {
-            tags: many Tag = "tag",
-        }
-    }
-
-    /// One name and what it stands for.
-    Tag {
-        attributes {
-            id: Id = "id",
-        }
-        children {
-            references: many ObjRef = "obj_ref",
-        }
-    }
-
-    /// One member of a [`Tag`].
-    ObjRef {
-        attributes {
-            /// An IDREF up to schema 3.2 and plain text after it.
-            id: Text = "id",
-        }
-        children {}
-    }
-
-    /// Programs to call when something happens.
-    Alerts {
-        attributes {}
-        children {
-            alerts: many Alert = "alert",
-        }
-    }
-
-    /// One program.
-    Alert {
-        attributes {
-            id: Id = "id",
-            description: Text = "description",
-            path: Text = "path",
-        }
-        children {
-            select: one Select = "select",
-            meta_attributes: many AttributeSet = "meta_attributes",
-            instance_attributes: many AttributeSet = "instance_attributes",
-            recipients: many Recipient = "recipient",
-        }
-    }
-
-    /// Whom an alert is for.
-    Recipient {
-        attributes {
-            id: Id = "id",
-            description: Text = "description",
-            value: Text = "value",
-        }
-        children {
-            meta_attributes: many AttributeSet = "meta_attributes",
-            instance_attributes: many AttributeSet = "instance_attributes",
-        }
-    }
-
-    /// Which events an alert is for.
-    Select {
-        attributes {}
-        children {
-            attributes: one SelectAttributes = "select_attributes",
-            fencing: one SelectAll = "select_fencing",
-            nodes: one SelectAll = "select_nodes",
-            resources: one SelectAll = "select_resources",
-        }
-    }
-
-    /// All events of a kind.
-    SelectAll {
-        attributes {}
-        children {}
-    }
-
-    /// Changes of node attributes.
-    SelectAttributes {
-        attributes {}
-        children {
-            attributes: many SelectedAttribute = "attribute",
-        }
-    }
-
-    /// One node attribute to watch.
-    SelectedAttribute {
-        attributes {
-            id: Id = "id",
-            name: Text = "name",
-        }
-        children {}
-    }
-}
+pub use attr::Attr;
+pub use edit::Edits;
+pub use element::{ElementSpans, Extra, RawAttribute, RawElement, RawNode};
+pub use elements::acl::{AclPermission, AclRight, AclRole, AclSubject, AclUser, Acls, RoleRef};
+pub use elements::constraint::{
+    Colocation, Constraints, Lifetime, Location, Order, ResourceRef, ResourceSet, Ticket,
+};
+pub use elements::document::{
+    Alert, Alerts, Cib, Configuration, CrmConfig, FencingLevel, FencingTopology, Node, Nodes,
+    ObjRef, OpDefaults, Recipient, RscDefaults, Select, SelectAll, SelectAttributes,
+    SelectedAttribute, Tag, Tags,
+};
+pub use elements::nvset::{
+    AttributeSet, Condition, DateExpression, DateParts, Expression, NvPair, OpExpression,
+    RscExpression, Rule,
+};
+pub use elements::resource::{
+    Bundle, CloneResource, Container, Group, Network, Operation, Operations, PortMapping,
+    Primitive, Resource, Resources, Storage, StorageMapping, Template,
+};
+pub use elements::status::{
+    Lrm, LrmOperation, LrmResource, LrmResources, NodeState, Status, TicketState, Tickets,
+    TransientAttributes,
+};
+pub use parse::{Parsed, WellFormed, parse, parse_or_salvage};
+pub use query::constraint_refs::{ConstraintRef, ScopedResourceSet};
+pub use query::id_refs::Mention;
+pub use query::scopes::{Scope, ScopedMeta, ScopedRule, ScopedSet, SetKind};
+pub use query::setting::Setting;

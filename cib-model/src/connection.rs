@@ -20,11 +20,11 @@ mod uri;
 
 use std::ops::Range;
 
-use crate::agent::Agent;
-use crate::facts::{self, ConnectionType};
-use crate::libvirt_uri::LibvirtUri;
-use crate::shown;
 use host::HostSyntax;
+
+use crate::facts::{self, Agent, ConnectionType};
+use crate::libvirt::LibvirtUri;
+use crate::text::quote_value;
 
 /// A mistake in a connection parameter of a fence device.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -182,7 +182,7 @@ fn check_metadata(agent: &Agent, name: &str, value: &str) -> Option<Defect> {
             "has a value that the agent rejects: the device cannot start",
             format!(
                 "look up the values of {} with `{} -o metadata`",
-                shown(name),
+                quote_value(name),
                 agent.kind()
             ),
         )

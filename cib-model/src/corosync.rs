@@ -1,7 +1,15 @@
-//! corosync.conf: the membership below Pacemaker, as corosync reads it.
+//! Parses `corosync.conf` as corosync does: nodes, links, timeouts and votes.
 //!
-//! Sources: corosync.conf(5), votequorum(5), `exec/coroparse.c`; every claim about what is refused was tried with
-//! `corosync -t` 3.1.7 (`tests/tests/daemons/corosync.rs`).
+//! Sources: corosync.conf(5), votequorum(5) and `exec/coroparse.c`. `tests/tests/daemons/corosync.rs` compares what is rejected
+//! with `corosync -t`.
+//!
+//! ```
+//! use cib_model::SourceFile;
+//! use cib_model::corosync::CorosyncConf;
+//!
+//! let source = SourceFile::new("corosync.conf", "quorum {\n  two_node: 1\n}\n");
+//! assert!(CorosyncConf::parse(&source).is_two_node());
+//! ```
 
 mod nodes;
 mod parse;
@@ -11,12 +19,13 @@ mod votes;
 
 use std::collections::HashMap;
 
-use crate::facts::{self, CorosyncKey, CorosyncSection, CorosyncValue};
-use crate::{SourceFile, Span};
 pub use nodes::{Link, Member};
 pub(crate) use parse::recognises;
 pub use quorum::{EvenSplit, QuorumDevice};
 pub use totem::{Generation, Transport};
+
+use crate::facts::{self, CorosyncKey, CorosyncSection, CorosyncValue};
+use crate::text::{SourceFile, Span};
 
 /// A corosync.conf.
 ///
@@ -24,7 +33,8 @@ pub use totem::{Generation, Transport};
 /// last value counts, wherever it stands. Only nodes, interfaces and loggers stay apart.
 ///
 /// ```
-/// use cib_model::{SourceFile, corosync::CorosyncConf};
+/// use cib_model::SourceFile;
+/// use cib_model::corosync::CorosyncConf;
 ///
 /// let source = SourceFile::new("corosync.conf", "totem {\n  token: 1000\n}\ntotem {\n  token: 5000\n}\n");
 /// let conf = CorosyncConf::parse(&source);

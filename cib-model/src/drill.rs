@@ -1,37 +1,59 @@
-//! The fire drill: what a cluster does when a node or a resource fails, decided as its scheduler decides.
+//! Simulates what a cluster does when a node or a resource fails, with the decisions of Pacemaker's scheduler.
 //!
-//! [`Drill::play`] answers for one [`Event`]: where every instance runs afterwards, or why that is not known.
+//! [`Drill::play`] returns where every instance runs after one [`Event`], or why that is not known. Every known answer is meant to
+//! agree with `crm_simulate`. An event goes through these modules:
+//!
+//! | module | step |
+//! |---|---|
+//! | `model` | numbers the nodes and instances, and finds the features that the drill does not cover |
+//! | `state` | has the nodes that are up and the instances that run, after a cold start or from the status section |
+//! | `scheduler` | chooses a node and a role for each instance, and traces the scores |
+//! | `transition` | applies the actions that the order constraints allow, until the cluster settles |
+//! | `what_if` | repeats the event with other promotion scores, or with stickiness |
+//! | `explain` | finds the reasons why a resource runs where it does |
+//!
+//! ```
+//! use cib_model::drill::{Drill, Event};
+//! use cib_model::{Cluster, SourceFile, parse};
+//!
+//! let source = SourceFile::new(
+//!     "cib.xml",
+//!     r#"<configuration><constraints/>
+//!          <crm_config><cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+//!          <nodes><node id="1" uname="a"/><node id="2" uname="b"/></nodes>
+//!          <resources><primitive id="web" class="systemd" type="nginx"/></resources>
+//!        </configuration>"#,
+//! );
+//! let parsed = parse(&source)?;
+//! let cluster = Cluster::new(&parsed, None);
+//! let drill = Drill::new(&cluster);
+//! let placement = drill.placement_after(&Event::Start).unwrap();
+//! assert_eq!(placement.instances[0].node, Some("a"));
+//! # Ok::<(), cib_model::XmlError>(())
+//! ```
 
-mod choices;
 mod events;
-mod history;
-mod log;
-mod opinion;
+mod explain;
+mod model;
+mod on_fail;
 mod outcome;
-mod plan;
 mod play;
-mod recovery;
 mod scheduler;
-mod scores;
-mod situation;
+mod state;
 mod transition;
-mod trigger;
-mod unforced;
-mod watched;
-mod why;
+mod what_if;
 
+use std::sync::OnceLock;
+
+use model::Plan;
 pub use outcome::{
     Alternative, Event, Instance, InstanceRole, NodeScore, NotKnown, Outcome, Placement,
     Possibility, Restart, ScorePart,
 };
+use state::Situation;
+use what_if::promotion_scores::Opinions;
 
-use std::sync::OnceLock;
-
-use opinion::Opinions;
-use plan::Plan;
-use situation::Situation;
-
-use crate::Cluster;
+use crate::cluster::Cluster;
 use crate::value::DateTime;
 
 /// The fire drill of a cluster.

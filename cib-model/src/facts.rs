@@ -1,24 +1,33 @@
-//! Pacemaker's and libvirt's vocabulary as static tables, made from `facts/*.toml` when this crate is built.
+//! Facts about Pacemaker, corosync, libvirt and agents: names, defaults, parameters and releases.
+//!
+//! The build script turns the files in `facts/` into static tables, so nothing is parsed at startup. Each file gives the sources of
+//! its data.
+//!
+//! ```
+//! use cib_model::facts;
+//!
+//! assert_eq!(facts::cluster_option("no-quorum-policy").unwrap().default, Some("stop"));
+//! assert!(facts::agent("ocf:heartbeat:IPaddr2").unwrap().parameter("ip").is_some());
+//! ```
 
-mod agents;
+pub(crate) mod agent;
 mod connections;
 mod corosync;
-mod direct;
-mod libvirtd;
-mod meta;
-mod needs;
-mod nodes;
-mod operations;
-mod options;
+mod dependencies;
+mod libvirt;
+mod pacemaker;
 mod platforms;
 mod profiles;
-mod retired;
-mod rules;
 mod secrets;
-mod status;
 
-pub(crate) use agents::{AgentCorrection, agent_corrections};
-pub use agents::{ReadByAnyAgent, agent, agent_names, packages_of_agent, read_by_any_agent};
+pub(crate) use agent::catalogue::{AgentCorrection, agent_corrections};
+pub use agent::catalogue::{
+    ReadByAnyAgent, agent, agent_names, packages_of_agent, read_by_any_agent,
+};
+pub use agent::{
+    Agent, AgentAction, AgentParameter, AgentSuggestion, ParameterKind, ParameterValueError,
+    ReadBoolean,
+};
 pub(crate) use connections::{
     ConnectionParameter, ConnectionType, UriParameterFact, UriValueType, connection_type,
     service_on, uri_parameters,
@@ -26,43 +35,45 @@ pub(crate) use connections::{
 pub use corosync::{
     CorosyncKey, CorosyncSection, CorosyncValue, Otherwise, corosync_section, corosync_sections,
 };
-pub use direct::{DirectDriver, direct_driver};
-pub use libvirtd::{
-    DaemonSetting, DaemonSettingKind, DomainType, LibvirtDaemon, daemon_of_driver, daemon_setting,
-    daemon_settings, domain_type, domain_types, libvirt_daemon, libvirt_daemons,
-};
-pub use meta::{
-    MetaAttribute, MetaKind, former_meta_attribute, is_meta_attribute_alone,
-    is_option_of_operations, meta_attribute, meta_attributes,
-};
-pub use needs::{
+pub use dependencies::{
     AgentNeeds, NodeList, Piece, Provision, Requirement, Thing, ThingSource, agent_needs,
     is_accessory, is_local_filesystem, is_reporter, node_list,
 };
-pub(crate) use needs::{Waits, waits};
-pub use nodes::{SpecialAttribute, SpecialAttributeKind, is_health_agent, special_attribute};
-pub use operations::{
+pub(crate) use dependencies::{Waits, waits};
+pub use libvirt::daemons::{
+    DaemonSetting, DaemonSettingKind, DomainType, LibvirtDaemon, daemon_of_driver, daemon_setting,
+    daemon_settings, domain_type, domain_types, libvirt_daemon, libvirt_daemons,
+};
+pub use libvirt::drivers::{DirectDriver, direct_driver};
+pub use pacemaker::meta::{
+    MetaAttribute, MetaKind, former_meta_attribute, is_meta_attribute_alone,
+    is_option_of_operations, meta_attribute, meta_attributes,
+};
+pub use pacemaker::nodes::{
+    SpecialAttribute, SpecialAttributeKind, is_health_agent, special_attribute,
+};
+pub use pacemaker::operations::{
     Action, OnFailValue, OperationFact, action, actions, control_port, needs_notify, on_fail_value,
     on_fail_values, operation_option, operation_options, remote_addresses, remote_port,
     reserved_dirs,
 };
-pub use options::{
+pub use pacemaker::options::{
     ClusterOption, EnumValue, Needs, OptionKind, cluster_option, cluster_options, spellings,
 };
+pub use pacemaker::retired::{
+    Retired, retired_agent_class, retired_fence_parameter, retired_option, retired_option_value,
+};
+pub use pacemaker::rules::{DatePart, NodeAttribute, date_parts, node_attributes};
+pub use pacemaker::status::{exit_status, op_status};
 pub use platforms::{FormerAgent, Platform, former_agent, former_agents, platform, platforms};
 pub use profiles::{
     Advice, AdvisedConstraint, AdvisedKind, Advisor, ConstraintKind, Given, Layer, OperationField,
     Profile, Topic, advice, advised_constraints, profile, profiles,
 };
-pub use retired::{
-    Retired, retired_agent_class, retired_fence_parameter, retired_option, retired_option_value,
-};
-pub use rules::{DatePart, NodeAttribute, date_parts, node_attributes};
 pub use secrets::is_secret;
 pub(crate) use secrets::{
     PasswordOption, behind_authorization_scheme, is_secret_setting, password_options,
 };
-pub use status::{exit_status, op_status};
 
 use crate::value::Version;
 

@@ -1,7 +1,17 @@
-//! Whether a document is what a version of Pacemaker's schema says, and if not, why.
+//! Validates a document against a version of Pacemaker's schema, and explains each violation.
 //!
-//! The grammar of all versions is in `facts/elements.toml`. A document is valid here if and only if libxml2 finds it
-//! valid by the RELAX NG files that Pacemaker ships for that version, which is what Pacemaker asks.
+//! The grammar of all versions is in `facts/elements.toml`. A document is valid here if and only if libxml2 accepts it with the
+//! RELAX NG files of that version, which is the check that Pacemaker runs. One mistake gives one violation.
+//!
+//! ```
+//! use cib_model::schema::ValidationReport;
+//! use cib_model::{SourceFile, parse};
+//!
+//! let source = SourceFile::new("cib.xml", r#"<resources><primitive id="vip"/></resources>"#);
+//! let parsed = parse(&source)?;
+//! assert_eq!(ValidationReport::new(&parsed, None, None).violations.len(), 1);
+//! # Ok::<(), cib_model::XmlError>(())
+//! ```
 
 mod datatype;
 mod diagnose;
@@ -16,11 +26,13 @@ mod versions;
 mod violation;
 
 pub use datatype::Datatype;
-pub use judgement::Judgement;
+#[doc(hidden)]
+pub use judgement::ValidationReport as Judgement;
+pub use judgement::ValidationReport;
 pub use violation::{Owner, Problem, Related, RelatedRole, SchemaRange, Violation};
 
+use crate::cib::Parsed;
 use crate::facts::Schema;
-use crate::parse::Parsed;
 
 /// What `schema` does not allow of a document, in the order of the document. Nothing if the document is valid.
 ///
@@ -29,7 +41,7 @@ use crate::parse::Parsed;
 ///
 /// ```
 /// use cib_model::schema::{Problem, validate};
-/// use cib_model::{SourceFile, facts, parse};
+/// use cib_model::{SourceFile, parse, facts};
 ///
 /// let source = SourceFile::new("cib.xml", r#"<resources><primitive id="a" clas="lsb" type="a"/></resources>"#);
 /// let parsed = parse(&source)?;

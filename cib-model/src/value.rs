@@ -1,11 +1,19 @@
-//! How Pacemaker reads the text of a value. It is more lenient than its schema, and so is this.
+//! Parses scores, durations, dates, versions and other values as Pacemaker does, which is more lenient than its schema.
 //!
-//! The lexical rules are those of `lib/common/{strings,scores,iso8601,options}.c`.
+//! The lexical rules are those of Pacemaker's `lib/common/{strings,scores,iso8601,options}.c`.
+//!
+//! ```
+//! use cib_model::value::{Duration, Scalar as _, Score, Timeout};
+//!
+//! assert_eq!(Score::read("-INFINITY"), Ok(Score::MINUS_INFINITY));
+//! assert_eq!(Timeout::read("2min"), Ok(Duration::from_seconds(120)));
+//! ```
 
 mod calendar;
 mod date;
 mod duration;
 mod ncname;
+pub(crate) mod placeholder;
 mod range;
 mod score;
 

@@ -1,14 +1,35 @@
-//! XML text to nodes with places. This file and `xml/` alone know roxmltree.
+//! Parses XML into nodes with spans, and recovers from syntax errors. Only this module uses roxmltree.
+//!
+//! [`XmlRecovery`] explains why a text is not well-formed. Where it can, it also makes a corrected copy whose spans map back to
+//! the original, so that the rest of the file can still be checked.
+//!
+//! ```
+//! use cib_model::SourceFile;
+//! use cib_model::xml::XmlRecovery;
+//!
+//! let source = SourceFile::new("cib.xml", r#"<nodes><node id="1" uname="a&b"/></nodes>"#);
+//! let recovery = XmlRecovery::of(&source);
+//! assert_eq!(recovery.flaws().len(), 1);
+//! ```
 
-mod malformed;
+pub(crate) mod comment;
+mod error;
 mod node;
+pub(crate) mod recovery;
+pub(crate) mod root;
 mod tree;
+pub(crate) mod xpath;
 
-use crate::{Comment, SourceFile, Span, limits};
-pub(crate) use malformed::Malformed;
-pub use malformed::XmlError;
+pub use comment::Comment;
+pub(crate) use error::Malformed;
+pub use error::XmlError;
 pub(crate) use node::{Content, Node, RawAttr};
+pub use recovery::XmlRecovery;
+pub use root::Root;
 pub(crate) use tree::Document;
+pub use xpath::{XpathProblem, xpath_problem, xpath_steps};
+
+use crate::text::{SourceFile, Span, limits};
 
 /// What declares a namespace.
 const NAMESPACE: &str = "xmlns";

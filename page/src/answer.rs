@@ -3,7 +3,8 @@
 use std::io;
 
 use cib_lint::{Area, Config, Linter, drill, fencing, input, render};
-use cib_model::{DateTime, SourceFile};
+use cib_model::SourceFile;
+use cib_model::value::DateTime;
 use serde::Serialize;
 
 #[derive(Serialize)]

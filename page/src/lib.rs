@@ -12,7 +12,8 @@ mod answer;
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use cib_model::{DateTime, SourceFile};
+use cib_model::SourceFile;
+use cib_model::value::DateTime;
 
 /// What the page writes, and what it reads.
 static ROOM: Mutex<Vec<u8>> = Mutex::new(Vec::new());

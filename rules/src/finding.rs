@@ -1,17 +1,27 @@
-//! What a rule found.
+//! The findings that rules report: a message, the span that it points at, and what to do.
+//!
+//! ```
+//! use cib_model::Span;
+//! use cib_rules::finding::{Finding, Subject};
+//!
+//! let subject = Subject::new("primitive", "vip");
+//! let finding = Finding::new(subject, Span::NONE, "`vip` has no monitor").help("add a monitor to `vip`");
+//! assert_eq!(finding.subject.to_string(), "primitive[vip]");
+//! ```
 
 use std::fmt;
 use std::ops::Range;
 
-use cib_model::{
-    Attr, Change, ClusterResource, FenceDevice, FileId, HeldSet, Holder, NvPair, Operation,
-    Setting, Span, facts, password_in_uri,
-};
+use cib_model::change::Change;
+use cib_model::cib::{Attr, NvPair, Operation, Scope, ScopedSet, Setting};
+use cib_model::cluster::{ClusterResource, FenceDevice};
+use cib_model::input::FileId;
+use cib_model::secrets::password_in_uri;
+use cib_model::text::quote_value;
+use cib_model::{Cluster, Span, facts};
 
-pub use cib_model::shown;
-
-use crate::fix::Fix;
-use crate::rule::Severity;
+use crate::fix::{Fix, Safety};
+use crate::severity::Severity;
 
 /// One problem at one place, and what to change there.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -112,7 +122,7 @@ impl Finding {
 
     /// A finding about the name of a pair.
     pub(crate) fn of_name(
-        held: HeldSet<'_>,
+        held: ScopedSet<'_>,
         pair: &NvPair<'_>,
         message: impl Into<String>,
     ) -> Self {
@@ -122,7 +132,7 @@ impl Finding {
     }
 
     /// A finding in a set of names and values.
-    pub(crate) fn of_set(held: HeldSet<'_>, span: Span, message: impl Into<String>) -> Self {
+    pub(crate) fn of_set(held: ScopedSet<'_>, span: Span, message: impl Into<String>) -> Self {
         let subject = Subject::new(held.holder.tag(), held.holder.id());
         Self::new(subject, span, message)
     }
@@ -187,6 +197,43 @@ impl Finding {
     }
 }
 
+impl Finding {
+    /// Offers to take a pair out, unless something refers to it.
+    #[must_use]
+    pub(crate) fn fix_by_removing(
+        self,
+        cluster: &Cluster<'_>,
+        pair: &NvPair<'_>,
+        safety: Safety,
+    ) -> Self {
+        let id = pair.id.as_ref();
+        if id.is_some_and(|id| cluster.refers_to(id.as_str())) {
+            return self;
+        }
+        let mut edits = cluster.edits();
+        edits.remove(pair.place);
+        let name = pair.name.as_ref().map_or("nvpair", Attr::as_str);
+        self.fix(Fix::new(
+            safety,
+            format!("remove {}", quote_value(name)),
+            edits,
+        ))
+    }
+
+    /// Offers to take an attribute out.
+    #[must_use]
+    pub(crate) fn fix_by_removing_attribute<T>(
+        self,
+        cluster: &Cluster<'_>,
+        attr: &Attr<'_, T>,
+        safety: Safety,
+    ) -> Self {
+        let mut edits = cluster.edits();
+        edits.remove_attribute(attr);
+        self.fix(Fix::new(safety, "remove the attribute", edits))
+    }
+}
+
 impl Subject {
     /// A resource, whatever it is. Both elements of clones are one kind.
     pub(crate) fn of_resource(resource: &ClusterResource<'_>) -> Self {
@@ -215,7 +262,7 @@ impl fmt::Display for Subject {
     }
 }
 
-/// The value of a name that anybody may have chosen: like [`shown`], but for the value of a secret only that it is one. A
+/// The value of a name that anybody may have chosen: like [`quote_value`], but for the value of a secret only that it is one. A
 /// password that stands in another value (`http://root:hunter2@host/`, `password=hunter2`) is hidden, as it is in excerpts.
 pub(crate) fn shown_of(name: &str, value: &str) -> String {
     if facts::is_secret(name) {
@@ -226,16 +273,16 @@ pub(crate) fn shown_of(name: &str, value: &str) -> String {
 }
 
 /// What a set belongs to, as a message names it.
-pub(crate) fn shown_holder(holder: Holder<'_>) -> String {
+pub(crate) fn shown_holder(holder: Scope<'_>) -> String {
     match holder {
-        Holder::Cluster => "the cluster".to_owned(),
-        Holder::RscDefaults => "the resource defaults".to_owned(),
-        Holder::OpDefaults => "the operation defaults".to_owned(),
-        Holder::Node(node) => {
+        Scope::Cluster => "the cluster".to_owned(),
+        Scope::RscDefaults => "the resource defaults".to_owned(),
+        Scope::OpDefaults => "the operation defaults".to_owned(),
+        Scope::Node(node) => {
             let name = node.uname.as_ref().map_or(holder.id(), Attr::as_str);
-            format!("the node {}", shown(name))
+            format!("the node {}", quote_value(name))
         }
-        _ => shown(holder.id()),
+        _ => quote_value(holder.id()),
     }
 }
 
@@ -252,10 +299,10 @@ pub(crate) fn in_command<'n>(name: &'n str, otherwise: &'static str) -> &'n str 
     }
 }
 
-/// A URI as a message shows it: like [`shown`], without the password that should not be in it.
+/// A URI as a message shows it: like [`quote_value`], without the password that should not be in it.
 ///
 /// ```
-/// assert_eq!(cib_rules::shown_uri("lxc+ssh://root:hunter2@host/"), "`lxc+ssh://root:****@host/`");
+/// assert_eq!(cib_rules::finding::shown_uri("lxc+ssh://root:hunter2@host/"), "`lxc+ssh://root:****@host/`");
 /// ```
 pub fn shown_uri(uri: &str) -> String {
     shown_uri_part(uri, &(0..uri.len()))
@@ -268,8 +315,8 @@ pub(crate) fn shown_uri_part(uri: &str, part: &Range<usize>) -> String {
         Some(password) if password.start < part.end && part.start < password.end => {
             let before = &uri[part.start..within(password.start)];
             let behind = &uri[within(password.end)..part.end];
-            shown(&format!("{before}****{behind}"))
+            quote_value(&format!("{before}****{behind}"))
         }
-        _ => shown(&uri[part.clone()]),
+        _ => quote_value(&uri[part.clone()]),
     }
 }

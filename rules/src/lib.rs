@@ -1,42 +1,47 @@
-//! What is wrong with a Pacemaker configuration: one rule a file.
+//! The checks of cib-lint, with one file for each rule.
 //!
-//! A [`Rule`] is plain data and one function that asks the view [`cib_model::Cluster`] and reports [`Finding`]s.
-//! [`ALL`] lists them. No I/O, no output formats, no settings: those are the business of the crate `cib-lint`.
+//! A [`Rule`] is plain data and one function, which queries a [`cib_model::Cluster`] and reports [findings](finding::Finding).
+//! [`ALL`] lists the rules. This crate has no I/O, output formats or settings: those are in the crate `cib-lint`.
+//!
+//! ```
+//! use cib_model::input::Companions;
+//! use cib_model::schema::ValidationReport;
+//! use cib_model::{Cluster, SourceFile, parse};
+//! use cib_rules::Context;
+//!
+//! let source = SourceFile::new("cib.xml", "<configuration><crm_config/><resources/></configuration>");
+//! let parsed = parse(&source)?;
+//! let (cluster, companions) = (Cluster::new(&parsed, None), Companions::default());
+//! let validation = ValidationReport::new(&parsed, None, None);
+//! let mut context = Context::new(&cluster, &validation, &companions);
+//! (cib_rules::find("no-fence-device").unwrap().check)(&mut context);
+//! assert_eq!(context.take_findings().len(), 1);
+//! # Ok::<(), cib_model::XmlError>(())
+//! ```
 
-mod agents;
-mod alone;
-mod answers;
-mod bans;
-mod belongs;
 mod catalogue;
-mod connection;
-mod corosync;
-mod drilled;
-mod finding;
+mod compat;
+mod context;
+pub mod finding;
 mod fix;
-mod guests;
-mod idle;
-mod incapable;
-mod needs;
-mod no_quorum;
-mod node_modes;
-mod parameters;
-mod profiles;
-mod published;
-mod retired;
+mod references;
 mod rule;
-mod schema;
-mod sources;
-mod storage;
-mod suggestions;
+mod severity;
+mod shared;
 
 pub use catalogue::{ALL, find};
-pub use finding::{Finding as AdvisedFinding, Label, Subject, shown, shown_uri};
+pub use compat::*;
+pub use context::Context;
+pub use finding::{Label, Subject};
 pub use fix::{Fix, Safety};
-pub use published::Finding;
-pub use rule::{Area, Category, Context, Example, Rule, Severity};
+pub use rule::{Area, Category, Example, Rule};
+pub use severity::Severity;
 
-/// Rules that need more than a model: the reading of a document itself reports them.
+/// Rules whose findings come from reading a document, not from checking the model.
+///
+/// ```
+/// assert_eq!(cib_rules::reading::XML_SYNTAX.id, "xml-syntax");
+/// ```
 pub mod reading {
     pub use crate::catalogue::{
         ALLOW_WITHOUT_EFFECT, FOREIGN_DOCUMENT, LINE_UNREADABLE, TEXT_DAMAGED, XML_SYNTAX,

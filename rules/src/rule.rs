@@ -1,15 +1,12 @@
 //! What a rule is: plain data and one function.
 
 use std::fmt;
-use std::sync::Arc;
 
-use cib_model::facts::Profile;
-use cib_model::schema::Judgement;
-use cib_model::{Cluster, Companions, DateTime, Operation, ResolvedPrimitive, Upgrade, Version};
+use cib_model::Version;
+use cib_model::value::DateTime;
 
-use crate::answers::Answers;
-use crate::finding::Finding;
-use crate::published;
+use crate::context::Context;
+use crate::severity::Severity;
 
 /// One thing that can be wrong with a configuration.
 ///
@@ -148,126 +145,6 @@ impl Example {
     }
 }
 
-/// What a rule sees, and where it leaves what it finds.
-#[derive(Debug)]
-pub struct Context<'c> {
-    /// The configuration as Pacemaker understands it.
-    pub cluster: &'c Cluster<'c>,
-    /// What the schema says against it.
-    pub judgement: &'c Judgement<'c>,
-    /// The files that stand beside it.
-    pub companions: &'c Companions<'c>,
-    /// The upgrade that is planned, where that is the question.
-    pub upgrade: Option<Upgrade>,
-    /// What the clock says; where it is not known, nothing is said that depends on it.
-    pub now: Option<DateTime>,
-    /// The kinds of cluster whose vendors' advice is to be held.
-    pub profiles: &'c [&'static Profile],
-    /// Whether the fire drill is done however large the cluster is.
-    pub drills_all: bool,
-    /// Whether anybody reads more of a finding than its place, severity and message. If not, rules may leave out the rest.
-    pub advises: bool,
-    /// Whether the help shows commands of crmsh or pcs. If not, rules may leave out the changes that only a command shows.
-    pub shows_commands: bool,
-    findings: Vec<Finding>,
-    /// What one rule after the other asks.
-    pub(crate) answers: Arc<Answers<'c>>,
-}
-
-impl<'c> Context<'c> {
-    /// A context without findings, in which nobody asks for more than what is wrong.
-    pub fn new(
-        cluster: &'c Cluster<'c>,
-        judgement: &'c Judgement<'c>,
-        companions: &'c Companions<'c>,
-    ) -> Self {
-        Self {
-            cluster,
-            judgement,
-            companions,
-            upgrade: None,
-            now: None,
-            profiles: &[],
-            drills_all: false,
-            advises: true,
-            shows_commands: true,
-            findings: Vec::new(),
-            answers: Arc::default(),
-        }
-    }
-
-    /// A context without findings for the same question. What rules work out with one of them, the others know.
-    #[must_use]
-    pub fn another(&self) -> Self {
-        Self {
-            findings: Vec::new(),
-            answers: Arc::clone(&self.answers),
-            ..*self
-        }
-    }
-
-    /// Keeps a finding.
-    pub fn report(&mut self, finding: impl Into<Finding>) {
-        self.findings.push(finding.into());
-    }
-
-    /// Keeps a finding with its other places, help and fix, which are worked out only if somebody reads them. For rules that
-    /// may report every element of a large configuration.
-    pub(crate) fn report_advised(
-        &mut self,
-        finding: Finding,
-        advise: impl FnOnce(Finding) -> Finding,
-    ) {
-        let finding = if self.advises {
-            advise(finding)
-        } else {
-            finding
-        };
-        self.findings.push(finding);
-    }
-
-    /// Keeps what is found in each operation in use. Whether there is a finding may depend only on what
-    /// [`Cluster::operations_where`] allows.
-    pub(crate) fn report_operations(
-        &mut self,
-        find: fn(&Cluster<'c>, &ResolvedPrimitive<'c>, &'c Operation<'c>) -> Option<Finding>,
-    ) {
-        let cluster = self.cluster;
-        let wrong =
-            cluster.operations_where(&|of, operation| find(cluster, of, operation).is_some());
-        for (primitive, operation) in wrong {
-            self.report_if(find(cluster, primitive, operation));
-        }
-    }
-
-    /// Keeps a finding, if there is one.
-    pub(crate) fn report_if(&mut self, finding: Option<Finding>) {
-        self.findings.extend(finding);
-    }
-
-    /// What was found since the last time. The next rule with the same context need not work out again what the rules
-    /// before it have asked for.
-    pub fn take_findings(&mut self) -> Vec<Finding> {
-        std::mem::take(&mut self.findings)
-    }
-
-    /// What was found.
-    pub fn into_findings(self) -> Vec<published::Finding> {
-        self.findings.into_iter().map(Into::into).collect()
-    }
-}
-
-/// How bad a finding is.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Severity {
-    /// Advice.
-    Info,
-    /// It will not do what is written, or fails when it is needed.
-    Warning,
-    /// Pacemaker rejects it, or data is at risk.
-    Error,
-}
-
 macro_rules! named {
     ($(#[$doc:meta])* $name:ident { $( $(#[$variant_doc:meta])* $variant:ident = $text:literal, )* }) => {
         $(#[$doc])*
@@ -361,25 +238,5 @@ named! {
         Upgrade = "upgrade",
         /// It could be said better.
         Style = "style",
-    }
-}
-
-impl Severity {
-    /// All of them, the mildest first.
-    pub const ALL: &[Self] = &[Self::Info, Self::Warning, Self::Error];
-
-    /// The name in lower case.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Info => "info",
-            Self::Warning => "warning",
-            Self::Error => "error",
-        }
-    }
-}
-
-impl fmt::Display for Severity {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.name())
     }
 }

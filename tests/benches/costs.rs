@@ -10,8 +10,10 @@
 use std::hint::black_box;
 use std::time::{Duration, Instant};
 
-use cib_model::schema::Judgement;
-use cib_model::{Cluster, Companions, DateTime, Parsed, SourceFile, parse};
+use cib_model::input::Companions;
+use cib_model::schema::ValidationReport;
+use cib_model::value::DateTime;
+use cib_model::{Cluster, Parsed, SourceFile, parse};
 use cib_rules::{ALL, Context};
 use cib_tests::large_cib;
 
@@ -83,7 +85,7 @@ fn parts(source: &SourceFile, parsed: &Parsed<'_>, alone: Duration) {
         ("model", least(|| drop(black_box(parse(source))))),
         (
             "schema",
-            least(|| drop(black_box(Judgement::new(parsed, None, None)))),
+            least(|| drop(black_box(ValidationReport::new(parsed, None, None)))),
         ),
         (
             "view",
@@ -96,7 +98,7 @@ fn parts(source: &SourceFile, parsed: &Parsed<'_>, alone: Duration) {
 
 fn rules(parsed: &Parsed<'_>, alone: Duration) {
     let cluster = Cluster::new(parsed, None);
-    let judgement = Judgement::new(parsed, None, None);
+    let judgement = ValidationReport::new(parsed, None, None);
     let companions = Companions::default();
     let mut context = Context::new(&cluster, &judgement, &companions);
     context.now = Some(DateTime::utc(2026, 7, 1));
@@ -106,7 +108,7 @@ fn rules(parsed: &Parsed<'_>, alone: Duration) {
     }
     let cost = |rule: &&'static cib_rules::Rule| {
         let time = least(|| {
-            let mut context = context.another();
+            let mut context = context.fork();
             (rule.check)(&mut context);
             black_box(context.into_findings().len());
         });

@@ -12,7 +12,8 @@ use std::hint::black_box;
 use std::time::{Duration, Instant};
 
 use cib_lint::{Config, Linter};
-use cib_model::{Language, SourceFile, facts};
+use cib_model::text::Language;
+use cib_model::{SourceFile, facts};
 use cib_rules::Example;
 use cib_tests::repeated::{self, Nodes};
 

@@ -5,11 +5,11 @@
 use std::path::PathBuf;
 
 use cib_lint::{Config, Linter};
-use cib_model::schema::Judgement;
+use cib_model::schema::ValidationReport;
 use cib_model::{SourceFile, XmlError, parse};
-use cib_tests::corpus;
-use cib_tests::tools;
-use divan::{Bencher, counter::BytesCount};
+use cib_tests::{corpus, tools};
+use divan::Bencher;
+use divan::counter::BytesCount;
 
 fn main() {
     divan::main();
@@ -43,7 +43,7 @@ fn named(name: &str) -> Option<(PathBuf, SourceFile)> {
 /// One large file at a time.
 mod large {
     use super::{
-        Bencher, BytesCount, Config, Judgement, Linter, XmlError, named, names, parse, tools,
+        Bencher, BytesCount, Config, Linter, ValidationReport, XmlError, named, names, parse, tools,
     };
 
     #[divan::bench(args = names())]
@@ -76,7 +76,7 @@ mod large {
             .counter(BytesCount::of_str(source.text()))
             .bench(|| {
                 let parsed = parse(&source)?;
-                Ok::<_, XmlError>(Judgement::new(&parsed, None, None).violations.len())
+                Ok::<_, XmlError>(ValidationReport::new(&parsed, None, None).violations.len())
             });
     }
 
@@ -145,8 +145,10 @@ mod corpus_of_all {
 
 /// Configurations of any size: the time has to grow as the size does.
 mod grown {
-    use cib_model::schema::Judgement;
-    use cib_model::{Cluster, Companions, DateTime, parse};
+    use cib_model::input::Companions;
+    use cib_model::schema::ValidationReport;
+    use cib_model::value::DateTime;
+    use cib_model::{Cluster, parse};
     use cib_rules::{ALL, Context};
     use cib_tests::large_cib;
 
@@ -183,7 +185,7 @@ mod grown {
         let source = source(resources);
         let Ok(parsed) = parse(&source) else { return };
         let cluster = Cluster::new(&parsed, None);
-        let judgement = Judgement::new(&parsed, None, None);
+        let judgement = ValidationReport::new(&parsed, None, None);
         let companions = Companions::default();
         bencher
             .counter(BytesCount::of_str(source.text()))

@@ -14,11 +14,10 @@
 
 use std::error::Error;
 use std::ffi::{OsStr, OsString};
-use std::fmt;
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
+use std::{fmt, fs};
 
 use cib_tests::large_cib::{self, Shape};
 use cib_tests::run::Invocation;

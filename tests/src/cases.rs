@@ -17,7 +17,6 @@ use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 use cib_rules::{ALL, Example, Rule};
-
 pub use whole::{unmark, whole_document};
 
 /// All configurations in which the rule finds something.

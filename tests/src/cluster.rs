@@ -21,12 +21,12 @@ use std::ffi::OsStr;
 use std::io;
 use std::time::Duration;
 
+pub use containers::{Containers, NODES, Site, companions};
+use node::Node;
+
 use crate::cib_file::CibFile;
 use crate::run::{Invocation, Ran, RunError, poll};
 use crate::skip;
-use node::Node;
-
-pub use containers::{Containers, NODES, Site, companions};
 
 /// The name of the one node, whatever the machine is called.
 pub const NODE: &str = "node-a";

@@ -3,11 +3,9 @@
 //! Pacemaker's regression suite holds hundreds; they are under the GPL and so no part of this repository. Whoever has
 //! them points [`LOCATION`] at the folder.
 
-use std::env;
 use std::ffi::OsStr;
-use std::fs;
-use std::io;
 use std::path::{Path, PathBuf};
+use std::{env, fs, io};
 
 use crate::skip;
 
@@ -54,8 +52,9 @@ fn files_in(folder: &Path) -> io::Result<Vec<CorpusFile>> {
 
 #[cfg(test)]
 mod tests {
-    use super::files_in;
     use std::fs;
+
+    use super::files_in;
 
     #[test]
     fn the_corpus_is_the_xml_files_of_the_folder_in_order() {

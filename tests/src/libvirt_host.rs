@@ -3,13 +3,11 @@
 //! The host has the addresses 192.0.2.1 and 192.0.2.2, which no machine has (RFC 5737).
 
 use std::ffi::OsStr;
-use std::fs;
-use std::io;
 use std::os::unix::fs::MetadataExt as _;
 use std::panic::resume_unwind;
 use std::process::Command;
-use std::thread;
 use std::time::Duration;
+use std::{fs, io, thread};
 
 use tempfile::TempDir;
 

@@ -1,10 +1,12 @@
 //! Which schema a base names, and whether it is valid by it: `cibadmin` refuses what is not (exit status 78), and what a
 //! later release wrote (76).
 
-use cib_model::schema::{self, Judgement, Violation, validate};
-use cib_model::{Attr, Cib, Parsed, Span, Version, facts, nearest};
+use cib_model::cib::Attr;
+use cib_model::schema::{self, ValidationReport, Violation, validate};
+use cib_model::text::suggest;
+use cib_model::{Cib, Parsed, Span, Version, facts};
 
-use crate::error::{Error, Input, Problem};
+use crate::diagnostic::error::{Error, Input, Problem};
 
 /// The first release that takes no document without a schema.
 const SCHEMA_REQUIRED_SINCE: Version = Version::new(3, 0, 0);
@@ -84,7 +86,7 @@ fn unread_schema(name: &str, release: Version) -> Option<String> {
             .then(|| UPGRADE.to_owned());
     }
     let known = facts::schemas().iter().map(|schema| schema.validate_with);
-    let meant = nearest(name, known).map(|near| format!("did you mean `{near}`?"));
+    let meant = suggest(name, known).map(|near| format!("did you mean `{near}`?"));
     Some(meant.unwrap_or_else(|| NAME_ONE.to_owned()))
 }
 
@@ -97,7 +99,7 @@ pub(crate) fn is_future(name: &str) -> bool {
 
 /// Refuses a base that makes the result invalid. What the base only lacked, such as a section, the merge has added.
 pub(crate) fn check_valid(result: &Parsed<'_>, base: &Parsed<'_>) -> Result<(), Error> {
-    let judged = Judgement::new(result, None, None);
+    let judged = ValidationReport::new(result, None, None);
     let Some(schema) = judged.schema.or(facts::schemas().last()) else {
         return Ok(());
     };

@@ -1,8 +1,10 @@
 //! Documents that look like a configuration, and are not the one that the cluster has.
 
-use cib_model::{Cib, RawElement, Root, SourceFile, Span};
+use cib_model::cib::RawElement;
+use cib_model::xml::Root;
+use cib_model::{Cib, SourceFile, Span};
 
-use crate::error::{Error, Input, Problem};
+use crate::diagnostic::error::{Error, Input, Problem};
 
 pub(super) fn check(source: &SourceFile, cib: &Cib<'_>) -> Result<(), Error> {
     if let Some(masked) = masked_value(source) {

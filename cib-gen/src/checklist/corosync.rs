@@ -2,11 +2,11 @@
 
 use std::fmt::Write as _;
 
-use cib_model::CorosyncConf;
+use cib_model::corosync::CorosyncConf;
 
 use super::situation::{Member, placeholder};
 use crate::base::Base;
-use crate::membership::Membership;
+use crate::base::membership::Membership;
 use crate::plan::Plan;
 
 /// The members: those that the base or corosync.conf lists, else the guests.

@@ -6,8 +6,8 @@ use cib_model::facts::DirectDriver;
 
 use super::item::Item;
 use super::situation::Host;
-use crate::call;
-use crate::shown::listed;
+use crate::diagnostic::text::listed;
+use crate::probe::command;
 
 /// The host needs neither libvirt nor ssh, only its own service.
 pub(super) fn items(host: &Host<'_>, direct: &DirectDriver) -> Vec<Item> {
@@ -41,7 +41,7 @@ pub(super) fn login(host: &Host<'_>, direct: &DirectDriver) -> Item {
     );
     Item::says(text)
         .shown_by(
-            call::list(&host.hypervisor.uri).line(),
+            command::list(&host.hypervisor.uri).line(),
             "a table, without a password prompt",
         )
         .with(file, content)

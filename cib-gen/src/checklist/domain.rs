@@ -1,11 +1,11 @@
 //! The libvirt XML of a container that is a cluster node.
 
-use cib_model::is_readable_uuid;
+use cib_model::libvirt::is_readable_uuid;
 
 use super::item::Item;
 use super::situation::Host;
-use crate::call::quoted;
-use crate::shown::listed;
+use crate::diagnostic::text::listed;
+use crate::probe::command::quoted;
 
 /// Only for containers: the XML of a virtual machine exists since its installation.
 pub(super) fn items(host: &Host<'_>) -> Option<Item> {

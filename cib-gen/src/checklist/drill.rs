@@ -3,10 +3,10 @@
 use super::item::{Item, Section};
 use super::situation::{Host, Situation};
 use crate::agent::Agent;
-use crate::call;
-use crate::note::Note;
+use crate::diagnostic::note::Note;
+use crate::diagnostic::text::{listed, per_line};
 use crate::plan::{DELAY, Device};
-use crate::shown::{listed, per_line};
+use crate::probe::command;
 
 pub(super) fn sections(hosts: &[Host<'_>], situation: &Situation<'_>) -> Vec<Section> {
     let mut harmless = vec![
@@ -38,13 +38,13 @@ fn asked(host: &Host<'_>) -> Vec<Item> {
     if host.agent() == Agent::Libvirt {
         let text = format!("{} answers without a password prompt.", host.name());
         let prints = format!("a table with {domains}");
-        items.push(Item::says(text).shown_by(call::list(uri).line(), prints));
+        items.push(Item::says(text).shown_by(command::list(uri).line(), prints));
         items.extend(host.targets.iter().map(|target| {
             let text = format!(
                 "The domain `{}` exists and can be started again after a stop.",
                 target.domain
             );
-            let line = call::dominfo(uri, &target.domain).line();
+            let line = command::dominfo(uri, &target.domain).line();
             Item::says(text).shown_by(
                 line,
                 "`State: running` and `Persistent: yes`, among other lines",
@@ -67,7 +67,7 @@ fn asked(host: &Host<'_>) -> Vec<Item> {
             device.id,
             host.name()
         );
-        Item::says(text).shown_by(call::board_status(device, plug).line(), "`Status: ON`")
+        Item::says(text).shown_by(command::board_status(device, plug).line(), "`Status: ON`")
     }));
     items
 }
@@ -84,18 +84,18 @@ fn glue(device: &Device) -> Vec<Item> {
             "`{id}` reaches its hypervisor. Its monitor does the same check."
         ))
         .shown_by(
-            call::glue_status(device).line(),
+            command::glue_status(device).line(),
             "no output, exit status 0 (`echo $?`)",
         ),
         Item::says(format!("`{id}` has the correct targets."))
-            .shown_by(call::glue_hosts(device).line(), per_line(&nodes)),
+            .shown_by(command::glue_hosts(device).line(), per_line(&nodes)),
     ]
 }
 
 fn virsh(device: &Device) -> Vec<Item> {
     let status = device.targets.iter().filter_map(|target| {
         let text = format!("`{}` finds the domain `{}`.", device.id, target.domain);
-        let call = call::domain_status(device, target)?;
+        let call = command::domain_status(device, target)?;
         Some(Item::says(text).shown_by(call.line(), "`Status: ON`"))
     });
     status.collect()
@@ -109,7 +109,7 @@ fn virtd(device: &Device) -> Vec<Item> {
         "`{}` finds the domains. Do not rely on its `status`: it is also `OFF` for a domain that does not exist.",
         device.id
     );
-    let list = call::domains(device).map(|call| {
+    let list = command::domains(device).map(|call| {
         Item::says(text).shown_by(
             call.line(),
             format!(
@@ -223,7 +223,7 @@ fn restarted(host: &Host<'_>, domain: &str) -> Item {
             .shown_by("uptime -s", "a later time after the fencing");
     }
     Item::says(format!("{text} {}.", host.name())).shown_by(
-        call::domid(&host.local_uri(), domain).line(),
+        command::domid(&host.local_uri(), domain).line(),
         "a different number after the fencing",
     )
 }

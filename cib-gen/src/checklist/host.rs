@@ -6,8 +6,8 @@ use super::item::{Item, Section};
 use super::situation::{Host, Situation};
 use super::{direct, domain, listener, virtd};
 use crate::agent::Agent;
-use crate::call::quoted;
-use crate::shown::per_line;
+use crate::diagnostic::text::per_line;
+use crate::probe::command::quoted;
 use crate::spec::DEFAULT_URI;
 
 pub(super) fn section(host: &Host<'_>, situation: &Situation<'_>) -> Section {

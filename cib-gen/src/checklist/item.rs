@@ -15,14 +15,15 @@ pub struct Item {
     /// The requirement, in one or more sentences.
     pub says: String,
     /// A command that checks it.
-    pub proof: Option<Proof>,
+    pub proof: Option<Verification>,
     /// A file to create or change.
     pub file: Option<Content>,
 }
 
 /// A command and its expected result.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Proof {
+#[doc(alias = "Proof")]
+pub struct Verification {
     /// For a shell, ready to paste.
     pub command: String,
     /// The expected result, in words.
@@ -52,7 +53,7 @@ impl Item {
         command: impl Into<String>,
         prints: impl Into<String>,
     ) -> Self {
-        self.proof = Some(Proof {
+        self.proof = Some(Verification {
             command: command.into(),
             prints: prints.into(),
         });

@@ -11,8 +11,8 @@ use cib_model::facts;
 use super::item::Item;
 use super::situation::{Host, RULES, Situation};
 use crate::agent::Agent;
-use crate::call::quoted;
-use crate::shown::either;
+use crate::diagnostic::text::either;
+use crate::probe::command::quoted;
 
 /// Where libvirt looks for the certificate of the authority, on both sides (docs/tlscerts.rst).
 const CA: &str = "/etc/pki/CA/cacert.pem";

@@ -6,10 +6,10 @@ use super::item::{Content, Item, Section};
 use super::situation::{Host, Situation};
 use super::{corosync, direct, listener, sbd, virtd};
 use crate::agent::Agent;
-use crate::call::quoted;
+use crate::diagnostic::text::listed;
 use crate::plan::Target;
+use crate::probe::command::quoted;
 use crate::probe::packages;
-use crate::shown::listed;
 
 /// The common settings first, then those of each node.
 pub(super) fn sections(hosts: &[Host<'_>], situation: &Situation<'_>) -> Vec<Section> {

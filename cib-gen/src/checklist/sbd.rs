@@ -5,7 +5,7 @@
 
 use super::item::Item;
 use super::situation::Situation;
-use crate::call::quoted;
+use crate::probe::command::quoted;
 use crate::spec::Sbd;
 
 const FILES: &str = "/etc/default/sbd /etc/sysconfig/sbd";

@@ -2,8 +2,8 @@
 
 use std::collections::HashSet;
 
-use cib_model::LibvirtUri;
 use cib_model::facts::DirectDriver;
+use cib_model::libvirt::LibvirtUri;
 
 use crate::agent::Agent;
 use crate::plan::{Device, Plan, Target};
@@ -202,7 +202,7 @@ impl Host<'_> {
     /// The columns of `virsh list`: with UUIDs, if the specification identifies domains by UUID.
     pub(super) fn columns(&self) -> &'static str {
         let mut domains = self.targets.iter().map(|target| target.domain.as_str());
-        if domains.any(cib_model::is_readable_uuid) {
+        if domains.any(cib_model::libvirt::is_readable_uuid) {
             "--uuid --name"
         } else {
             "--name"

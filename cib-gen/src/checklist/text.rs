@@ -4,7 +4,7 @@ use std::fmt;
 
 use super::Checklist;
 use super::item::{Item, Section};
-use crate::shown::disarmed;
+use crate::diagnostic::text::disarmed;
 
 impl fmt::Display for Checklist {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

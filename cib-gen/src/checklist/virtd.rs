@@ -6,8 +6,8 @@
 use super::item::Item;
 use super::situation::{Host, RULES, Situation};
 use crate::agent::Agent;
-use crate::call::quoted;
-use crate::shown::per_line;
+use crate::diagnostic::text::per_line;
+use crate::probe::command::quoted;
 
 /// The default path of the key, on both sides.
 pub(super) const KEY: &str = "/etc/cluster/fence_xvm.key";

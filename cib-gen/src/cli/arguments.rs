@@ -11,7 +11,7 @@ use super::guests::GuestArguments;
 use super::message::Failure;
 use super::output::OutputArguments;
 use super::source::SourceArguments;
-use crate::Spec;
+use crate::spec::Spec;
 
 /// Configure Pacemaker fencing for cluster nodes that are virtual machines or containers of libvirt
 ///

@@ -2,13 +2,13 @@
 
 use std::ffi::OsString;
 
-use cib_lint::live;
+use cib_lint::system::cibadmin;
 use cib_model::{SourceFile, Version};
 use clap::Args;
 
 use super::input;
 use super::message::Failure;
-use crate::Surroundings;
+use crate::base::context::ClusterContext;
 
 #[derive(Debug, Args)]
 pub(super) struct ClusterArguments {
@@ -42,7 +42,7 @@ impl ClusterArguments {
         }
         let file = |path: &Option<OsString>| path.as_deref().map(input::file).transpose();
         let base = if self.live {
-            let bytes = live::query().map_err(Failure::Live)?;
+            let bytes = cibadmin::query().map_err(Failure::Live)?;
             Some(input::text("the running cluster", bytes)?)
         } else {
             file(&self.base)?
@@ -53,8 +53,8 @@ impl ClusterArguments {
 }
 
 impl ClusterFiles {
-    pub(super) fn surroundings(&self, pacemaker: Option<Version>) -> Surroundings<'_> {
-        Surroundings {
+    pub(super) fn surroundings(&self, pacemaker: Option<Version>) -> ClusterContext<'_> {
+        ClusterContext {
             base: self.base.as_ref(),
             corosync: self.corosync.as_ref(),
             pacemaker,

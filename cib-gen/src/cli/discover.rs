@@ -1,14 +1,14 @@
 //! Asks hypervisors for their domains, through virsh.
 
-use std::io;
-use std::panic;
-use std::thread;
 use std::time::Duration;
+use std::{io, panic, thread};
 
-use cib_lint::program;
-use cib_model::is_uuid;
+use cib_lint::system::process;
+use cib_model::libvirt::is_uuid;
 
-use crate::{Found, FoundDomain, Hypervisor, call};
+use crate::inventory::{FoundDomain, HypervisorDomains};
+use crate::probe::command;
+use crate::spec::Hypervisor;
 
 /// How long a hypervisor may take. It answers within a second or two, also over ssh. `virsh` itself has no timeout, and a
 /// dropped packet would delay it for minutes.
@@ -36,14 +36,14 @@ impl Unanswered {
             }
             Self::TimedOut { uri } | Self::Refused { uri, .. } => format!(
                 "make `{}` work without a password prompt, on each node: fence devices connect in the same way",
-                call::list(uri).line()
+                command::list(uri).line()
             ),
         }
     }
 }
 
 /// The domains of each hypervisor, sorted by name. All hypervisors are asked in parallel.
-pub(super) fn ask(hypervisors: Vec<Hypervisor>) -> Result<Vec<Found>, Vec<Unanswered>> {
+pub(super) fn ask(hypervisors: Vec<Hypervisor>) -> Result<Vec<HypervisorDomains>, Vec<Unanswered>> {
     let answers: Vec<_> = thread::scope(|scope| {
         let threads = hypervisors
             .iter()
@@ -58,7 +58,7 @@ pub(super) fn ask(hypervisors: Vec<Hypervisor>) -> Result<Vec<Found>, Vec<Unansw
     let mut unanswered = Vec::new();
     for (hypervisor, answer) in hypervisors.into_iter().zip(answers) {
         match answer {
-            Ok(domains) => found.push(Found {
+            Ok(domains) => found.push(HypervisorDomains {
                 hypervisor,
                 domains,
             }),
@@ -78,7 +78,7 @@ fn domains(uri: &str) -> Result<Vec<FoundDomain>, Unanswered> {
         "list --all --persistent --name --uuid; echo {RULE}; list --all --transient --name --uuid"
     );
     let args = ["--quiet", "--connect", uri, &question];
-    let answer = program::run("virsh", args, LIMIT).map_err(Unanswered::NotRun)?;
+    let answer = process::run("virsh", args, LIMIT).map_err(Unanswered::NotRun)?;
     let answer = answer.ok_or_else(|| Unanswered::TimedOut {
         uri: uri.to_owned(),
     })?;

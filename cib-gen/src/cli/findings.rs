@@ -4,7 +4,8 @@
 use cib_lint::{Area, Config, FileReport, Linter, ReportedFinding, Severity};
 use cib_model::{SourceFile, Version};
 
-use crate::{Device, Generated};
+use crate::generate::output::Generated;
+use crate::plan::Device;
 
 /// Rules about what is taken from corosync.conf: who the nodes are. How grave it is, is another matter: without names
 /// there is less to go by than somebody hoped who named the file.

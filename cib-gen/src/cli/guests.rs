@@ -8,9 +8,11 @@ use clap::builder::{PossibleValuesParser, TypedValueParser as _};
 
 use super::message::Failure;
 use super::{discover, input};
-use crate::{
-    Agent, CalledBy, Encryption, Error, Hypervisor, Inventory, Layout, Naming, Spec, Surroundings,
-};
+use crate::agent::{Agent, Layout};
+use crate::base::context::ClusterContext;
+use crate::diagnostic::error::Error;
+use crate::inventory::{CalledBy, Inventory, Naming};
+use crate::spec::{Encryption, Hypervisor, Spec};
 
 #[derive(Debug, Args)]
 pub(super) struct GuestArguments {
@@ -67,7 +69,7 @@ impl GuestArguments {
     pub(super) fn read(
         &self,
         words: &[OsString],
-        surroundings: &Surroundings<'_>,
+        surroundings: &ClusterContext<'_>,
     ) -> Result<Option<Spec>, Failure> {
         let words = words.iter().map(|word| word.to_str());
         let words: Option<Vec<_>> = words.collect();
@@ -130,7 +132,7 @@ impl GuestArguments {
         &self,
         uri: &str,
         mapping: &[&str],
-        surroundings: &Surroundings<'_>,
+        surroundings: &ClusterContext<'_>,
     ) -> Result<Spec, Failure> {
         let is_mapping = |path: &OsString| path.to_str().is_some_and(|path| path.contains(':'));
         let mut domains = self.domains.iter();
@@ -149,7 +151,7 @@ impl GuestArguments {
     fn discovered(
         &self,
         mapping: &[&str],
-        surroundings: &Surroundings<'_>,
+        surroundings: &ClusterContext<'_>,
     ) -> Result<Spec, Failure> {
         let hypervisors = self.discover.iter().map(|uri| self.hypervisor(uri));
         let hypervisors: Vec<_> = hypervisors.collect();
@@ -168,7 +170,7 @@ impl GuestArguments {
         &self,
         inventory: &Inventory,
         mapping: &[&str],
-        surroundings: &Surroundings<'_>,
+        surroundings: &ClusterContext<'_>,
         located: impl FnOnce(Error) -> Failure,
     ) -> Result<Spec, Failure> {
         let nodes = surroundings.nodes();

@@ -4,10 +4,12 @@ use std::ffi::OsStr;
 use std::fs::File;
 use std::io;
 
-use cib_model::{SourceError, SourceFile, limits};
+use cib_model::SourceFile;
+use cib_model::input::SourceError;
 
 use super::message::Failure;
-use crate::{Encryption, Spec, Surroundings};
+use crate::base::context::ClusterContext;
+use crate::spec::{Encryption, Spec};
 
 /// The specification and its text. An empty one is a text too: it names no guests.
 pub(super) fn spec(path: &OsStr, encryption: Encryption) -> Result<(Spec, SourceFile), Failure> {
@@ -20,7 +22,7 @@ pub(super) fn spec(path: &OsStr, encryption: Encryption) -> Result<(Spec, Source
     match Spec::from_toml(file.text(), encryption) {
         Ok(spec) => Ok((spec, file)),
         Err(error) => {
-            let nothing = Surroundings::default();
+            let nothing = ClusterContext::default();
             Err(Failure::located(error, Some(&file), &nothing))
         }
     }
@@ -41,10 +43,16 @@ pub(super) fn text(name: &str, bytes: Vec<u8>) -> Result<SourceFile, Failure> {
 
 fn read(path: &OsStr) -> Result<(String, Vec<u8>), Failure> {
     let (name, bytes) = if path == "-" {
-        ("<stdin>".to_owned(), limits::read(io::stdin().lock()))
+        (
+            "<stdin>".to_owned(),
+            cib_model::input::read_limited(io::stdin().lock()),
+        )
     } else {
         let name = path.to_string_lossy().into_owned();
-        (name, File::open(path).and_then(limits::read))
+        (
+            name,
+            File::open(path).and_then(cib_model::input::read_limited),
+        )
     };
     match bytes {
         Ok(bytes) => Ok((name, bytes)),

@@ -3,15 +3,19 @@
 use std::io::{self, Write as _};
 
 use anstyle::AnsiColor;
-use cib_lint::live::LiveError;
-use cib_lint::write::WriteError;
-use cib_model::{EncodingError, Secrets, SourceError, SourceFile};
+use cib_lint::system::atomic_write::WriteError;
+use cib_lint::system::cibadmin::LiveError;
+use cib_model::SourceFile;
+use cib_model::input::{EncodingError, SourceError};
+use cib_model::secrets::Secrets;
 use clap::ColorChoice;
 
 use super::discover::Unanswered;
 use super::findings::{self, Said};
-use crate::shown::disarmed;
-use crate::{Error, Input, Note, Problem, Surroundings};
+use crate::base::context::ClusterContext;
+use crate::diagnostic::error::{Error, Input, Problem};
+use crate::diagnostic::note::Note;
+use crate::diagnostic::text::disarmed;
 
 /// Why cib-gen prints no result.
 #[derive(Debug, thiserror::Error)]
@@ -52,7 +56,7 @@ impl Failure {
     pub(super) fn located(
         error: Error,
         spec: Option<&SourceFile>,
-        surroundings: &Surroundings<'_>,
+        surroundings: &ClusterContext<'_>,
     ) -> Self {
         let source = error.place.and_then(|place| match place.input {
             Input::Spec => spec,
@@ -120,7 +124,7 @@ impl Failure {
 /// The secrets in the input files.
 pub(super) fn secrets<'s>(
     spec: Option<&'s SourceFile>,
-    surroundings: &Surroundings<'s>,
+    surroundings: &ClusterContext<'s>,
 ) -> Secrets<'s> {
     let files = [spec, surroundings.base, surroundings.corosync];
     Secrets::of(files.into_iter().flatten())

@@ -3,13 +3,16 @@
 use std::ffi::OsString;
 use std::path::Path;
 
-use cib_lint::write;
+use cib_lint::system::atomic_write;
 use cib_model::SourceFile;
 use clap::Args;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 
 use super::message::{Failure, Messages};
-use crate::{Error, Format, Generated, Note, emit};
+use crate::diagnostic::error::Error;
+use crate::diagnostic::note::Note;
+use crate::emit::{Format, emit};
+use crate::generate::output::Generated;
 
 #[derive(Debug, Args)]
 pub(super) struct OutputArguments {
@@ -118,7 +121,7 @@ impl OutputArguments {
             return Ok(bytes);
         };
         let path = Path::new(output);
-        write::put_bytes(path, &bytes).map_err(|reason| Failure::File {
+        atomic_write::put_bytes(path, &bytes).map_err(|reason| Failure::File {
             name: path.to_string_lossy().into_owned(),
             reason,
         })?;

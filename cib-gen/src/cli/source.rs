@@ -8,7 +8,8 @@ use clap::Args;
 use super::guests::GuestArguments;
 use super::input;
 use super::message::Failure;
-use crate::{Spec, Surroundings};
+use crate::base::context::ClusterContext;
+use crate::spec::Spec;
 
 #[derive(Debug, Args)]
 pub(super) struct SourceArguments {
@@ -30,7 +31,7 @@ impl SourceArguments {
     /// The specification, and its text if it is a file.
     pub(super) fn read(
         &self,
-        surroundings: &Surroundings<'_>,
+        surroundings: &ClusterContext<'_>,
     ) -> Result<(Spec, Option<SourceFile>), Failure> {
         if let Some(spec) = self.guests.read(&self.words, surroundings)? {
             return Ok((spec, None));

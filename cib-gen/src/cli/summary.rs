@@ -1,10 +1,15 @@
 //! The summary on stderr: what cib-gen added, which node survives a split, and what can still go wrong.
 
 use cib_lint::fencing::{Coverage, FencingReport, Outcome, Split};
-use cib_model::{Cluster, Companions, SourceFile, Version, apply_edits, parse};
+use cib_model::input::Companions;
+use cib_model::text::apply_edits;
+use cib_model::{Cluster, SourceFile, Version, parse};
 
-use crate::plan::ban::is_banned;
-use crate::{Agent, Device, Generated, Plan, Surroundings};
+use crate::agent::Agent;
+use crate::base::context::ClusterContext;
+use crate::generate::output::Generated;
+use crate::plan::devices::ban::is_banned;
+use crate::plan::{Device, Plan};
 
 /// The most names in one line.
 const MAX_NAMES: usize = 4;
@@ -16,7 +21,7 @@ const NEEDS_PYTHON_MODULE: Version = Version::new(2, 1, 6);
 pub(super) type Line = (&'static str, String);
 
 /// Returns the summary. It is empty if nothing changes, because a note already reports that.
-pub(super) fn lines(generated: &Generated, surroundings: &Surroundings<'_>) -> Vec<Line> {
+pub(super) fn lines(generated: &Generated, surroundings: &ClusterContext<'_>) -> Vec<Line> {
     let plan = &generated.plan;
     if surroundings.base.is_some() && generated.edits.is_empty() {
         return Vec::new();

@@ -1,6 +1,6 @@
 //! Rows in columns, for a terminal.
 
-use crate::shown::disarmed;
+use crate::diagnostic::text::disarmed;
 
 /// A line for the head and for each row; all columns but the last are as wide as what is in them.
 pub(super) fn of<const N: usize>(head: &[&str; N], rows: &[[String; N]]) -> String {

@@ -6,7 +6,6 @@
 use std::fmt::Write as _;
 
 use super::changes::{Object, Pair, Unsaid, pairs};
-
 use super::statement::{
     LevelTarget, level, only, operation, operations, plain_pair, plain_set, required,
 };

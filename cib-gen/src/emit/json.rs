@@ -3,13 +3,16 @@
 //! These types are a promise to whoever reads the plan; they change only by additions. So they are apart from those that
 //! hold a plan in memory.
 
-use cib_model::{Attr, Parsed, Secrets, SourceFile, has_secret};
+use cib_model::cib::Attr;
+use cib_model::secrets::{Secrets, has_secret};
+use cib_model::{Parsed, SourceFile};
 use serde::Serialize;
 
 use super::changes::Object;
 use super::tree::Element;
-use crate::generated::Generated;
-use crate::{Device, Level, Note, Parameter};
+use crate::diagnostic::note::Note;
+use crate::generate::output::Generated;
+use crate::plan::{Device, Level, Parameter};
 
 /// What stands for a secret.
 const STARS: &str = "****";

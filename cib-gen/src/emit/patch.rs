@@ -1,9 +1,9 @@
 //! Pacemaker's XML diff, format 2 (`lib/common/patchset.c`): what `cibadmin --patch` applies.
 
-use cib_model::{Attr, Cib, RawAttribute, RawElement, RawNode, Version};
+use cib_model::cib::{Attr, RawAttribute, RawElement, RawNode};
+use cib_model::{Cib, Version};
 
 use super::changes::{Pair, Unsaid, pairs};
-
 use super::tree::Element;
 
 /// The first release that may refuse a version without `num_updates`. 3.0.2 does (`pcmk__xml_patchset_versions`), and so may
@@ -211,7 +211,7 @@ fn node<'v>(
         tag: tag.to_owned().into(),
         attributes: attributes.collect(),
         text: Vec::new(),
-        place: cib_model::Place::default(),
+        place: cib_model::cib::ElementSpans::default(),
     }
 }
 

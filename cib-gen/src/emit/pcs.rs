@@ -3,15 +3,13 @@
 //!
 //! First what is new, then fencing switched on, then what goes, so that at no time a node is without its device.
 
-use cib_model::{BOOTSTRAP_OPTIONS, WATCHDOG};
+use cib_model::cluster::{BOOTSTRAP_OPTIONS, WATCHDOG};
 
 use super::changes::{Object, Pair, Unsaid, pairs};
-
 use super::statement::{
     LevelTarget, Word, level, only, operation, operations, plain_pair, plain_set, required,
 };
 use super::tree::Element;
-use crate::call;
 
 const HEADER: &str = "\
 #!/bin/sh
@@ -344,5 +342,5 @@ fn quoted(element: Element<'_>, text: &str) -> Result<String, Unsaid> {
     if text.chars().any(char::is_control) {
         return Err(element.unsaid("a line end, or another control character,"));
     }
-    Ok(call::quoted(text))
+    Ok(cib_model::text::shell_word(text))
 }

@@ -2,7 +2,8 @@
 
 use std::fmt;
 
-use cib_model::{RawElement, RawNode, Span};
+use cib_model::Span;
+use cib_model::cib::{RawElement, RawNode};
 
 /// The element `<configuration>` and all in it.
 pub(super) struct Tree<'a> {

@@ -1,11 +1,10 @@
 //! Which domain is which node.
 
-use cib_model::{is_uuid, same_uuid};
+use cib_model::libvirt::{is_uuid, same_uuid};
 
 use super::found::{CalledBy, FoundDomain, Inventory, Naming};
-use crate::error::{Error, InventoryProblem, Problem};
-
-use crate::note::Note;
+use crate::diagnostic::error::{Error, InventoryProblem, Problem};
+use crate::diagnostic::note::Note;
 use crate::spec::{Guest, Monitor, check_node, split_guest};
 
 /// A domain that is a node.

@@ -1,9 +1,11 @@
 //! A domain in a file, as `virsh dumpxml` prints it.
 
-use cib_model::{Domain, DomainText, FileKind, LibvirtUri, SourceFile, Span, is_readable_uuid};
+use cib_model::input::FileKind;
+use cib_model::libvirt::{Domain, DomainText, LibvirtUri, is_readable_uuid};
+use cib_model::{SourceFile, Span};
 
 use super::found::FoundDomain;
-use crate::error::{Error, Input, InventoryProblem, Place, Problem};
+use crate::diagnostic::error::{Error, Input, InventoryProblem, Place, Problem};
 
 /// Reads the file with this number; the domain has to be one of the driver that the URI names.
 pub(super) fn read(uri: &str, number: usize, file: &SourceFile) -> Result<FoundDomain, Error> {

@@ -1,8 +1,8 @@
 //! What was found on hypervisors, and how it is to be named.
 
-use cib_model::same_uuid;
+use cib_model::libvirt::same_uuid;
 
-use crate::error::Place;
+use crate::diagnostic::error::Place;
 use crate::spec::{Encryption, Hypervisor};
 
 /// The domains of some hypervisors.
@@ -20,12 +20,13 @@ use crate::spec::{Encryption, Hypervisor};
 /// ```
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Inventory {
-    pub(super) found: Vec<Found>,
+    pub(super) found: Vec<HypervisorDomains>,
 }
 
 /// What one hypervisor has.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Found {
+#[doc(alias = "Found")]
+pub struct HypervisorDomains {
     /// The hypervisor.
     pub hypervisor: Hypervisor,
     /// Its domains, in the order in which they become guests.
@@ -70,7 +71,7 @@ pub enum CalledBy {
 
 impl Inventory {
     /// What was found, by hypervisor.
-    pub fn new(found: Vec<Found>) -> Self {
+    pub fn new(found: Vec<HypervisorDomains>) -> Self {
         Self { found }
     }
 

@@ -1,5 +1,7 @@
 use super::*;
-use crate::{Agent, Note, Problem};
+use crate::agent::Agent;
+use crate::diagnostic::error::Problem;
+use crate::diagnostic::note::Note;
 
 const LXC: &str = "lxc+ssh://root@h1/";
 const UUID: &str = "4dea22b3-1d52-d8f3-2516-782e98ab3fa0";
@@ -13,8 +15,8 @@ fn domain(name: &str) -> FoundDomain {
     }
 }
 
-fn found(uri: &str, domains: impl IntoIterator<Item = FoundDomain>) -> Found {
-    Found {
+fn found(uri: &str, domains: impl IntoIterator<Item = FoundDomain>) -> HypervisorDomains {
+    HypervisorDomains {
         hypervisor: Hypervisor::new(uri, Agent::Libvirt, None),
         domains: domains.into_iter().collect(),
     }
@@ -133,7 +135,7 @@ fn a_domain_that_is_not_there_is_answered_with_the_nearest() {
         "the domain `vm-web2` of the node `web1` does not exist"
     );
     assert_eq!(help(&problem), "did you mean `vm-web1`?");
-    let other = self::problem(&inventory(&["vm-web1", "vm-db"]), &["web1:x"], None);
+    let other = tests::problem(&inventory(&["vm-web1", "vm-db"]), &["web1:x"], None);
     assert_eq!(
         help(&other),
         "use one of the existing domains: `vm-web1`, `vm-db`"
@@ -344,7 +346,10 @@ fn a_domain_in_two_files_is_refused_at_the_second() {
         let hypervisor = Hypervisor::new(LXC, Agent::Libvirt, None);
         let error = Inventory::of_files(hypervisor, &[file("a"), file(second)]).unwrap_err();
         assert_eq!(error.to_string(), message);
-        assert_eq!(error.place.unwrap().input, crate::Input::Domain(1));
+        assert_eq!(
+            error.place.unwrap().input,
+            crate::diagnostic::error::Input::Domain(1)
+        );
     }
 }
 

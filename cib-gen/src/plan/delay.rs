@@ -1,18 +1,18 @@
 //! Who survives when two nodes lose sight of each other: the guest whose device waits.
 
-use cib_model::{
-    Cluster, Duration, FenceDevice, Scalar as _, Score, Version, base_delay, base_delay_may_be_map,
-};
+use cib_model::cluster::{FenceDevice, base_delay, base_delay_may_be_map};
+use cib_model::value::{Duration, Scalar as _, Score};
+use cib_model::{Cluster, Version};
 
 use super::device::{Device, is_planned};
-use super::options::ClusterOption;
-use super::parameter::{DELAY, DELAY_MAX, Parameter};
+use super::devices::parameter::{DELAY, DELAY_MAX, Parameter};
+use super::existing::stale;
+use super::options::{self, ClusterOption, quorum};
 use super::topology::Topology;
-use super::{options, quorum, stale};
 use crate::base::Base;
-use crate::error::{Error, Problem};
-use crate::membership::Membership;
-use crate::note::Note;
+use crate::base::membership::Membership;
+use crate::diagnostic::error::{Error, Problem};
+use crate::diagnostic::note::Note;
 use crate::spec::{DELAY as USUAL, Spec};
 
 /// The most that a device of several nodes waits in a release that cannot give one of them a delay: long enough that

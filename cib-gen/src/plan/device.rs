@@ -1,8 +1,9 @@
 //! A device that has to be there.
 
-use cib_model::{Cluster, FenceDevice};
+use cib_model::Cluster;
+use cib_model::cluster::FenceDevice;
 
-use super::parameter::Parameter;
+use super::devices::parameter::Parameter;
 use crate::agent::Agent;
 use crate::spec::Monitor;
 

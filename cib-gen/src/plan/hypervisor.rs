@@ -2,9 +2,9 @@
 
 use std::net::IpAddr;
 
-use crate::error::{Error, Problem};
-use crate::membership::Membership;
-use crate::note::Note;
+use crate::base::membership::Membership;
+use crate::diagnostic::error::{Error, Problem};
+use crate::diagnostic::note::Note;
 use crate::spec::{Guest, Spec};
 
 /// Refuses a hypervisor that has the name of a node; one whose name may be that of a node is worth a note.

@@ -1,9 +1,15 @@
 //! Cluster options: how each is spelled, and what of them has to be written.
 
-use cib_model::{Attr, AttributeSet, BOOTSTRAP_OPTIONS, Cluster, NvPair, Setting, Version, facts};
+pub(super) mod fencing;
+pub(super) mod quorum;
+pub(super) mod timeout;
+
+use cib_model::cib::{Attr, AttributeSet, NvPair, Setting};
+use cib_model::cluster::BOOTSTRAP_OPTIONS;
+use cib_model::{Cluster, Version, facts};
 
 use crate::base::Base;
-use crate::error::{Error, Input, Problem};
+use crate::diagnostic::error::{Error, Input, Problem};
 
 /// A cluster option and the value that it has to have.
 #[derive(Debug, Clone, PartialEq, Eq)]

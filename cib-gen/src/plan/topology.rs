@@ -2,13 +2,15 @@
 
 use std::collections::HashSet;
 
-use cib_model::{Attr, Cluster, FencingLevel, Span, WATCHDOG};
+use cib_model::cib::{Attr, FencingLevel};
+use cib_model::cluster::WATCHDOG;
+use cib_model::{Cluster, Span};
 
 use super::device::Device;
-use crate::error::{Error, Input, Problem};
-use crate::membership::node_of;
-use crate::names::{self, Ids};
-use crate::note::Note;
+use crate::base::ids::{self, Ids};
+use crate::base::membership::node_of;
+use crate::diagnostic::error::{Error, Input, Problem};
+use crate::diagnostic::note::Note;
 use crate::spec::Spec;
 
 /// A level of the fencing topology: what is tried against a node when the levels before it have failed.
@@ -135,7 +137,7 @@ impl<'c> Known<'c> {
                 taken.push(index);
                 last = index;
                 levels.push(Level {
-                    id: ids.take(&names::level_id(node, index)),
+                    id: ids.take(&ids::level_id(node, index)),
                     exists: false,
                     node: node.to_owned(),
                     index,
@@ -211,7 +213,7 @@ fn names_device(level: &FencingLevel<'_>, device: &str) -> bool {
 
 /// Whether the level is one that cib-gen made, whatever is in it now.
 pub(super) fn is_own(level: &FencingLevel<'_>, node: &str) -> bool {
-    names::is_level_id(id_of(level), node)
+    ids::is_level_id(id_of(level), node)
 }
 
 pub(crate) fn id_of<'c>(level: &'c FencingLevel<'_>) -> &'c str {

@@ -1,12 +1,13 @@
 //! What the replies say of each guest.
 
-use cib_model::{is_readable_uuid, nearest, same_uuid};
+use cib_model::libvirt::{is_readable_uuid, same_uuid};
+use cib_model::text::suggest;
 
-use super::meaning::{Obstacle, Way, meaning};
+use super::diagnose::{Obstacle, Way, meaning};
 use super::{Reply, Subject, device_of, reply_to, second_level};
 use crate::agent::Agent;
+use crate::diagnostic::text::listed;
 use crate::plan::{Device, Plan, Target};
-use crate::shown::listed;
 use crate::spec::{Guest, Spec};
 
 /// Whether a guest can be fenced from here.
@@ -198,7 +199,7 @@ impl Asked<'_> {
 
     fn no_domain(&self, place: &str, names: &[&str]) -> Obstacle {
         let name = &self.target.domain;
-        let help = match nearest(name, names.iter().copied()) {
+        let help = match suggest(name, names.iter().copied()) {
             Some(meant) => format!("did you mean `{meant}`? Domain names are case-sensitive"),
             None if names.is_empty() => {
                 "check the host and the driver in the URI: this hypervisor has no domains"

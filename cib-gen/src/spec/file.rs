@@ -1,21 +1,25 @@
 //! The specification as a file: TOML, in which an unknown key is an error.
 
+pub(super) mod table;
+mod write;
+pub(super) mod wrong_file;
+
 use std::collections::BTreeMap;
 use std::fmt;
 
-use cib_model::{Duration, Scalar as _, Span};
+use cib_model::Span;
+use cib_model::value::{Duration, Scalar as _};
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
+use table::{Override, parameters, span, taken};
 use toml::Spanned;
 
-use super::table::{Override, parameters, span, taken};
-use super::{
-    Encryption, Guest, Hypervisor, Monitor, Policy, Spec, mistaken, name, sbd, second, time,
-};
+use super::hypervisor::second_level;
+use super::{Encryption, Guest, Hypervisor, Monitor, Policy, Spec, name, sbd, time};
 use crate::agent::{Agent, Layout};
-use crate::error::{Error, Problem};
-use crate::shown::without_secrets;
+use crate::diagnostic::error::{Error, Problem};
+use crate::diagnostic::text::without_secrets;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
@@ -46,7 +50,7 @@ struct HypervisorTable {
     parameters: BTreeMap<Spanned<String>, Spanned<String>>,
     monitor_interval: Option<Spanned<String>>,
     monitor_timeout: Option<Spanned<String>>,
-    second_level: Option<Spanned<second::Table>>,
+    second_level: Option<Spanned<second_level::Table>>,
 }
 
 /// `"node"`, `"node:domain"`, or a table.
@@ -119,7 +123,7 @@ impl Spec {
 
 fn read(text: &str, encryption: Encryption) -> Result<Spec, Error> {
     let file: File = toml::from_str(text).map_err(|error| {
-        if let Some(error) = mistaken::for_spec(text) {
+        if let Some(error) = wrong_file::for_spec(text) {
             return error;
         }
         let span = error.span().as_ref().map(span);
@@ -150,7 +154,7 @@ fn read(text: &str, encryption: Encryption) -> Result<Spec, Error> {
         }
         .over(&monitor)?;
         let second_level = table.second_level;
-        let second_level = second_level.map(|second| second::read(second, &monitor));
+        let second_level = second_level.map(|second| second_level::read(second, &monitor));
         let agent = table.agent.or(file.agent).unwrap_or_default();
         let layout = table.layout.or(file.layout);
         let layout = layout.unwrap_or(agent.usual_layout());
@@ -159,7 +163,7 @@ fn read(text: &str, encryption: Encryption) -> Result<Spec, Error> {
             agent,
             layout,
             parameters: parameters(&table.parameters, |name| {
-                super::parameters::check_name(agent, name).map(drop)
+                super::hypervisor::parameters::check_name(agent, name).map(drop)
             })?,
             monitor: monitor.clone(),
             second_level: second_level.transpose()?,
@@ -317,8 +321,9 @@ fn without_value(message: &str) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use cib_model::SourceFile;
+
+    use super::*;
 
     const SPEC: &str = r#"
 monitor-interval = "30s"

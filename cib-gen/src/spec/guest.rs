@@ -10,7 +10,7 @@ pub struct Guest {
     pub node: String,
     /// What libvirt calls the machine. Unless it was named, the base's spelling of the node counts instead.
     pub domain: String,
-    /// Which of [`Spec::hypervisors`](crate::Spec::hypervisors) it lives on.
+    /// Which of [`Spec::hypervisors`](crate::spec::Spec::hypervisors) it lives on.
     pub hypervisor: usize,
     /// How its device is watched, where it has one of its own.
     pub monitor: Monitor,

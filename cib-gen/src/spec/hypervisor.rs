@@ -1,9 +1,18 @@
 //! The machines that guests live on.
 
-use super::{Encryption, Monitor, SecondLevel, uri};
+pub(crate) mod address;
+pub(super) mod connection;
+mod direct;
+mod distinct;
+pub(crate) mod parameters;
+pub(crate) mod second_level;
+pub(super) mod uri;
+pub(crate) mod validate;
+
+use super::{Encryption, Monitor, SecondLevel};
 use crate::agent::{Agent, Layout};
-use crate::error::Error;
-use crate::note::Note;
+use crate::diagnostic::error::Error;
+use crate::diagnostic::note::Note;
 
 /// The drivers of libvirt whose domains are no machines of their own.
 const CONTAINERS: [&str; 2] = ["lxc", "openvz"];
@@ -44,7 +53,7 @@ impl Hypervisor {
     ///
     /// # Errors
     ///
-    /// [`Problem::Uri`](crate::Problem::Uri) says what is wrong with it.
+    /// [`Problem::Uri`](crate::diagnostic::error::Problem::Uri) says what is wrong with it.
     pub fn check(&self, encryption: Encryption) -> Result<Vec<Note>, Error> {
         uri::check(&self.uri, self.agent, encryption).map_err(|problem| problem.in_spec(None))
     }

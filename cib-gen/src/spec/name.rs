@@ -3,9 +3,9 @@
 //! `hostlist` of `external/libvirt` is a list of words in a shell script; the fencer reads what the agent prints as it
 //! reads `pcmk_host_list` (`lib/fencing/st_client.c`, `stonith__parse_targets`).
 
-use cib_model::host_list_entries;
+use cib_model::cluster::host_list_entries;
 
-use crate::error::Problem;
+use crate::diagnostic::error::Problem;
 
 /// What a name of a host can have (RFC 1035), and libvirt puts into a file's name.
 const LONGEST: usize = 255;

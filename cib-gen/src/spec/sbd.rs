@@ -1,12 +1,12 @@
 //! SBD: guests that stop themselves when they are told to, or when they have lost the others.
 
-use cib_model::{Duration, Scalar as _};
+use cib_model::value::{Duration, Scalar as _};
 use serde::Deserialize;
 use toml::Spanned;
 
-use super::table::{span, taken};
+use super::file::table::{span, taken};
 use super::{Monitor, time};
-use crate::error::{Error, Problem};
+use crate::diagnostic::error::{Error, Problem};
 
 /// The agent that leaves messages on disks.
 pub(crate) const SBD_AGENT: &str = "fence_sbd";

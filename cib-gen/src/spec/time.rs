@@ -1,8 +1,9 @@
 //! Lengths of time that Pacemaker and the agent can work with.
 
-use cib_model::{DEFAULT_FENCING_TIMEOUT, Duration, Scalar as _};
+use cib_model::cluster::DEFAULT_FENCING_TIMEOUT;
+use cib_model::value::{Duration, Scalar as _};
 
-use crate::error::Problem;
+use crate::diagnostic::error::Problem;
 
 /// What `external/libvirt` asks for in its metadata, as the least.
 const LEAST_TIMEOUT: Duration = Duration::from_seconds(20);

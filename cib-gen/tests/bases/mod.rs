@@ -10,7 +10,7 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use cib_gen::{Encryption, Generated, Problem, Spec, Surroundings, generate};
+use cib_gen::{ClusterContext, Encryption, Generated, Problem, Spec, generate};
 use cib_lint::{Config, Linter, Severity};
 use cib_model::SourceFile;
 
@@ -35,7 +35,7 @@ pub(crate) fn spec(guests: &[&str]) -> Spec {
 #[track_caller]
 pub(crate) fn merged(base: &str, guests: &[&str]) -> Generated {
     let source = SourceFile::new("base", base);
-    match generate(&spec(guests), &Surroundings::of(&source)) {
+    match generate(&spec(guests), &ClusterContext::of(&source)) {
         Ok(generated) => generated,
         Err(error) => panic!("{error}: {base}"),
     }
@@ -44,7 +44,7 @@ pub(crate) fn merged(base: &str, guests: &[&str]) -> Generated {
 #[track_caller]
 pub(crate) fn refused(base: &str, guests: &[&str]) -> (Problem, String) {
     let source = SourceFile::new("base", base);
-    let error = generate(&spec(guests), &Surroundings::of(&source)).unwrap_err();
+    let error = generate(&spec(guests), &ClusterContext::of(&source)).unwrap_err();
     let place = error.place.map(|place| source.slice(place.span).to_owned());
     (error.problem, place.unwrap_or_default())
 }
@@ -101,7 +101,8 @@ pub(crate) fn ban(rsc: &str, node: &str, score: &str) -> String {
 /// The text that edits put in, each with what gave way.
 pub(crate) fn edits(base: &str, generated: &Generated) -> Vec<(String, String)> {
     let source = SourceFile::new("base", base);
-    let edit = |edit: &cib_model::Edit| (source.slice(edit.span).to_owned(), edit.text.clone());
+    let edit =
+        |edit: &cib_model::text::Edit| (source.slice(edit.span).to_owned(), edit.text.clone());
     generated.edits.iter().map(edit).collect()
 }
 

@@ -64,8 +64,8 @@ fn every_problem_is_among_the_errors() {
         .filter_map(|tried| tried.outcome.err());
     let tried: BTreeSet<_> = tried.map(|error| name(&error.problem)).collect();
     let sources = [
-        include_str!("../../src/error/problem.rs"),
-        include_str!("../../src/error/inventory.rs"),
+        include_str!("../../src/diagnostic/error/problem.rs"),
+        include_str!("../../src/diagnostic/error/inventory.rs"),
     ];
     for source in sources {
         let (_, variants) = source.split_once("Problem {\n").unwrap();

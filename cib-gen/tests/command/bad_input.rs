@@ -5,9 +5,7 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use crate::bases::{ON, cib, nodes};
-use crate::common::{CIB_GEN, URI};
-use cib_gen::{Encryption, Spec, Surroundings, generate};
+use cib_gen::{ClusterContext, Encryption, Spec, generate};
 use cib_model::{SourceFile, Version, facts, parse, schema};
 use cib_tests::cib_file::CibFile;
 use cib_tests::run::{Invocation, Ran};
@@ -17,6 +15,9 @@ use cib_tests::tools::Tool;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
+
+use crate::bases::{ON, cib, nodes};
+use crate::common::{CIB_GEN, URI};
 
 const SPEC: &str = "delay = \"5s\"\nno-quorum-policy = \"freeze\"\n[[hypervisor]]\nuri = \"lxc+ssh://root@h1/\"\nguests = [\"a\", { node = \"b\", domain = \"vm-b\", monitor-timeout = \"90s\" }]\n";
 
@@ -245,7 +246,7 @@ proptest! {
         }
         let spec = Spec::new(URI, ["a", "b"], Encryption::Required).unwrap();
         let source = SourceFile::new("base", base.as_str());
-        let surroundings = Surroundings { pacemaker: Some(Version::new(2, 1, 5)), ..Surroundings::of(&source) };
+        let surroundings = ClusterContext { pacemaker: Some(Version::new(2, 1, 5)), ..ClusterContext::of(&source) };
         if let Ok(generated) = generate(&spec, &surroundings) {
             let file = CibFile::empty().unwrap();
             let ran = file.replace(generated.document).unwrap();
@@ -262,11 +263,11 @@ proptest! {
     fn a_damaged_base_is_refused_or_merged_into_whole(base in damaged(base())) {
         let spec = Spec::new(URI, ["a", "b"], Encryption::Required).unwrap();
         let source = SourceFile::new("base", base);
-        match generate(&spec, &Surroundings::of(&source)) {
+        match generate(&spec, &ClusterContext::of(&source)) {
             Err(error) => prop_assert!(!error.to_string().is_empty()),
             Ok(generated) => {
                 let result = SourceFile::new("t", generated.document);
-                let again = generate(&spec, &Surroundings::of(&result)).unwrap();
+                let again = generate(&spec, &ClusterContext::of(&result)).unwrap();
                 prop_assert_eq!(again.edits, []);
                 prop_assert!(result.text().contains("fence-a") && result.text().contains("fence-b"));
             }
@@ -279,7 +280,7 @@ proptest! {
         let whole = Spec::from_toml(SPEC, Encryption::Required).unwrap();
         for spec in spec.iter().chain([&whole]) {
             let corosync = SourceFile::new("corosync.conf", corosync.as_str());
-            let surroundings = Surroundings { corosync: Some(&corosync), ..Surroundings::default() };
+            let surroundings = ClusterContext { corosync: Some(&corosync), ..ClusterContext::default() };
             if let Ok(generated) = generate(spec, &surroundings) {
                 let source = SourceFile::new("t", generated.document);
                 let parsed = parse(&source).unwrap();
@@ -295,7 +296,7 @@ proptest! {
         let _ = Spec::from_toml(&text, Encryption::Optional);
         let _ = Spec::new(&text, [&*text], Encryption::Optional);
         let source = SourceFile::new("t", text);
-        let surroundings = Surroundings { base: Some(&source), corosync: Some(&source), pacemaker: None };
+        let surroundings = ClusterContext { base: Some(&source), corosync: Some(&source), pacemaker: None };
         prop_assert!(generate(&whole, &surroundings).is_err());
     }
 }

@@ -3,8 +3,9 @@
 use std::io::Read as _;
 use std::process::{Command, Stdio};
 
-use crate::common::{CIB_GEN, URI, cib_gen, generated};
 use cib_tests::run::Invocation;
+
+use crate::common::{CIB_GEN, URI, cib_gen, generated};
 
 const BASE: &str = r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="7" num_updates="3">
   <configuration>

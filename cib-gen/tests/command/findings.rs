@@ -2,14 +2,15 @@
 
 use std::fmt::Write as _;
 
-use crate::common::{URI, cib_gen, refused};
-use cib_gen::{Encryption, Spec, Surroundings, generate};
+use cib_gen::{ClusterContext, Encryption, Spec, generate};
 use cib_lint::{Config, Linter, Severity};
 use cib_model::SourceFile;
 use cib_tests::run::Ran;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
+
+use crate::common::{URI, cib_gen, refused};
 
 /// Two nodes, the device of `b` as cib-gen made it but for what is added to it.
 fn base(options: &str, more: &str, monitor: &str, constraints: &str, defaults: &str) -> String {
@@ -203,7 +204,7 @@ proptest! {
         }
         prop_assert_eq!(ran.code, 0);
         let spec = Spec::new(URI, ["a", "b"], Encryption::Required).unwrap();
-        let plan = generate(&spec, &Surroundings::of(&SourceFile::new("t", base))).unwrap().plan;
+        let plan = generate(&spec, &ClusterContext::of(&SourceFile::new("t", base))).unwrap().plan;
         let report = Linter::new(Config::default()).lint(&SourceFile::new("t", ran.stdout));
         for finding in report.findings().filter(|finding| finding.severity > Severity::Info) {
             let planned = plan.devices.iter().any(|device| device.id == finding.subject.id);

@@ -10,11 +10,12 @@ use std::io::Write as _;
 use std::os::unix::fs::{PermissionsExt as _, symlink};
 use std::path::Path;
 
-use crate::common::{URI, cib_gen, generated};
 use cib_tests::cib_file::CibFile;
 use cib_tests::run::Ran;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
+
+use crate::common::{URI, cib_gen, generated};
 
 fn run(args: &[&str], path: &Path) -> Ran {
     let path = path.to_str().unwrap();

@@ -8,13 +8,14 @@
 use std::fs;
 use std::time::Duration;
 
-use crate::common::{CIB_GEN, cib_gen};
 use cib_gen::probe::{self, Reply, Subject};
-use cib_gen::{Encryption, Spec, Surroundings, checklist, plan};
+use cib_gen::{ClusterContext, Encryption, Spec, checklist, plan};
 use cib_tests::libvirt_host::{LibvirtHost, Login};
 use cib_tests::run::{Invocation, Ran};
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
+
+use crate::common::{CIB_GEN, cib_gen};
 
 /// A hypervisor of a specification.
 fn hypervisor(uri: &str, guests: &str) -> String {
@@ -131,7 +132,7 @@ fn where_all_is_well_the_harmless_part_of_the_drill_prints_what_it_should() {
                  b     vm-b    fence-b  can be fenced (shut off)\n";
     assert_eq!((ran.code, &*ran.stdout), (0, table), "{ran:?}");
     let spec = Spec::from_toml(&text, Encryption::Optional).unwrap();
-    let list = checklist(&spec, &Surroundings::default()).unwrap();
+    let list = checklist(&spec, &ClusterContext::default()).unwrap();
     let drill = list.drill[0].items.iter();
     let drill = drill.filter_map(|item| item.proof.as_ref());
     let drill = drill.filter(|proof| !proof.command.starts_with("cib-gen"));
@@ -304,7 +305,7 @@ fn a_uuid_is_the_same_however_it_is_written() {
     let text = "agent = \"fence_xvm\"\n[[hypervisor]]\nuri = \"lxc+ssh://h/\"\n\
                 guests = [\"a:1B5F1E643B8F4F2D9F110123456789AB\"]\n";
     let spec = Spec::from_toml(text, Encryption::Required).unwrap();
-    let plan = plan(&spec, &Surroundings::default()).unwrap();
+    let plan = plan(&spec, &ClusterContext::default()).unwrap();
     let list = Reply::Ended {
         code: Some(0),
         stdout: "vm-a  1b5f1e64-3b8f-4f2d-9f11-0123456789ab on\n".to_owned(),
@@ -335,7 +336,7 @@ fn a_domain_that_is_gone_once_it_is_stopped_cannot_be_fenced() {
         stderr: ran.stderr,
     });
     let spec = Spec::new("lxc+ssh://h/", ["a"], Encryption::Required).unwrap();
-    let plan = plan(&spec, &Surroundings::default()).unwrap();
+    let plan = plan(&spec, &ClusterContext::default()).unwrap();
     let verdicts = probe::verdicts(&spec, &plan, &replies);
     let problem = verdicts[0].problem.as_ref().unwrap();
     let expected = "the domain `a` is transient";
@@ -378,7 +379,7 @@ fn the_checklist_of_the_command_is_that_of_the_library() {
     let spec = Spec::from_toml(&text, Encryption::Optional).unwrap();
     let ran = cib_gen(&["checklist", "--allow-insecure", "-"], &text);
     assert_eq!(ran.code, 0);
-    let list = checklist(&spec, &Surroundings::default()).unwrap();
+    let list = checklist(&spec, &ClusterContext::default()).unwrap();
     assert_eq!(ran.stdout, list.to_string());
     let warning = "warning: `lxc+tcp://h/` is not encrypted";
     assert!(ran.stderr.starts_with(warning), "{ran:?}");
@@ -417,7 +418,7 @@ fn fence_virtd_takes_the_file_that_is_printed_and_is_asked_for_the_domains() {
         "CANNOT be fenced: this node does not have the key of `fence_virtd` (`fence_xvm`)";
     assert_eq!(verdict(&ran, "a"), expected, "{ran:?}");
     let spec = Spec::from_toml(&text, Encryption::Required).unwrap();
-    let list = checklist(&spec, &Surroundings::default()).unwrap();
+    let list = checklist(&spec, &ClusterContext::default()).unwrap();
     let mut items = list.hypervisors[0].items.iter();
     let conf = items.find_map(|item| item.file.as_ref()).unwrap();
     assert_eq!(conf.place, "/etc/fence_virt.conf");

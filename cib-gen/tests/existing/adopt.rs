@@ -5,14 +5,17 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use crate::bases::{
-    MONITOR, ON, URI, ban, cib, device, edits, merged, nodes, pairs, refused, spec,
+use cib_gen::{
+    ClusterContext, Encryption, Error, Generated, Layout, Note, Problem, Spec, generate,
 };
-use cib_gen::{Encryption, Error, Generated, Layout, Note, Problem, Spec, Surroundings, generate};
 use cib_model::SourceFile;
 use cib_tests::cib_file::CibFile;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
+
+use crate::bases::{
+    MONITOR, ON, URI, ban, cib, device, edits, merged, nodes, pairs, refused, spec,
+};
 
 /// The setup of the article as crmsh writes it, with what it forgot: the monitors, and a host in the URIs.
 const ARTICLE: &str = r#"<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.1" epoch="5" num_updates="7" admin_epoch="0">
@@ -59,7 +62,7 @@ const ARTICLE: &str = r#"<cib validate-with="pacemaker-3.9" crm_feature_set="3.1
 
 fn merge(spec: &Spec, base: &str) -> Result<Generated, Error> {
     let source = SourceFile::new("base", base);
-    generate(spec, &Surroundings::of(&source))
+    generate(spec, &ClusterContext::of(&source))
 }
 
 fn toml(text: &str) -> Spec {

@@ -1,7 +1,8 @@
 //! Merges into real configurations, where somebody has some.
 
-use cib_gen::{Encryption, Problem, Spec, Surroundings, generate};
-use cib_model::{Cluster, NodeKind, SourceFile, parse};
+use cib_gen::{ClusterContext, Encryption, Problem, Spec, generate};
+use cib_model::cluster::NodeKind;
+use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::corpus;
 
 #[test]
@@ -24,7 +25,7 @@ fn real_configurations_take_a_merge_and_a_second_one_changes_nothing() {
         let Ok(spec) = Spec::new("lxc+ssh://root@h/", nodes, Encryption::Required) else {
             continue;
         };
-        let once = match generate(&spec, &Surroundings::of(&source)) {
+        let once = match generate(&spec, &ClusterContext::of(&source)) {
             Ok(once) => once,
             Err(error) => {
                 let honest = matches!(
@@ -40,7 +41,7 @@ fn real_configurations_take_a_merge_and_a_second_one_changes_nothing() {
         };
         merged += 1;
         let result = SourceFile::new(name.as_str(), once.document);
-        let twice = generate(&spec, &Surroundings::of(&result)).unwrap();
+        let twice = generate(&spec, &ClusterContext::of(&result)).unwrap();
         assert_eq!(twice.edits, [], "{name}");
         assert_eq!(twice.configuration, result.text(), "{name}");
     }

@@ -14,8 +14,7 @@ mod plan;
 mod said;
 mod versions;
 
-use crate::bases::{MONITOR, ON, ban, cib, device, nodes, option, spec};
-use cib_gen::{Encryption, Format, Generated, Problem, Spec, Surroundings, emit, generate};
+use cib_gen::{ClusterContext, Encryption, Format, Generated, Problem, Spec, emit, generate};
 use cib_model::SourceFile;
 use cib_tests::cib_file::CibFile;
 use cib_tests::run::{Invocation, Ran};
@@ -23,9 +22,11 @@ use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 use said::{said, steps};
 
+use crate::bases::{MONITOR, ON, ban, cib, device, nodes, option, spec};
+
 /// Something generated that makes one configuration of another.
 pub(crate) fn between(after: &str) -> Generated {
-    let fresh = generate(&spec(&["a"]), &Surroundings::default()).unwrap();
+    let fresh = generate(&spec(&["a"]), &ClusterContext::default()).unwrap();
     Generated {
         document: after.to_owned(),
         configuration: after.to_owned(),
@@ -120,7 +121,7 @@ fn crmsh_and_pcs_say_what_the_document_says() {
     }
     for (base, spec) in merges() {
         let source = SourceFile::new("base", base.as_str());
-        let generated = generate(&spec, &Surroundings::of(&source)).unwrap();
+        let generated = generate(&spec, &ClusterContext::of(&source)).unwrap();
         let text = |format| emit(&generated, Some(&source), format).unwrap();
         let file = || CibFile::with(base.as_bytes()).unwrap();
 
@@ -165,9 +166,9 @@ fn what_is_pruned_goes_by_patch_and_by_pcs() {
     }
     let base = cib([ON, &nodes(&["a", "b", "c"]), VIP, ""]);
     let source = SourceFile::new("base", base.as_str());
-    let three = generate(&spec(&["a", "b", "c"]), &Surroundings::of(&source)).unwrap();
+    let three = generate(&spec(&["a", "b", "c"]), &ClusterContext::of(&source)).unwrap();
     let source = SourceFile::new("base", three.configuration.as_str());
-    let two = generate(&spec(&["a", "b"]).pruning(), &Surroundings::of(&source)).unwrap();
+    let two = generate(&spec(&["a", "b"]).pruning(), &ClusterContext::of(&source)).unwrap();
     let expected = said(&two.document);
     assert!(!two.document.contains("fence-c"), "{}", two.document);
     for (format, run) in [

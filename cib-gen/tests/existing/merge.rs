@@ -1,8 +1,9 @@
 //! What a merge changes, and what it leaves alone.
 
-use crate::bases::{MONITOR, ON, URI, ban, cib, device, edits, merged, nodes, pairs, with_status};
-use cib_gen::{Encryption, Note, Spec, Surroundings, generate};
+use cib_gen::{ClusterContext, Encryption, Note, Spec, generate};
 use cib_model::{Cluster, SourceFile, parse};
+
+use crate::bases::{MONITOR, ON, URI, ban, cib, device, edits, merged, nodes, pairs, with_status};
 
 #[test]
 fn an_empty_base_gets_everything_in_its_own_layout() {
@@ -115,7 +116,7 @@ fn new_values_are_escaped_for_the_quotes_around_them() {
     let uri = "qemu+ssh://h/system?keyfile=/k&name='x'";
     let spec = Spec::new(uri, ["a"], Encryption::Required).unwrap();
     let source = SourceFile::new("base", base);
-    let document = generate(&spec, &Surroundings::of(&source))
+    let document = generate(&spec, &ClusterContext::of(&source))
         .unwrap()
         .document;
     assert!(

@@ -7,12 +7,13 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use crate::bases::{ON, cib, merged, nodes, refused, spec};
-use cib_gen::{Generated, Note, Problem, Surroundings, generate};
+use cib_gen::{ClusterContext, Generated, Note, Problem, generate};
 use cib_model::{Cluster, SourceFile, Version, facts, parse, schema};
 use cib_tests::cib_file::CibFile;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
+
+use crate::bases::{ON, cib, merged, nodes, refused, spec};
 
 const SECTIONS: &str =
     "<configuration><crm_config/><nodes/><resources/><constraints/></configuration><status/>";
@@ -23,9 +24,9 @@ fn with_head(head: &str) -> String {
 
 fn for_release(base: &str, release: &str) -> Result<Generated, Problem> {
     let source = SourceFile::new("base", base);
-    let surroundings = Surroundings {
+    let surroundings = ClusterContext {
         pacemaker: release.parse::<Version>().ok(),
-        ..Surroundings::of(&source)
+        ..ClusterContext::of(&source)
     };
     generate(&spec(&["a", "b"]), &surroundings).map_err(|error| error.problem)
 }
@@ -274,7 +275,7 @@ const RULE: &str =
 fn fenced(options: &str) -> Option<String> {
     let base = cib([options, &nodes(&["a", "b"]), "", ""]);
     let source = SourceFile::new("base", base.as_str());
-    match generate(&spec(&["a", "b"]), &Surroundings::of(&source)) {
+    match generate(&spec(&["a", "b"]), &ClusterContext::of(&source)) {
         Ok(_) => Some(accepted(&base)),
         Err(error) => {
             assert!(error.place.is_some(), "{options}: {error}");

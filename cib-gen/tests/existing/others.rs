@@ -1,8 +1,9 @@
 //! What a merge does about what others made: their devices, constraints and nodes.
 
-use crate::bases::{MONITOR, ON, URI, ban, cib, device, merged, nodes, option, refused};
-use cib_gen::{Encryption, Note, Problem, Spec, Surroundings, generate};
+use cib_gen::{ClusterContext, Encryption, Note, Problem, Spec, generate};
 use cib_model::SourceFile;
+
+use crate::bases::{MONITOR, ON, URI, ban, cib, device, merged, nodes, option, refused};
 
 #[test]
 fn what_is_not_cib_gens_is_refused_by_its_id() {
@@ -86,7 +87,7 @@ fn a_hypervisor_that_is_a_node_is_refused() {
         let uri = format!("lxc+ssh://root@{host}/");
         let spec = Spec::new(&uri, ["a", "b.example"], Encryption::Required).unwrap();
         let base = SourceFile::new("base", cib([ON, &nodes(names), "", ""]));
-        generate(&spec, &Surroundings::of(&base)).map(|generated| generated.plan.notes)
+        generate(&spec, &ClusterContext::of(&base)).map(|generated| generated.plan.notes)
     };
     for (host, names) in [
         ("A", &[][..]),

@@ -7,9 +7,8 @@
 
 use std::fmt::Write as _;
 
-use crate::bases::{MONITOR, ON, ban, cib, device, nodes, option};
 use cib_gen::{
-    Agent, Encryption, Error, Layout, Note, Problem, Recovered, Spec, Surroundings, generate,
+    Agent, ClusterContext, Encryption, Error, Layout, Note, Problem, Recovered, Spec, generate,
     recover,
 };
 use cib_model::SourceFile;
@@ -17,6 +16,8 @@ use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;
+
+use crate::bases::{MONITOR, ON, ban, cib, device, nodes, option};
 
 fn recovered(base: &str) -> Result<Recovered, Error> {
     recover(&SourceFile::new("base", base), None)
@@ -33,7 +34,7 @@ fn spec(text: &str) -> Spec {
 
 /// A configuration as cib-gen makes it for these members.
 fn made(spec: &Spec, members: &[&str]) -> String {
-    let fresh = generate(spec, &Surroundings::default()).unwrap().document;
+    let fresh = generate(spec, &ClusterContext::default()).unwrap().document;
     fresh.replace("<nodes/>", &format!("<nodes>{}</nodes>", nodes(members)))
 }
 
@@ -412,11 +413,11 @@ proptest! {
 
     #[test]
     fn what_cib_gen_made_stays_as_it_is_by_its_own_specification(spec in any_spec(), known in any::<bool>()) {
-        let Ok(fresh) = generate(&spec, &Surroundings::default()) else { return Err(TestCaseError::reject("two devices for one guest")) };
+        let Ok(fresh) = generate(&spec, &ClusterContext::default()) else { return Err(TestCaseError::reject("two devices for one guest")) };
         let members: Vec<_> = spec.guests().iter().map(|guest| guest.node.as_str()).collect();
         let text = if known { made(&spec, &members) } else { fresh.document };
         let base = SourceFile::new("base", text);
-        let merged = generate(&spec, &Surroundings::of(&base));
+        let merged = generate(&spec, &ClusterContext::of(&base));
         prop_assume!(merged.is_ok(), "{:?}", merged);
         let merged = merged.unwrap();
         let made = SourceFile::new("made", merged.document);
@@ -426,7 +427,7 @@ proptest! {
         let text = found.to_toml();
         let again = Spec::from_toml(&text, Encryption::Required).unwrap();
         prop_assert_eq!(&again, &found.spec);
-        let merged = generate(&again, &Surroundings::of(&made)).unwrap();
+        let merged = generate(&again, &ClusterContext::of(&made)).unwrap();
         prop_assert_eq!(merged.edits, vec![]);
     }
 }
@@ -486,7 +487,7 @@ fn what_makes_a_device_only_pretend_to_fence_is_not_asked_for() {
     assert!(matches!(recovered.notes[..], [Note::WouldChange { .. }]));
     let merged = generate(
         &recovered.spec,
-        &Surroundings::of(&SourceFile::new("base", base)),
+        &ClusterContext::of(&SourceFile::new("base", base)),
     );
     assert!(!merged.unwrap().document.contains("\"status\""));
 }

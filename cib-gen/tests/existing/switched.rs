@@ -6,10 +6,11 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use crate::bases::{ON, cib, nodes};
-use cib_gen::{Encryption, Error, Generated, Note, Spec, Surroundings, generate};
+use cib_gen::{ClusterContext, Encryption, Error, Generated, Note, Spec, generate};
 use cib_lint::{Config, Linter, Severity};
 use cib_model::SourceFile;
+
+use crate::bases::{ON, cib, nodes};
 
 const VIRSH: &str = r#"
 [[hypervisor]]
@@ -34,7 +35,7 @@ fn two() -> String {
 fn merge(spec: &str, base: &str, prunes: bool) -> Result<Generated, Error> {
     let spec = Spec::from_toml(spec, Encryption::Required)?;
     let spec = if prunes { spec.pruning() } else { spec };
-    generate(&spec, &Surroundings::of(&SourceFile::new("base", base)))
+    generate(&spec, &ClusterContext::of(&SourceFile::new("base", base)))
 }
 
 #[track_caller]

@@ -7,7 +7,7 @@
 
 use std::fmt::Write as _;
 
-use cib_gen::{Encryption, Spec, Surroundings, generate};
+use cib_gen::{ClusterContext, Encryption, Spec, generate};
 use cib_lint::fencing::{self, FencingReport};
 use cib_lint::{Config, Linter, ReportedFinding, Severity};
 use cib_model::SourceFile;
@@ -187,7 +187,7 @@ proptest! {
     fn generated_fencing_passes_lint_and_report((xml, count) in cluster(SOUND.to_vec())) {
         let spec = Spec::new("qemu+ssh://root@new/system", NODES[..count].iter().copied(), Encryption::Required).unwrap();
         let base = SourceFile::new("base.xml", xml);
-        let surroundings = Surroundings { base: Some(&base), ..Surroundings::default() };
+        let surroundings = ClusterContext { base: Some(&base), ..ClusterContext::default() };
         let generated = generate(&spec, &surroundings);
         prop_assume!(generated.is_ok());
         let (errors, fencing) = check(&generated.unwrap().document);

@@ -5,11 +5,12 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use crate::bases::{ON, cib, findings};
-use cib_gen::{Agent, Encryption, Note, Spec, Surroundings, generate};
+use cib_gen::{Agent, ClusterContext, Encryption, Note, Spec, generate};
 use cib_model::SourceFile;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
+
+use crate::bases::{ON, cib, findings};
 
 const PAGE: &str = include_str!("../../../docs/agents.md");
 
@@ -28,7 +29,7 @@ fn the_page_shows_what_is_generated_for_each_agent() {
     assert_eq!((specs.len(), devices.len()), (4, 4));
     for (text, device) in specs.into_iter().zip(devices) {
         let spec = Spec::from_toml(text, Encryption::Required).unwrap();
-        let generated = generate(&spec, &Surroundings::default()).unwrap();
+        let generated = generate(&spec, &ClusterContext::default()).unwrap();
         let notes = generated.plan.notes.iter().filter(|note| note.is_warning());
         assert_eq!(notes.count(), 0, "{text}");
         assert!(
@@ -60,7 +61,7 @@ fn refused(text: &str) -> (String, String, String) {
 #[track_caller]
 fn notes(text: &str) -> Vec<String> {
     let spec = Spec::from_toml(text, Encryption::Required).unwrap();
-    let generated = generate(&spec, &Surroundings::default()).unwrap();
+    let generated = generate(&spec, &ClusterContext::default()).unwrap();
     generated.plan.notes.iter().map(Note::to_string).collect()
 }
 
@@ -354,7 +355,7 @@ fn fence_virt_is_told_an_address_and_never_a_name() {
         let text = spec("fence_virt", &uri, "");
         let made = generate(
             &Spec::from_toml(&text, Encryption::Required).unwrap(),
-            &Surroundings::default(),
+            &ClusterContext::default(),
         );
         let told = format!(
             "name=\"ipaddr\" value=\"{}\"",
@@ -393,10 +394,12 @@ fn a_device_that_was_told_a_name_gets_the_address() {
         "parameters = { ipaddr = \"192.0.2.1\" }",
     );
     let spec = Spec::from_toml(&text, Encryption::Required).unwrap();
-    let new = generate(&spec, &Surroundings::default()).unwrap().document;
+    let new = generate(&spec, &ClusterContext::default())
+        .unwrap()
+        .document;
     let old = new.replace("192.0.2.1", "h1");
     let base = SourceFile::new("base", old);
-    let merged = generate(&spec, &Surroundings::of(&base)).unwrap();
+    let merged = generate(&spec, &ClusterContext::of(&base)).unwrap();
     assert_eq!(merged.document.matches("192.0.2.1").count(), 1);
     assert!(!merged.document.contains("value=\"h1\""));
 }
@@ -471,7 +474,7 @@ fn all() -> Vec<(String, String)> {
                 let spec = Spec::from_toml(&text, Encryption::Required).unwrap();
                 for base in [None, Some(cib([ON, NODES, "", ""]))] {
                     let base = base.map(|base| SourceFile::new("base", base));
-                    let around = base.as_ref().map(Surroundings::of).unwrap_or_default();
+                    let around = base.as_ref().map(ClusterContext::of).unwrap_or_default();
                     let generated = generate(&spec, &around).unwrap();
                     all.push((
                         format!("{} {layout} {uri}", agent.name()),

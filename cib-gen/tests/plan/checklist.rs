@@ -9,7 +9,7 @@ use std::fs;
 use std::path::Path;
 
 use cib_gen::{
-    Encryption, Problem, Spec, Surroundings, checklist, container_xml, corosync_conf, generate,
+    ClusterContext, Encryption, Problem, Spec, checklist, container_xml, corosync_conf, generate,
 };
 use cib_lint::{Config, Linter, Severity};
 use cib_model::SourceFile;
@@ -117,14 +117,14 @@ fn spec(hypervisor: &str) -> Spec {
     Spec::from_toml(&text, Encryption::Optional).unwrap()
 }
 
-fn lines(spec: &Spec, surroundings: &Surroundings<'_>) -> String {
+fn lines(spec: &Spec, surroundings: &ClusterContext<'_>) -> String {
     checklist(spec, surroundings).unwrap().to_string()
 }
 
 #[test]
 fn each_agent_and_each_way_to_it_has_its_list() {
     for (name, hypervisor) in SPECS {
-        let list = lines(&spec(hypervisor), &Surroundings::default());
+        let list = lines(&spec(hypervisor), &ClusterContext::default());
         let path =
             Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("tests/plan/checklists/{name}.md"));
         if std::env::var_os("UPDATE").is_some_and(|value| value == "1") {
@@ -145,7 +145,7 @@ fn each_agent_and_each_way_to_it_has_its_list() {
 fn the_drill_knows_who_survives_and_who_may_run_where() {
     let shared =
         spec("uri = \"lxc+ssh://host1/\"\nlayout = \"hypervisor\"\nguests = [\"web1\", \"web10\"]");
-    let list = lines(&shared, &Surroundings::default());
+    let list = lines(&shared, &ClusterContext::default());
     assert!(
         list.contains("Expected: no output; `web1` survives every time"),
         "{list}"
@@ -153,7 +153,7 @@ fn the_drill_knows_who_survives_and_who_may_run_where() {
     let two = "uri = \"qemu+ssh://host1/system\"\nguests = [\"a\", \"b\"]\n\
                second-level = { agent = \"fence_ipmilan\", parameters = { ip = \"192.0.2.9\", username = \"fence\" } }\n\
                [[hypervisor]]\nuri = \"qemu+ssh://host2/system\"\nguests = [\"c\", \"d\"]\nlayout = \"hypervisor\"";
-    let list = lines(&spec(two), &Surroundings::default());
+    let list = lines(&spec(two), &ClusterContext::default());
     assert_eq!(
         list.matches("stonith_admin --list a\n").count(),
         1,
@@ -174,17 +174,17 @@ fn the_drill_knows_who_survives_and_who_may_run_where() {
 fn certificates_and_logins_are_those_of_the_specification() {
     let tls =
         spec("uri = \"qemu+tls://host1/system?pkipath=/etc/cluster/pki\"\nguests = [\"a\", \"b\"]");
-    let list = lines(&tls, &Surroundings::default());
+    let list = lines(&tls, &ClusterContext::default());
     assert!(list.contains("`/etc/cluster/pki/clientkey.pem`"), "{list}");
     assert!(!list.contains("/etc/pki/libvirt/clientcert.pem"), "{list}");
     let password = spec(
         "uri = \"qemu+ssh://host1/system\"\nagent = \"fence_virsh\"\nguests = [\"a\"]\nparameters = { password_script = \"/p\" }",
     );
-    let list = lines(&password, &Surroundings::default());
+    let list = lines(&password, &ClusterContext::default());
     let sudo = spec(
         "uri = \"qemu+ssh://ops@host1/system\"\nagent = \"fence_virsh\"\nguests = [\"a\"]\nparameters = { identity_file = \"/k\", use_sudo = \"1\" }",
     );
-    let by_sudo = lines(&sudo, &Surroundings::default());
+    let by_sudo = lines(&sudo, &ClusterContext::default());
     assert!(
         by_sudo.contains("ops ALL=(root) NOPASSWD: /usr/bin/virsh"),
         "{by_sudo}"
@@ -199,7 +199,7 @@ fn certificates_and_logins_are_those_of_the_specification() {
 #[test]
 fn no_secret_is_on_the_list() {
     for (name, hypervisor) in SPECS {
-        let list = lines(&spec(hypervisor), &Surroundings::default());
+        let list = lines(&spec(hypervisor), &ClusterContext::default());
         assert!(!list.contains("hunter2"), "{name}");
     }
 }
@@ -207,7 +207,7 @@ fn no_secret_is_on_the_list() {
 #[test]
 fn every_command_is_one_for_a_shell() {
     for (name, hypervisor) in SPECS {
-        let list = checklist(&spec(hypervisor), &Surroundings::default()).unwrap();
+        let list = checklist(&spec(hypervisor), &ClusterContext::default()).unwrap();
         let sections = list
             .hypervisors
             .iter()
@@ -256,7 +256,9 @@ fn nobody_finds_fault_with_the_corosync_conf_that_is_printed() {
     for nodes in [&["a", "b"][..], &["a", "b", "c"], &["a"]] {
         let conf = filled(&corosync_conf(nodes.iter().copied()));
         let spec = Spec::new("lxc+ssh://h/", nodes.iter().copied(), Encryption::Required).unwrap();
-        let cib = generate(&spec, &Surroundings::default()).unwrap().document;
+        let cib = generate(&spec, &ClusterContext::default())
+            .unwrap()
+            .document;
         let sources = [
             SourceFile::new("cib.xml", cib),
             SourceFile::new("corosync.conf", conf.as_str()),
@@ -284,7 +286,7 @@ fn a_cluster_that_is_there_gives_its_names_numbers_and_addresses() {
 <nodes><node id="7" uname="Web1"/><node id="1" uname="web2"/><node id="3" uname="web3"/></nodes><resources/><constraints/></configuration><status/></cib>"#,
     );
     let guests = spec("uri = \"lxc+ssh://h/\"\nguests = [\"web1\", \"web2\"]");
-    let list = lines(&guests, &Surroundings::of(&base));
+    let list = lines(&guests, &ClusterContext::of(&base));
     for part in [
         "name: Web1\n              nodeid: 7",
         "name: web2\n              nodeid: 1",
@@ -298,9 +300,9 @@ fn a_cluster_that_is_there_gives_its_names_numbers_and_addresses() {
         .replace("ADDRESS_OF_web1", "192.0.2.11")
         .replace("ADDRESS_OF_web2", "fd00::12");
     let conf = SourceFile::new("corosync.conf", conf);
-    let surroundings = Surroundings {
+    let surroundings = ClusterContext {
         corosync: Some(&conf),
-        ..Surroundings::default()
+        ..ClusterContext::default()
     };
     let list = lines(&guests, &surroundings);
     assert!(!list.contains("totem {"), "{list}");
@@ -316,7 +318,7 @@ fn a_cluster_that_is_there_gives_its_names_numbers_and_addresses() {
 fn what_does_not_fit_the_cluster_is_refused() {
     let base = SourceFile::new("cib.xml", "<resources/>");
     let guests = spec("uri = \"lxc+ssh://h/\"\nguests = [\"a\"]");
-    let error = checklist(&guests, &Surroundings::of(&base)).unwrap_err();
+    let error = checklist(&guests, &ClusterContext::of(&base)).unwrap_err();
     assert_eq!(error.problem, Problem::NotWhole("resources".to_owned()));
 }
 
@@ -356,7 +358,7 @@ fn the_certificate_of_a_host_is_judged_by_its_name() {
         .iter()
         .find(|(name, _)| *name == "libvirt-qemu-tls")
         .unwrap();
-    let list = lines(&spec(hypervisor), &Surroundings::default());
+    let list = lines(&spec(hypervisor), &ClusterContext::default());
     let mut commands = list
         .lines()
         .map(str::trim)

@@ -1,8 +1,9 @@
 //! Whose device waits, and what is said of it.
 
-use crate::bases::{MONITOR, ON, URI, ban, cib, device, edits, merged, nodes, pairs, spec};
-use cib_gen::{Encryption, Note, Problem, Spec, Surroundings, generate};
+use cib_gen::{ClusterContext, Encryption, Note, Problem, Spec, generate};
 use cib_model::{Cluster, SourceFile, parse};
+
+use crate::bases::{MONITOR, ON, URI, ban, cib, device, edits, merged, nodes, pairs, spec};
 
 #[test]
 fn a_third_node_takes_the_delay_away() {
@@ -86,7 +87,7 @@ fn a_delay_that_stands_elsewhere_is_overridden_there() {
         &ban("fence-a", "a", "-INFINITY"),
     ]);
     let source = SourceFile::new("base", base);
-    let error = generate(&spec(&["a"]), &Surroundings::of(&source)).unwrap_err();
+    let error = generate(&spec(&["a"]), &ClusterContext::of(&source)).unwrap_err();
     assert!(matches!(error.problem, Problem::Overridden(_)), "{error}");
 }
 
@@ -98,7 +99,7 @@ fn the_delay_moves_to_whoever_is_named_first() {
         let source = SourceFile::new("t", text);
         let parsed = parse(&source).unwrap();
         let cluster = Cluster::new(&parsed, None);
-        let delay = |device: &cib_model::FenceDevice<'_>| {
+        let delay = |device: &cib_model::cluster::FenceDevice<'_>| {
             let delay = cluster.device_parameter(device, "pcmk_delay_base");
             (
                 device.id().to_owned(),
@@ -152,9 +153,9 @@ fn another_delay_counts_only_in_the_first_level() {
 
 /// What a specification in TOML becomes for a release.
 fn for_release(spec: &str, release: &str) -> Result<cib_gen::Generated, cib_gen::Error> {
-    let surroundings = Surroundings {
+    let surroundings = ClusterContext {
         pacemaker: release.parse().ok(),
-        ..Surroundings::default()
+        ..ClusterContext::default()
     };
     generate(&Spec::from_toml(spec, Encryption::Required)?, &surroundings)
 }
@@ -174,9 +175,9 @@ fn a_delay_of_one_does_not_count_for_a_longer_name() {
         let fresh = for_release(&shared, release).unwrap();
         assert_eq!(delays(&fresh), [Some(base), None]);
         let base = SourceFile::new("base", fresh.document);
-        let surroundings = Surroundings {
+        let surroundings = ClusterContext {
             pacemaker: release.parse().ok(),
-            ..Surroundings::of(&base)
+            ..ClusterContext::of(&base)
         };
         let spec = Spec::from_toml(&shared, Encryption::Required).unwrap();
         assert_eq!(
@@ -248,7 +249,7 @@ fn who_matters_more_is_spared_twice_as_long_as_any_device_waits() {
     let resource = r#"<primitive id="r" class="ocf" provider="pacemaker" type="Dummy"/>"#;
     let base = SourceFile::new("base", cib([ON, &nodes(&["n1", "n10"]), resource, ""]));
     let spec = Spec::from_toml(&with("30s"), Encryption::Required).unwrap();
-    let merged = generate(&spec, &Surroundings::of(&base)).unwrap();
+    let merged = generate(&spec, &ClusterContext::of(&base)).unwrap();
     assert_eq!(merged.plan.notes, [Note::NoPriorities]);
 }
 
@@ -285,9 +286,9 @@ fn the_limit_of_fencing_holds_every_delay_that_the_release_counts() {
     let limit = |text: &str, base: &str, release: &str| {
         let spec = Spec::from_toml(text, Encryption::Required)?;
         let base = SourceFile::new("base", base);
-        let surroundings = Surroundings {
+        let surroundings = ClusterContext {
             pacemaker: release.parse().ok(),
-            ..Surroundings::of(&base)
+            ..ClusterContext::of(&base)
         };
         let made = generate(&spec, &surroundings)?;
         let mut options = made.plan.options.into_iter();

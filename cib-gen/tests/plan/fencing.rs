@@ -5,9 +5,10 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use crate::bases::{ON, cib, edits, merged, nodes, option, refused, spec, with_status};
-use cib_gen::{Generated, Note, Problem, Surroundings, generate};
+use cib_gen::{ClusterContext, Generated, Note, Problem, generate};
 use cib_model::{Cluster, SourceFile, parse};
+
+use crate::bases::{ON, cib, edits, merged, nodes, option, refused, spec, with_status};
 
 /// A merge after which fencing is on.
 #[track_caller]
@@ -93,9 +94,9 @@ fn the_option_is_spelled_as_the_release_reads_it() {
         let source = SourceFile::new("base", cib([options, "", "", ""]));
         let document = generate(
             &spec(&["a"]),
-            &Surroundings {
+            &ClusterContext {
                 pacemaker: release.parse().ok(),
-                ..Surroundings::of(&source)
+                ..ClusterContext::of(&source)
             },
         )
         .unwrap()

@@ -5,18 +5,19 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use crate::bases::{ON, cib};
-use cib_gen::{Device, Encryption, Generated, Note, Spec, Surroundings, generate};
+use cib_gen::{ClusterContext, Device, Encryption, Generated, Note, Spec, generate};
 use cib_model::SourceFile;
+
+use crate::bases::{ON, cib};
 
 fn generated(spec: &str, base: Option<&str>) -> Generated {
     let spec = Spec::from_toml(spec, Encryption::Required).unwrap();
     let base = base.map(|base| SourceFile::new("base", base));
     generate(
         &spec,
-        &Surroundings {
+        &ClusterContext {
             base: base.as_ref(),
-            ..Surroundings::default()
+            ..ClusterContext::default()
         },
     )
     .unwrap()
@@ -80,7 +81,7 @@ fn guests_come_without_moving_those_who_are_there_and_stay_when_nobody_names_the
         assert!(less.document.contains(&format!("value=\"{three}\"")));
         let only = Spec::from_toml(&spec("\"a:vm-a\""), Encryption::Required).unwrap();
         let base = SourceFile::new("base", more.as_str());
-        let pruned = generate(&only.pruning(), &Surroundings::of(&base)).unwrap();
+        let pruned = generate(&only.pruning(), &ClusterContext::of(&base)).unwrap();
         assert!(pruned.document.contains("value=\"a:vm-a\""));
         let stays = |node: &str| Note::TargetStays {
             node: node.to_owned(),

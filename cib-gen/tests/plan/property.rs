@@ -3,9 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-use cib_gen::{Encryption, Generated, Note, Spec, Surroundings, generate};
+use cib_gen::{ClusterContext, Encryption, Generated, Note, Spec, generate};
 use cib_lint::{Config, Linter, Severity};
-use cib_model::{Attr, Cib, Cluster, Edit, FenceDevice, SourceFile, apply_edits, parse};
+use cib_model::cib::Attr;
+use cib_model::cluster::FenceDevice;
+use cib_model::text::{Edit, apply_edits};
+use cib_model::{Cib, Cluster, SourceFile, parse};
 use proptest::collection::{btree_map, vec};
 use proptest::option;
 use proptest::prelude::*;
@@ -123,7 +126,7 @@ prop_compose! {
 
 fn merge(spec: &Spec, base: &str) -> Option<Generated> {
     let source = SourceFile::new("base", base);
-    generate(spec, &Surroundings::of(&source)).ok()
+    generate(spec, &ClusterContext::of(&source)).ok()
 }
 
 /// The text with the edits undone, from the back.
@@ -144,7 +147,9 @@ fn undone(base: &str, generated: &Generated) -> String {
 
 /// Every resource, option and constraint that is not cib-gen's, as XML by id.
 fn others(cib: &Cib<'_>, own: &BTreeSet<String>) -> BTreeMap<String, String> {
-    let id = |id: &Option<Attr<'_, cib_model::Id>>| id.as_ref().map_or("", Attr::as_str).to_owned();
+    let id = |id: &Option<Attr<'_, cib_model::value::Id>>| {
+        id.as_ref().map_or("", Attr::as_str).to_owned()
+    };
     let primitives = cib
         .primitives()
         .filter(|primitive| !own.contains(&id(&primitive.id)));
@@ -247,7 +252,7 @@ proptest! {
         release in option::of(select(vec!["1.1.18", "2.0.0", "2.1.5", "3.0.1", "3.0.2"])),
     ) {
         let release = release.and_then(|release| release.parse().ok());
-        let document = generate(&spec, &Surroundings { pacemaker: release, ..Surroundings::default() }).unwrap().document;
+        let document = generate(&spec, &ClusterContext { pacemaker: release, ..ClusterContext::default() }).unwrap().document;
         let mut config = Config::default();
         config.pacemaker = release;
         let report = Linter::new(config).lint(&SourceFile::new("t", document));

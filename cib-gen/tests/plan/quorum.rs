@@ -5,12 +5,13 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use crate::bases::{self, ON, cib, edits, nodes, option, pairs, spec};
-use cib_gen::{Encryption, Error, Generated, Input, Note, Problem, Spec, Surroundings, generate};
+use cib_gen::{ClusterContext, Encryption, Error, Generated, Input, Note, Problem, Spec, generate};
 use cib_model::{SourceFile, Version};
 use cib_tests::run::Invocation;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
+
+use crate::bases::{self, ON, cib, edits, nodes, option, pairs, spec};
 
 const PROVIDER: &str = "quorum {\n  provider: corosync_votequorum\n}\n";
 const TWO_NODE: &str = "quorum {\n  provider: corosync_votequorum\n  two_node: 1\n}\n";
@@ -33,10 +34,10 @@ fn conf(names: &[&str], quorum: &str) -> String {
 fn with(spec: &Spec, base: Option<&str>, corosync: &str) -> Result<Generated, Error> {
     let base = base.map(|base| SourceFile::new("base", base));
     let corosync = SourceFile::new("corosync.conf", corosync);
-    let surroundings = Surroundings {
+    let surroundings = ClusterContext {
         base: base.as_ref(),
         corosync: Some(&corosync),
-        ..Surroundings::default()
+        ..ClusterContext::default()
     };
     generate(spec, &surroundings)
 }
@@ -185,10 +186,10 @@ fn a_cluster_with_dlm_freezes_wherever_the_lock_manager_stands() {
 fn a_policy_is_written_when_it_is_asked_for() {
     for value in ["stop", "freeze", "ignore", "demote", "suicide", "Freeze"] {
         let spec = policy(&format!("no-quorum-policy = \"{value}\"")).unwrap();
-        let generated = generate(&spec, &Surroundings::default()).unwrap();
+        let generated = generate(&spec, &ClusterContext::default()).unwrap();
         assert_eq!(written(&generated), Some(&*value.to_ascii_lowercase()));
         let base = SourceFile::new("t", generated.document);
-        let again = generate(&spec, &Surroundings::of(&base)).unwrap();
+        let again = generate(&spec, &ClusterContext::of(&base)).unwrap();
         assert_eq!(again.edits, []);
     }
     let spec = policy("no-quorum-policy = \"freeze\"").unwrap();
@@ -198,13 +199,13 @@ fn a_policy_is_written_when_it_is_asked_for() {
     );
     let base = cib([&stop, "", DLM, ""]);
     let source = SourceFile::new("t", base.as_str());
-    let generated = generate(&spec, &Surroundings::of(&source)).unwrap();
+    let generated = generate(&spec, &ClusterContext::of(&source)).unwrap();
     assert_eq!(edits(&base, &generated)[0], pairs([("stop", "freeze")])[0]);
     // `Stop` and no value at all are not the same in a file, and say the same.
     let spec = policy("no-quorum-policy = \"stop\"").unwrap();
     let capital = cib([&stop.replace("\"stop\"", "\"STOP\""), "", "", ""]);
     let source = SourceFile::new("t", capital);
-    let generated = generate(&spec, &Surroundings::of(&source)).unwrap();
+    let generated = generate(&spec, &ClusterContext::of(&source)).unwrap();
     assert_eq!(written(&generated), None);
 }
 
@@ -212,9 +213,9 @@ fn a_policy_is_written_when_it_is_asked_for() {
 fn a_policy_is_spelled_as_the_release_reads_it_or_refused() {
     let for_release = |value: &str, release: &str| {
         let spec = policy(&format!("no-quorum-policy = \"{value}\"")).unwrap();
-        let surroundings = Surroundings {
+        let surroundings = ClusterContext {
             pacemaker: release.parse::<Version>().ok(),
-            ..Surroundings::default()
+            ..ClusterContext::default()
         };
         generate(&spec, &surroundings).map(|generated| written(&generated).unwrap().to_owned())
     };
@@ -244,7 +245,7 @@ fn a_host_that_holds_half_of_the_members_is_named() {
         );
         let generated = match quorum {
             Some(quorum) => with(&spec, None, &conf(&["a", "b", "c", "d"], quorum)),
-            None => generate(&spec, &Surroundings::default()),
+            None => generate(&spec, &ClusterContext::default()),
         };
         generated.unwrap().plan.notes
     };
@@ -287,7 +288,7 @@ fn loss_of_b(policy: &str, quorum: &str) -> (bool, &'static str) {
     let base = cib(["", &nodes(&["a", "b"]), service, prefers]);
     let source = SourceFile::new("base", base);
     let spec = self::policy(policy).unwrap();
-    let document = generate(&spec, &Surroundings::of(&source))
+    let document = generate(&spec, &ClusterContext::of(&source))
         .unwrap()
         .document;
     let folder = tempfile::tempdir().unwrap();

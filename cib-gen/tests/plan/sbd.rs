@@ -5,9 +5,10 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use crate::bases::{ON, cib, findings, nodes, option};
-use cib_gen::{Encryption, Error, Generated, Note, Problem, Spec, Surroundings, generate};
+use cib_gen::{ClusterContext, Encryption, Error, Generated, Note, Problem, Spec, generate};
 use cib_model::{SourceFile, Version};
+
+use crate::bases::{ON, cib, findings, nodes, option};
 
 const GUESTS: &str = r#"
 [[hypervisor]]
@@ -24,10 +25,10 @@ const WATCHDOG: &str = "[sbd]\nwatchdog-timeout = \"10s\"\n";
 fn tried(spec: &str, base: Option<&str>, pacemaker: Option<Version>) -> Result<Generated, Error> {
     let spec = Spec::from_toml(spec, Encryption::Required)?;
     let base = base.map(|base| SourceFile::new("base", base));
-    let surroundings = Surroundings {
+    let surroundings = ClusterContext {
         base: base.as_ref(),
         pacemaker,
-        ..Surroundings::default()
+        ..ClusterContext::default()
     };
     generate(&spec, &surroundings)
 }

@@ -9,13 +9,14 @@
 
 use std::time::{Duration, Instant};
 
-use crate::bases::TWO_HOSTS;
-use cib_gen::{Encryption, Spec, Surroundings, generate};
+use cib_gen::{ClusterContext, Encryption, Spec, generate};
 use cib_tests::cib_file::CibFile;
 use cib_tests::cluster::OneNodeCluster;
 use cib_tests::run::Ran;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
+
+use crate::bases::TWO_HOSTS;
 
 /// Two hosts of documentation (RFC 5737), of which the first answers that it is not there, and the second nothing; what
 /// fences them is a file.
@@ -33,7 +34,9 @@ second-level = { agent = "fence_dummy", parameters = { status_file = "/run/h2" }
 
 fn document(spec: &str) -> String {
     let spec = Spec::from_toml(spec, Encryption::Optional).unwrap();
-    generate(&spec, &Surroundings::default()).unwrap().document
+    generate(&spec, &ClusterContext::default())
+        .unwrap()
+        .document
 }
 
 #[test]

@@ -5,9 +5,11 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
+use cib_gen::{ClusterContext, Encryption, Error, Generated, Level, Note, Problem, Spec, generate};
+use cib_model::cluster::SplitOutcome;
+use cib_model::{Cluster, SourceFile, parse};
+
 use crate::bases::{MONITOR, ON, TWO_HOSTS, cib, device, findings, nodes, pairs};
-use cib_gen::{Encryption, Error, Generated, Level, Note, Problem, Spec, Surroundings, generate};
-use cib_model::{Cluster, SourceFile, SplitOutcome, parse};
 
 /// The hosts of [`TWO_HOSTS`] with one guest each.
 const ONE_EACH: &str = r#"
@@ -24,9 +26,9 @@ second-level = { agent = "fence_ipmilan", parameters = { ip = "bmc2" } }
 fn tried(spec: &str, base: Option<&str>) -> Result<Generated, Error> {
     let spec = Spec::from_toml(spec, Encryption::Required)?;
     let base = base.map(|base| SourceFile::new("base", base));
-    let surroundings = Surroundings {
+    let surroundings = ClusterContext {
         base: base.as_ref(),
-        ..Surroundings::default()
+        ..ClusterContext::default()
     };
     generate(&spec, &surroundings)
 }
@@ -254,7 +256,7 @@ fn what_changes_in_the_specification_changes_where_it_stands() {
     let edits = |spec: &str| {
         let changed = generated(spec, Some(&first));
         let edit =
-            |edit: &cib_model::Edit| (first[edit.span.range()].to_owned(), edit.text.clone());
+            |edit: &cib_model::text::Edit| (first[edit.span.range()].to_owned(), edit.text.clone());
         changed
             .edits
             .iter()
@@ -443,7 +445,9 @@ fn what_is_no_longer_asked_for_goes_with_its_levels_where_that_is_asked_for() {
         .unwrap()
         .pruning();
     let base = SourceFile::new("base", first.as_str());
-    let pruned = generate(&spec, &Surroundings::of(&base)).unwrap().document;
+    let pruned = generate(&spec, &ClusterContext::of(&base))
+        .unwrap()
+        .document;
     assert!(
         !pruned.contains("fence-host-") && !pruned.contains("<fencing-level"),
         "{pruned}"
@@ -452,7 +456,7 @@ fn what_is_no_longer_asked_for_goes_with_its_levels_where_that_is_asked_for() {
     let spec = Spec::from_toml(&shared, Encryption::Required)
         .unwrap()
         .pruning();
-    let pruned = generate(&spec, &Surroundings::of(&base)).unwrap();
+    let pruned = generate(&spec, &ClusterContext::of(&base)).unwrap();
     let ours = levels(&pruned.plan.levels);
     assert_eq!(ours[..2], ["a 1 fence-h1", "a 2 fence-host-h1"]);
     assert!(
@@ -509,7 +513,7 @@ guests = [{second}]
         .unwrap()
         .pruning();
     let base = SourceFile::new("base", before.as_str());
-    let pruned = generate(&pruning, &Surroundings::of(&base)).unwrap();
+    let pruned = generate(&pruning, &ClusterContext::of(&base)).unwrap();
     assert!(!pruned.document.contains("fence-a-level-2"));
     assert!(pruned.document.contains("fence-b-level-2"));
     let gone = Note::Pruned {
@@ -521,6 +525,6 @@ guests = [{second}]
     let pruning = Spec::from_toml(&without, Encryption::Required)
         .unwrap()
         .pruning();
-    let pruned = generate(&pruning, &Surroundings::of(&base)).unwrap();
+    let pruned = generate(&pruning, &ClusterContext::of(&base)).unwrap();
     assert!(!pruned.document.contains("fence-a-"), "{}", pruned.document);
 }

@@ -6,15 +6,17 @@ use std::fs::{self, File};
 use std::io;
 use std::path::{Path, PathBuf};
 
-use cib_model::{
-    Agent, Cluster, FileKind, ResolvedPrimitive, SourceError, SourceFile, limits, parse,
-};
-use cib_rules::shown;
+use cib_model::cluster::ResolvedPrimitive;
+use cib_model::facts::Agent;
+use cib_model::input::{FileKind, SourceError};
+use cib_model::text::quote_value;
+use cib_model::{Cluster, SourceFile, parse};
 
 use super::args::AgentArgs;
 use super::output;
-use crate::installed::{self, NoMetadata};
-use crate::render::{hint, plain};
+use crate::report::hints;
+use crate::system::crm_resource::{self, NoMetadata};
+use crate::text::sanitize::plain;
 
 /// Why a directory of metadata cannot be used.
 #[derive(Debug, thiserror::Error)]
@@ -34,7 +36,7 @@ enum FolderError {
     Nameless { name: String },
     #[error(
         "{name} contains no agent metadata{EXPECTED}; use --{} for the agents that are installed here",
-        hint::INSTALLED_AGENTS
+        hints::INSTALLED_AGENTS
     )]
     Empty { name: String },
 }
@@ -61,7 +63,7 @@ pub(super) fn agents<'s>(
         let mut names = named(sources);
         names.retain(|name| !agents.contains_key(name));
         let names: Vec<_> = names.into_iter().collect();
-        for (name, answer) in installed::ask(&names)? {
+        for (name, answer) in crm_resource::ask(&names)? {
             match answer {
                 Ok(agent) => {
                     agents.insert(name, agent);
@@ -75,7 +77,7 @@ pub(super) fn agents<'s>(
 
 /// Says of an installed agent why it is known as if nobody had asked it.
 fn tell(name: &str, reason: &NoMetadata) {
-    let (name, reason) = (shown(name), reason.to_string());
+    let (name, reason) = (quote_value(name), reason.to_string());
     let reason = plain(&reason);
     output::complain(&format_args!(
         "the agent {name} {reason}; using the built-in metadata, if there is any"
@@ -141,7 +143,7 @@ fn agent(file: &Path) -> Result<Agent, FolderError> {
     let agent = agent.ok_or_else(|| FolderError::Nameless {
         name: shown_path(file),
     })?;
-    let bytes = File::open(file).and_then(limits::read);
+    let bytes = File::open(file).and_then(cib_model::input::read_limited);
     let bytes = bytes.map_err(|reason| unreadable(file, reason))?;
     let printed = SourceFile::from_bytes(file.to_string_lossy(), bytes);
     let printed = printed.map_err(|reason| FolderError::NoText {

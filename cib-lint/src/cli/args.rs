@@ -2,23 +2,22 @@
 
 use std::path::PathBuf;
 
+use cib_model::Version;
 use cib_model::facts::{Profile, Schema};
-use cib_model::{DateTime, Version};
+use cib_model::value::DateTime;
 use cib_rules::{Category, Safety, Severity};
 use clap::{Parser, value_parser};
-
-pub(super) use self::commands::{
-    ClusterArgs, Command, DrillArgs, FencingArgs, InitArgs, NeedsArgs,
-};
-pub(super) use self::values::{
+pub(super) use commands::{ClusterArgs, Command, DrillArgs, FencingArgs, InitArgs, NeedsArgs};
+pub(super) use values::{
     Color, DrillFormat, FailOn, FencingFormat, Format, ListFormat, NeedsFormat, Target, Tool,
     schema,
 };
-use self::values::{category, changed_severity, now, output, profile, target};
+use values::{category, changed_severity, now, output, profile, target};
+
 use super::output::{Stream, default_format};
-use crate::Choice;
 use crate::input::UNPACK_LIMIT;
-use crate::render::hint;
+use crate::linter::selector::RuleSelector;
+use crate::report::hints;
 
 mod commands;
 mod values;
@@ -106,15 +105,15 @@ pub(super) struct LintArgs {
     pub(super) baseline: Option<PathBuf>,
     /// Run only these rules, categories or areas, such as `fence-race,safety,area:fencing`
     #[arg(long, value_name = "RULES", value_delimiter = ',', help_heading = RULES)]
-    pub(super) select: Vec<Choice>,
+    pub(super) select: Vec<RuleSelector>,
     /// Do not run these rules, categories or areas
     ///
     /// A rule that --select names by its id runs anyway.
     #[arg(long, value_name = "RULES", value_delimiter = ',', help_heading = RULES)]
-    pub(super) ignore: Vec<Choice>,
+    pub(super) ignore: Vec<RuleSelector>,
     /// What does not run even if `select` names it, because only the settings do.
     #[arg(skip)]
-    pub(super) never: Vec<Choice>,
+    pub(super) never: Vec<RuleSelector>,
     /// Run only the rules of these categories, such as `schema,safety`
     ///
     /// Findings about the status section (failed resources, lost nodes) are reported for a running cluster, and for files
@@ -123,7 +122,7 @@ pub(super) struct LintArgs {
     pub(super) category: Vec<Category>,
     /// Change the severity of rules, such as `fence-race=error,style=info`
     #[arg(long, value_name = "RULES=SEVERITY", value_delimiter = ',', value_parser = changed_severity, help_heading = RULES)]
-    pub(super) severity: Vec<(Choice, Severity)>,
+    pub(super) severity: Vec<(RuleSelector, Severity)>,
     /// Also check vendor recommendations for this kind of cluster, such as `sap-hana,azure`
     #[arg(long, value_name = "PROFILE", value_delimiter = ',', value_parser = profile(), help_heading = RULES)]
     pub(super) profile: Vec<&'static Profile>,
@@ -184,7 +183,7 @@ impl LintArgs {
 pub(super) struct ArchiveArgs {
     /// Unpack at most so many GiB of an archive
     #[arg(
-        long = hint::UNPACK_LIMIT,
+        long = hints::UNPACK_LIMIT,
         value_name = "GIB",
         default_value_t = UNPACK_LIMIT,
         value_parser = value_parser!(u64).range(1..)
@@ -207,7 +206,7 @@ pub(super) struct AgentArgs {
     ///
     /// This runs `crm_resource --show-metadata` for each agent that the configuration uses, except for those that --agents
     /// has.
-    #[arg(long = hint::INSTALLED_AGENTS)]
+    #[arg(long = hints::INSTALLED_AGENTS)]
     pub(super) installed_agents: bool,
 }
 
@@ -217,13 +216,13 @@ pub(super) struct FixArgs {
     /// Apply the safe fixes to the files, and report the remaining findings
     ///
     /// Fixes of standard input (`-`) go to stdout, and the report goes to stderr.
-    #[arg(long = hint::FIX, group = "fixing")]
+    #[arg(long = hints::FIX, group = "fixing")]
     pub(super) fix: bool,
     /// Print what --fix would change, and write nothing; the exit status is 1 if there is something to fix
-    #[arg(long = hint::DIFF, group = "fixing", conflicts_with_all = ["format", "output"])]
+    #[arg(long = hints::DIFF, group = "fixing", conflicts_with_all = ["format", "output"])]
     pub(super) diff: bool,
     /// With --fix or --diff: also apply fixes that can change how the cluster behaves
-    #[arg(long = hint::UNSAFE_FIXES, requires = "fixing")]
+    #[arg(long = hints::UNSAFE_FIXES, requires = "fixing")]
     unsafe_fixes: bool,
 }
 

@@ -3,15 +3,17 @@
 use std::io;
 use std::path::Path;
 
-use cib_model::{FileKind, SourceError, SourceFile, Translation};
+use cib_model::SourceFile;
+use cib_model::input::{FileKind, SourceError, Translation};
 
-use super::check::Checked;
+use super::commands::check::Checked;
 use super::input::{self, Inputs};
 use super::output;
-use super::scope::Scope;
+use super::settings::scope::Scope;
 use crate::input::reports::is_report;
-use crate::render::plain;
-use crate::{Baseline, BaselineError, Review};
+use crate::linter::suppress::baseline::{Baseline, BaselineError};
+use crate::linter::suppress::review::Review;
+use crate::text::sanitize::plain;
 
 /// Why there is nothing to compare with.
 #[derive(Debug, thiserror::Error)]

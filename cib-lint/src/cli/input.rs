@@ -6,22 +6,22 @@ mod copies;
 mod folder;
 mod foreign;
 mod found;
+pub(super) mod one_cib;
 mod search;
 
 use std::fs::File;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use cib_model::{SourceFile, limits};
+use archive::Archive;
+use cib_model::SourceFile;
+pub(super) use clusters::{Inputs, read, read_bytes};
+use found::Found;
 
 use crate::input::archive::Role;
 use crate::input::{self, EXPECTED, Unfit, names};
-use crate::live::{self, LiveError};
-use crate::render::plain;
-use archive::Archive;
-use found::Found;
-
-pub(super) use clusters::{Inputs, read, read_bytes};
+use crate::system::cibadmin::{self, LiveError};
+use crate::text::sanitize::plain;
 
 /// One thing to lint.
 #[derive(Debug, PartialEq, Eq)]
@@ -60,8 +60,8 @@ pub(super) enum InputError {
 /// Reads a file, or standard input for `-`, up to the limits.
 pub(super) fn bytes(path: &Path) -> io::Result<Vec<u8>> {
     match Input::of(path) {
-        Input::Stdin => limits::read(io::stdin().lock()),
-        _ => File::open(path).and_then(limits::read),
+        Input::Stdin => cib_model::input::read_limited(io::stdin().lock()),
+        _ => File::open(path).and_then(cib_model::input::read_limited),
     }
 }
 
@@ -81,7 +81,7 @@ pub(super) fn is_relevant(path: &Path) -> bool {
         .and_then(|bytes| Found::new(path, bytes))
     {
         Ok(Found::Report) => false,
-        Ok(Found::Other(source)) => is_named_so || cib_model::Translation::reads(&source),
+        Ok(Found::Other(source)) => is_named_so || cib_model::input::Translation::reads(&source),
         Ok(Found::Unknown) => is_named_so || Archive::of_file(path).is_some(),
         Ok(Found::Ours(_)) | Err(_) => true,
     }
@@ -114,10 +114,10 @@ impl Input {
 
     fn bytes(&self) -> Result<Vec<u8>, InputError> {
         let bytes = match self {
-            Self::Live => return Ok(live::query()?),
-            Self::Stdin | Self::Part(None) => limits::read(io::stdin().lock()),
+            Self::Live => return Ok(cibadmin::query()?),
+            Self::Stdin | Self::Part(None) => cib_model::input::read_limited(io::stdin().lock()),
             Self::File(path) | Self::Found(path) | Self::Part(Some(path)) => {
-                File::open(path).and_then(limits::read)
+                File::open(path).and_then(cib_model::input::read_limited)
             }
         };
         bytes.map_err(|error| unreadable(&self.name(), error))

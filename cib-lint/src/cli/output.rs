@@ -1,5 +1,7 @@
 //! Where reports and complaints go.
 
+pub(super) mod overwrite;
+
 use std::env;
 use std::fmt::Display;
 use std::io::{self, BufWriter, IsTerminal as _, Write};
@@ -8,10 +10,11 @@ use std::path::Path;
 use cib_model::SourceFile;
 
 use super::args::{Color, Format};
-use crate::Review;
 use crate::fencing::FencingReport;
-use crate::render::{self, Look, plain};
-use crate::write::{self, WriteError};
+use crate::linter::suppress::review::Review;
+use crate::render::{self, TerminalOptions};
+use crate::system::atomic_write::{self, WriteError};
+use crate::text::sanitize::plain;
 
 /// How wide a line is where nobody knows.
 const WIDTH: usize = 100;
@@ -73,13 +76,13 @@ pub(super) fn report(
 
 /// Writes the report to a file, whole or not at all.
 pub(super) fn file(path: &Path, reported: &Reported, format: Format) -> Result<(), OutputError> {
-    let look = Look {
+    let look = TerminalOptions {
         color: false,
         width: WIDTH,
     };
     let mut bytes = Vec::new();
     write_as(format, reported, look, &mut bytes).map_err(OutputError::Stream)?;
-    write::put_bytes(path, &bytes).map_err(|reason| OutputError::File {
+    atomic_write::put_bytes(path, &bytes).map_err(|reason| OutputError::File {
         name: plain(&path.display().to_string()).into_owned(),
         reason,
     })
@@ -88,7 +91,7 @@ pub(super) fn file(path: &Path, reported: &Reported, format: Format) -> Result<(
 fn write_as(
     format: Format,
     reported: &Reported,
-    look: Look,
+    look: TerminalOptions,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let Reported {
@@ -150,9 +153,9 @@ pub(super) fn default_format(stream: Stream) -> Format {
 }
 
 /// What a stream can show.
-pub(super) fn look(stream: Stream, color: Color) -> Look {
+pub(super) fn look(stream: Stream, color: Color) -> TerminalOptions {
     let size = terminal_size::terminal_size();
-    Look {
+    TerminalOptions {
         color: match color {
             Color::Always => true,
             Color::Never => false,

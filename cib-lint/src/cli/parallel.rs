@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
-use crate::threads;
+use crate::linter::threads;
 
 /// The time after which the progress line appears.
 const DELAY: Duration = Duration::from_secs(1);

@@ -1,13 +1,15 @@
 //! `cib-lint.toml`: what a team has settled about its clusters. `docs/settings.md` describes it.
 
 mod apply;
+pub(super) mod scope;
 
 use std::collections::BTreeMap;
-use std::fs;
-use std::io;
 use std::path::{Path, PathBuf};
+use std::{fs, io};
 
-use cib_model::{SourceError, SourceFile, Span, limits};
+pub(super) use apply::apply;
+use cib_model::input::SourceError;
+use cib_model::{SourceFile, Span};
 use cib_rules::Severity;
 use clap::ValueEnum as _;
 use glob::Pattern;
@@ -15,10 +17,9 @@ use serde::Deserialize;
 use toml::Spanned;
 
 use super::args::{FailOn, LintArgs, Tool};
-use crate::render::plain;
-use crate::{Allow, Choice};
-
-pub(super) use apply::apply;
+use crate::linter::selector::RuleSelector;
+use crate::linter::suppress::allow::Allow;
+use crate::text::sanitize::plain;
 
 /// The name under which the file is looked for.
 pub(super) const NAME: &str = "cib-lint.toml";
@@ -93,7 +94,7 @@ impl Settings {
     pub(super) fn read(path: &Path) -> Result<Self, SettingsError> {
         let name = path.display().to_string();
         let shown = || plain(&name).into_owned();
-        let bytes = fs::File::open(path).and_then(limits::read);
+        let bytes = fs::File::open(path).and_then(cib_model::input::read_limited);
         let bytes = bytes.map_err(|reason| SettingsError::Unreadable {
             name: shown(),
             reason,
@@ -141,9 +142,10 @@ fn decode(name: &str, bytes: Vec<u8>) -> Result<SourceFile, SourceError> {
 impl AllowTable {
     fn read(&self, source: &SourceFile) -> Result<Allow, SettingsError> {
         let wrong = |text: &Spanned<String>, message: &str| wrong(source, &text.span(), message);
-        let choice: Choice = (self.rule.get_ref().parse())
-            .map_err(|error: crate::UnknownChoice| wrong(&self.rule, &error.to_string()))?;
-        let Choice::Rule(rule) = choice else {
+        let choice: RuleSelector = (self.rule.get_ref().parse()).map_err(
+            |error: crate::linter::selector::UnknownChoice| wrong(&self.rule, &error.to_string()),
+        )?;
+        let RuleSelector::Rule(rule) = choice else {
             let message = "name one rule; `ignore` is for categories and areas";
             return Err(wrong(&self.rule, message));
         };

@@ -5,10 +5,10 @@ use std::io::{self, Write};
 use maud::{Markup, html as markup};
 
 use super::DrillReport;
-use super::members::legend;
-use super::rows::{self, Row};
+use super::describe::members::legend;
+use super::table::rows::{self, Row};
 use super::table::{FAILURES, assumed, title};
-use crate::terminal::Style;
+use crate::text::terminal::Style;
 
 /// Writes the table with its heading, as a part of a page. Colours only repeat what the text says.
 pub fn html(report: &DrillReport, out: &mut dyn Write) -> io::Result<()> {

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use serde::Serialize;
 
 use super::{DrillReport, PlacedInstance, PlayedEvent, RestartedInstance};
-use crate::NotChecked;
+use crate::report::not_checked::NotChecked;
 
 #[derive(Serialize)]
 struct Document<'r> {

@@ -1,12 +1,15 @@
 //! The report for a terminal: one row for each event.
 
+pub(super) mod rows;
+
 use std::io::{self, Write};
 
-use super::members::legend;
-use super::rows::{self, Row, Rows};
+use rows::{Row, Rows};
+
+use super::describe::members::legend;
 use super::{DrillReport, NodeScores, NotFenced, PlayedEvent, Role};
-use crate::names::{line, name, short_list};
-use crate::terminal::{Style, wrap};
+use crate::text::phrases::{line, name, short_list};
+use crate::text::terminal::{Style, wrap};
 
 /// In fewer columns than this words would be torn apart.
 const NARROWEST: usize = 60;

@@ -1,8 +1,8 @@
 //! The words of the table, on placements that are made by hand.
 
+use super::table::rows;
 use super::{
-    DrillReport, EventKind, PlacedInstance, PlayedEvent, Reaction, RestartedInstance, Role,
-    Service, rows,
+    DrillReport, EventKind, PlacedInstance, PlayedEvent, Reaction, RestartedInstance, Role, Service,
 };
 
 /// Services in short: `db*` is cloned and promotable, `dlm+` is cloned, `!fence` is a fence device, `web=ip,site` is a group.

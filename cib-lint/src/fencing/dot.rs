@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use super::FencingReport;
 use super::graph::Graph;
-use super::words::{self, NOT_FENCED};
+use super::labels::{self, NOT_FENCED};
 
 /// The report as a graph in the language of Graphviz: `cib-lint fencing --format dot cib.xml | dot -Tsvg`.
 pub fn dot(report: &FencingReport) -> String {
@@ -13,12 +13,12 @@ pub fn dot(report: &FencingReport) -> String {
         "digraph fencing {{\n  label={};\n  labelloc=t;\n  rankdir=LR;\n  node [shape=box, style=\"rounded,filled\", fillcolor=\"#f6f8fa\", fontname=\"Helvetica\"];\n  edge [arrowhead=none, fontname=\"Helvetica\"];\n",
         label(&[&format!(
             "{}. {}",
-            words::title(report),
-            words::summary(report)
+            labels::title(report),
+            labels::summary(report)
         )])
     );
     for (at, node) in graph.nodes.iter().enumerate() {
-        let name = words::name(&node.name);
+        let name = labels::name(&node.name);
         let _ = if node.coverage.is_gap() {
             let lines = label(&[&name, NOT_FENCED, node.why()]);
             writeln!(
@@ -30,7 +30,7 @@ pub fn dot(report: &FencingReport) -> String {
         };
     }
     for (at, device) in graph.devices.iter().enumerate() {
-        let name = words::name(&device.device.name);
+        let name = labels::name(&device.device.name);
         let style = match device.fault() {
             Some(_) => ", style=\"rounded,dashed\", color=\"#c4202b\", fontcolor=\"#c4202b\"",
             None => "",

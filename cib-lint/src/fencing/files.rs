@@ -1,9 +1,10 @@
 //! How the nodes of a cluster are fenced, from its files.
 
-use cib_model::{Cluster, Companions, FileKind, SourceFile, Version};
+use cib_model::input::{Companions, FileKind};
+use cib_model::{Cluster, SourceFile, Version};
 
 use super::FencingReport;
-use crate::cluster;
+use crate::linter::load;
 
 /// How the nodes of each CIB among the files of one cluster are fenced, in the order of the files. None for a file that is no
 /// CIB, that cannot be read, or that lists no nodes.
@@ -34,6 +35,6 @@ fn each(
     };
     let reports = sources
         .iter()
-        .map(|source| cluster::of_file(source, pacemaker, |cluster| report(cluster, &beside)));
+        .map(|source| load::of_file(source, pacemaker, |cluster| report(cluster, &beside)));
     reports.collect()
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{Delay, Device, Endpoint, FencedNode, FencingReport, Kind, words};
+use super::{Delay, Device, Endpoint, FencedNode, FencingReport, Kind, labels};
 
 /// Who is fenced by what, through what.
 #[derive(Debug)]
@@ -178,8 +178,8 @@ impl DeviceBox<'_> {
         match runners.len() {
             _ if !self.device.may_run_on.is_empty() => "nodes that rules select".to_owned(),
             all if all == members => "all nodes".to_owned(),
-            1..=3 => words::list(&runners),
-            some => format!("{some} of {}", words::count(members, "node")),
+            1..=3 => labels::list(&runners),
+            some => format!("{some} of {}", labels::count(members, "node")),
         }
     }
 

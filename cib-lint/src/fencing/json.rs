@@ -5,8 +5,8 @@ use std::io::{self, Write};
 use serde::Serialize;
 
 use super::{FencingReport, Tally};
-use crate::NotChecked;
-use crate::render::TOOL;
+use crate::report::not_checked::NotChecked;
+use crate::text::sanitize::TOOL;
 
 #[derive(Serialize)]
 struct Document<'r> {

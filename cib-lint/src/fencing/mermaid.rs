@@ -4,14 +4,14 @@ use std::fmt::Write as _;
 
 use super::FencingReport;
 use super::graph::Graph;
-use super::words::{self, NOT_FENCED};
+use super::labels::{self, NOT_FENCED};
 
 /// The report as a flowchart of Mermaid.
 pub fn mermaid(report: &FencingReport) -> String {
     let graph = Graph::new(report);
     let mut text = String::from("flowchart LR\n");
     for (at, node) in graph.nodes.iter().enumerate() {
-        let name = words::name(&node.name);
+        let name = labels::name(&node.name);
         let _ = if node.coverage.is_gap() {
             let lines = label(&[&name, NOT_FENCED, node.why()]);
             writeln!(text, "  n{at}{{{{{lines}}}}}:::gap")
@@ -20,7 +20,7 @@ pub fn mermaid(report: &FencingReport) -> String {
         };
     }
     for (at, device) in graph.devices.iter().enumerate() {
-        let lines = label(&[&words::name(&device.device.name), &device.facts()]);
+        let lines = label(&[&labels::name(&device.device.name), &device.facts()]);
         let class = device.fault().map_or("", |_| ":::fault");
         let _ = writeln!(text, "  d{at}({lines}){class}");
     }

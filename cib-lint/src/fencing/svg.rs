@@ -6,12 +6,13 @@ mod foot;
 mod layout;
 mod text;
 
-use super::graph::{DeviceBox, Edge, EndpointBox, Graph};
-use super::words::{self, NOT_FENCED};
-use super::{Coverage, FencedNode, FencingReport, Way};
 use canvas::{Canvas, Set};
 use foot::Foot;
 use layout::{Layout, Span};
+
+use super::graph::{DeviceBox, Edge, EndpointBox, Graph};
+use super::labels::{self, NOT_FENCED};
+use super::{Coverage, FencedNode, FencingReport, Way};
 
 /// The styles that every picture brings.
 pub(crate) const STYLE: &str = include_str!("svg/style.css");
@@ -36,7 +37,7 @@ pub fn svg(report: &FencingReport) -> String {
     let layout = Layout::new(&graph, TOP);
     let foot = Foot::new(report, &graph, WIDTH - 2 * MARGIN);
     let height = layout.bottom + foot.height() + MARGIN;
-    let label = format!("{}. {}", words::title(report), words::summary(report));
+    let label = format!("{}. {}", labels::title(report), labels::summary(report));
     let mut canvas = Canvas::new(WIDTH, height, &label, STYLE);
     head(&mut canvas, report);
     let picture = Picture {
@@ -60,9 +61,9 @@ fn head(canvas: &mut Canvas, report: &FencingReport) {
     let tally = report.tally();
     let judged = format!("for Pacemaker {}", report.pacemaker);
     let room = WIDTH - 2 * MARGIN;
-    canvas.text(Set::TITLE, [MARGIN, 52], room - 330, &words::title(report));
+    canvas.text(Set::TITLE, [MARGIN, 52], room - 330, &labels::title(report));
     canvas.text(Set::FAINT, [MARGIN, 76], room - 330, &judged);
-    let nodes = words::count(tally.nodes, "node");
+    let nodes = labels::count(tally.nodes, "node");
     let [right, y] = [WIDTH - MARGIN, 30];
     if tally.not_fenced > 0 {
         let says = format!("{} of {nodes} {NOT_FENCED}", tally.not_fenced);
@@ -214,7 +215,7 @@ impl Picture<'_> {
         let host = endpoint.endpoint.host.as_deref().unwrap_or_default();
         let nodes = self.graph.nodes_through(endpoint);
         let kind = endpoint.endpoint.kind;
-        let nodes = words::count(nodes, "node");
+        let nodes = labels::count(nodes, "node");
         let (class, set, role) = if endpoint.is_only_way {
             ("only", Set::RISK, "all fencing depends on it".to_owned())
         } else {
@@ -225,7 +226,7 @@ impl Picture<'_> {
             canvas.rectangle(class, [x, span.top, width, span.height], 8);
             let room = width - 2 * PADDING;
             let [x, y] = [x + PADDING, span.middle()];
-            canvas.text(Set::NAME, [x, y - 4], room, &words::name(host));
+            canvas.text(Set::NAME, [x, y - 4], room, &labels::name(host));
             canvas.text(set, [x, y + 14], room, &role);
         });
     }
@@ -233,8 +234,8 @@ impl Picture<'_> {
 
 fn draw_device(canvas: &mut Canvas, device: &DeviceBox<'_>, span: Span) {
     let (x, width) = DEVICES;
-    let name = words::name(&device.device.name);
-    let agent = device.device.agent.as_deref().map(words::name);
+    let name = labels::name(&device.device.name);
+    let agent = device.device.agent.as_deref().map(labels::name);
     let agent = agent.unwrap_or_default();
     let facts = device.facts();
     let (class, set) = match device.fault() {
@@ -258,9 +259,9 @@ fn draw_device(canvas: &mut Canvas, device: &DeviceBox<'_>, span: Span) {
 }
 
 fn draw_node(canvas: &mut Canvas, node: &FencedNode, span: Span) {
-    let name = words::name(&node.name);
+    let name = labels::name(&node.name);
     let stops = node.weaknesses.iter().take(MOST_STOPS);
-    let stops: Vec<String> = stops.map(|it| words::line(&it.text)).collect();
+    let stops: Vec<String> = stops.map(|it| labels::line(&it.text)).collect();
     let title = match &stops[..] {
         [] => format!("{name}: {}", node.why()),
         stops => format!("{name}: {}; weak points: {}", node.why(), stops.join("; ")),
@@ -296,7 +297,7 @@ fn standing(node: &FencedNode) -> (Set, String) {
         (Coverage::ByWatchdog, 0) => (Set::FAINT, "by its watchdog".to_owned()),
         (Coverage::WithItsHost, _) => (Set::FAINT, "with its resource".to_owned()),
         (_, 1) if node.condition().is_some() => (Set::RISK, "on a condition".to_owned()),
-        (_, count) => (Set::RISK, words::count(count, "weak point")),
+        (_, count) => (Set::RISK, labels::count(count, "weak point")),
     }
 }
 
@@ -307,7 +308,7 @@ fn fenced_as(node: &FencedNode) -> String {
     let first = plugs.next().flatten();
     let first = first.filter(|first| *first != node.name);
     match first.filter(|first| plugs.all(|plug| plug == Some(first))) {
-        Some(plug) => format!("known as {}", words::name(plug)),
+        Some(plug) => format!("known as {}", labels::name(plug)),
         None => "can be fenced".to_owned(),
     }
 }

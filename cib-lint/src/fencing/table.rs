@@ -4,10 +4,11 @@ use std::io::{self, Write};
 
 mod layout;
 
-use super::words::{self, CONDITION, FINDING, NOT_FENCED};
-use super::{Coverage, Device, FencedNode, FencingReport, Split, Way};
-use crate::terminal::Style;
 use layout::{Block, Cell, Widths, wrap_words};
+
+use super::labels::{self, CONDITION, FINDING, NOT_FENCED};
+use super::{Coverage, Device, FencedNode, FencingReport, Split, Way};
+use crate::text::terminal::Style;
 
 /// The captions of the columns, in their order.
 const CAPTIONS: [&str; 7] = [
@@ -52,7 +53,7 @@ pub fn table(
     writeln!(
         out,
         "{}\n",
-        Style::Strong.paint(&words::title(report), color)
+        Style::Strong.paint(&labels::title(report), color)
     )?;
     widths.captions(&captions, color, out)?;
     let mut was_tall = false;
@@ -67,7 +68,7 @@ pub fn table(
     writeln!(out)?;
     write_findings(report, color, width, out)?;
     let split = report.split.as_ref().map(Split::words);
-    for words in words::idle(&report.idle).into_iter().chain(split) {
+    for words in labels::idle(&report.idle).into_iter().chain(split) {
         for line in wrap_words(&words, width) {
             writeln!(out, "{line}")?;
         }
@@ -77,7 +78,7 @@ pub fn table(
         tally if tally.undecided > 0 => Style::Doubtful,
         _ => Style::Good,
     };
-    for line in wrap_words(&words::summary(report), width) {
+    for line in wrap_words(&labels::summary(report), width) {
         writeln!(out, "{}", style.paint(&line, color))?;
     }
     Ok(())
@@ -90,12 +91,12 @@ fn write_findings(
     width: usize,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let findings = words::findings(report);
+    let findings = labels::findings(report);
     if findings.is_empty() {
         return Ok(());
     }
     for finding in findings.iter().take(MAX_FINDINGS) {
-        let lines = wrap_words(&words::line(finding), width - 2);
+        let lines = wrap_words(&labels::line(finding), width - 2);
         let text = format!("! {}", lines.join("\n  "));
         writeln!(out, "{}", Style::Doubtful.paint(&text, color))?;
     }
@@ -117,10 +118,10 @@ fn block(node: &FencedNode) -> Block {
         .weaknesses
         .iter()
         .filter(|weakness| !is_gap && ![CONDITION, FINDING].contains(&weakness.kind))
-        .map(|weakness| Cell::styled(words::line(&weakness.text), Style::Doubtful));
+        .map(|weakness| Cell::styled(labels::line(&weakness.text), Style::Doubtful));
     Block {
         name: Cell::styled(
-            words::name(&node.name),
+            labels::name(&node.name),
             if is_gap { Style::Bad } else { Style::Strong },
         ),
         banner: banner(node),
@@ -140,7 +141,7 @@ fn banner(node: &FencedNode) -> Vec<Cell> {
         Coverage::Covered => {
             let condition = node
                 .condition()
-                .map(|text| format!("{why}, {}", words::line(text)));
+                .map(|text| format!("{why}, {}", labels::line(text)));
             condition.map(Cell::plain).into_iter().collect()
         }
         Coverage::Undecided => vec![Cell::styled(why, Style::Doubtful)],
@@ -170,7 +171,7 @@ fn rows(way: &Way) -> impl Iterator<Item = [Cell; 5]> {
         };
         [
             Cell::plain(level),
-            Cell::styled(words::name(&device.name), style),
+            Cell::styled(labels::name(&device.name), style),
             runs_on(device),
             Cell::plain(through.unwrap_or_default()),
             Cell::plain(delay),

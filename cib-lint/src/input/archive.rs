@@ -11,16 +11,18 @@ mod texts;
 
 use std::io::{self, Cursor, Read as _};
 
-use cib_model::{Cib, FileKind, SourceFile, Translation, limits, parse};
-
-use super::Note;
-use crate::render::{hint, plain};
 use choice::{Choice, choose};
+use cib_model::input::{FileKind, Translation};
+use cib_model::text::limits;
+use cib_model::{Cib, SourceFile, parse};
+pub(crate) use contents::{Contents, Gap, Room};
+pub(crate) use member::{Member, Role};
 use packed::unpacked;
 use texts::Texts;
 
-pub(crate) use contents::{Contents, Gap, Room};
-pub(crate) use member::{Member, Role};
+use super::Note;
+use crate::report::hints;
+use crate::text::sanitize::plain;
 
 /// How findings call the file at a path in an archive.
 type Name<'n> = &'n dyn Fn(&str) -> String;
@@ -132,7 +134,7 @@ pub(crate) fn clusters(contents: Contents, most_gib: u64, name: Name<'_>) -> Unp
 
 /// Why something is missing, and what to do.
 fn told(gap: &Gap, most_gib: u64, name: Name<'_>) -> Note {
-    let raise = format!("to read it, raise --{}", hint::UNPACK_LIMIT);
+    let raise = format!("to read it, raise --{}", hints::UNPACK_LIMIT);
     let partly = "only its first part is read";
     let (path, problem) = match gap {
         Gap::Damaged(path) => (

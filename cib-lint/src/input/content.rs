@@ -2,7 +2,8 @@
 
 use std::path::Path;
 
-use cib_model::{FileKind, SourceFile};
+use cib_model::SourceFile;
+use cib_model::input::FileKind;
 
 /// How a tag begins, in XML and in what quotes it: web pages, JSON.
 const OPENINGS: &[&str] = &[

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::{Cause, NotChecked};
+use crate::report::not_checked::{Cause, NotChecked};
 
 /// A message about the input.
 #[derive(Debug, Clone)]

@@ -2,7 +2,7 @@
 
 use cib_model::SourceFile;
 
-use crate::render::TOOL;
+use crate::text::sanitize::TOOL;
 
 /// The number of bytes that show whether a text is a report.
 const HEAD: usize = 2000;

@@ -1,10 +1,12 @@
 //! What the linter learns about a CIB besides its findings.
 
-use cib_model::{Cluster, Flaw, Language, Secrets, SourceFile, Span};
+use cib_model::secrets::Secrets;
+use cib_model::text::{Language, SyntaxError};
+use cib_model::{Cluster, SourceFile, Span};
 
 use super::Linter;
-use crate::identity::Identity;
-use crate::not_checked::{NotChecked, syntax, unjudged};
+use crate::report::identity::Identity;
+use crate::report::not_checked::{NotChecked, syntax, unjudged};
 
 /// The identity of a cluster, and the parts of its CIB that were not checked.
 #[derive(Default)]
@@ -22,7 +24,7 @@ impl Survey {
         self.unread.push((span, message.to_owned()));
     }
 
-    pub(super) fn add_flaws<'f>(&mut self, flaws: impl IntoIterator<Item = &'f Flaw>) {
+    pub(super) fn add_flaws<'f>(&mut self, flaws: impl IntoIterator<Item = &'f SyntaxError>) {
         for flaw in flaws {
             self.add_unread(flaw.span, &flaw.message);
         }

@@ -3,8 +3,8 @@
 use std::io::{self, Write};
 
 use super::{Need, NeedsReport, Order, Place};
-use crate::render::plain;
-use crate::terminal::Style;
+use crate::text::sanitize::plain;
+use crate::text::terminal::Style;
 
 /// The captions of the columns, in their order.
 const CAPTIONS: [&str; 5] = ["RESOURCE", "NEEDS", "FROM", "SAME NODE", "STARTS AFTER IT"];

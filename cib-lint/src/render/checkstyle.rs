@@ -4,8 +4,11 @@ use std::io::{self, Write};
 
 use cib_rules::Severity;
 
-use super::{NOT_CHECKED, xml};
-use crate::{NotChecked, Report, Review};
+use super::NOT_CHECKED;
+use crate::linter::suppress::review::Review;
+use crate::report::Report;
+use crate::report::not_checked::NotChecked;
+use crate::text::xml;
 
 /// Writes the report as checkstyle does.
 pub fn checkstyle(report: &Report, out: &mut dyn Write) -> io::Result<()> {

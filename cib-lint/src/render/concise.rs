@@ -2,8 +2,8 @@
 
 use std::io::{self, Write};
 
-use super::plain;
-use crate::Report;
+use crate::report::Report;
+use crate::text::sanitize::plain;
 
 /// Writes `path:line:column: severity[rule] message` for every finding, and nothing else.
 pub fn concise(report: &Report, out: &mut dyn Write) -> io::Result<()> {

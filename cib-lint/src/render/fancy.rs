@@ -4,26 +4,31 @@
 //! were made for it: it hides a label at the end of a text, panics behind it, and prints a line however long it is.
 
 mod excerpt;
+#[cfg(feature = "cli")]
+mod group;
 
 use std::fmt;
 use std::io::{self, Write};
 use std::ops::Range;
 
-use cib_model::{SourceFile, truncated_list};
+use cib_model::SourceFile;
+use cib_model::text::truncated_list;
 use cib_rules::Severity;
+use excerpt::{Excerpt, Sources};
+use group::{Alike, Found, alike};
 use miette::{Diagnostic, GraphicalReportHandler, GraphicalTheme, LabeledSpan};
 
-use super::alike::{Alike, Found, alike};
-use super::first::first;
-use super::summary::{left_out, total, verdict};
-use super::{hint, plain};
-use crate::not_checked::lines;
-use crate::{Location, Report, ReportedFinding, ReportedFix, Review, advice};
-use excerpt::{Excerpt, Sources};
+use super::common::priorities::first;
+use super::common::summary::{left_out, total, verdict};
+use crate::linter::suppress::review::Review;
+use crate::report::not_checked::lines;
+use crate::report::{Location, Report, ReportedFinding, ReportedFix, help, hints};
+use crate::text::sanitize::plain;
 
 /// What the terminal can show.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Look {
+#[doc(alias = "Look")]
+pub struct TerminalOptions {
     /// Whether there are colours.
     pub color: bool,
     /// How many columns a line has.
@@ -34,7 +39,7 @@ pub struct Look {
 pub fn fancy(
     report: &Report,
     sources: &[SourceFile],
-    look: Look,
+    look: TerminalOptions,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     findings(report, sources, look, out)?;
@@ -45,7 +50,7 @@ pub fn fancy(
 pub fn fancy_review(
     review: &Review,
     sources: &[SourceFile],
-    look: Look,
+    look: TerminalOptions,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     findings(&review.report, sources, look, out)?;
@@ -58,7 +63,7 @@ pub fn fancy_review(
 fn findings(
     report: &Report,
     sources: &[SourceFile],
-    look: Look,
+    look: TerminalOptions,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let theme = if look.color {
@@ -78,7 +83,7 @@ fn findings(
         write!(out, "{text}")?;
         // miette would break it into lines, and nobody could copy it.
         let help = finding.help.as_deref().unwrap_or_default();
-        if let Some(command) = advice::split(help).1 {
+        if let Some(command) = help::split(help).1 {
             writeln!(out, "  run: {}", plain(command))?;
         }
         if let Some(ReportedFix { title, safety, .. }) = &finding.fix {
@@ -124,8 +129,8 @@ fn summary(
             writeln!(out, "  {line}")?;
         }
     }
-    let hints = hint::fixable(report).into_iter().chain(left_out);
-    for hint in hints.chain(hint::explain(report)) {
+    let hints = hints::fixable(report).into_iter().chain(left_out);
+    for hint in hints.chain(hints::explain(report)) {
         writeln!(out, "{hint}")?;
     }
     Ok(())
@@ -163,7 +168,7 @@ impl Diagnostic for Shown<'_> {
     }
 
     fn help<'s>(&'s self) -> Option<Box<dyn fmt::Display + 's>> {
-        let help = plain(advice::split(self.finding.help.as_deref()?).0);
+        let help = plain(help::split(self.finding.help.as_deref()?).0);
         Some(Box::new(help))
     }
 

@@ -7,8 +7,10 @@ use std::io::{self, Write};
 
 use cib_rules::Severity;
 
-use super::{NOT_CHECKED, plain};
-use crate::{FileReport, Report, ReportedFinding, Review};
+use super::NOT_CHECKED;
+use crate::linter::suppress::review::Review;
+use crate::report::{FileReport, Report, ReportedFinding};
+use crate::text::sanitize::plain;
 
 /// Writes one workflow command for every finding.
 pub fn github(report: &Report, out: &mut dyn Write) -> io::Result<()> {

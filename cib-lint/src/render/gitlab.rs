@@ -9,8 +9,10 @@ use cib_rules::{Severity, Subject};
 use serde::Serialize;
 
 use super::NOT_CHECKED;
-use super::fingerprint::Subjects;
-use crate::{NotChecked, Report, Review};
+use super::common::fingerprint::Subjects;
+use crate::linter::suppress::review::Review;
+use crate::report::Report;
+use crate::report::not_checked::NotChecked;
 
 #[derive(Serialize)]
 struct Issue<'a> {

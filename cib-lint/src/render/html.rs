@@ -6,20 +6,21 @@ mod card;
 mod file;
 mod policy;
 mod side;
-mod words;
 
 use std::io::{self, Write};
 
 use cib_model::SourceFile;
 use cib_rules::Severity;
+use file::Files;
 use maud::{DOCTYPE, Markup, PreEscaped, html as markup};
 
-use super::summary::{left_out, verdict};
-use super::{TOOL, hint, plain};
+use super::common::summary::{left_out, verdict};
+use crate::explain;
 use crate::fencing::FencingReport;
-use crate::{Report, ReportedFinding, Review, page};
-use file::Files;
-pub(crate) use words::words;
+use crate::linter::suppress::review::Review;
+use crate::report::{Report, ReportedFinding, hints};
+pub(crate) use crate::text::html::words;
+use crate::text::sanitize::{TOOL, plain};
 
 const STYLE: &str = include_str!("html/report.css");
 const SCRIPT: &str = include_str!("html/report.js");
@@ -85,7 +86,7 @@ fn body(review: &Review, sources: &[SourceFile], fencing: &[Option<FencingReport
 
 fn head(review: &Review) -> Markup {
     let report = &review.report;
-    let notes = hint::fixable(report).into_iter().chain(left_out(review));
+    let notes = hints::fixable(report).into_iter().chain(left_out(review));
     markup! {
         header.head {
             h1 {
@@ -143,7 +144,7 @@ fn rules(report: &Report) -> Markup {
         @if !rules.is_empty() {
             section.rules #rules {
                 h2 { "Rules" }
-                @for rule in rules { (page::html(rule)) }
+                @for rule in rules { (explain::html(rule)) }
             }
         }
     }

@@ -6,16 +6,15 @@
 use std::collections::BTreeMap;
 use std::io::{self, BufWriter, Write};
 
-use cib_model::Position;
+use cib_model::text::Position;
 use serde::ser::SerializeSeq as _;
 use serde::{Serialize, Serializer};
 
-use super::TOOL;
-use crate::identity::Identity;
-use crate::review::Origin;
-use crate::{
-    Counts, FileReport, Location, NotChecked, Report, ReportedFinding, ReportedFix, Review,
-};
+use crate::linter::suppress::review::{Origin, Review};
+use crate::report::identity::Identity;
+use crate::report::not_checked::NotChecked;
+use crate::report::{Counts, FileReport, Location, Report, ReportedFinding, ReportedFix};
+use crate::text::sanitize::TOOL;
 
 /// Writes the report as JSON, in the shape in which it serialises.
 pub fn json(report: &Report, out: &mut dyn Write) -> io::Result<()> {

@@ -8,8 +8,11 @@ use std::io::{self, Write};
 use cib_rules::{Rule, Severity};
 use xmlwriter::XmlWriter;
 
-use super::{NOT_CHECKED, xml};
-use crate::{FileReport, NotChecked, Report, ReportedFinding, Review};
+use super::NOT_CHECKED;
+use crate::linter::suppress::review::Review;
+use crate::report::not_checked::NotChecked;
+use crate::report::{FileReport, Report, ReportedFinding};
+use crate::text::xml;
 
 /// Writes the report as JUnit does.
 pub fn junit(report: &Report, out: &mut dyn Write) -> io::Result<()> {

@@ -3,9 +3,10 @@
 use std::fmt::Write as _;
 use std::io::{self, Write};
 
-use super::plain;
-use super::summary::{total, verdict};
-use crate::{Report, ReportedFinding, Review};
+use super::common::summary::{total, verdict};
+use crate::linter::suppress::review::Review;
+use crate::report::{Report, ReportedFinding};
+use crate::text::sanitize::plain;
 
 /// Writes a heading with the numbers, and a table with the findings, the worst first.
 pub fn markdown(report: &Report, out: &mut dyn Write) -> io::Result<()> {

@@ -12,14 +12,15 @@ use std::io::{self, Write};
 
 use cib_model::SourceFile;
 use cib_rules::{Rule, Severity};
-use serde::Serialize;
-
-use super::TOOL;
-use super::fingerprint::Fingerprints;
-use crate::{Allowed, FileReport, Location, Report, ReportedFinding, Review};
 use fix::SarifFix;
 use invocation::Invocation;
 use properties::RuleProperties;
+use serde::Serialize;
+
+use super::common::fingerprint::Fingerprints;
+use crate::linter::suppress::review::{Allowed, Review};
+use crate::report::{FileReport, Location, Report, ReportedFinding};
+use crate::text::sanitize::TOOL;
 
 const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
 

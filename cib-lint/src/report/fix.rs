@@ -1,6 +1,8 @@
 //! A fix as a report has it: with its places worked out, and what may be shown of it.
 
-use cib_model::{Edit, Secrets, SourceFile, Span, apply_edits, masked_text};
+use cib_model::secrets::{Secrets, masked_text};
+use cib_model::text::{Edit, apply_edits};
+use cib_model::{SourceFile, Span};
 use cib_rules::{Fix, Safety};
 
 use super::Location;

@@ -7,12 +7,13 @@ mod real;
 
 use std::fs;
 
-use crate::encodings::{bzip2, gzip};
-use crate::place::{Place, Said};
 use layouts::{
     SECRET, all, below, cib, corosync, crm_report, ha_text, hb_report, of_cluster, supportconfig,
     tar,
 };
+
+use crate::encodings::{bzip2, gzip};
+use crate::place::{Place, Said};
 
 /// What is found, without the names and lines.
 fn findings(stdout: &str) -> Vec<&str> {

@@ -5,7 +5,7 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use cib_lint::render::{self, Look};
+use cib_lint::render::{self, TerminalOptions};
 use cib_lint::{Config, Linter};
 use cib_model::SourceFile;
 
@@ -28,7 +28,7 @@ fn report(rule: &str, text: String) -> String {
     let mut config = Config::default();
     config.rules.retain(|it| it.id == rule);
     let report = Linter::new(config).lint(&source);
-    let look = Look {
+    let look = TerminalOptions {
         color: false,
         width: 100,
     };

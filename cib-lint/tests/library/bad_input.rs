@@ -5,8 +5,9 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use cib_lint::render::{self, Look};
-use cib_lint::{Config, Linter, Report, Safety, diff};
+use cib_lint::render::{self, TerminalOptions};
+use cib_lint::system::diff;
+use cib_lint::{Config, Linter, Report, Safety};
 use cib_model::SourceFile;
 use cib_tests::corpus;
 use cib_tests::growth::assert_follows_size;
@@ -32,7 +33,7 @@ const WITH_SECRETS: &str = r#"<?xml version="1.0"?>
 /// All formats, one after the other.
 fn rendered(report: &Report, source: SourceFile) -> String {
     let mut out = Vec::new();
-    let look = Look {
+    let look = TerminalOptions {
         color: true,
         width: 80,
     };

@@ -1,7 +1,8 @@
 //! Every call of `crm` or `pcs` that changes the configuration is either checked or reported.
 
 use cib_lint::{Config, Linter};
-use cib_model::{SourceFile, Translation};
+use cib_model::SourceFile;
+use cib_model::input::Translation;
 use cib_rules::Severity;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};

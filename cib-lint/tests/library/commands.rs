@@ -1,7 +1,9 @@
 //! The commands in the help of findings: those of the tool in whose words the configuration is, or of the one that is asked for.
 
 use cib_lint::{Config, Linter};
-use cib_model::{Change, Cluster, Commands, Language, SourceFile, Values, parse};
+use cib_model::change::{Change, ChangeTarget, Commands};
+use cib_model::text::Language;
+use cib_model::{Cluster, SourceFile, parse};
 
 /// What a rule says to do about the first thing that it finds.
 fn help(rule: &str, text: &str, commands: Option<Language>) -> Option<String> {
@@ -94,8 +96,8 @@ fn commands_are_safe_to_copy() {
     let source = SourceFile::new("cib.xml", XML);
     let parsed = parse(&source).expect("this is XML");
     let cluster = Cluster::new(&parsed, None);
-    let device = || Values::Parameters("f".to_owned());
-    let resource = || Values::Parameters("vip".to_owned());
+    let device = || ChangeTarget::Parameters("f".to_owned());
+    let resource = || ChangeTarget::Parameters("vip".to_owned());
     for (change, by_crm, by_pcs) in [
         (
             Change::set(resource(), "nic", "a b$c"),
@@ -129,7 +131,7 @@ fn commands_are_safe_to_copy() {
         (Change::unset(device(), "plug"), None, None),
         (Change::unset(resource(), "nic"), None, None),
         (
-            Change::unset(Values::Parameters("x".to_owned()), "nic"),
+            Change::unset(ChangeTarget::Parameters("x".to_owned()), "nic"),
             None,
             None,
         ),

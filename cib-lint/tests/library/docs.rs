@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use cib_lint::page;
+use cib_lint::explain;
 
 #[test]
 fn the_pages_of_the_rules_are_those_that_the_program_prints() {
@@ -21,12 +21,12 @@ fn the_pages_of_the_rules_are_those_that_the_program_prints() {
         .map(|rule| {
             (
                 docs.join(format!("rules/{}.md", rule.id)),
-                page::markdown(rule),
+                explain::markdown(rule),
             )
         })
         .collect();
-    wanted.insert(docs.join("rules.md"), page::index(cib_rules::ALL));
-    wanted.insert(docs.join("profiles.md"), page::profiles());
+    wanted.insert(docs.join("rules.md"), explain::index(cib_rules::ALL));
+    wanted.insert(docs.join("profiles.md"), explain::profiles());
     if std::env::var_os("UPDATE").is_some_and(|value| value == "1") {
         write(&docs, &wanted);
     }

@@ -13,7 +13,8 @@ mod many;
 use std::fmt::Write as _;
 
 use cib_lint::fencing::FencingReport;
-use cib_model::{Cluster, Companions, SourceFile, parse};
+use cib_model::input::Companions;
+use cib_model::{Cluster, SourceFile, parse};
 
 /// What the command shows for these nodes, resources and constraints.
 fn report(cib: &str) -> FencingReport {

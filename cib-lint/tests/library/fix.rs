@@ -5,8 +5,9 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use cib_lint::{Config, Fixed, Linter, Refusal, Safety, render};
-use cib_model::{Edits, NvPair, SourceFile, Span, parse};
+use cib_lint::{Config, FixRejection, Fixed, Linter, Safety, render};
+use cib_model::cib::{Edits, NvPair};
+use cib_model::{SourceFile, Span, parse};
 use cib_rules::{Area, Category, Context, Finding, Fix, Rule, Severity, Subject};
 use proptest::prelude::*;
 
@@ -182,7 +183,7 @@ fn fix(text: &str, least: Safety) -> Fixed {
     Linter::new(config).fix(&SourceFile::new("cib.xml", text), least)
 }
 
-fn refusals(fixed: &Fixed) -> Vec<(&str, u32, Refusal)> {
+fn refusals(fixed: &Fixed) -> Vec<(&str, u32, FixRejection)> {
     let refused = fixed.refused.iter();
     refused
         .map(|(attempt, refusal)| (attempt.rule.id, attempt.line, *refusal))
@@ -219,10 +220,10 @@ fn a_fix_is_applied_if_it_is_safe_enough() {
 #[test]
 fn a_fix_that_does_harm_is_left_out_and_the_others_are_not() {
     for (bad, refusal) in [
-        ("breaks", Refusal::Malformed),
-        ("raises-epoch", Refusal::OtherDocument),
-        ("futile", Refusal::NoEffect),
-        ("beyond", Refusal::Misplaced),
+        ("breaks", FixRejection::Malformed),
+        ("raises-epoch", FixRejection::OtherDocument),
+        ("futile", FixRejection::NoEffect),
+        ("beyond", FixRejection::Misplaced),
     ] {
         for at in 0..5 {
             let mut values = ["odd"; 5];
@@ -243,7 +244,7 @@ fn a_fix_that_makes_another_rule_find_more_is_left_out() {
     let text = document(&["spawns", "risky"]);
     let fixed = fix(&text, Safety::Unsafe);
     assert_eq!(fixed.source.text(), document(&["spawns", "even"]));
-    let refusal = Refusal::MoreFindings("odd");
+    let refusal = FixRejection::MoreFindings("odd");
     assert_eq!(refusals(&fixed), [("spawns", 2, refusal)]);
 }
 
@@ -259,7 +260,7 @@ fn a_warning_that_shows_afterwards_does_not_hold_back_the_fix_of_an_error() {
     let text = document(&["equal"]);
     let fixed = fix(&text, Safety::Safe);
     assert_eq!(fixed.source.text(), text);
-    let refusal = Refusal::MoreFindings("mild");
+    let refusal = FixRejection::MoreFindings("mild");
     assert_eq!(refusals(&fixed), [("equal", 2, refusal)]);
 }
 
@@ -275,7 +276,7 @@ fn the_rules_that_do_not_run_are_not_broken_either() {
     config.rules = vec![&TURNS_FENCING_OFF];
     let fixed = Linter::new(config).fix(&SourceFile::new("cib.xml", &*text), Safety::Safe);
     assert_eq!(fixed.source.text(), text);
-    let refusal = Refusal::MoreFindings("fencing-disabled");
+    let refusal = FixRejection::MoreFindings("fencing-disabled");
     assert_eq!(refusals(&fixed), [("turns-fencing-off", 2, refusal)]);
 }
 
@@ -295,7 +296,7 @@ fn fixes_that_overlap_are_applied_one_after_the_other() {
 fn fixes_without_end_come_to_one() {
     let fixed = fix(&document(&["5", "odd"]), Safety::Safe);
     assert_eq!(fixed.source.text(), document(&["15", "even"]));
-    assert_eq!(refusals(&fixed), [("endless", 2, Refusal::Endless)]);
+    assert_eq!(refusals(&fixed), [("endless", 2, FixRejection::Endless)]);
 }
 
 #[test]

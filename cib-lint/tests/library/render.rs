@@ -5,7 +5,7 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use cib_lint::render::{self, Look};
+use cib_lint::render::{self, TerminalOptions};
 use cib_lint::{Config, Linter, Report};
 use cib_model::{SourceFile, Span};
 use cib_rules::{Area, Category, Context, Finding, Fix, Rule, Safety, Severity, Subject};
@@ -89,7 +89,7 @@ const fn rule(id: &'static str, severity: Severity, check: fn(&mut Context<'_>))
     }
 }
 
-fn is(name: Option<&cib_model::Attr<'_>>, wanted: &str) -> bool {
+fn is(name: Option<&cib_model::cib::Attr<'_>>, wanted: &str) -> bool {
     name.is_some_and(|name| name.as_str() == wanted)
 }
 
@@ -109,7 +109,7 @@ fn config(body: &str) -> String {
 
 fn fancy(source: SourceFile, report: &Report) -> String {
     let mut out = Vec::new();
-    let look = Look {
+    let look = TerminalOptions {
         color: false,
         width: 100,
     };
@@ -253,7 +253,7 @@ fn what_is_shown_is_short_and_harmless() {
             assert!(
                 lines
                     .into_iter()
-                    .all(|line| line.chars().all(cib_model::is_harmless)),
+                    .all(|line| line.chars().all(cib_model::text::is_printable)),
                 "{text}"
             );
             assert!(!text.contains("MARKER"), "{text}");
@@ -460,7 +460,7 @@ fn colours_come_only_where_they_are_wanted() {
     let (source, report) = lint("<a>");
     let colored = |color| {
         let mut out = Vec::new();
-        let look = Look { color, width: 100 };
+        let look = TerminalOptions { color, width: 100 };
         let sources = [SourceFile::new(source.name(), source.text())];
         render::fancy(&report, &sources, look, &mut out).unwrap();
         out.contains(&0x1b)

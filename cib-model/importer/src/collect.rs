@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::ffi::OsStr;
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::thread::ScopedJoinHandle;
+use std::thread::{self, ScopedJoinHandle};
 use std::time::Duration;
-use std::{fs, thread};
 
-use cib_lint::program;
+use cib_lint::system::process;
 
 use crate::{ImportError, PACKAGES};
 
@@ -124,7 +124,7 @@ fn run<A: AsRef<OsStr>>(
     name: &str,
     arguments: impl IntoIterator<Item = A>,
 ) -> Result<(bool, String), ImportError> {
-    let answer = program::run_as_daemon(name, arguments, b"", LIMIT);
+    let answer = process::run_as_daemon(name, arguments, b"", LIMIT);
     let answer = answer.map_err(|error| ImportError::Run(name.to_owned(), error))?;
     let answer = answer.ok_or_else(|| ImportError::Endless(name.to_owned()))?;
     let printed = String::from_utf8_lossy(&answer.stdout).into_owned();

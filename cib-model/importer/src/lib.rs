@@ -12,10 +12,11 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-use cib_model::{Agent, SourceError, SourceFile, XmlError};
-use serde::Deserialize;
-
+use cib_model::facts::Agent;
+use cib_model::input::SourceError;
+use cib_model::{SourceFile, XmlError};
 use format::Package;
+use serde::Deserialize;
 
 /// The file of a folder of metadata that says whose each other file is.
 const PACKAGES: &str = "packages.tsv";

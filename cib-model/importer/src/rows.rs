@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
 
-use cib_model::{Agent, AgentAction, AgentParameter, ParameterKind};
+use cib_model::facts::{Agent, AgentAction, AgentParameter, ParameterKind};
 
 use crate::Release;
 use crate::format::{ActionRow, AgentRow, Package, ParameterRow};

@@ -3,14 +3,12 @@
 use std::cell::OnceCell;
 
 use super::edited::Written;
-use super::{Change, Language, Values, crm, pcs};
-use crate::attr::Attr;
-use crate::edit::Edit;
-use crate::hash::HashMap;
-use crate::held::{HeldSet, Holder};
-use crate::resource::{Operation, Primitive, Resource};
-use crate::view::Cluster;
-use crate::{has_secret, is_harmless, shell_word};
+use super::{Change, ChangeTarget, crm, pcs};
+use crate::cib::{Attr, Operation, Primitive, Resource, Scope, ScopedSet};
+use crate::cluster::Cluster;
+use crate::secrets::has_secret;
+use crate::text::hash::HashMap;
+use crate::text::{Edit, Language, is_printable, shell_word};
 
 /// Writes commands that change one configuration.
 #[derive(Debug)]
@@ -127,9 +125,10 @@ impl<'v, 'c> Commands<'v, 'c> {
 
     /// Whether the tools, which know neither rules nor several sets, change the value that counts: the name is once in the first
     /// set, or in none where it is to come.
-    pub(super) fn finds(&self, among: &Values, name: &str, is_to_go: bool) -> bool {
-        let times = |held: &HeldSet<'_>| self.written().times(held, name);
-        let is_plain = |held: &HeldSet<'_>| held.set.rules.is_empty() && held.set.id_ref.is_none();
+    pub(super) fn finds(&self, among: &ChangeTarget, name: &str, is_to_go: bool) -> bool {
+        let times = |held: &ScopedSet<'_>| self.written().times(held, name);
+        let is_plain =
+            |held: &ScopedSet<'_>| held.set.rules.is_empty() && held.set.id_ref.is_none();
         match self.written().sets(among) {
             [] => !is_to_go,
             [first, others @ ..] => {
@@ -143,7 +142,7 @@ impl<'v, 'c> Commands<'v, 'c> {
     }
 
     /// The id of the set that has the name.
-    pub(super) fn set_of(&self, among: &Values, name: &str) -> Option<&'c str> {
+    pub(super) fn set_of(&self, among: &ChangeTarget, name: &str) -> Option<&'c str> {
         let mut sets = self.written().sets(among).iter();
         let held = sets.find(|held| self.written().times(held, name) > 0)?;
         held.set.id.as_ref().map(Attr::as_str)
@@ -161,7 +160,7 @@ impl<'v, 'c> Commands<'v, 'c> {
     /// An operation with the primitive that has it, and the other ones of the same action in it, the first first.
     pub(super) fn operation(&self, id: &str) -> Option<(&'c str, Vec<&'c Operation<'c>>)> {
         let (holder, own) = self.written().operation(id).filter(|_| !id.is_empty())?;
-        let Holder::Primitive(primitive) = holder else {
+        let Scope::Primitive(primitive) = holder else {
             return None;
         };
         let lists = primitive.operations.iter();
@@ -205,7 +204,7 @@ fn members<'c>(resource: &'c Resource<'c>) -> Option<(&'c [Primitive<'c>], Conta
 
 /// One word of a command. None where it could not be copied.
 pub(super) fn word(text: &str) -> Option<String> {
-    let is_odd = |c: char| !is_harmless(c) || c == '`';
+    let is_odd = |c: char| !is_printable(c) || c == '`';
     let is_word = !text.is_empty() && !text.starts_with('-') && !text.contains(is_odd);
     is_word.then(|| shell_word(text))
 }

@@ -1,8 +1,8 @@
 //! Commands of the crm shell. (Tried with crmsh 4.4; what is older has all of them but `configure set` for operations.)
 
 use super::commands::{self, Commands, Container, Line, modify, open};
-use super::{Change, Values};
-use crate::view::BOOTSTRAP_OPTIONS;
+use super::{Change, ChangeTarget};
+use crate::cluster::BOOTSTRAP_OPTIONS;
 
 pub(super) fn command(to: &Commands<'_, '_>, change: &Change) -> Option<Line> {
     let command = match change {
@@ -10,7 +10,7 @@ pub(super) fn command(to: &Commands<'_, '_>, change: &Change) -> Option<Line> {
             if !to.finds(among, name, value.is_none()) {
                 return None;
             }
-            self::value(to, among, name, value.as_deref())?
+            super::crm::value(to, among, name, value.as_deref())?
         }
         Change::Operation { id, name, value } => {
             let (resource, same) = to.operation(id)?;
@@ -108,36 +108,41 @@ fn pair(name: &str, value: &str) -> Option<String> {
     word(&format!("{name}={}", open(name, value)?))
 }
 
-fn value(to: &Commands<'_, '_>, among: &Values, name: &str, value: Option<&str>) -> Option<String> {
+fn value(
+    to: &Commands<'_, '_>,
+    among: &ChangeTarget,
+    name: &str,
+    value: Option<&str>,
+) -> Option<String> {
     let of_resource = |kind: &str, id: &str| {
         let id = word(id).filter(|_| to.has_resource(id))?;
         Some(format!("resource {kind} {id}"))
     };
     let holder = match (among, name, value) {
         // No command of crmsh takes an option out.
-        (Values::ClusterOptions, _, None) => {
+        (ChangeTarget::ClusterOptions, _, None) => {
             return Some(format!("crm_attribute --name {} --delete", word(name)?));
         }
-        (Values::ClusterOptions, _, Some(value)) => {
+        (ChangeTarget::ClusterOptions, _, Some(value)) => {
             return set(to, among, ["property", BOOTSTRAP_OPTIONS], name, value);
         }
-        (Values::ResourceDefaults, _, Some(value)) => {
+        (ChangeTarget::ResourceDefaults, _, Some(value)) => {
             return set(to, among, ["rsc_defaults", "rsc-options"], name, value);
         }
-        (Values::OperationDefaults, _, Some(value)) => {
+        (ChangeTarget::OperationDefaults, _, Some(value)) => {
             return set(to, among, ["op_defaults", "op-options"], name, value);
         }
-        (Values::ResourceDefaults | Values::OperationDefaults, _, None) => return None,
-        (Values::MetaAttributes(id), "target-role", None) => {
+        (ChangeTarget::ResourceDefaults | ChangeTarget::OperationDefaults, _, None) => return None,
+        (ChangeTarget::MetaAttributes(id), "target-role", None) => {
             return Some(format!("crm {}", of_resource("start", id)?));
         }
-        (Values::MetaAttributes(id), "is-managed", None) => {
+        (ChangeTarget::MetaAttributes(id), "is-managed", None) => {
             return Some(format!("crm {}", of_resource("manage", id)?));
         }
-        (Values::MetaAttributes(id), ..) => of_resource("meta", id)?,
-        (Values::Parameters(id), ..) => of_resource("param", id)?,
-        (Values::Utilization(id), ..) => of_resource("utilization", id)?,
-        (Values::NodeAttributes(node), ..) => format!("node attribute {}", word(node)?),
+        (ChangeTarget::MetaAttributes(id), ..) => of_resource("meta", id)?,
+        (ChangeTarget::Parameters(id), ..) => of_resource("param", id)?,
+        (ChangeTarget::Utilization(id), ..) => of_resource("utilization", id)?,
+        (ChangeTarget::NodeAttributes(node), ..) => format!("node attribute {}", word(node)?),
     };
     let name = (word(name)?, name);
     Some(match value {
@@ -153,7 +158,7 @@ fn value(to: &Commands<'_, '_>, among: &Values, name: &str, value: Option<&str>)
 /// Sets an option or a default. Without an id, crmsh writes into a set of the usual id, and adds that if there is none.
 fn set(
     to: &Commands<'_, '_>,
-    among: &Values,
+    among: &ChangeTarget,
     [command, usual_id]: [&str; 2],
     name: &str,
     value: &str,

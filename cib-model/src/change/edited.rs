@@ -3,29 +3,24 @@
 
 use std::collections::HashMap;
 
-use super::{Change, Values};
-use crate::Span;
-use crate::attr::Attr;
-use crate::attributes::NvPair;
-use crate::cib::Cib;
-use crate::edit::{Edit, apply_edits};
-use crate::held::{HeldSet, Holder};
-use crate::resource::Operation;
+use super::{Change, ChangeTarget};
+use crate::cib::{Attr, Cib, NvPair, Operation, Scope, ScopedSet};
+use crate::text::{Edit, Span, apply_edits};
 
 /// What a configuration has.
 #[derive(Debug)]
 pub(super) struct Written<'c> {
     /// All names and values, in the order of the text.
     pieces: Vec<Piece<'c>>,
-    sets: HashMap<Values, Vec<HeldSet<'c>>>,
+    sets: HashMap<ChangeTarget, Vec<ScopedSet<'c>>>,
     /// How often each name is in each set, by the address of the set.
     times: HashMap<(usize, &'c str), usize>,
-    operations: HashMap<&'c str, (Holder<'c>, &'c Operation<'c>)>,
+    operations: HashMap<&'c str, (Scope<'c>, &'c Operation<'c>)>,
 }
 
 #[derive(Debug)]
 struct Piece<'c> {
-    among: Values,
+    among: ChangeTarget,
     pair: &'c NvPair<'c>,
 }
 
@@ -35,7 +30,7 @@ impl<'c> Written<'c> {
         let mut sets: HashMap<_, Vec<_>> = HashMap::new();
         let mut times = HashMap::new();
         for held in cib.held_sets() {
-            if let Some(among) = Values::of(held) {
+            if let Some(among) = ChangeTarget::of(held) {
                 for name in held.set.pairs.iter().filter_map(|pair| pair.name.as_ref()) {
                     *times.entry((address(&held), name.as_str())).or_default() += 1;
                 }
@@ -59,17 +54,17 @@ impl<'c> Written<'c> {
     }
 
     /// The sets that have these values, in the order of the text.
-    pub(super) fn sets(&self, among: &Values) -> &[HeldSet<'c>] {
+    pub(super) fn sets(&self, among: &ChangeTarget) -> &[ScopedSet<'c>] {
         self.sets.get(among).map_or(&[], Vec::as_slice)
     }
 
     /// How many pairs of one of these sets have that name.
-    pub(super) fn times(&self, held: &HeldSet<'_>, name: &str) -> usize {
+    pub(super) fn times(&self, held: &ScopedSet<'_>, name: &str) -> usize {
         self.times.get(&(address(held), name)).copied().unwrap_or(0)
     }
 
     /// The operation of that id, and what it belongs to.
-    pub(super) fn operation(&self, id: &str) -> Option<(Holder<'c>, &'c Operation<'c>)> {
+    pub(super) fn operation(&self, id: &str) -> Option<(Scope<'c>, &'c Operation<'c>)> {
         self.operations.get(id).copied()
     }
 
@@ -119,7 +114,7 @@ impl Piece<'_> {
     }
 }
 
-fn address(held: &HeldSet<'_>) -> usize {
+fn address(held: &ScopedSet<'_>) -> usize {
     std::ptr::from_ref(held.set).addr()
 }
 

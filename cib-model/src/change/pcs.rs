@@ -1,10 +1,9 @@
 //! Commands of pcs, in the words that 0.10.7 to 0.12 have in common. (Tried with 0.11.5.)
 
 use super::commands::{Commands, Container, Line, modify, pair, word};
-use super::{Change, Values};
-use crate::attr::Attr;
+use super::{Change, ChangeTarget};
+use crate::cib::{Attr, Operation};
 use crate::facts;
-use crate::resource::Operation;
 
 pub(super) fn command(to: &Commands<'_, '_>, change: &Change) -> Option<Line> {
     let command = match change {
@@ -12,7 +11,7 @@ pub(super) fn command(to: &Commands<'_, '_>, change: &Change) -> Option<Line> {
             if !to.finds(among, name, value.is_none()) {
                 return None;
             }
-            return self::value(to, among, name, value.as_deref());
+            return super::pcs::value(to, among, name, value.as_deref());
         }
         Change::Operation { id, name, value } => {
             let (resource, same) = to.operation(id)?;
@@ -97,40 +96,45 @@ pub(super) fn command(to: &Commands<'_, '_>, change: &Change) -> Option<Line> {
     Some(command.into())
 }
 
-fn value(to: &Commands<'_, '_>, among: &Values, name: &str, value: Option<&str>) -> Option<Line> {
+fn value(
+    to: &Commands<'_, '_>,
+    among: &ChangeTarget,
+    name: &str,
+    value: Option<&str>,
+) -> Option<Line> {
     let of_resource = |verb: &str, id: &str| {
         let id = word(id).filter(|_| to.has_resource(id))?;
         Some(format!("pcs resource {verb} {id}"))
     };
     let command = match (among, name, value) {
-        (Values::ClusterOptions, _, None) if is_clusters_own(name) => {
+        (ChangeTarget::ClusterOptions, _, None) if is_clusters_own(name) => {
             return Some(format!("crm_attribute --name {} --delete", word(name)?).into());
         }
-        (Values::ClusterOptions, _, None) => {
+        (ChangeTarget::ClusterOptions, _, None) => {
             return Some(Line::with("pcs property unset".to_owned(), word(name)?));
         }
-        (Values::MetaAttributes(id), "target-role", None) => {
+        (ChangeTarget::MetaAttributes(id), "target-role", None) => {
             return Some(of_resource("enable", id)?.into());
         }
-        (Values::MetaAttributes(id), "is-managed", None) => {
+        (ChangeTarget::MetaAttributes(id), "is-managed", None) => {
             return Some(of_resource("manage", id)?.into());
         }
-        (Values::NodeAttributes(node), "standby", None) => {
+        (ChangeTarget::NodeAttributes(node), "standby", None) => {
             return Some(format!("pcs node unstandby {}", word(node)?).into());
         }
-        (Values::NodeAttributes(node), "maintenance", None) => {
+        (ChangeTarget::NodeAttributes(node), "maintenance", None) => {
             return Some(format!("pcs node unmaintenance {}", word(node)?).into());
         }
-        (Values::ClusterOptions, ..) => "pcs property set".to_owned(),
-        (Values::ResourceDefaults, ..) => "pcs resource defaults update".to_owned(),
-        (Values::OperationDefaults, ..) => "pcs resource op defaults update".to_owned(),
-        (Values::MetaAttributes(id), ..) if to.is_fence_device(id) => {
+        (ChangeTarget::ClusterOptions, ..) => "pcs property set".to_owned(),
+        (ChangeTarget::ResourceDefaults, ..) => "pcs resource defaults update".to_owned(),
+        (ChangeTarget::OperationDefaults, ..) => "pcs resource op defaults update".to_owned(),
+        (ChangeTarget::MetaAttributes(id), ..) if to.is_fence_device(id) => {
             format!("{} meta", update(to, id)?)
         }
-        (Values::MetaAttributes(id), ..) => of_resource("meta", id)?,
-        (Values::Parameters(id), ..) => update(to, id)?,
-        (Values::Utilization(id), ..) => of_resource("utilization", id)?,
-        (Values::NodeAttributes(node), ..) => format!("pcs node attribute {}", word(node)?),
+        (ChangeTarget::MetaAttributes(id), ..) => of_resource("meta", id)?,
+        (ChangeTarget::Parameters(id), ..) => update(to, id)?,
+        (ChangeTarget::Utilization(id), ..) => of_resource("utilization", id)?,
+        (ChangeTarget::NodeAttributes(node), ..) => format!("pcs node attribute {}", word(node)?),
     };
     let pair = match value {
         Some(value) => pair(name, value)?,

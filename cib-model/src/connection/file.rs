@@ -1,7 +1,7 @@
 //! Checks of paths. No shell expands them, and the agent runs in a directory of Pacemaker.
 
 use super::{Defect, DefectKind};
-use crate::shown;
+use crate::text::quote_value;
 
 /// Finds a path that is not absolute.
 pub(super) fn check_path(path: &str) -> Option<Defect> {
@@ -17,7 +17,7 @@ pub(super) fn check_path(path: &str) -> Option<Defect> {
         // Pacemaker runs fence agents as root.
         Some(rest) => {
             let absolute = format!("/root/{rest}");
-            let help = format!("write {}", shown(&absolute));
+            let help = format!("write {}", quote_value(&absolute));
             defect("has a home directory that no shell expands", help).replaced_by(absolute)
         }
         None => defect("has a relative path", "write the absolute path".to_owned()),
@@ -31,7 +31,7 @@ pub(super) fn check_key(path: &str) -> Option<Defect> {
         DefectKind::File,
         0..path.len(),
         "names a public key: ssh cannot log in with it",
-        format!("write the private key, {}", shown(private)),
+        format!("write the private key, {}", quote_value(private)),
     );
     Some(defect.replaced_by(private))
 }

@@ -3,8 +3,8 @@
 use std::net::{IpAddr, Ipv6Addr};
 
 use super::{Defect, DefectKind};
-use crate::libvirt_uri::short_ipv4;
-use crate::shown;
+use crate::libvirt::uri::short_ipv4;
+use crate::text::quote_value;
 
 /// The way in which a host is written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -21,7 +21,7 @@ pub(super) fn check(text: &str, syntax: HostSyntax) -> Option<Defect> {
     let bracketed = text.strip_prefix('[').and_then(|it| it.strip_suffix(']'));
     match (bracketed, syntax) {
         (Some(address), HostSyntax::Ssh) => {
-            let help = format!("write {}", shown(address));
+            let help = format!("write {}", quote_value(address));
             Some(
                 invalid(text, "has brackets, which ssh does not accept", help).replaced_by(address),
             )
@@ -70,7 +70,7 @@ fn check_extra_parts(text: &str) -> Option<Defect> {
             "write only a host name or IP address",
         ));
     }
-    let write = format!("write {}", shown(host));
+    let write = format!("write {}", quote_value(host));
     Some(match port {
         Some(port) => invalid(
             text,

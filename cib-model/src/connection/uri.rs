@@ -3,8 +3,8 @@
 use super::host::{self, HostSyntax};
 use super::{Defect, DefectKind, file, number};
 use crate::facts::{self, UriParameterFact, UriValueType};
-use crate::libvirt_uri::{LibvirtUri, UriParameter, UriPart};
-use crate::{nearest, shown};
+use crate::libvirt::{LibvirtUri, UriParameter, UriPart};
+use crate::text::{quote_value, suggest};
 
 pub(super) fn check(uri: &LibvirtUri<'_>) -> Vec<Defect> {
     let mut defects = Vec::new();
@@ -100,14 +100,14 @@ fn unknown(parameter: &UriParameter<'_>, known: impl Iterator<Item = &'static st
     }
     let problem = format!(
         "has the unknown parameter {}: libvirt ignores it",
-        shown(name.text)
+        quote_value(name.text)
     );
-    match nearest(name.text, known) {
+    match suggest(name.text, known) {
         Some(meant) => ignored(name, problem, format!("write `{meant}`")).replaced_by(meant),
         None => ignored(
             name,
             problem,
-            format!("remove {} from the URI", shown(name.text)),
+            format!("remove {} from the URI", quote_value(name.text)),
         ),
     }
 }

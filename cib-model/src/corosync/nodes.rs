@@ -1,7 +1,7 @@
 //! The nodes that corosync knows, and the links between them.
 
 use super::{CorosyncConf, Entry, Section, SectionId};
-use crate::Span;
+use crate::text::Span;
 
 /// A node of the `nodelist`: a member of the cluster that votes.
 #[derive(Debug)]

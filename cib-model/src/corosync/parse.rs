@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::ops::Range;
 
 use super::{CorosyncConf, Entry, Problem, ProblemKind, Section, SectionId};
-use crate::{SourceFile, Span};
+use crate::text::{SourceFile, Span};
 
 /// What corosync has room for: a line without its end, and a name.
 const LONGEST_LINE: usize = 510;

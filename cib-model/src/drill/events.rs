@@ -1,14 +1,13 @@
 //! What happens to a cluster, and what it is like afterwards.
 
 use super::Drill;
-use super::history;
-use super::opinion::Opinion;
+use super::model::{Plan, Unit};
+use super::on_fail::{self, Recovery};
 use super::outcome::{Event, Instance, InstanceRole, NotKnown, Placement};
-use super::plan::{Plan, Unit};
-use super::recovery::{self, Recovery};
-use super::situation::{NodeState, Situation};
+use super::scheduler::trace::watched::Watched;
+use super::state::{NodeState, Situation, history};
 use super::transition::{Settled, Unsettled, settle};
-use super::watched::Watched;
+use super::what_if::promotion_scores::Opinion;
 
 impl<'v> Drill<'v, '_> {
     /// All events, in the order of a table: `Start`, then those of each node, then those of each running instance.
@@ -63,7 +62,7 @@ impl<'v> Drill<'v, '_> {
     pub(super) fn recovery(&self, event: &Event<'v>) -> Option<Result<Recovery, NotKnown<'v>>> {
         let (unit, role) = self.failure(event)?;
         let gives_up = unit.gives_up_at_once;
-        Some(recovery::of(self.cluster, unit.id, role, gives_up))
+        Some(on_fail::of(self.cluster, unit.id, role, gives_up))
     }
 
     /// The cluster before something fails.

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use super::events::Assumed;
-use crate::Span;
+use crate::text::Span;
 
 /// Something that happens to a cluster.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]

@@ -1,14 +1,15 @@
 //! Everything that follows one event.
 
+use super::Drill;
 use super::events::{Assumed, placement};
+use super::model::Plan;
+use super::on_fail::{self, Recovery};
 use super::outcome::{Event, NotKnown, Outcome, Placement, Possibility, Restart};
-use super::plan::Plan;
-use super::recovery::{self, Recovery};
+use super::scheduler::trace::watched::Watched;
 use super::transition::Settled;
-use super::trigger::Trigger;
-use super::watched::Watched;
-use super::{Drill, choices};
-use crate::view::Verdict;
+use super::transition::restart_cause::Trigger;
+use super::what_if::alternatives;
+use crate::cluster::FencingVerdict;
 
 impl<'v> Drill<'v, '_> {
     /// What follows an event.
@@ -55,15 +56,15 @@ impl<'v> Drill<'v, '_> {
         let plan = self.plan.as_ref().map_err(Clone::clone)?;
         let after = self.after(plan, event, &Watched::default())?;
         let others = self.other_endings(plan, event, &after);
-        outcome.alternatives = choices::alternatives(plan, &after.now, &others);
+        outcome.alternatives = alternatives::alternatives(plan, &after.now, &others);
         // The drill has to begin somewhere: the start is what all other events assume.
         if !others.is_empty() && *event != Event::Start {
-            let doubt = choices::doubt(plan, &after.now, &others);
+            let doubt = alternatives::doubt(plan, &after.now, &others);
             let blamed = doubt
                 .resource
                 .and_then(|it| self.cluster.resolved(self.cluster.resource(it)?));
             outcome.doubt = Some(doubt);
-            let is_election = choices::is_election(&others);
+            let is_election = alternatives::is_election(&others);
             let others = others.iter().map(|(assumed, it)| Possibility {
                 scores: assumed
                     .opinion
@@ -108,7 +109,7 @@ impl<'v> Drill<'v, '_> {
     fn is_at_once(&self, event: &Event<'v>) -> bool {
         let failure = self.failure(event);
         failure.is_some_and(|(unit, role)| {
-            recovery::is_at_once(self.cluster, unit.id, role, unit.gives_up_at_once)
+            on_fail::is_at_once(self.cluster, unit.id, role, unit.gives_up_at_once)
         })
     }
 
@@ -119,12 +120,12 @@ impl<'v> Drill<'v, '_> {
         };
         let fencing = self.cluster.fencing_of(node);
         let devices = match fencing.verdict {
-            Verdict::Covered => fencing.tried_first().unwrap_or_default(),
+            FencingVerdict::Covered => fencing.tried_first().unwrap_or_default(),
             // Only its agent can tell whom the device fences, as of a shared disk. Fencing works, so that the only one does it.
-            Verdict::Undecided => fencing.expected_first(),
+            FencingVerdict::Undecided => fencing.expected_first(),
             _ => Vec::new(),
         };
-        let is_clear = fencing.verdict == Verdict::Covered || devices.len() == 1;
+        let is_clear = fencing.verdict == FencingVerdict::Covered || devices.len() == 1;
         let devices = devices.into_iter().filter(|_| is_clear);
         devices.map(|device| device.name).collect()
     }

@@ -3,21 +3,21 @@
 mod capacity;
 mod clone;
 mod colocation;
-mod draw;
-mod notes;
 mod primitive;
 mod promotion;
+mod propagate;
+pub(super) mod scores;
 mod ties;
-mod trail;
+pub(super) mod trace;
 
-pub(super) use notes::{Advantage, Cause, Note, Notes};
-pub(super) use trail::Wish;
+use scores::Scores;
+pub(super) use trace::path::Wish;
+use trace::watched::Watched;
+pub(super) use trace::{Advantage, Cause, Note, Notes};
 
+use super::model::{Kind, Most, Moving, Plan};
 use super::outcome::InstanceRole;
-use super::plan::{Kind, Most, Moving, Plan};
-use super::scores::Scores;
-use super::situation::Situation;
-use super::watched::Watched;
+use super::state::Situation;
 use crate::value::Score;
 
 /// Whatever the constraints, a decision is reached within so many steps, each over all nodes.

@@ -1,19 +1,21 @@
 //! What comes of a decision: which actions can be taken, and how the cluster is afterwards.
 
+mod log;
+pub(super) mod restart_cause;
 mod restarts;
-
-pub(super) use restarts::Again;
 
 use std::collections::BTreeMap;
 
-use super::log::Log;
+use log::Log;
+pub(super) use restarts::Again;
+
+use super::model::{Kind, Plan, PlanOrder};
 use super::outcome::InstanceRole;
-use super::plan::{Kind, Plan, PlanOrder};
+use super::scheduler::trace::watched::Watched;
 use super::scheduler::{Decision, decide};
-use super::situation::{Running, Situation};
-use super::watched::Watched;
+use super::state::{Running, Situation};
+use crate::cluster::OrderAction;
 use crate::value::{Role, Score};
-use crate::view::OrderAction;
 
 /// How many transitions a cluster may need until nothing is left to do.
 const MOST_TRANSITIONS: usize = 25;

@@ -6,12 +6,13 @@ mod choice;
 
 use std::borrow::Cow;
 
-use crate::Span;
+use choice::Choice;
+
 use crate::schema::grammar::{Content, Element, Form, Path};
 use crate::schema::reading::Reading;
 use crate::schema::violation::{Problem, Violation};
+use crate::text::Span;
 use crate::xml::Node;
-use choice::Choice;
 
 /// What is wrong with one element, and how to go on below it.
 pub(super) struct Diagnosis<'d, 'a> {

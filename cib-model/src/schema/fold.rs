@@ -2,12 +2,12 @@
 
 use std::collections::VecDeque;
 
-use crate::Span;
-use crate::hash::HashMap;
 use crate::schema::Datatype;
 use crate::schema::datatype::trimmed;
 use crate::schema::ids::Ids;
 use crate::schema::violation::{Problem, RelatedRole, Violation};
+use crate::text::Span;
+use crate::text::hash::HashMap;
 
 /// All violations in the order of the document, with those of ids. `knows_all_ids` says whether an id that is referred
 /// to would have to be in the document.

@@ -1,8 +1,8 @@
 //! Which element was meant by one that stands there under a wrong name.
 
-use crate::nearest::nearest;
 use crate::schema::grammar::{self, Content, Element, Path, Tag};
 use crate::schema::reading::Child;
+use crate::text::suggest;
 use crate::xml::Node;
 
 /// What may still come into an element, beside the children that have their right names.
@@ -47,7 +47,7 @@ impl Vacancies {
     /// What was meant by an element of an unknown name: by that name, else by what it has.
     pub(super) fn meant(&self, node: Node<'_, '_>) -> Option<&'static Element> {
         let all = || self.elements(self.missed | self.others);
-        let near = nearest(node.tag(), all().map(|element| element.name));
+        let near = suggest(node.tag(), all().map(|element| element.name));
         let by_name = near.and_then(|near| all().find(|element| element.name == near));
         by_name.or_else(|| self.alike(node))
     }
@@ -127,8 +127,10 @@ fn has_anything(node: Node<'_, '_>) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use crate::cib::parse;
+    use crate::facts;
     use crate::schema::{Problem, Violation, validate};
-    use crate::{SourceFile, facts, parse};
+    use crate::text::SourceFile;
 
     /// Hands over what is wrong by a version of the schema, which must be one thing.
     fn only(schema: &str, text: &str, check: impl Fn(&Violation<'_>) -> bool) {

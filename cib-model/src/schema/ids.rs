@@ -3,10 +3,10 @@
 use std::borrow::Cow;
 use std::collections::hash_map::Entry;
 
-use crate::Span;
-use crate::hash::{HashMap, HashSet};
 use crate::schema::datatype::trimmed;
 use crate::schema::violation::{Owner, Problem, RelatedRole, Violation};
+use crate::text::Span;
+use crate::text::hash::{HashMap, HashSet};
 use crate::value::is_ncname;
 use crate::xml::{Node, RawAttr};
 
@@ -201,8 +201,10 @@ fn without_blanks(value: Cow<'_, str>) -> Cow<'_, str> {
 
 #[cfg(test)]
 mod tests {
+    use crate::cib::parse;
+    use crate::facts;
     use crate::schema::validate;
-    use crate::{SourceFile, facts, parse};
+    use crate::text::SourceFile;
 
     /// How many violations there are with this in the `crm_config`, and this in the status.
     fn violations(crm_config: &str, status: &str) -> usize {

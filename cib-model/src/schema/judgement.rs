@@ -1,16 +1,17 @@
 //! The schema that a document is judged by, and what that says.
 
+use crate::cib::gap::Gap;
+use crate::cib::{Parsed, WellFormed};
 use crate::facts::{self, Schema};
-use crate::parse::{Parsed, WellFormed};
-use crate::root::Root;
 use crate::schema::Violation;
 use crate::schema::validate::{is_valid, validate};
-use crate::translation::Gap;
 use crate::value::Version;
+use crate::xml::Root;
 
 /// A document and its schema.
 #[derive(Debug)]
-pub struct Judgement<'c> {
+#[doc(alias = "Judgement")]
+pub struct ValidationReport<'c> {
     /// The schema that it is judged by. None where it names none, or one that is not known: then nothing is said of its
     /// content, as Pacemaker says nothing.
     pub schema: Option<&'static Schema>,
@@ -23,7 +24,7 @@ pub struct Judgement<'c> {
     text: WellFormed<'c>,
 }
 
-impl<'c> Judgement<'c> {
+impl<'c> ValidationReport<'c> {
     /// Judges a document by the schema that was asked for; else a whole CIB by the one that it names in `validate-with`,
     /// and a section by the newest that `pacemaker` knows, or that there is.
     pub fn new(

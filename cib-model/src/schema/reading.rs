@@ -1,8 +1,8 @@
 //! What stands in one element, held against the grammar of one.
 
-use crate::Span;
 use crate::schema::grammar::{self, Content, Form, Revision, Tag};
 use crate::schema::violation::Owner;
+use crate::text::Span;
 use crate::xml::{self, Node, RawAttr};
 
 /// The attributes and children of an element, as a grammar sees them.
@@ -194,8 +194,10 @@ fn fits(content: &Content, children: &[Child<'_, '_>]) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use crate::cib::parse;
+    use crate::facts;
     use crate::schema::{Problem, validate};
-    use crate::{SourceFile, facts, parse};
+    use crate::text::SourceFile;
 
     #[test]
     fn an_empty_default_namespace_is_none() {

@@ -1,18 +1,16 @@
 //! The way through a document: every element against its grammar.
 
+use crate::cib::WellFormed;
+use crate::cib::gap::Gap;
+use crate::cib::parse::pieces;
 use crate::facts::{self, Schema};
-use crate::parse::{WellFormed, pieces};
-use crate::root::Root;
-use crate::schema::Datatype;
 use crate::schema::diagnose::Diagnosis;
-use crate::schema::fold;
 use crate::schema::grammar::{self, Content, Element, Path};
-use crate::schema::guess;
 use crate::schema::ids::Ids;
 use crate::schema::reading::{Reading, Room};
 use crate::schema::violation::{Owner, Problem, SchemaRange, Violation};
-use crate::translation::Gap;
-use crate::xml::Node;
+use crate::schema::{Datatype, fold, guess};
+use crate::xml::{Node, Root};
 
 /// An element that is still to be looked at.
 struct Task<'d, 'a> {

@@ -2,11 +2,11 @@
 
 use std::borrow::Cow;
 
-use crate::Span;
-use crate::crmsh::values;
 use crate::facts::{self, Schema};
 use crate::schema::Datatype;
 use crate::schema::grammar::Versions;
+use crate::text::Span;
+use crate::value::placeholder;
 
 /// One mistake, at its cause.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -184,7 +184,7 @@ impl Problem<'_> {
 
     /// Whether it is a value that a shell, a template or a person has yet to fill in.
     pub(super) fn is_yet_to_come(&self) -> bool {
-        matches!(self, Self::InvalidValue { value, .. } if values::is_unknown(value))
+        matches!(self, Self::InvalidValue { value, .. } if placeholder::is_unknown(value))
     }
 }
 

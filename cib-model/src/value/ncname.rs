@@ -3,9 +3,9 @@
 /// Whether `text` is an XML name without a colon, as every id of a CIB must be.
 ///
 /// ```
-/// assert!(cib_model::is_ncname("fence-node1"));
-/// assert!(!cib_model::is_ncname("1st"));
-/// assert!(!cib_model::is_ncname("a:b"));
+/// assert!(cib_model::value::is_ncname("fence-node1"));
+/// assert!(!cib_model::value::is_ncname("1st"));
+/// assert!(!cib_model::value::is_ncname("a:b"));
 /// ```
 pub fn is_ncname(text: &str) -> bool {
     // Nearly every id is ASCII, and some are very long.

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use super::tree::{Document, Entry};
-use crate::{SourceFile, Span};
+use crate::text::{SourceFile, Span};
 
 /// An element of a document. `'d` is the document, `'a` the text.
 #[derive(Clone, Copy)]
@@ -88,7 +88,7 @@ impl<'d, 'a> Node<'d, 'a> {
         self.entry().span
     }
 
-    /// See [`Place::index`](crate::Place::index).
+    /// See [`Place::index`](crate::cib::ElementSpans::index).
     pub(crate) fn index(self) -> u32 {
         self.entry().index
     }

@@ -9,7 +9,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use super::{BLANKS, is_blank};
-use crate::{SourceFile, Span};
+use crate::text::{SourceFile, Span};
 
 /// A well-formed document.
 #[derive(Debug)]
@@ -187,7 +187,7 @@ fn value_range(text: &str, attribute: &roxmltree::Attribute<'_, '_>) -> Range<us
 #[cfg(test)]
 mod tests {
     use super::Document;
-    use crate::SourceFile;
+    use crate::text::SourceFile;
     use crate::xml::Content;
 
     #[test]

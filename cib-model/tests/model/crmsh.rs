@@ -7,7 +7,9 @@
 
 use std::collections::BTreeSet;
 
-use cib_model::{RawElement, RawNode, SourceFile, Translation, parse};
+use cib_model::cib::{RawElement, RawNode};
+use cib_model::input::Translation;
+use cib_model::{SourceFile, parse};
 
 /// What crmsh made of each text.
 const TRIALS: &str = include_str!("crmsh/trials.txt");

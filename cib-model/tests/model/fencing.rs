@@ -5,10 +5,11 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use cib_model::{
-    Cluster, ClusterNode, Connection, Duration, SourceFile, SplitOutcome, Verdict, Version,
-    WatchdogTimeout, Weakness, parse,
+use cib_model::cluster::{
+    ClusterNode, Connection, FencingVerdict, SplitOutcome, WatchdogTimeout, Weakness,
 };
+use cib_model::value::Duration;
+use cib_model::{Cluster, SourceFile, Version, parse};
 
 /// A cluster of the members `a`, `b` and `c`.
 const THREE: &str = r#"<node id="1" uname="a"/><node id="2" uname="b"/><node id="3" uname="c"/>"#;
@@ -47,7 +48,7 @@ impl Document<'_> {
         question(&Cluster::new(&parsed, version))
     }
 
-    fn verdict(&self, node: &str) -> Verdict {
+    fn verdict(&self, node: &str) -> FencingVerdict {
         self.ask(|cluster| {
             let mut all = cluster.fencing().unwrap();
             all.find(|own| own.node.is_named(node)).unwrap().verdict
@@ -156,15 +157,15 @@ fn a_node_is_fenced_by_what_another_member_may_use() {
         constraints: &constraints,
         ..EMPTY
     };
-    assert_eq!(document.verdict("a"), Verdict::Covered);
-    assert_eq!(document.verdict("b"), Verdict::Uncovered);
-    assert_eq!(document.verdict("c"), Verdict::OnlyByItself);
+    assert_eq!(document.verdict("a"), FencingVerdict::Covered);
+    assert_eq!(document.verdict("b"), FencingVerdict::Uncovered);
+    assert_eq!(document.verdict("c"), FencingVerdict::OnlyByItself);
     let off = option("stonith-enabled", "false");
     let disabled = Document {
         options: &off,
         ..document
     };
-    assert_eq!(disabled.verdict("a"), Verdict::Disabled);
+    assert_eq!(disabled.verdict("a"), FencingVerdict::Disabled);
 }
 
 #[test]
@@ -174,14 +175,14 @@ fn the_agent_alone_may_know() {
         resources: &resources,
         ..EMPTY
     };
-    assert_eq!(document.verdict("a"), Verdict::Undecided);
+    assert_eq!(document.verdict("a"), FencingVerdict::Undecided);
 }
 
 #[test]
 fn a_guest_goes_with_the_resource_that_it_runs_in() {
     let resources = r#"<primitive id="vm" class="ocf" provider="heartbeat" type="VirtualDomain"><meta_attributes id="m"><nvpair id="n" name="remote-node" value="guest"/></meta_attributes></primitive>"#;
     let document = Document { resources, ..EMPTY };
-    assert_eq!(document.verdict("guest"), Verdict::WithItsHost);
+    assert_eq!(document.verdict("guest"), FencingVerdict::WithItsHost);
     assert!(document.steps("guest").is_empty());
 }
 
@@ -217,20 +218,20 @@ fn a_watchdog_is_the_last_resort() {
         resources: &resources,
         ..EMPTY
     };
-    assert_eq!(document.verdict("a"), Verdict::Covered);
-    assert_eq!(document.verdict("b"), Verdict::ByWatchdog);
+    assert_eq!(document.verdict("a"), FencingVerdict::Covered);
+    assert_eq!(document.verdict("b"), FencingVerdict::ByWatchdog);
     let only_a = plain("f", "a") + &device("w", "fence_watchdog", &[("pcmk_host_list", "a")]);
     let limited = Document {
         resources: &only_a,
         ..document
     };
-    assert_eq!(limited.verdict("b"), Verdict::Uncovered);
+    assert_eq!(limited.verdict("b"), FencingVerdict::Uncovered);
     let topology = level("l", r#"target="b""#, "1", "watchdog");
     let level = Document {
         topology: &topology,
         ..document
     };
-    assert_eq!(level.verdict("b"), Verdict::Covered);
+    assert_eq!(level.verdict("b"), FencingVerdict::Covered);
 }
 
 #[test]
@@ -281,8 +282,8 @@ fn of_several_entries_that_match_the_fencer_takes_any() {
         topology: &topology,
         ..EMPTY
     };
-    assert_eq!(document.verdict("a"), Verdict::Undecided);
-    assert_eq!(document.verdict("b"), Verdict::Uncovered);
+    assert_eq!(document.verdict("a"), FencingVerdict::Undecided);
+    assert_eq!(document.verdict("b"), FencingVerdict::Uncovered);
 }
 
 #[test]
@@ -298,13 +299,17 @@ fn of_a_level_every_device_has_to_work() {
             topology: &topology,
             ..EMPTY
         };
-        assert_eq!(document.verdict("a"), Verdict::Uncovered, "{topology}");
+        assert_eq!(
+            document.verdict("a"),
+            FencingVerdict::Uncovered,
+            "{topology}"
+        );
         let second = topology.clone() + &level("m", r#"target="a""#, "2", "f");
         let document = Document {
             topology: &second,
             ..document
         };
-        assert_eq!(document.verdict("a"), Verdict::Covered, "{second}");
+        assert_eq!(document.verdict("a"), FencingVerdict::Covered, "{second}");
     }
 }
 
@@ -318,7 +323,7 @@ fn an_index_that_the_fencer_refuses_makes_no_level() {
             topology: &topology,
             ..EMPTY
         };
-        assert_eq!(document.verdict("a"), Verdict::Covered, "{index}");
+        assert_eq!(document.verdict("a"), FencingVerdict::Covered, "{index}");
     }
 }
 
@@ -370,13 +375,13 @@ fn a_node_whose_only_device_waits_for_a_message_is_not_covered() {
         resources: &kdump,
         ..EMPTY
     };
-    assert_eq!(document.verdict("a"), Verdict::Uncovered);
+    assert_eq!(document.verdict("a"), FencingVerdict::Uncovered);
     let resources = kdump.clone() + &plain("g", "a");
     let document = Document {
         resources: &resources,
         ..EMPTY
     };
-    assert_eq!(document.verdict("a"), Verdict::Covered);
+    assert_eq!(document.verdict("a"), FencingVerdict::Covered);
 }
 
 #[test]
@@ -425,7 +430,11 @@ fn what_would_stop_it_is_named() {
             constraints: &constraints,
             ..EMPTY
         };
-        assert_eq!(document.verdict("a"), Verdict::Covered, "{resources}");
+        assert_eq!(
+            document.verdict("a"),
+            FencingVerdict::Covered,
+            "{resources}"
+        );
         assert_eq!(document.weaknesses("a"), [weakness], "{resources}");
     }
 }
@@ -597,13 +606,13 @@ fn a_device_whose_action_stops_nothing_fences_nobody() {
         ..EMPTY
     };
     let cases = [
-        ("action", "monitor", Verdict::Uncovered),
-        ("action", "on", Verdict::Uncovered),
-        ("pcmk_reboot_action", "status", Verdict::Uncovered),
+        ("action", "monitor", FencingVerdict::Uncovered),
+        ("action", "on", FencingVerdict::Uncovered),
+        ("pcmk_reboot_action", "status", FencingVerdict::Uncovered),
         // Nobody is told to switch off.
-        ("pcmk_off_action", "status", Verdict::Covered),
-        ("action", "off", Verdict::Covered),
-        ("action", "reboot", Verdict::Covered),
+        ("pcmk_off_action", "status", FencingVerdict::Covered),
+        ("action", "off", FencingVerdict::Covered),
+        ("action", "reboot", FencingVerdict::Covered),
     ];
     for (parameter, action, verdict) in cases {
         let resources = told("f", parameter, action) + &plain("g", "b");
@@ -612,7 +621,7 @@ fn a_device_whose_action_stops_nothing_fences_nobody() {
             ..document
         };
         assert_eq!(document.verdict("a"), verdict, "{parameter}={action}");
-        let is_fenced = verdict == Verdict::Covered;
+        let is_fenced = verdict == FencingVerdict::Covered;
         let weaknesses = document.weaknesses("a");
         assert_eq!(
             weaknesses.contains(&"f fences nothing".to_owned()),
@@ -632,18 +641,18 @@ fn a_device_whose_action_stops_nothing_fences_nobody() {
         resources: &resources,
         ..document
     };
-    assert_eq!(both.verdict("a"), Verdict::Undecided);
+    assert_eq!(both.verdict("a"), FencingVerdict::Undecided);
     let first = Document {
         topology: r#"<fencing-level id="l1" target="a" index="1" devices="f"/>
             <fencing-level id="l2" target="a" index="2" devices="g"/>"#,
         ..both
     };
-    assert_eq!(first.verdict("a"), Verdict::Uncovered);
+    assert_eq!(first.verdict("a"), FencingVerdict::Uncovered);
     let together = Document {
         topology: r#"<fencing-level id="l1" target="a" index="1" devices="f,g"/>"#,
         ..both
     };
-    assert_eq!(together.verdict("a"), Verdict::Covered);
+    assert_eq!(together.verdict("a"), FencingVerdict::Covered);
 }
 
 #[test]
@@ -699,9 +708,9 @@ fn a_device_reaches_what_its_address_allows() {
         let found = document.ask(|cluster| cluster.connection(&cluster.fence_devices()[0]));
         assert_eq!(found, connection, "{value}");
         let verdict = match connection {
-            Connection::Possible => Verdict::Covered,
-            Connection::OfOneUser => Verdict::Undecided,
-            _ => Verdict::Uncovered,
+            Connection::Possible => FencingVerdict::Covered,
+            Connection::OfOneUser => FencingVerdict::Undecided,
+            _ => FencingVerdict::Uncovered,
         };
         assert_eq!(document.verdict("a"), verdict, "{value}");
     }

@@ -1,16 +1,17 @@
 //! Files that tell of a cluster and are no configuration in XML, and those that must never be taken for one of them.
 
-use cib_model::{Lookalike, SourceFile};
+use cib_model::SourceFile;
+use cib_model::input::OtherFormat;
 
-fn of(text: &str) -> Option<Lookalike> {
-    Lookalike::of(&SourceFile::new("t", text))
+fn of(text: &str) -> Option<OtherFormat> {
+    OtherFormat::of(&SourceFile::new("t", text))
 }
 
 #[test]
 fn each_kind_is_told() {
-    let kinds: &[(Lookalike, &[&str])] = &[
+    let kinds: &[(OtherFormat, &[&str])] = &[
         (
-            Lookalike::Crm,
+            OtherFormat::Crm,
             &[
                 "node 1: alpha \\\n\tattributes standby=off\nnode 2: beta\n",
                 "node $id=\"1084783111\" alpha\nprimitive A ocf:pacemaker:Dummy\n",
@@ -22,7 +23,7 @@ fn each_kind_is_told() {
             ],
         ),
         (
-            Lookalike::Pcs,
+            OtherFormat::Pcs,
             &[
                 "Cluster Name: greek\nCorosync Nodes:\n alpha beta\nPacemaker Nodes:\n alpha beta\n",
                 "  Resource: vip (class=ocf provider=heartbeat type=IPaddr2)\n    Attributes: vip-ia\n",
@@ -31,14 +32,14 @@ fn each_kind_is_told() {
             ],
         ),
         (
-            Lookalike::PcsCommands,
+            OtherFormat::PcsCommands,
             &[
                 "#!/bin/sh\npcs property set stonith-enabled=true\n",
                 "sudo pcs -f cib.xml resource create vip IPaddr2 ip=192.0.2.1\n",
             ],
         ),
         (
-            Lookalike::Status,
+            OtherFormat::Status,
             &[
                 "Cluster Summary:\n  * Stack: corosync\n  * Current DC: alpha (version 2.1.5) - partition with quorum\n",
                 "============\nLast updated: Mon Dec 14 2015\nStack: openais\nCurrent DC: alpha\n",
@@ -46,31 +47,34 @@ fn each_kind_is_told() {
             ],
         ),
         (
-            Lookalike::StatusInXml,
+            OtherFormat::StatusInXml,
             &[
                 "<crm_mon version=\"1.1.18\"/>",
                 "<pacemaker-result request=\"crm_mon --output-as=xml\"/>",
             ],
         ),
         (
-            Lookalike::ResultInXml,
+            OtherFormat::ResultInXml,
             &["<pacemaker-result request=\"crm_resource -L\"><resources/></pacemaker-result>"],
         ),
-        (Lookalike::Patch, &["<diff format=\"2\"/>"]),
+        (OtherFormat::Patch, &["<diff format=\"2\"/>"]),
         (
-            Lookalike::Diff,
+            OtherFormat::Diff,
             &[
                 "diff --git a/cib.xml b/cib.xml\n",
                 "--- a.xml\n+++ b.xml\n@@ -1 +1 @@\n-<cib/>\n+<cib epoch=\"1\"/>\n",
             ],
         ),
         (
-            Lookalike::Libvirt,
+            OtherFormat::Libvirt,
             &["<network>\n  <name>default</name>\n</network>\n"],
         ),
-        (Lookalike::Schema, &["<?xml version=\"1.0\"?>\n<grammar/>"]),
         (
-            Lookalike::WebPage,
+            OtherFormat::Schema,
+            &["<?xml version=\"1.0\"?>\n<grammar/>"],
+        ),
+        (
+            OtherFormat::WebPage,
             &["<!DOCTYPE html>\n<html><title>Cluster status</title></html>"],
         ),
     ];

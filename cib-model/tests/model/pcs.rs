@@ -8,7 +8,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cib_model::{RawNode, SourceFile, Translation, parse};
+use cib_model::cib::RawNode;
+use cib_model::input::Translation;
+use cib_model::{SourceFile, parse};
 
 /// Each command, and the elements that are new or changed then.
 const TRIALS: &str = include_str!("pcs/trials.txt");

@@ -5,8 +5,10 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use cib_model::schema::Judgement;
-use cib_model::{Cluster, Operation, SourceFile, Translation};
+use cib_model::cib::Operation;
+use cib_model::input::Translation;
+use cib_model::schema::ValidationReport;
+use cib_model::{Cluster, SourceFile};
 
 /// The operations of the first resource, each with all that it is told.
 fn operations(text: &str) -> Vec<String> {
@@ -29,7 +31,7 @@ fn operations(text: &str) -> Vec<String> {
 fn judged(text: &str) -> (usize, bool) {
     let translation = Translation::of(&SourceFile::new("text", text)).unwrap();
     let parsed = translation.parse().unwrap();
-    let violations = Judgement::new(&parsed, None, None).violations;
+    let violations = ValidationReport::new(&parsed, None, None).violations;
     let cluster = Cluster::new(&parsed, None);
     (violations.len(), cluster.members().is_some())
 }
@@ -143,7 +145,12 @@ fn a_text_without_a_schema_breaks_no_version_of_it() {
     let translation = Translation::of(&SourceFile::new("text", text)).unwrap();
     let parsed = translation.parse().unwrap();
     let newest = cib_model::facts::schemas().last();
-    assert!(Judgement::new(&parsed, newest, None).violations.len() > 1);
+    assert!(
+        ValidationReport::new(&parsed, newest, None)
+            .violations
+            .len()
+            > 1
+    );
 }
 
 #[test]

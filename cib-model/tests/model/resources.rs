@@ -5,8 +5,10 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
+use cib_model::cluster::ClusterResource;
 use cib_model::facts::MetaKind;
-use cib_model::{Cluster, ClusterResource, Duration, SourceFile, parse};
+use cib_model::value::Duration;
+use cib_model::{Cluster, SourceFile, parse};
 
 const CIB: &str = r#"<configuration><crm_config/><nodes/><resources>
 <template id="t" class="ocf" provider="heartbeat" type="Dummy"/>

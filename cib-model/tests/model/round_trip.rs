@@ -7,11 +7,11 @@
 
 use std::fmt::Write as _;
 
-use cib_model::{
-    Attr, AttributeSet, Cib, Cluster, Condition, Configuration, Constraints, CrmConfig, Expression,
-    Extra, Location, NvPair, Primitive, RawAttribute, RawElement, RawNode, Resource, Resources,
-    Rule, SourceFile, parse,
+use cib_model::cib::{
+    Attr, AttributeSet, Condition, Configuration, Constraints, CrmConfig, Expression, Extra,
+    Location, NvPair, Primitive, RawAttribute, RawElement, RawNode, Resource, Resources, Rule,
 };
+use cib_model::{Cib, Cluster, SourceFile, parse};
 use proptest::prelude::*;
 
 /// Any text that XML can hold.
@@ -49,7 +49,7 @@ fn extra() -> impl Strategy<Value = Extra<'static>> {
             let tag = format!("x-{tag}").into();
             let attributes = Vec::new();
             let text = Vec::new();
-            let place = cib_model::Place::default();
+            let place = cib_model::cib::ElementSpans::default();
             nodes.push(RawNode {
                 depth,
                 tag,

@@ -7,7 +7,9 @@
 
 use std::fmt::Write as _;
 
-use cib_model::{RawElement, Salvage, SourceFile, Span, parse};
+use cib_model::cib::RawElement;
+use cib_model::xml::XmlRecovery;
+use cib_model::{SourceFile, Span, parse};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
@@ -156,7 +158,7 @@ const HARMFUL: &[Change] = &[
 /// What is wrong, and whether the rest says what the sound document says.
 fn salvaged(text: &str) -> (Vec<(String, String)>, bool) {
     let source = SourceFile::new("t", text);
-    let salvage = Salvage::of(&source);
+    let salvage = XmlRecovery::of(&source);
     let flaws = salvage.flaws().iter();
     let flaws: Vec<_> = flaws
         .map(|flaw| (flaw.message.clone(), source.slice(flaw.span).to_owned()))
@@ -235,7 +237,7 @@ fn what_should_be_escaped_is_what_was_written() {
     ] {
         let text = |name: &str| format!("<nodes><node uname=\"{name}\" id=\"1\"/></nodes>");
         let source = SourceFile::new("t", text(written));
-        let salvage = Salvage::of(&source);
+        let salvage = XmlRecovery::of(&source);
         let rest = salvage.rest().map(SourceFile::text);
         let is_entity = written.contains("b;");
         assert_eq!(
@@ -251,7 +253,7 @@ fn what_should_be_escaped_is_what_was_written() {
 fn the_same_flaw_is_said_once_with_its_lines() {
     let nodes = "  <node id=“1”/>\n".repeat(9);
     let source = SourceFile::new("t", format!("<nodes>\n{nodes}</nodes>\n"));
-    let salvage = Salvage::of(&source);
+    let salvage = XmlRecovery::of(&source);
     let [flaw] = salvage.flaws() else {
         panic!("{:#?}", salvage.flaws());
     };
@@ -270,7 +272,7 @@ fn a_configuration_in_another_document_is_read_in_its_place() {
         "<pacemaker-result request=\"cibadmin\"><output><![CDATA[{SOUND}]]></output><status code=\"0\"/></pacemaker-result>"
     );
     let source = SourceFile::new("t", text);
-    let salvage = Salvage::of(&source);
+    let salvage = XmlRecovery::of(&source);
     assert!(salvage.flaws().is_empty());
     let parsed = parse(salvage.rest().unwrap()).unwrap();
     let node = parsed.cib.nodes().next().unwrap();
@@ -280,7 +282,7 @@ fn a_configuration_in_another_document_is_read_in_its_place() {
 }
 
 /// Whether each value that is written as it is read is found again in the text.
-fn check_places(source: &SourceFile, salvage: &Salvage, element: &RawElement<'_>) {
+fn check_places(source: &SourceFile, salvage: &XmlRecovery, element: &RawElement<'_>) {
     for attribute in element.nodes.iter().flat_map(|node| &node.attributes) {
         if attribute.value.is_verbatim() {
             let place = salvage.original(attribute.value.span());
@@ -329,7 +331,7 @@ proptest! {
     #[test]
     fn whatever_is_damaged_is_said_within_the_text(text in damaged()) {
         let source = SourceFile::new("t", text);
-        let salvage = Salvage::of(&source);
+        let salvage = XmlRecovery::of(&source);
         let parsed = parse(&source);
         prop_assert_eq!(salvage.flaws().is_empty(), parsed.is_ok(), "{}", source.text());
         for flaw in salvage.flaws() {

@@ -1,12 +1,19 @@
 //! The promises, each as a function that panics where one is broken.
 
-use cib_gen::{Encryption, Spec, Surroundings, generate};
-use cib_lint::{Config, Linter, Refusal, Report, Safety, diff, render};
-use cib_model::{
-    Cib, Compression, Date, Duration, HostEntry, LibvirtUri, Resource, Scalar as _, SourceFile,
-    Timeout, Version, base_delay_is_read, host_domain_entries, host_list_entries, host_map_entries,
-    masked_text, parse, password_in_uri, pattern_groups, xpath_steps,
+use cib_gen::{ClusterContext, Encryption, Spec, generate};
+use cib_lint::system::diff;
+use cib_lint::{Config, FixRejection, Linter, Report, Safety, render};
+use cib_model::cib::Resource;
+use cib_model::cluster::{
+    HostEntry, base_delay_is_read, host_domain_entries, host_list_entries, host_map_entries,
+    pattern_groups,
 };
+use cib_model::libvirt::LibvirtUri;
+use cib_model::secrets::{masked_text, password_in_uri};
+use cib_model::text::Compression;
+use cib_model::value::{Date, Duration, Scalar as _, Timeout};
+use cib_model::xml::xpath_steps;
+use cib_model::{Cib, SourceFile, Version, parse};
 
 /// Stands between the files of a cluster: the record separator of ASCII, which is in none of them.
 pub const BETWEEN_FILES: u8 = 0x1e;
@@ -86,7 +93,7 @@ pub fn fixes_converge(data: &[u8]) {
     if parse(&source).is_ok() {
         assert!(parse(&fixed.source).is_ok(), "{}", fixed.source.text());
     }
-    let is_endless = |refusal: &Refusal| matches!(refusal, Refusal::Endless);
+    let is_endless = |refusal: &FixRejection| matches!(refusal, FixRejection::Endless);
     if !fixed.refused.iter().any(|(_, why)| is_endless(why)) {
         let again = linter.fix(&fixed.source, Safety::Unsafe);
         assert_eq!(again.source.text(), fixed.source.text());
@@ -102,7 +109,7 @@ pub fn a_merge_keeps_what_is_there(data: &[u8]) {
     let Ok(spec) = Spec::new(uri, ["a", "b"], Encryption::Required) else {
         return;
     };
-    let merged = match generate(&spec, &Surroundings::of(&base)) {
+    let merged = match generate(&spec, &ClusterContext::of(&base)) {
         Ok(merged) => merged,
         Err(error) => return assert_no_secret(&error.to_string(), &[base]),
     };
@@ -129,7 +136,7 @@ pub fn a_merge_keeps_what_is_there(data: &[u8]) {
         "{}",
         result.text()
     );
-    if let Ok(again) = generate(&spec, &Surroundings::of(&result)) {
+    if let Ok(again) = generate(&spec, &ClusterContext::of(&result)) {
         assert_eq!(again.configuration, result.text());
     }
 }

@@ -1,6 +1,7 @@
 //! The text of a file with cases, to examples.
 
-use cib_model::{Date, DateTime, Scalar as _, Version};
+use cib_model::Version;
+use cib_model::value::{Date, DateTime, Scalar as _};
 use cib_rules::Example;
 
 use super::assemble::{Pool, assemble};

@@ -5,7 +5,8 @@
     reason = "a case that cannot be read stops every test that needs it"
 )]
 
-use cib_model::{Attr, SourceFile, Span, parse};
+use cib_model::cib::Attr;
+use cib_model::{SourceFile, Span, parse};
 
 /// The text without its marks, and the place between them.
 pub fn unmark(marked: &str) -> (String, Option<Span>) {

@@ -7,13 +7,13 @@ use std::fs;
 use std::process::Command;
 use std::time::Duration;
 
+pub use site::{NODES, Site, companions};
+
 use super::enclosure::{Enclosure, NAMESPACES};
 use super::{ClusterError, node, seed};
 use crate::run::{Invocation, Ran, RunError, poll};
 use crate::skip;
 use crate::tools::Tool;
-
-pub use site::{NODES, Site, companions};
 
 /// What they are made of.
 const TOOLS: [Tool; 11] = [

@@ -1,11 +1,10 @@
 //! The processes of one node.
 
 use std::ffi::OsStr;
-use std::fs;
-use std::io;
 use std::os::unix::fs::MetadataExt as _;
 use std::process::Command;
 use std::time::Duration;
+use std::{fs, io};
 
 use tempfile::TempDir;
 

@@ -9,7 +9,7 @@ use std::fs;
 use std::path::Path;
 
 use agents_importer::{self as agents, collect};
-use cib_model::{Agent, AgentMeant, facts};
+use cib_model::facts::{self, Agent, AgentSuggestion};
 use cib_tests::run::Invocation;
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
@@ -126,9 +126,9 @@ fn pacemaker_has_what_a_misspelt_agent_was_meant_to_be_and_not_what_is_written()
         "stonith:external/virsh",
     ] {
         assert!(!is_there(written), "{written}");
-        let meant = match AgentMeant::by(written) {
-            Some(AgentMeant::Misspelt(name)) => vec![name],
-            Some(AgentMeant::Incomplete(names) | AgentMeant::Elsewhere(names)) => names,
+        let meant = match AgentSuggestion::by(written) {
+            Some(AgentSuggestion::Misspelt(name)) => vec![name],
+            Some(AgentSuggestion::Incomplete(names) | AgentSuggestion::Elsewhere(names)) => names,
             None => panic!("{written}: nobody knows what is meant"),
         };
         for name in meant {

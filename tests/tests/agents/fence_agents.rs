@@ -10,7 +10,7 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 
-use cib_model::{Agent, ParameterKind, facts};
+use cib_model::facts::{self, Agent, ParameterKind};
 use cib_tests::run::{Invocation, Ran};
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;

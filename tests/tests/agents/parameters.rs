@@ -12,7 +12,8 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 
 use cib_lint::{Config, Linter, Safety, Severity};
-use cib_model::{Agent, Cluster, ReadBoolean, SourceFile, facts, parse};
+use cib_model::facts::{self, Agent, ReadBoolean};
+use cib_model::{Cluster, SourceFile, parse};
 use cib_rules::{Example, find};
 use cib_tests::cases;
 use cib_tests::run::{Invocation, Ran};

@@ -9,10 +9,9 @@
 )]
 
 use std::collections::BTreeSet;
-use std::fs;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
-use std::thread;
+use std::{fs, thread};
 
 use cib_tests::run::{Invocation, Ran, RunError};
 use cib_tests::skip::{announce, require, unless_required};

@@ -4,10 +4,11 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use crate::examples::linter;
 use cib_model::SourceFile;
 use cib_rules::{ALL, Example, Rule, find};
 use cib_tests::cases;
+
+use crate::examples::linter;
 
 #[test]
 fn rules_are_ordered_by_id_and_no_id_is_used_twice() {

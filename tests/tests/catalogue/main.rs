@@ -8,6 +8,7 @@ mod damaged;
 mod examples;
 mod guides;
 mod healthy;
+mod layers;
 mod mistakes;
 mod needs;
 mod public_paths;

@@ -4,12 +4,15 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use cib_lint::{Config, Linter};
-use cib_model::schema::Judgement;
-use cib_model::{
-    Cluster, Commands, Companions, FenceDevice, Language, ResolvedPrimitive, Scalar as _, Score,
-    SourceFile, Upgrade, Verdict, Weakness, parse,
-};
-use cib_rules::{ALL, AdvisedFinding, Context, Finding, Rule, Subject};
+use cib_model::change::Commands;
+use cib_model::cluster::{FenceDevice, FencingVerdict, ResolvedPrimitive, Upgrade, Weakness};
+use cib_model::input::Companions;
+use cib_model::schema::ValidationReport;
+use cib_model::text::Language;
+use cib_model::value::{Scalar as _, Score};
+use cib_model::{Cluster, SourceFile, parse};
+use cib_rules::finding::Finding;
+use cib_rules::{ALL, Context, Rule, Subject};
 use cib_tests::cases;
 use cib_tests::repeated::{self, Nodes};
 
@@ -26,7 +29,7 @@ fn with_each_case(mut check: impl FnMut(&Cluster<'_>, &str)) {
 /// Does something with what each rule finds in each of its cases, with a switch of the context off and then on.
 fn with_both_settings(
     set: fn(&mut Context<'_>, bool),
-    mut check: impl FnMut(&Cluster<'_>, [Vec<AdvisedFinding>; 2], &str),
+    mut check: impl FnMut(&Cluster<'_>, [Vec<Finding>; 2], &str),
 ) {
     let companions = Companions::default();
     for rule in ALL {
@@ -34,7 +37,7 @@ fn with_both_settings(
             let source = SourceFile::new("cib.xml", cases::unmark(example.xml).0);
             let Ok(parsed) = parse(&source) else { continue };
             let cluster = Cluster::new(&parsed, example.pacemaker);
-            let judgement = Judgement::new(&parsed, None, example.pacemaker);
+            let judgement = ValidationReport::new(&parsed, None, example.pacemaker);
             let found = [false, true].map(|is_on| {
                 let mut context = Context::new(&cluster, &judgement, &companions);
                 set(&mut context, is_on);
@@ -52,7 +55,7 @@ fn the_only_board_of_a_node_is_that_of_its_weakness() {
     with_each_case(|cluster, title| {
         for fencing in cluster.fencing().into_iter().flatten() {
             let expected = fencing.weaknesses.iter().find_map(|it| match it {
-                Weakness::OnlyOnboard(board) if fencing.verdict == Verdict::Covered => {
+                Weakness::OnlyOnboard(board) if fencing.verdict == FencingVerdict::Covered => {
                     Some(board.span())
                 }
                 _ => None,
@@ -153,7 +156,7 @@ fn without_commands_rules_leave_out_only_changes_that_xml_does_not_show() {
         let commands = Commands::new(cluster, Language::Xml);
         let [fewer, all] = [fewer, all].map(|found| {
             let found = found.into_iter();
-            let shown = found.map(|it| (commands.of(&it.changes), Finding::from(it)));
+            let shown = found.map(|it| (commands.of(&it.changes), cib_rules::Finding::from(it)));
             shown.collect::<Vec<_>>()
         });
         assert_eq!(fewer, all, "{title}");
@@ -218,7 +221,7 @@ fn idle_rules_find_nothing_in_any_case_of_any_rule() {
         let source = SourceFile::new("cib.xml", cases::unmark(example.xml).0);
         let Ok(parsed) = parse(&source) else { continue };
         let cluster = Cluster::new(&parsed, example.pacemaker);
-        let judgement = Judgement::new(&parsed, None, example.pacemaker);
+        let judgement = ValidationReport::new(&parsed, None, example.pacemaker);
         let mut context = Context::new(&cluster, &judgement, &companions);
         context.now = example.now;
         context.upgrade = example.target.map(|target| Upgrade::new(&parsed, target));
@@ -307,7 +310,11 @@ fn a_rule_of_another_program_runs_whatever_its_examples_are() {
         bad: &[],
         check: |cx| {
             let subject = Subject::new("document", "");
-            cx.report(Finding::new(subject, cib_model::Span::new(1, 5), "found"));
+            cx.report(cib_rules::Finding::new(
+                subject,
+                cib_model::Span::new(1, 5),
+                "found",
+            ));
         },
         ..*ALL[0]
     };

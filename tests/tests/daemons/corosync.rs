@@ -12,8 +12,9 @@ use std::fs;
 use std::time::Duration;
 
 use cib_lint::{Config, Linter, Report, Severity};
+use cib_model::SourceFile;
 use cib_model::corosync::{CorosyncConf, Generation};
-use cib_model::{FileKind, SourceFile};
+use cib_model::input::FileKind;
 use cib_rules::{ALL, Rule, find};
 use cib_tests::cases;
 use cib_tests::run::Invocation;

@@ -1,9 +1,8 @@
 //! What this crate promises about live clusters and the corpus.
 
 use std::collections::BTreeSet;
-use std::fs;
-use std::panic;
 use std::path::{Path, PathBuf};
+use std::{fs, panic};
 
 use cib_tests::cib_file::CibFile;
 use cib_tests::cluster::{ClusterError, Containers, NODE, NODES, OneNodeCluster};

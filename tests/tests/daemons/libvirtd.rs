@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use cib_lint::{Config, Linter};
-use cib_model::{LibvirtdConf, SourceFile, facts};
+use cib_model::libvirt::LibvirtdConf;
+use cib_model::{SourceFile, facts};
 use cib_tests::libvirt_host::{self, LibvirtHost};
 use cib_tests::run::RunError;
 use cib_tests::skip::require;

@@ -10,7 +10,8 @@ use std::thread;
 use std::time::Duration;
 
 use cib_lint::{Config, Linter, Severity};
-use cib_model::{Cluster, SourceFile, SplitOutcome, Version, parse};
+use cib_model::cluster::SplitOutcome;
+use cib_model::{Cluster, SourceFile, Version, parse};
 use cib_tests::cluster::{ClusterError, Containers, NODES, companions};
 
 /// The release that the tools of Debian 12 are of.

@@ -8,7 +8,8 @@
 use std::thread;
 
 use cib_lint::{Config, Linter};
-use cib_model::{Language, SourceFile, facts, parse};
+use cib_model::text::Language;
+use cib_model::{SourceFile, facts, parse};
 use cib_rules::{ALL, Example, Rule};
 use cib_tests::cases::{self, unmark, whole_document};
 use cib_tests::cib_file::CibFile;

@@ -9,10 +9,9 @@
 )]
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::env;
 use std::fmt::Write as _;
-use std::fs;
 use std::path::Path;
+use std::{env, fs};
 
 use cib_rules::{Area, find};
 use serde::Deserialize;

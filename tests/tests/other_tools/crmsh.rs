@@ -26,13 +26,12 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::time::Duration;
 
+use cases::Cases;
 use cib_rules::find;
 use cib_tests::run::Invocation;
 use cib_tests::sample_size::{is_full, usual_or};
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
-
-use cases::Cases;
 use complaints::Complaint;
 use verdict::Verdict;
 

@@ -6,12 +6,11 @@
 )]
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
-use std::thread;
+use std::{fs, thread};
 
 use cib_lint::{Config, Linter};
 use cib_model::{SourceFile, Version};

@@ -7,7 +7,8 @@
 
 use std::fmt::Write as _;
 
-use cib_model::{Cluster, ColocationConflict, SourceFile, Version, parse};
+use cib_model::cluster::ColocationConflict;
+use cib_model::{Cluster, SourceFile, Version, parse};
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 

@@ -7,7 +7,9 @@
 
 use std::fmt::Write as _;
 
-use cib_model::{Cluster, Date, DateExpression, Scalar as _, SourceFile, Version, parse};
+use cib_model::cib::DateExpression;
+use cib_model::value::{Date, Scalar as _};
+use cib_model::{Cluster, SourceFile, Version, parse};
 use cib_tests::run::Invocation;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};

@@ -23,8 +23,14 @@ mod prepared;
 mod scores;
 mod simulation;
 
+use std::collections::BTreeMap;
+use std::env;
+use std::ops::RangeInclusive;
+use std::time::SystemTime;
+
 use cib_model::drill::{Drill, Event, NodeScore, Placement};
-use cib_model::{Cluster, DateTime, SourceFile, parse};
+use cib_model::value::DateTime;
+use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::corpus;
 use cib_tests::sample_size::{is_full, seed, usual_or};
 use cib_tests::skip::require;
@@ -32,10 +38,6 @@ use cib_tests::tools::Tool;
 use prepared::{with_status, without_status};
 use scores::Scores;
 use simulation::{Entry, Simulation};
-use std::collections::BTreeMap;
-use std::env;
-use std::ops::RangeInclusive;
-use std::time::SystemTime;
 
 /// In a hundred events, how many the drill must know, and of those, in how many it must be right.
 const KNOWN: usize = 85;

@@ -24,9 +24,8 @@ use std::fmt::Write as _;
 
 use cib_model::{SourceFile, parse};
 use cib_rules::{Example, find};
-use cib_tests::cases;
 use cib_tests::run::Ran;
-use cib_tests::tools;
+use cib_tests::{cases, tools};
 
 /// The bad examples of a rule as documents of a cluster that runs, each with its title.
 fn bad(rule: &str) -> Vec<(&'static str, String)> {

@@ -10,12 +10,13 @@
 use std::fmt::Write as _;
 use std::{fs, thread};
 
-use crate::random::Random;
 use cib_model::{Cluster, SourceFile, Version, parse};
 use cib_tests::run::Invocation;
 use cib_tests::sample_size::{seed, usual_or};
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
+
+use crate::random::Random;
 
 /// The release that the tools of Debian 12 are of.
 const TOOLS: Version = Version::new(2, 1, 5);

@@ -19,7 +19,8 @@ use std::thread;
 use std::time::SystemTime;
 
 use cib_lint::{Config, Linter};
-use cib_model::{DateTime, SourceFile, Version};
+use cib_model::value::DateTime;
+use cib_model::{SourceFile, Version};
 use cib_rules::find;
 use cib_tests::corpus::{self, CorpusFile};
 use cib_tests::run::Invocation;

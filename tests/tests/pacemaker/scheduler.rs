@@ -11,7 +11,8 @@
 
 use std::collections::BTreeMap;
 
-use cib_model::{Cluster, FenceDevice, SourceFile, Version, parse};
+use cib_model::cluster::FenceDevice;
+use cib_model::{Cluster, SourceFile, Version, parse};
 use cib_tests::corpus;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};

@@ -26,7 +26,6 @@ use cib_model::facts::{Schema, schemas};
 use cib_tests::sample_size::{seed, usual_or};
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::{Tool, schema_file};
-
 use documents::Source;
 use run::Plan;
 

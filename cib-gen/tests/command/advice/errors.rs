@@ -1,8 +1,8 @@
 //! Every problem that cib-gen has words for, from inputs that have it.
 
 use cib_gen::{
-    Agent, Encryption, Error, Format, Found, FoundDomain, Hypervisor, Inventory, Naming, Note,
-    Spec, Surroundings, emit, generate, recover,
+    Agent, ClusterContext, Encryption, Error, Format, FoundDomain, Hypervisor, HypervisorDomains,
+    Inventory, Naming, Note, Spec, emit, generate, recover,
 };
 use cib_model::{SourceFile, Version, facts};
 
@@ -20,10 +20,10 @@ pub(crate) struct Tried {
 impl Tried {
     pub(crate) fn new(spec: &str, base: Option<&str>, pacemaker: Option<Version>) -> Self {
         let source = base.map(|base| SourceFile::new("base", base));
-        let surroundings = Surroundings {
+        let surroundings = ClusterContext {
             base: source.as_ref(),
             pacemaker,
-            ..Surroundings::default()
+            ..ClusterContext::default()
         };
         Self {
             spec: spec.to_owned(),
@@ -44,7 +44,7 @@ impl Tried {
     }
 }
 
-fn outcome(spec: &str, surroundings: &Surroundings<'_>) -> Result<Vec<Note>, Error> {
+fn outcome(spec: &str, surroundings: &ClusterContext<'_>) -> Result<Vec<Note>, Error> {
     let spec = Spec::from_toml(spec, Encryption::Required)?;
     Ok(generate(&spec, surroundings)?.plan.notes)
 }
@@ -173,15 +173,15 @@ fn pruned() -> Option<Error> {
     let base = cib([ON, &nodes(&["a", "b", "c"]), &(own + dummy), named]);
     let base = SourceFile::new("base", base);
     let spec = crate::bases::spec(&["a", "b"]).pruning();
-    generate(&spec, &Surroundings::of(&base)).err()
+    generate(&spec, &ClusterContext::of(&base)).err()
 }
 
 fn corosync() -> Vec<Error> {
     let of = |text: &str| {
         let file = SourceFile::new("corosync.conf", text);
-        let surroundings = Surroundings {
+        let surroundings = ClusterContext {
             corosync: Some(&file),
-            ..Surroundings::default()
+            ..ClusterContext::default()
         };
         outcome(&hypervisor(URI, ""), &surroundings).err()
     };
@@ -238,7 +238,7 @@ fn domains() -> Vec<Error> {
         is_transient: name == "gone",
         place: None,
     };
-    let on = |uri: &str, names: &[&str]| Found {
+    let on = |uri: &str, names: &[&str]| HypervisorDomains {
         hypervisor: Hypervisor::new(uri, Agent::Libvirt, None),
         domains: names.iter().copied().map(domain).collect(),
     };
@@ -312,7 +312,7 @@ fn formats() -> Option<Error> {
     let base = SourceFile::new("base", cib([ON, &nodes(&["a", "b", "c"]), &own, ""]));
     let generated = generate(
         &crate::bases::spec(&["a", "b"]).pruning(),
-        &Surroundings::of(&base),
+        &ClusterContext::of(&base),
     )
     .unwrap();
     emit(&generated, Some(&base), Format::Crmsh).err()

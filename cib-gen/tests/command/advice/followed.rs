@@ -1,7 +1,9 @@
 //! What becomes of an input when its author does what the help says.
 
 use cib_gen::{Agent, Input, Problem};
-use cib_model::{LibvirtUri, facts, password_in_uri};
+use cib_model::facts;
+use cib_model::libvirt::LibvirtUri;
+use cib_model::secrets::password_in_uri;
 
 use crate::advice::errors::{Tried, of_uri, uris};
 use crate::advice::pieces;

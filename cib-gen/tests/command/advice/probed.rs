@@ -1,13 +1,13 @@
 //! What `cib-gen probe` advises when programs complain.
 
 use cib_gen::probe::{Question, Reply, Subject, connections, details, verdicts};
-use cib_gen::{Agent, Encryption, Spec, Surroundings, plan};
+use cib_gen::{Agent, ClusterContext, Encryption, Spec, plan};
 
 use crate::advice::errors::hypervisor;
 
 /// The advice to all complaints that have a meaning, for each agent.
 pub(crate) fn helps() -> Vec<String> {
-    let source = include_str!("../../../src/probe/meaning.rs");
+    let source = include_str!("../../../src/probe/diagnose.rs");
     let complaints = source.split("words: \"").skip(1);
     let complaints = complaints.filter_map(|rest| rest.split('"').next());
     let complaints: Vec<_> = complaints.chain(["something else"]).collect();
@@ -25,7 +25,7 @@ pub(crate) fn helps() -> Vec<String> {
 
 /// Each program fails with this complaint; or only those that are asked after libvirt has answered.
 fn answered(spec: &Spec, complaint: &str) -> Vec<String> {
-    let plan = plan(spec, &Surroundings::default()).unwrap();
+    let plan = plan(spec, &ClusterContext::default()).unwrap();
     let reply = |code: i32, (stdout, stderr): (&str, &str)| Reply::Ended {
         code: Some(code),
         stdout: stdout.to_owned(),

@@ -4,8 +4,7 @@ use std::collections::BTreeSet;
 
 use cib_lint::{Config, Linter, Report, Rule, Severity};
 use cib_model::{SourceFile, facts};
-use cib_tests::cases;
-use cib_tests::commands;
+use cib_tests::{cases, commands};
 
 use crate::advice::pieces;
 use crate::advice::pieces::uri;

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use cib_gen::{Format, Surroundings, emit, generate};
+use cib_gen::{ClusterContext, Format, emit, generate};
 use cib_model::SourceFile;
 use cib_tests::cib_file::CibFile;
 use cib_tests::skip::require;
@@ -32,7 +32,7 @@ fn a_patch_is_taken_once_and_by_nobody_who_has_changed_the_configuration() {
 /// With a base of version 0.5.7.
 fn is_taken_once(base: &str) {
     let source = SourceFile::new("base", base);
-    let generated = generate(&spec(&["a", "b"]), &Surroundings::of(&source)).unwrap();
+    let generated = generate(&spec(&["a", "b"]), &ClusterContext::of(&source)).unwrap();
     let patch = emit(&generated, Some(&source), Format::Patch).unwrap();
     let file = |version: &str| {
         let moved = base.replace(r#"epoch="5" num_updates="7""#, version);
@@ -55,7 +55,7 @@ fn is_taken_once(base: &str) {
 
     // Nothing to do.
     let source = SourceFile::new("base", once.as_str());
-    let again = generate(&spec(&["a", "b"]), &Surroundings::of(&source)).unwrap();
+    let again = generate(&spec(&["a", "b"]), &ClusterContext::of(&source)).unwrap();
     let nothing = emit(&again, Some(&source), Format::Patch).unwrap();
     assert!(!nothing.contains("<change"), "{nothing}");
     assert_eq!(patched(&moved, &nothing).code, 0);
@@ -67,7 +67,7 @@ fn a_fresh_patch_is_for_an_empty_configuration() {
     if !require("a patch of an empty CIB", &[Tool::Cibadmin]) {
         return;
     }
-    let generated = generate(&spec(&["a", "b"]), &Surroundings::default()).unwrap();
+    let generated = generate(&spec(&["a", "b"]), &ClusterContext::default()).unwrap();
     let patch = emit(&generated, None, Format::Patch).unwrap();
     let file = CibFile::empty().unwrap();
     assert_eq!(patched(&file, &patch).code, 0);
@@ -91,7 +91,7 @@ fn a_base_without_sections_is_patched_too() {
     ] {
         let base = format!("{head}{rest}");
         let source = SourceFile::new("base", base.as_str());
-        let generated = generate(&spec(&["a", "b"]), &Surroundings::of(&source)).unwrap();
+        let generated = generate(&spec(&["a", "b"]), &ClusterContext::of(&source)).unwrap();
         let patch = emit(&generated, Some(&source), Format::Patch).unwrap();
         let file = CibFile::with(base.as_bytes()).unwrap();
         let ran = patched(&file, &patch);

@@ -1,6 +1,6 @@
 //! What stays out of the formats, the plan as data, and how long it all takes.
 
-use cib_gen::{Format, Surroundings, emit, generate};
+use cib_gen::{ClusterContext, Format, emit, generate};
 use cib_model::SourceFile;
 
 use crate::bases::{self, MONITOR, ON, cib, device, nodes, spec};
@@ -14,7 +14,7 @@ fn nothing_of_the_status_and_of_others_is_said() {
         r#"<node_state id="0" uname="a" in_ccm="true" crmd="online"/>"#,
     );
     let source = SourceFile::new("base", base.as_str());
-    let generated = generate(&spec(&["a", "b"]), &Surroundings::of(&source)).unwrap();
+    let generated = generate(&spec(&["a", "b"]), &ClusterContext::of(&source)).unwrap();
     for format in [
         Format::Configuration,
         Format::Patch,
@@ -36,9 +36,9 @@ fn the_plan_is_as_its_schema_says_and_has_no_secret() {
     for (base, spec) in merges() {
         let source = SourceFile::new("base", base.as_str());
         for base in [None, Some(&source)] {
-            let surroundings = Surroundings {
+            let surroundings = ClusterContext {
                 base,
-                ..Surroundings::default()
+                ..ClusterContext::default()
             };
             let generated = generate(&spec, &surroundings).unwrap();
             let text = emit(&generated, base, Format::Json).unwrap();

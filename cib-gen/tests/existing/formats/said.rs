@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use cib_model::{Attr, AttributeSet, Cib, Primitive, SourceFile, parse};
+use cib_model::cib::{Attr, AttributeSet, Primitive};
+use cib_model::{Cib, SourceFile, parse};
 
 /// What a configuration says, without the ids that the tools give, and without order.
 pub(crate) fn said(text: &str) -> BTreeSet<String> {
@@ -89,7 +90,7 @@ pub(crate) fn elements(text: &str) -> Vec<ShownElement> {
     let source = SourceFile::new("t", text);
     let parsed = parse(&source).unwrap();
     let nodes = parsed.raw_configuration().unwrap().nodes;
-    let element = |node: &cib_model::RawNode<'_>| {
+    let element = |node: &cib_model::cib::RawNode<'_>| {
         let attributes = node.attributes.iter();
         let attributes = attributes.map(|attribute| {
             (

@@ -6,7 +6,7 @@
 
 use std::cmp::Ordering;
 
-use cib_gen::{Format, Surroundings, emit, generate};
+use cib_gen::{ClusterContext, Format, emit, generate};
 use cib_model::{SourceFile, Version};
 use cib_tests::cib_file::CibFile;
 use cib_tests::skip::require;
@@ -63,7 +63,7 @@ fn base(writer: Option<&str>) -> String {
 
 fn patch_of(base: &str) -> String {
     let source = SourceFile::new("base", base);
-    let generated = generate(&spec(&["a", "b"]), &Surroundings::of(&source)).unwrap();
+    let generated = generate(&spec(&["a", "b"]), &ClusterContext::of(&source)).unwrap();
     emit(&generated, Some(&source), Format::Patch).unwrap()
 }
 

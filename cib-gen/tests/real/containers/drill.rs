@@ -1,6 +1,6 @@
 //! The drill of the checklist, command by command, on a running cluster, with what it says that they print.
 
-use cib_gen::{Checklist, Encryption, Item, Section, Spec, Surroundings, checklist};
+use cib_gen::{Checklist, ClusterContext, Encryption, Item, Section, Spec, checklist};
 use cib_tests::cluster::Containers;
 use cib_tests::run::Ran;
 
@@ -23,7 +23,7 @@ fn tried(cluster: &Containers, node: &str, sections: &[Section], start: &str) ->
 /// The checklist of the specification that the cluster runs with.
 fn list(text: &str) -> Checklist {
     let spec = Spec::from_toml(text, Encryption::Optional).unwrap();
-    checklist(&spec, &Surroundings::default()).unwrap()
+    checklist(&spec, &ClusterContext::default()).unwrap()
 }
 
 #[test]

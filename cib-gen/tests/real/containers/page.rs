@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::sync::Mutex;
 use std::{env, fs};
 
-use cib_gen::{Encryption, Plan, Spec, Surroundings, generate};
+use cib_gen::{ClusterContext, Encryption, Plan, Spec, generate};
 
 /// Tests that write the page take turns.
 static TURN: Mutex<()> = Mutex::new(());
@@ -76,7 +76,7 @@ pub(crate) fn planned(spec: &str) -> String {
 
 pub(crate) fn plan(spec: &str) -> Plan {
     let spec = Spec::from_toml(spec, Encryption::Optional).unwrap();
-    generate(&spec, &Surroundings::default()).unwrap().plan
+    generate(&spec, &ClusterContext::default()).unwrap().plan
 }
 
 #[test]

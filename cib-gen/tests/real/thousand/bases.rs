@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use cib_gen::{Spec, Surroundings, generate};
+use cib_gen::{ClusterContext, Spec, generate};
 use cib_model::SourceFile;
 use proptest::option;
 use proptest::prelude::*;
@@ -132,7 +132,7 @@ impl Recipe {
             return text;
         };
         let source = SourceFile::new("earlier", text.as_str());
-        let made = generate(&earlier.spec, &Surroundings::of(&source));
+        let made = generate(&earlier.spec, &ClusterContext::of(&source));
         made.map_or(text, |made| made.document)
     }
 

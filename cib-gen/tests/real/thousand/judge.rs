@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use cib_gen::{Format, Generated, Note, Surroundings, emit, generate};
+use cib_gen::{ClusterContext, Format, Generated, Note, emit, generate};
 use cib_lint::{Config, Linter, Severity};
 use cib_model::{SourceFile, parse};
 use cib_tests::cib_file::CibFile;
@@ -30,9 +30,9 @@ type Judged = Result<(), TestCaseError>;
 /// Judges what is made of a specification and a base; a case in which the two do not fit does not count.
 pub(crate) fn judge(wanted: &Wanted, recipe: Option<&Recipe>, results: &Documents) -> Judged {
     let base = recipe.map(|recipe| SourceFile::new("base", recipe.document(&wanted.spec)));
-    let surroundings = Surroundings {
+    let surroundings = ClusterContext {
         base: base.as_ref(),
-        ..Surroundings::default()
+        ..ClusterContext::default()
     };
     let made = generate(&wanted.spec, &surroundings);
     let made = made.map_err(|error| TestCaseError::reject(error.to_string()))?;
@@ -68,7 +68,7 @@ impl Case<'_> {
     fn is_done_once(&self) -> Judged {
         for text in [&self.made.document, &self.made.configuration] {
             let source = SourceFile::new("the result", text.as_str());
-            let again = generate(&self.wanted.spec, &Surroundings::of(&source));
+            let again = generate(&self.wanted.spec, &ClusterContext::of(&source));
             let again = again.map_err(|error| {
                 TestCaseError::fail(format!("refused: {error}\n{}", self.shown()))
             })?;
@@ -97,6 +97,8 @@ impl Case<'_> {
         let findings = findings.filter(|finding| match finding.rule.id {
             // Whoever is alone has nobody to be fenced by.
             "fence-device-unusable" | "node-without-fencing" => !is_alone,
+            // The random specification gave a domain the name of another node. The command prints this warning.
+            "fence-domain-of-another-node" => false,
             // Asked for, and told.
             "priority-fencing-delay-without-priority" => {
                 !self.made.plan.notes.contains(&Note::NoPriorities)

@@ -2,13 +2,15 @@
 
 use std::path::PathBuf;
 
+use cib_model::Version;
 use cib_model::facts::{self, Platform, Profile, Schema};
-use cib_model::{Date, DateTime, Language, Scalar as _, Version};
+use cib_model::text::Language;
+use cib_model::value::{Date, DateTime, Scalar as _};
 use cib_rules::{Category, Severity};
 use clap::ValueEnum;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 
-use crate::{Choice, UnknownChoice};
+use crate::linter::selector::{RuleSelector, UnknownChoice};
 
 /// What a cluster is upgraded to.
 #[derive(Debug, Clone, Copy)]
@@ -33,7 +35,7 @@ pub(super) fn target(text: &str) -> Result<Target, String> {
 }
 
 /// A severity for some rules.
-pub(super) fn changed_severity(text: &str) -> Result<(Choice, Severity), String> {
+pub(super) fn changed_severity(text: &str) -> Result<(RuleSelector, Severity), String> {
     let (rules, severity) = text
         .split_once('=')
         .ok_or("write RULES=SEVERITY, such as `fence-race=error`")?;

@@ -3,16 +3,16 @@
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 
-use cib_model::FileKind;
+use cib_model::input::FileKind;
 
 use super::archive::Archive;
 use super::folder::{self, Depth, Folder};
 use super::{Input, InputError, Read, search};
-use crate::NotChecked;
 use crate::cli::{output, parallel};
 use crate::input::Note;
 use crate::input::archive::{Cluster, is_cib, say_the_same};
-use crate::render::plain;
+use crate::report::not_checked::NotChecked;
+use crate::text::sanitize::plain;
 
 /// What the arguments name.
 #[derive(Debug, Default)]

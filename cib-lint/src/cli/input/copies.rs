@@ -4,12 +4,13 @@
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use cib_model::{Cib, FileKind, Parsed, SourceFile, parse};
+use cib_model::input::FileKind;
+use cib_model::{Cib, Parsed, SourceFile, parse};
 
-use crate::identity::Identity;
 use crate::input::archive::version;
 use crate::input::names;
-use crate::render::plain;
+use crate::report::identity::Identity;
+use crate::text::sanitize::plain;
 
 /// Files that are not linted, because they are copies or other versions of one that is.
 #[derive(Debug)]

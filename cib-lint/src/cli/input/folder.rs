@@ -1,10 +1,11 @@
 //! Which files of a folder are linted.
 
-use std::fs;
-use std::io;
 use std::path::{Path, PathBuf};
+use std::{fs, io};
 
-use cib_model::{FileKind, SourceFile, Translation, limits};
+use cib_model::SourceFile;
+use cib_model::input::{FileKind, Translation};
+use cib_model::text::limits;
 
 use super::archive::Archive;
 use super::copies::{self, Copies};
@@ -12,7 +13,7 @@ use super::foreign::ForeignSyntax;
 use super::found::Found;
 use super::{Input, InputError, Read, unreadable};
 use crate::input::{Note, names};
-use crate::render::plain;
+use crate::text::sanitize::plain;
 
 /// How many inputs of the scheduler are read to tell clusters apart. It keeps thousands.
 const FEW: usize = 20;

@@ -2,15 +2,16 @@
 
 use std::fmt;
 
-use cib_model::{Lookalike, SourceFile};
+use cib_model::SourceFile;
+use cib_model::input::OtherFormat;
 
-use crate::render::plain;
+use crate::text::sanitize::plain;
 
 /// A configuration that only crm or pcs read.
 #[derive(Debug)]
 pub(super) struct ForeignSyntax {
     name: String,
-    kind: Lookalike,
+    kind: OtherFormat,
 }
 
 impl ForeignSyntax {
@@ -19,10 +20,10 @@ impl ForeignSyntax {
         if source.text().starts_with("#!") {
             return None;
         }
-        let kind = Lookalike::of(source)?;
+        let kind = OtherFormat::of(source)?;
         let is_configuration = matches!(
             kind,
-            Lookalike::Crm | Lookalike::Pcs | Lookalike::PcsCommands
+            OtherFormat::Crm | OtherFormat::Pcs | OtherFormat::PcsCommands
         );
         is_configuration.then(|| Self {
             name: source.name().to_owned(),

@@ -2,7 +2,9 @@
 
 use std::path::Path;
 
-use cib_model::{Compression, FileKind, SourceError, SourceFile};
+use cib_model::SourceFile;
+use cib_model::input::{FileKind, SourceError};
+use cib_model::text::Compression;
 
 use super::InputError;
 use crate::input::{self, Unfit, content, names, reports};

@@ -11,7 +11,7 @@ use super::archive::Archive;
 use super::folder;
 use crate::input::archive::Role;
 use crate::input::{Note, content};
-use crate::render::plain;
+use crate::text::sanitize::plain;
 
 const VERSION_CONTROL: [&str; 4] = [".git", ".hg", ".jj", ".svn"];
 

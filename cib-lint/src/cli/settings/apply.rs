@@ -1,13 +1,12 @@
 //! Settings of a file where no flag says otherwise.
 
-use cib_model::Scalar as _;
-use cib_model::Version;
-use cib_model::facts;
+use cib_model::value::Scalar as _;
+use cib_model::{Version, facts};
 
 use super::{Settings, SettingsError, fail_on, severity, tool};
 use crate::cli::args::{LintArgs, schema};
-use crate::render::plain;
-use crate::{Choice, UnknownChoice};
+use crate::linter::selector::{RuleSelector, UnknownChoice};
+use crate::text::sanitize::plain;
 
 /// Adds the settings to the arguments. A flag takes the place of the setting of its name; severities of flags come behind
 /// those of the file, so that they count.
@@ -19,7 +18,7 @@ pub(in crate::cli) fn apply(settings: &Settings, args: &mut LintArgs) -> Result<
     };
     let choices = |names: &[_]| {
         let choices = names.iter().map(|name| settings.value(name, choice));
-        choices.collect::<Result<Vec<Choice>, _>>()
+        choices.collect::<Result<Vec<RuleSelector>, _>>()
     };
     let (select, ignore) = (choices(&file.select)?, choices(&file.ignore)?);
     // --category and --target choose rules, too.
@@ -38,7 +37,7 @@ pub(in crate::cli) fn apply(settings: &Settings, args: &mut LintArgs) -> Result<
     });
     let mut severities = severities.collect::<Result<Vec<_>, SettingsError>>()?;
     // Those of single rules count whatever their names.
-    severities.sort_by_key(|(choice, _)| matches!(choice, Choice::Rule(_)));
+    severities.sort_by_key(|(choice, _)| matches!(choice, RuleSelector::Rule(_)));
     severities.append(&mut args.severity);
     args.severity = severities;
     let fail_on = file.fail_on.as_ref().map(|it| settings.value(it, fail_on));

@@ -4,9 +4,8 @@ use std::fmt::Display;
 
 use xmlwriter::{Indent, Options, XmlWriter};
 
-use crate::render::xml::escaped;
-
 use super::text;
+use crate::text::xml::escaped;
 
 /// How a text is set.
 #[derive(Debug, Clone, Copy)]

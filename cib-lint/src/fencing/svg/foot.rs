@@ -2,9 +2,8 @@
 
 use super::canvas::{Canvas, Set};
 use super::number;
-use crate::fencing::FencingReport;
 use crate::fencing::graph::Graph;
-use crate::fencing::words;
+use crate::fencing::{FencingReport, labels};
 
 /// The distance of two lines.
 const LINE: i64 = 20;
@@ -36,7 +35,7 @@ impl Foot {
             lines.map(Line::Words).collect()
         });
         let idle = report.idle.iter();
-        let idle = idle.map(|device| Line::Risk(words::name(&device.name), device.words()));
+        let idle = idle.map(|device| Line::Risk(labels::name(&device.name), device.words()));
         let sections = [
             ("UNUSED FENCE DEVICES", shortened(idle.collect())),
             ("WEAK POINTS", weaknesses(report)),
@@ -104,9 +103,9 @@ fn weaknesses(report: &FencingReport) -> Vec<Line> {
         let whom = if nodes.len() > 1 && nodes.len() == report.nodes.len() {
             "every node".to_owned()
         } else {
-            words::short_list(nodes, 6)
+            labels::short_list(nodes, 6)
         };
-        Line::Risk(whom, words::line(text))
+        Line::Risk(whom, labels::line(text))
     });
     shortened(lines.collect())
 }

@@ -229,7 +229,8 @@ fn settle(mut wanted: Vec<Wanted>, top: i64) -> Vec<(usize, Span)> {
 mod tests {
     use std::fmt::Write as _;
 
-    use cib_model::{Cluster, Companions, SourceFile, parse};
+    use cib_model::input::Companions;
+    use cib_model::{Cluster, SourceFile, parse};
 
     use super::*;
     use crate::fencing::FencingReport;

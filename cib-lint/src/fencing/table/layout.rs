@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use crate::terminal::Style;
+use crate::text::terminal::Style;
 
 /// What is between two columns.
 const GAP: usize = 2;
@@ -45,7 +45,7 @@ impl Cell {
 
 /// Breaks a text into lines between words. A longer word sticks out, because half a name can read as another name.
 pub(super) fn wrap_words(text: &str, width: usize) -> Vec<String> {
-    crate::terminal::wrap_unbroken(text.split(' '), width)
+    crate::text::terminal::wrap_unbroken(text.split(' '), width)
 }
 
 /// What is said of one node.

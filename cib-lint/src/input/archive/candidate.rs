@@ -1,12 +1,14 @@
 //! A CIB of an archive, and how much it tells about the current state of its cluster.
 
-use cib_model::{Cib, Root, Translation, parse};
+use cib_model::input::Translation;
+use cib_model::xml::Root;
+use cib_model::{Cib, parse};
 
 use super::member::{Role, folder};
 use super::texts::Marks;
 use super::{Text, version};
-use crate::identity::Identity;
-use crate::render::fingerprint;
+use crate::report::identity::Identity;
+use crate::text::stable_hash;
 
 /// The source of a CIB, the least reliable first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -128,7 +130,7 @@ impl Content {
         Self {
             identity: Identity::of(cib),
             version: version(cib),
-            configuration: fingerprint::hash(xml.as_deref().into_iter()),
+            configuration: stable_hash::hash(xml.as_deref().into_iter()),
         }
     }
 }

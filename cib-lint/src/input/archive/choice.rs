@@ -9,8 +9,8 @@ use super::Text;
 use super::candidate::{Candidate, State};
 use super::texts::Marks;
 use crate::input::Note;
-use crate::render::plain;
-use crate::{Cause, NotChecked};
+use crate::report::not_checked::{Cause, NotChecked};
+use crate::text::sanitize::plain;
 
 /// A CIB that is checked.
 #[derive(Debug)]

@@ -7,14 +7,13 @@ mod zip_entries;
 
 use std::io::{self, Cursor, Read, Seek};
 
-use cib_model::Compression;
+use cib_model::text::Compression;
+use listing::{Link, Listing};
+use meter::{Counted, Meter, Metered};
+pub(super) use zip_entries::MAGIC as ZIP;
 
 use super::contents::{Contents, Gap, Room};
 use super::member::{Role, folder, within};
-use listing::{Link, Listing};
-use meter::{Counted, Meter, Metered};
-
-pub(super) use zip_entries::MAGIC as ZIP;
 
 /// How many archives can be around an archive: a zip with the archive of `sos collect`, which has those of the nodes.
 const DEEPEST: usize = 3;

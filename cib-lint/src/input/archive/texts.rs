@@ -2,12 +2,13 @@
 
 use std::path::Path;
 
-use cib_model::{FileKind, SourceError, SourceFile};
+use cib_model::SourceFile;
+use cib_model::input::{FileKind, SourceError};
 
 use super::member::folder;
 use super::{Gap, Member, Name, Role, Room, Text, is_cib, supportconfig};
 use crate::input::{Note, content, reports};
-use crate::render::plain;
+use crate::text::sanitize::plain;
 
 /// The number of parts of one `ha.txt` that are kept. It has four, and each is as long as the text before it.
 const MOST_PARTS: usize = 16;

@@ -6,12 +6,14 @@ use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use cib_model::{Position, SourceFile, is_line_withheld, masked_text};
+use cib_model::SourceFile;
+use cib_model::secrets::{is_line_withheld, masked_text};
+use cib_model::text::Position;
 use miette::{MietteError, MietteSpanContents, SourceCode, SourceSpan, SpanContents};
 
-use crate::Location;
-use crate::render::plain;
-use crate::render::shown_line::ShownLine;
+use crate::render::common::source_line::ShownLine;
+use crate::report::Location;
+use crate::text::sanitize::plain;
 
 /// The sources of a report.
 pub(super) struct Sources<'a>(Vec<(&'a SourceFile, OnceCell<Lines<'a>>)>);

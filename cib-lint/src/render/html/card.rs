@@ -3,13 +3,12 @@
 use maud::{Markup, html};
 
 use super::file::Files;
-use super::words;
-use crate::ReportedFinding;
-use crate::advice;
-use crate::render::plain;
+use crate::report::{ReportedFinding, help};
+use crate::text::html::words;
+use crate::text::sanitize::plain;
 
 /// A finding in the file `home`.
-pub(super) fn card(finding: &ReportedFinding, home: usize, files: &Files<'_>) -> Markup {
+pub(crate) fn card(finding: &ReportedFinding, home: usize, files: &Files<'_>) -> Markup {
     let severity = finding.severity.name();
     let rule = finding.rule;
     let line = finding.primary.start.line;
@@ -17,7 +16,7 @@ pub(super) fn card(finding: &ReportedFinding, home: usize, files: &Files<'_>) ->
         article.finding.(severity) data-severity=(severity) data-rule=(rule.id) {
             h3 { b { (severity) } " " (words(&finding.message)) }
             @if let Some(help) = &finding.help {
-                @let (help, command) = advice::split(help);
+                @let (help, command) = help::split(help);
                 p { (words(help)) }
                 @if let Some(command) = command { pre { (command) } }
             }

@@ -6,15 +6,17 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
-use cib_model::{Position, SourceFile, is_line_withheld, masked_text};
+use cib_model::SourceFile;
+use cib_model::secrets::{is_line_withheld, masked_text};
+use cib_model::text::Position;
+use line::Line;
 use maud::{Markup, PreEscaped, html};
 
 use super::card::card;
 use super::counts;
 use crate::fencing::{self, FencingReport};
-use crate::render::plain;
-use crate::{FileReport, Location, Report, ReportedFinding};
-use line::Line;
+use crate::report::{FileReport, Location, Report, ReportedFinding};
+use crate::text::sanitize::plain;
 
 /// So many lines are shown before and behind one with a finding.
 const NEAR: u32 = 2;
@@ -22,7 +24,7 @@ const NEAR: u32 = 2;
 const MOST_FOLDED: usize = 2 << 20;
 
 /// The files of a report.
-pub(super) struct Files<'r> {
+pub(crate) struct Files<'r> {
     report: &'r Report,
     sources: &'r [SourceFile],
     fencing: &'r [Option<FencingReport>],
@@ -43,7 +45,7 @@ struct File<'r> {
 }
 
 impl<'r> Files<'r> {
-    pub(super) fn new(
+    pub(crate) fn new(
         report: &'r Report,
         sources: &'r [SourceFile],
         fencing: &'r [Option<FencingReport>],
@@ -68,7 +70,7 @@ impl<'r> Files<'r> {
     }
 
     /// The file that a place of a finding is in, by its number; the finding is in the file `home`.
-    pub(super) fn home_of(&self, place: &Location, home: usize) -> Option<usize> {
+    pub(crate) fn home_of(&self, place: &Location, home: usize) -> Option<usize> {
         let Some(name) = &place.elsewhere else {
             return Some(home);
         };
@@ -80,7 +82,7 @@ impl<'r> Files<'r> {
     }
 
     /// Every file that there is something to say about.
-    pub(super) fn all(&self) -> impl Iterator<Item = Markup> {
+    pub(crate) fn all(&self) -> impl Iterator<Item = Markup> {
         let files = self.report.files.iter().zip(self.sources).enumerate();
         files.map(|(at, (report, source))| self.file(at, report, source))
     }

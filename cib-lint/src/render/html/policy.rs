@@ -9,7 +9,7 @@ use crate::fencing;
 
 /// The content security policy: these styles, this script, and nothing else. Whatever a configuration smuggles in cannot run, and
 /// nothing is loaded or sent.
-pub(super) fn policy() -> String {
+pub(crate) fn policy() -> String {
     let [style, picture, script] = [STYLE, fencing::STYLE, SCRIPT].map(hash);
     format!(
         "default-src 'none'; style-src {style} {picture}; script-src {script}; base-uri 'none'; form-action 'none'"

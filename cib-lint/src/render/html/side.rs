@@ -7,11 +7,11 @@ use cib_rules::Severity;
 use maud::{Markup, html};
 
 use super::by_severity;
-use crate::Report;
 use crate::fencing::FencingReport;
-use crate::render::plain;
+use crate::report::Report;
+use crate::text::sanitize::plain;
 
-pub(super) fn side(report: &Report, fencing: &[Option<FencingReport>]) -> Markup {
+pub(crate) fn side(report: &Report, fencing: &[Option<FencingReport>]) -> Markup {
     let findings: Vec<_> = report.findings().collect();
     html! {
         aside.side aria-label="Filters and contents" {

@@ -4,7 +4,7 @@ use cib_rules::Safety;
 use serde::Serialize;
 
 use super::{ArtifactLocation, Message, Region, message};
-use crate::{FileReport, ReportedFinding};
+use crate::report::{FileReport, ReportedFinding};
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]

@@ -3,7 +3,8 @@
 use serde::Serialize;
 
 use super::{ArtifactLocation, Message, message};
-use crate::{NotChecked, Review};
+use crate::linter::suppress::review::Review;
+use crate::report::not_checked::NotChecked;
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]

@@ -70,7 +70,7 @@ fn no_format_writes_what_a_terminal_would_obey() {
     let weak = report(&cib(&["n1", "n2"], &only, ""));
     assert!(weak.nodes[0].weaknesses[0].text.contains(name));
     for (format, text) in all(&nasty()).into_iter().chain(all(&weak)) {
-        let obeyed = |c: &char| !cib_model::is_harmless(*c) && *c != '\n';
+        let obeyed = |c: &char| !cib_model::text::is_printable(*c) && *c != '\n';
         let found: Vec<char> = text.chars().filter(obeyed).collect();
         let found = found.into_iter().filter(|c| match format {
             "table" => !coloured(*c),

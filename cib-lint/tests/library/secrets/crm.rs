@@ -1,6 +1,7 @@
 //! Secrets in the language of crmsh, whole and damaged.
 
-use cib_model::{SourceFile, masked_text};
+use cib_model::SourceFile;
+use cib_model::secrets::masked_text;
 
 use super::keeps;
 use super::marked::{SECRET, names};

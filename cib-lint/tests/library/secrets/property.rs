@@ -1,9 +1,11 @@
 //! Whatever a secret is called, wherever it is and however it is written: no format shows it.
 
 use cib_lint::fencing::{self, FencingReport};
-use cib_lint::render::{self, Look};
-use cib_lint::{Config, Linter, Safety, diff};
-use cib_model::{Cluster, Companions, SourceFile, parse};
+use cib_lint::render::{self, TerminalOptions};
+use cib_lint::system::diff;
+use cib_lint::{Config, Linter, Safety};
+use cib_model::input::Companions;
+use cib_model::{Cluster, SourceFile, parse};
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use proptest::test_runner::{RngAlgorithm, TestRng, TestRunner};
@@ -215,7 +217,7 @@ fn outputs(sources: &[SourceFile]) -> Vec<(&'static str, String)> {
     let fencing = fencing::of_files(sources, None);
     add("html", &|out| render::html(&review, sources, &fencing, out));
     for width in [40, 120] {
-        let look = Look {
+        let look = TerminalOptions {
             color: false,
             width,
         };

@@ -2,9 +2,9 @@
 
 use std::cmp::{Ordering, Reverse};
 
-use super::draw::Passing;
+use super::propagate::Passing;
 use super::{Cause, Progress, Scheduler};
-use crate::drill::plan::{Kind, Strategy};
+use crate::drill::model::{Kind, Strategy};
 use crate::value::Score;
 
 impl Scheduler<'_, '_> {
@@ -115,7 +115,7 @@ impl Scheduler<'_, '_> {
             };
             for tie in self.ties_placing(*unit) {
                 let primary = self.plan.ties[tie].primary;
-                let factor = crate::drill::scores::factor(self.plan.ties[tie].score);
+                let factor = crate::drill::scheduler::scores::factor(self.plan.ties[tie].score);
                 self.pass(primary, &mut scores, Passing { factor, ..passing });
             }
             let current = self

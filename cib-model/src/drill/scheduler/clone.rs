@@ -2,11 +2,11 @@
 
 use std::cmp::Reverse;
 
-use super::draw::Passing;
+use super::propagate::Passing;
 use super::{Cause, Progress, Scheduler};
+use crate::drill::model::Kind;
 use crate::drill::outcome::InstanceRole;
-use crate::drill::plan::Kind;
-use crate::drill::scores::{Scores, factor};
+use crate::drill::scheduler::scores::{Scores, factor};
 use crate::value::Score;
 
 impl Scheduler<'_, '_> {

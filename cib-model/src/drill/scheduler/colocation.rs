@@ -1,8 +1,8 @@
 //! What a colocation says where the other resource has its node already.
 
 use super::{Progress, Scheduler};
+use crate::drill::model::{Kind, Tie};
 use crate::drill::outcome::InstanceRole;
-use crate::drill::plan::{Kind, Tie};
 use crate::value::{Role, Score};
 
 impl Scheduler<'_, '_> {

@@ -1,6 +1,6 @@
 //! A node for a primitive.
 
-use super::notes::Advantage;
+use super::trace::Advantage;
 use super::{Cause, Progress, Scheduler};
 use crate::drill::outcome::InstanceRole;
 use crate::value::Score;

@@ -2,12 +2,12 @@
 
 use std::cmp::Reverse;
 
-use super::draw::Passing;
-use super::notes::difference;
+use super::propagate::Passing;
+use super::trace::difference;
 use super::{Cause, Progress, Scheduler};
+use crate::drill::model::{Kind, Most, Tie};
 use crate::drill::outcome::InstanceRole;
-use crate::drill::plan::{Kind, Most, Tie};
-use crate::drill::scores::factor;
+use crate::drill::scheduler::scores::factor;
 use crate::value::{Role, Score};
 
 impl Scheduler<'_, '_> {

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use super::{Progress, Scheduler};
-use crate::drill::plan::Kind;
+use crate::drill::model::Kind;
 use crate::value::Score;
 
 /// The end of a tie that a resource is.

@@ -1,10 +1,10 @@
 //! What runs and stays, and is restarted all the same.
 
 use super::Actions;
+use crate::cluster::OrderAction;
+use crate::drill::model::Kind;
 use crate::drill::outcome::InstanceRole;
-use crate::drill::plan::Kind;
-use crate::drill::situation::Situation;
-use crate::view::OrderAction;
+use crate::drill::state::Situation;
 
 /// Why an instance that stays on its node stops and starts again.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

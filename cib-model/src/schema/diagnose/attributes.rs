@@ -1,11 +1,10 @@
 //! What is wrong with the attributes of an element.
 
 use super::Examiner;
-use crate::nearest::nearest;
-use crate::schema::Datatype;
 use crate::schema::grammar::{self, Tag};
-use crate::schema::versions;
 use crate::schema::violation::{Problem, RelatedRole, SchemaRange};
+use crate::schema::{Datatype, versions};
+use crate::text::suggest;
 use crate::xml::RawAttr;
 
 impl<'a> Examiner<'_, '_, 'a> {
@@ -122,7 +121,7 @@ impl<'a> Examiner<'_, '_, 'a> {
             .filter(|(at, _)| self.reading.present >> at & 1 == 0);
         let names = |set: u32| absent.clone().filter(move |(at, _)| set >> at & 1 == 1);
         let near = |set: u32| {
-            let word = nearest(name, names(set).map(|(_, (name, _))| *name))?;
+            let word = suggest(name, names(set).map(|(_, (name, _))| *name))?;
             names(set).find(|(_, (name, _))| *name == word)
         };
         let meant = near(*missing)

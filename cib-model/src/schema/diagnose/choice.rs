@@ -1,9 +1,9 @@
 //! Which form of an element was probably meant.
 
-use crate::nearest::nearest;
 use crate::schema::Datatype;
 use crate::schema::grammar::Form;
 use crate::schema::reading::Reading;
+use crate::text::suggest;
 
 /// The form that is nearest to what stands there.
 pub(super) struct Choice {
@@ -45,7 +45,7 @@ fn misspelt(reading: &Reading<'_, '_>) -> u32 {
         .enumerate()
         .filter(|(at, _)| reading.present >> at & 1 == 0);
     let meant = reading.unknown().filter_map(|attribute| {
-        let word = nearest(attribute.name, absent.clone().map(|(_, (name, _))| *name))?;
+        let word = suggest(attribute.name, absent.clone().map(|(_, (name, _))| *name))?;
         absent
             .clone()
             .find(|(_, (name, _))| *name == word)

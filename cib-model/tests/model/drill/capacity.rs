@@ -1,8 +1,9 @@
 //! Clusters that place resources by what they need.
 
-use super::{fails, told};
 use cib_model::drill::Drill;
 use cib_model::{Cluster, SourceFile, parse};
+
+use super::{fails, told};
 
 /// Three nodes with room for one group each. Two groups run, and would like to stay.
 const CLUSTER: &str = r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>

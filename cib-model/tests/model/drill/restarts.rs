@@ -1,8 +1,9 @@
 //! What is stopped and started again where it runs.
 
-use super::fails;
 use cib_model::drill::{Drill, Event};
 use cib_model::{Cluster, SourceFile, parse};
+
+use super::fails;
 
 /// A database on either node, its mount, and what waits for the mount: what restarts after each event (`crm_simulate`).
 #[test]

@@ -2,9 +2,10 @@
 
 use std::fmt::Write as _;
 
-use super::told;
 use cib_model::drill::{Drill, Event};
 use cib_model::{Cluster, SourceFile, parse};
+
+use super::told;
 
 /// A cluster of two nodes that somebody asked for its status.
 struct Case {

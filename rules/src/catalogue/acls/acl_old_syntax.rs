@@ -1,10 +1,15 @@
 //! `acl-old-syntax`: the ACLs use the syntax of schemas before 2.0
 
-use cib_model::{AclRight, AclUser, Attr, Upgrade, Version};
+use cib_model::Version;
+use cib_model::cib::{AclRight, AclUser, Attr};
+use cib_model::cluster::Upgrade;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 /// The schema with the new syntax, and the first release without the old one.
 const SCHEMA: Version = Version::new(2, 0, 0);
@@ -25,7 +30,7 @@ pub(crate) const RULE: Rule = Rule {
           then applies to the whole element. Without the upgrade, Pacemaker 3.0 ignores the old elements.",
     remedy: "Run `cibadmin --upgrade`, and check the roles afterwards, especially permissions for a single \
           attribute.",
-    references: &[sources::ACLS, sources::UPGRADE_TO_2],
+    references: &[references::ACLS, references::UPGRADE_TO_2],
     bad: &[Example::new(
         "A permission in the old syntax",
         r#"<cib validate-with="pacemaker-1.2" epoch="1" num_updates="0" admin_epoch="0">
@@ -107,12 +112,12 @@ fn of_user(upgrade: Upgrade, user: &AclUser<'_>) -> Finding {
     let message = if upgrade.transforms(SCHEMA) {
         format!(
             "the upgrade replaces the `<acl_user>` {} with an `<acl_target>`",
-            shown(id)
+            quote_value(id)
         )
     } else {
         format!(
             "the `<acl_user>` {} has no effect in Pacemaker {REMOVED} and later",
-            shown(id)
+            quote_value(id)
         )
     };
     let mut finding = Finding::new(Subject::new("acl_user", id), user.place.tag, message)
@@ -133,8 +138,8 @@ fn of_right(upgrade: Upgrade, kind: &'static str, right: &AclRight<'_>) -> Findi
     if let Some(attribute) = lost_attribute(right).filter(|_| upgrade.transforms(SCHEMA)) {
         let message = format!(
             "the upgrade removes `attribute` from the permission {}, which then applies to the whole element {}",
-            shown(id),
-            shown(right.reference.as_ref().map_or("", Attr::as_str))
+            quote_value(id),
+            quote_value(right.reference.as_ref().map_or("", Attr::as_str))
         );
         return Finding::new(subject, attribute.name_span(), message)
             .severity(Severity::Warning)
@@ -143,12 +148,12 @@ fn of_right(upgrade: Upgrade, kind: &'static str, right: &AclRight<'_>) -> Findi
     let message = if upgrade.transforms(SCHEMA) {
         format!(
             "the upgrade replaces the permission {} with an `<acl_permission>`",
-            shown(id)
+            quote_value(id)
         )
     } else {
         format!(
             "the permission {} has no effect in Pacemaker {REMOVED} and later",
-            shown(id)
+            quote_value(id)
         )
     };
     Finding::new(subject, right.place.tag, message)

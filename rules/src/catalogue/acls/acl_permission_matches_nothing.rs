@@ -1,11 +1,15 @@
 //! `acl-permission-matches-nothing`: an ACL permission can never match anything
 
+use cib_model::cib::{AclPermission, Attr};
 use cib_model::schema::{element_names, is_element};
-use cib_model::{AclPermission, Attr, nearest, xpath_problem, xpath_steps};
+use cib_model::text::{quote_value, suggest};
+use cib_model::xml::{xpath_problem, xpath_steps};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "acl-permission-matches-nothing",
@@ -19,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           nothing.",
     remedy: "Start the XPath with `/` or `//`, close all brackets, and use the element names of the \
           configuration. `cibadmin --query --user NAME --show-access` shows the access of a user.",
-    references: &[sources::ACLS],
+    references: &[references::ACLS],
     bad: &[
         Example::new(
             "An XPath that does not start with `/`",
@@ -75,7 +79,7 @@ fn wrong(permission: &AclPermission<'_>) -> Option<Finding> {
         return (!is_element(name)).then(|| {
             let message = format!(
                 "no element has the name {}: the ACL permission has no effect",
-                shown(name)
+                quote_value(name)
             );
             Finding::new(subject, kind.span(), message).help(meant(name))
         });
@@ -85,7 +89,7 @@ fn wrong(permission: &AclPermission<'_>) -> Option<Finding> {
     if let Some(problem) = xpath_problem(text) {
         let message = format!(
             "the XPath {} {problem}: the ACL permission has no effect",
-            shown(text)
+            quote_value(text)
         );
         let place = xpath.visible_span();
         let help = "start the XPath with `/` or `//`, and test it with `cibadmin --query --xpath`";
@@ -97,14 +101,14 @@ fn wrong(permission: &AclPermission<'_>) -> Option<Finding> {
         .find(|(name, _)| !name.contains('*') && !is_element(name))?;
     let message = format!(
         "no element has the name {}: the ACL permission has no effect",
-        shown(name)
+        quote_value(name)
     );
     Some(Finding::new(subject, xpath.part(&part), message).help(meant(name)))
 }
 
 fn meant(name: &str) -> String {
-    match nearest(name, element_names()) {
-        Some(known) => format!("did you mean {}?", shown(known)),
+    match suggest(name, element_names()) {
+        Some(known) => format!("did you mean {}?", quote_value(known)),
         None => "name an element of the configuration".to_owned(),
     }
 }

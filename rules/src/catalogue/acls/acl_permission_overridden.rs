@@ -1,11 +1,14 @@
 //! `acl-permission-overridden`: an ACL role allows and denies access to the same element
 
-use cib_model::{AclPermission, Attr};
+use cib_model::cib::{AclPermission, Attr};
+use cib_model::text::quote_value;
 use foldhash::HashMap;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "acl-permission-overridden",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "If permissions allow and deny access to the same element, the denial always wins, whatever their \
           order. The permission that allows access has no effect.",
     remedy: "Remove one of the permissions, or limit the denial to a part of the element.",
-    references: &[sources::ACLS],
+    references: &[references::ACLS],
     bad: &[
         Example::new(
             "`write` and `deny` for the same element",
@@ -76,7 +79,7 @@ fn check(cx: &mut Context<'_>) {
             let id = role.id.as_ref().map_or("", Attr::as_str);
             let message = format!(
                 "the ACL role {} allows and denies {} access to the same element: the denial wins",
-                shown(id),
+                quote_value(id),
                 kind.as_str(),
             );
             let place = denial.kind.as_ref().map_or(denial.place.tag, Attr::span);

@@ -1,11 +1,14 @@
 //! `acl-role-repeated`: a user or group has the same ACL role twice
 
-use cib_model::Attr;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "acl-role-repeated",
@@ -16,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A user or group has the same ACL role twice",
     why: "The second entry has no effect. Perhaps another role was meant.",
     remedy: "Remove the second entry, or name another role.",
-    references: &[sources::ACLS],
+    references: &[references::ACLS],
     bad: &[Example::new(
         "The same role twice",
         r#"<acls>
@@ -64,8 +67,8 @@ fn check(cx: &mut Context<'_>) {
             let user = user.map_or("", Attr::as_str);
             let message = format!(
                 "{} has the ACL role {} twice",
-                shown(user),
-                shown(role.as_str())
+                quote_value(user),
+                quote_value(role.as_str())
             );
             cx.report(
                 Finding::new(Subject::new("acl_target", user), role.span(), message)

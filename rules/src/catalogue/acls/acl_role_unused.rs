@@ -1,11 +1,14 @@
 //! `acl-role-unused`: an ACL role is not assigned to any user or group
 
-use cib_model::Attr;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 use foldhash::HashSet;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "acl-role-unused",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "A role has no effect until an `<acl_target>` or `<acl_group>` refers to it. Either the role is no \
           longer needed, or its users were forgotten.",
     remedy: "Assign the role to a user or group, or remove it.",
-    references: &[sources::ACLS],
+    references: &[references::ACLS],
     bad: &[Example::new(
         "An unused role",
         r#"<acls>
@@ -69,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "the ACL role {} is not assigned to any user or group",
-            shown(id.as_str())
+            quote_value(id.as_str())
         );
         cx.report(
             Finding::new(Subject::new("acl_role", id.as_str()), id.span(), message)

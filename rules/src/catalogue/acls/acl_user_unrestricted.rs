@@ -1,10 +1,13 @@
 //! `acl-user-unrestricted`: ACLs do not restrict `root` and `hacluster`
 
-use cib_model::Attr;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 /// The users that ACLs do not restrict (`lib/common/acl.c`; tried with `cibadmin --show-access`).
 const UNRESTRICTED: [&str; 2] = ["root", "hacluster"];
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "`root` and `hacluster` can always read and write everything, because the daemons of the cluster \
           run as these users. Their ACL roles have no effect.",
     remedy: "Remove the entry, and give administrators separate users in the group `haclient`.",
-    references: &[sources::ACLS],
+    references: &[references::ACLS],
     bad: &[Example::new(
         "A read-only role for `hacluster`",
         r#"<acls>
@@ -55,7 +58,7 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "the ACL roles of {} have no effect: ACLs do not restrict this user",
-            shown(name.as_str())
+            quote_value(name.as_str())
         );
         cx.report(
             Finding::new(

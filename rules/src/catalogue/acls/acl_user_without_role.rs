@@ -1,11 +1,14 @@
 //! `acl-user-without-role`: a user or group in the ACLs has no permissions
 
-use cib_model::AclRole;
+use cib_model::cib::AclRole;
+use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "acl-user-without-role",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "With `enable-acl`, a user can do only what its roles allow. Without a role, or with roles that \
           allow nothing, every command fails with \"Permission denied\".",
     remedy: "Assign a role with permissions, or remove the entry.",
-    references: &[sources::ACLS],
+    references: &[references::ACLS],
     bad: &[
         Example::new(
             "No role",
@@ -87,7 +90,7 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "{} has no ACL role with permissions: all cluster commands fail with \"Permission denied\"",
-                shown(name)
+                quote_value(name)
             );
             cx.report(
                 Finding::new(Subject::new(kind, name), *span, message)

@@ -1,11 +1,15 @@
 //! `acl-writes-everything`: an ACL role can write everything, which gives its users root access
 
-use cib_model::{AclPermission, AclRole, Attr, xpath_steps};
+use cib_model::cib::{AclPermission, AclRole, Attr};
+use cib_model::text::quote_value;
+use cib_model::xml::xpath_steps;
 use foldhash::{HashMap, HashMapExt as _, HashSet};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 /// Elements whose write access gives root access to every node: resources run agents as root, and ACLs give any other
 /// permission.
@@ -23,7 +27,7 @@ pub(crate) const RULE: Rule = Rule {
           administrators who have root access anyway.",
     remedy: "Limit write access to the resources, meta-attributes or constraints that a user has to change, \
           by XPath or by id. Otherwise, assign the role only to users who have root access anyway.",
-    references: &[sources::ACLS],
+    references: &[references::ACLS],
     bad: &[
         Example::new(
             "Write access to the whole CIB",
@@ -90,8 +94,8 @@ fn check(cx: &mut Context<'_>) {
             }
             let message = format!(
                 "the ACL role {} can write {}, which gives root access on every node",
-                shown(id.as_str()),
-                shown(what.0.as_str()),
+                quote_value(id.as_str()),
+                quote_value(what.0.as_str()),
             );
             findings.push(
                 Finding::new(

@@ -1,10 +1,14 @@
 //! `acls-not-enforced`: ACLs have no effect, because `enable-acl` is not `true`
 
-use cib_model::{Attr, Boolean, Scalar as _};
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
+use cib_model::value::{Boolean, Scalar as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "acls-not-enforced",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Without `enable-acl=true`, Pacemaker ignores all ACLs. Every user in the group `haclient` can \
           read and change everything, including the passwords of fence devices.",
     remedy: "Set `enable-acl` to `true`, or remove the ACLs.",
-    references: &[sources::ACLS, sources::CLUSTER_OPTIONS],
+    references: &[references::ACLS, references::CLUSTER_OPTIONS],
     bad: &[Example::new(
         "`enable-acl` is not set",
         r#"<configuration>
@@ -76,7 +80,7 @@ fn check(cx: &mut Context<'_>) {
     }
     let place = option.map_or(first.place.tag, |it| it.value.span());
     let state = match option {
-        Some(option) => format!("is {}", shown(option.value.as_str())),
+        Some(option) => format!("is {}", quote_value(option.value.as_str())),
         None => "is not set".to_owned(),
     };
     let user = first.name.as_ref().map(Attr::as_str);
@@ -85,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
         .unwrap_or_default();
     let message = format!(
         "`enable-acl` {state}: Pacemaker ignores all ACLs, for example those of {}",
-        shown(user)
+        quote_value(user)
     );
     let mut finding = Finding::new(Subject::new("option", "enable-acl"), place, message)
         .help("set `enable-acl` to `true`, or remove the ACLs");

@@ -1,10 +1,12 @@
 //! `acls-without-users`: `enable-acl` is `true`, but no user has an ACL role
 
-use cib_model::{Boolean, Scalar as _};
+use cib_model::value::{Boolean, Scalar as _};
 
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "acls-without-users",
@@ -17,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           fails with \"Permission denied\". Only `root` and `hacluster` keep their access.",
     remedy: "Add an `<acl_target>` or `<acl_group>` with a role for everyone who works with the cluster, or \
           set `enable-acl` to `false`.",
-    references: &[sources::ACLS],
+    references: &[references::ACLS],
     bad: &[Example::new(
         "No ACLs",
         r#"<configuration>

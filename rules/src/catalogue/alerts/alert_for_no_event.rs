@@ -1,10 +1,13 @@
 //! `alert-for-no-event`: an alert selects no events, or the changes of all node attributes
 
-use cib_model::Attr;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "alert-for-no-event",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           attributes, and there are many: fail counts, scores, transient attributes of agents.",
     remedy: "Name the events and the attributes. Without `<select>`, the alert runs for all events except \
           attribute changes.",
-    references: &[sources::ALERTS],
+    references: &[references::ALERTS],
     bad: &[
         Example::new(
             "No events",
@@ -66,7 +69,7 @@ fn check(cx: &mut Context<'_>) {
             if attributes.attributes.is_empty() {
                 let message = format!(
                     "the alert {} runs for every change of any node attribute",
-                    shown(id)
+                    quote_value(id)
                 );
                 cx.report(
                     Finding::new(subject, attributes.place.tag, message)
@@ -74,7 +77,10 @@ fn check(cx: &mut Context<'_>) {
                 );
             }
         } else if all.iter().all(|it| it.is_none()) {
-            let message = format!("the alert {} selects no events: it never runs", shown(id));
+            let message = format!(
+                "the alert {} selects no events: it never runs",
+                quote_value(id)
+            );
             cx.report(
                 Finding::new(subject, select.place.tag, message)
                     .help("name the events, or remove `<select>`"),

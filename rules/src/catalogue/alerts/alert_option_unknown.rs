@@ -1,10 +1,14 @@
 //! `alert-option-unknown`: an alert has an unknown meta-attribute
 
-use cib_model::{Holder, SetKind, facts, nearest};
+use cib_model::cib::{Scope, SetKind};
+use cib_model::facts;
+use cib_model::text::{quote_value, suggest};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "alert-option-unknown",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker supports only a few meta-attributes of alerts, and does not pass them to the program. \
           It ignores unknown ones without a message.",
     remedy: "Correct the name. Write options for the program into `instance_attributes`.",
-    references: &[sources::ALERTS],
+    references: &[references::ALERTS],
     bad: &[
         Example::new(
             "A misspelt name",
@@ -56,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for held in cx.cluster.held_sets() {
-        let is_alert = matches!(held.holder, Holder::Alert(_) | Holder::Recipient(_));
+        let is_alert = matches!(held.holder, Scope::Alert(_) | Scope::Recipient(_));
         if held.kind != SetKind::Meta || !is_alert {
             continue;
         }
@@ -65,16 +69,16 @@ fn check(cx: &mut Context<'_>) {
             if facts::alert_options().contains(&name.as_str()) {
                 continue;
             }
-            let help = match nearest(name.as_str(), facts::alert_options().iter().copied()) {
-                Some(known) => format!("did you mean {}?", shown(known)),
+            let help = match suggest(name.as_str(), facts::alert_options().iter().copied()) {
+                Some(known) => format!("did you mean {}?", quote_value(known)),
                 None => format!(
                     "move {} to `instance_attributes` if it is for the program",
-                    shown(name.as_str())
+                    quote_value(name.as_str())
                 ),
             };
             let message = format!(
                 "{} is not a meta-attribute of alerts: Pacemaker ignores it",
-                shown(name.as_str())
+                quote_value(name.as_str())
             );
             cx.report(Finding::of_name(held, pair, message).help(help));
         }

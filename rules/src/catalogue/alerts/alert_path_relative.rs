@@ -1,10 +1,13 @@
 //! `alert-path-relative`: the path of an alert is not absolute
 
-use cib_model::Attr;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown, shown_uri};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject, shown_uri};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "alert-path-relative",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           administrators do not notice. Users who can write to a directory that is searched first can also \
           make Pacemaker run their own program.",
     remedy: "Write the absolute path, which must be the same on all nodes.",
-    references: &[sources::ALERTS],
+    references: &[references::ALERTS],
     bad: &[
         Example::new(
             "Only a file name",
@@ -58,12 +61,12 @@ fn check(cx: &mut Context<'_>) {
         let message = match path.as_str() {
             "" => format!(
                 "the path of the alert {} is empty: Pacemaker cannot run its program",
-                shown(id)
+                quote_value(id)
             ),
             text => format!(
                 "the path {} of the alert {} is not absolute: Pacemaker may not find the program",
                 shown_uri(text),
-                shown(id)
+                quote_value(id)
             ),
         };
         let place = path.visible_span();

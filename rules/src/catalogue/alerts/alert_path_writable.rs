@@ -1,10 +1,14 @@
 //! `alert-path-writable`: other users can replace the program of an alert
 
-use cib_model::{Attr, facts};
+use cib_model::cib::Attr;
+use cib_model::facts;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "alert-path-writable",
@@ -19,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           directory, its owner can replace it.",
     remedy: "Move the program to a directory that only root can write to, such as `/usr/local/sbin` or \
           `/var/lib/pacemaker`.",
-    references: &[sources::ALERTS],
+    references: &[references::ALERTS],
     bad: &[
         Example::new(
             "A directory that every user can write to",
@@ -56,8 +60,8 @@ fn check(cx: &mut Context<'_>) {
         let id = alert.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "the program of the alert {} is in {}, where other users can replace it",
-            shown(id),
-            shown(folder)
+            quote_value(id),
+            quote_value(folder)
         );
         cx.report(
             Finding::new(Subject::new("alert", id), path.span(), message)

@@ -1,10 +1,13 @@
 //! `alert-recipient-empty`: the recipient of an alert is empty
 
-use cib_model::Attr;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "alert-recipient-empty",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           `CRM_alert_recipient`. With an empty value, the program does not know which address to notify.",
     remedy: "Write an address, a file, or another recipient that the program supports, or remove the \
           recipient.",
-    references: &[sources::ALERTS],
+    references: &[references::ALERTS],
     bad: &[Example::new(
         "An empty recipient",
         r#"<alerts>
@@ -49,7 +52,7 @@ fn check(cx: &mut Context<'_>) {
         let id = recipient.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "the alert recipient {} is empty: the program does not know which address to notify",
-            shown(id)
+            quote_value(id)
         );
         cx.report(
             Finding::new(Subject::new("recipient", id), value.name_span(), message)

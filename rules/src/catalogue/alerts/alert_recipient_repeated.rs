@@ -1,11 +1,14 @@
 //! `alert-recipient-repeated`: an alert has the same recipient twice
 
-use cib_model::Attr;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "alert-recipient-repeated",
@@ -16,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
     summary: "An alert has the same recipient twice",
     why: "Pacemaker runs the program once for each entry, so this recipient gets every alert twice.",
     remedy: "Remove the second entry, or write another recipient.",
-    references: &[sources::ALERTS],
+    references: &[references::ALERTS],
     bad: &[Example::new(
         "The same recipient twice",
         r#"<alerts>
@@ -57,7 +60,7 @@ fn check(cx: &mut Context<'_>) {
             let id = alert.id.as_ref().map_or("", Attr::as_str);
             let message = format!(
                 "the alert {} has the same recipient twice: every message is sent twice",
-                shown(id)
+                quote_value(id)
             );
             cx.report(
                 Finding::new(Subject::new("alert", id), value.span(), message)

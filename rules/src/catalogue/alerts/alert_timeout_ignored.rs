@@ -1,10 +1,14 @@
 //! `alert-timeout-ignored`: the timeout of an alert is invalid: Pacemaker uses 30 seconds
 
-use cib_model::{Attr, AttributeSet, Duration, Scalar as _};
+use cib_model::cib::{Attr, AttributeSet};
+use cib_model::text::quote_value;
+use cib_model::value::{Duration, Scalar as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "alert-timeout-ignored",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "If the `timeout` of an alert is invalid or zero, Pacemaker uses the default of 30 seconds. It \
           stops a program that takes longer, even if the program needs the time.",
     remedy: "Write a time with its unit, for example `15s`.",
-    references: &[sources::ALERTS],
+    references: &[references::ALERTS],
     bad: &[
         Example::new(
             "A value that is not a time",
@@ -66,8 +70,8 @@ fn unread(set: &AttributeSet<'_>, alert: &str) -> Option<Finding> {
     }
     let message = format!(
         "the timeout {} of the alert {} is invalid: Pacemaker uses 30 seconds",
-        shown(value.as_str()),
-        shown(alert)
+        quote_value(value.as_str()),
+        quote_value(alert)
     );
     let place = value.visible_span();
     Some(

@@ -1,10 +1,13 @@
 //! `alert-timestamp-empty`: the `timestamp-format` of an alert contains no time
 
-use cib_model::{Attr, AttributeSet};
+use cib_model::cib::{Attr, AttributeSet};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "alert-timestamp-empty",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           `timestamp-format`. If the format contains no `%`, this text is the same for every event; if the \
           format is empty, so is the text.",
     remedy: "Write a format as for `date(1)`, such as `%Y-%m-%d %H:%M:%S`, or remove `timestamp-format`.",
-    references: &[sources::ALERTS],
+    references: &[references::ALERTS],
     bad: &[
         Example::new(
             "No percent sign",
@@ -67,8 +70,8 @@ fn timeless(set: &AttributeSet<'_>, alert: &str) -> Option<Finding> {
     }
     let message = format!(
         "`timestamp-format` of the alert {1} is {0}, without a `%`: the program does not get the time of the event",
-        shown(text),
-        shown(alert)
+        quote_value(text),
+        quote_value(alert)
     );
     let place = value.visible_span();
     Some(

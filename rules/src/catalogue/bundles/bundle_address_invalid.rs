@@ -2,11 +2,14 @@
 
 use std::net::Ipv4Addr;
 
-use cib_model::Bundle;
+use cib_model::cib::Bundle;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "bundle-address-invalid",
@@ -20,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           the resource for it is called `(null)`. After 254, it continues with 1 in the next \
           network, which needs another route.",
     remedy: "Write an IPv4 address that is followed by enough free addresses for all containers.",
-    references: &[sources::CLONES],
+    references: &[references::CLONES],
     bad: &[
         Example::new(
             "An incomplete address",
@@ -80,8 +83,8 @@ fn check(cx: &mut Context<'_>) {
         if let Some(mask) = mask.filter(|mask| mask.get().is_ok_and(off)) {
             let message = format!(
                 "the netmask {} of the bundle {} is not valid for IPv4",
-                shown(mask.as_str()),
-                shown(resource.id())
+                quote_value(mask.as_str()),
+                quote_value(resource.id())
             );
             cx.report(
                 Finding::of_resource(resource, mask.span(), message)
@@ -92,7 +95,7 @@ fn check(cx: &mut Context<'_>) {
 }
 
 fn complaint(id: &str, start: &str, bundle: &Bundle<'_>) -> Option<String> {
-    let id = shown(id);
+    let id = quote_value(id);
     let replicas = bundle.replicas();
     let Ok(address) = start.parse::<Ipv4Addr>() else {
         let then = if replicas > 1 {
@@ -102,7 +105,7 @@ fn complaint(id: &str, start: &str, bundle: &Bundle<'_>) -> Option<String> {
         };
         return Some(format!(
             "the `ip-range-start` {} of the bundle {id} is not an IPv4 address{then}",
-            shown(start)
+            quote_value(start)
         ));
     };
     let [.., last] = address.octets();
@@ -111,7 +114,7 @@ fn complaint(id: &str, start: &str, bundle: &Bundle<'_>) -> Option<String> {
         format!(
             "the IP range of the bundle {id} from {} has addresses for only {} of {replicas} \
              containers: the others get addresses of the next network",
-            shown(start),
+            quote_value(start),
             room.max(1)
         )
     })

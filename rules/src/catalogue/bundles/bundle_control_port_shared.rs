@@ -1,11 +1,16 @@
 //! `bundle-control-port-shared`: two programs that listen on the same port of a node
 
-use cib_model::{Cluster, ClusterResource, Score, facts};
+use cib_model::cluster::ClusterResource;
+use cib_model::text::quote_value;
+use cib_model::value::Score;
+use cib_model::{Cluster, facts};
 use foldhash::{HashMap, HashMapExt as _, HashSet};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "bundle-control-port-shared",
@@ -20,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
           or the cluster connects to the wrong one.",
     remedy: "Give each bundle its own `control-port`, and not 3121 if there are remote nodes. Or \
              set `ip-range-start` to give the containers addresses.",
-    references: &[sources::CLONES],
+    references: &[references::CLONES],
     bad: &[Example::new(
         "Two bundles with the same port",
         r#"<resources>
@@ -76,14 +81,14 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let port = bundle.control_port();
-        let id = shown(resource.id());
+        let id = quote_value(resource.id());
         let (other, message) = if let Some(other) = taken.get(&port).copied() {
             if apart.contains(&(resource.id(), other.id())) {
                 continue;
             }
             let message = format!(
                 "the bundles {id} and {} use the same control port {port}: they cannot run on the same node",
-                shown(other.id())
+                quote_value(other.id())
             );
             (other, message)
         } else {
@@ -95,7 +100,7 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "the bundle {id} cannot run on the remote node {}: both listen on the port {port}",
-                shown(remote.id())
+                quote_value(remote.id())
             );
             (remote, message)
         };

@@ -1,11 +1,14 @@
 //! `bundle-mapping-reserved`: a mapping that Pacemaker adds itself
 
+use cib_model::text::quote_value;
 use cib_model::{Span, facts};
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "bundle-mapping-reserved",
@@ -20,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           mapping hides files that the cluster needs.",
     remedy: "Remove the mapping. If the service itself listens on that port, set another \
              `control-port`.",
-    references: &[sources::CLONES],
+    references: &[references::CLONES],
     bad: &[Example::new(
         "The control port",
         r#"<resources>
@@ -58,7 +61,7 @@ fn check(cx: &mut Context<'_>) {
     for (resource, bundle) in cluster.bundles() {
         let ports = bundle.network.iter().flat_map(|it| &it.port_mappings);
         let control = bundle.control_port();
-        let id = shown(resource.id());
+        let id = quote_value(resource.id());
         for mapping in ports {
             let inner = mapping.internal_port.as_ref().or(mapping.port.as_ref());
             let Some(port) = inner.filter(|port| port.get().ok() == Some(control)) else {
@@ -66,7 +69,7 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "the bundle {id} maps the control port {}, which Pacemaker maps itself",
-                shown(port.as_str())
+                quote_value(port.as_str())
             );
             cx.report(
                 Finding::of_resource(resource, port.span(), message)
@@ -82,12 +85,12 @@ fn check(cx: &mut Context<'_>) {
             let message = if facts::reserved_dirs().contains(&dir) {
                 format!(
                     "the bundle {id} maps the directory {}, which Pacemaker maps itself",
-                    shown(target.as_str())
+                    quote_value(target.as_str())
                 )
             } else if taken.contains_key(dir) {
                 format!(
                     "the bundle {id} maps the directory {} twice",
-                    shown(target.as_str())
+                    quote_value(target.as_str())
                 )
             } else {
                 taken.insert(dir, target.span());

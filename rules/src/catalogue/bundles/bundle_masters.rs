@@ -1,11 +1,16 @@
 //! `bundle-masters`: the old name of `promoted-max`
 
-use cib_model::{Attr, Bundle, Cluster, Container, Resource, Upgrade, Version};
+use cib_model::cib::{Attr, Bundle, Container, Resource};
+use cib_model::cluster::Upgrade;
+use cib_model::text::quote_value;
+use cib_model::{Cluster, Version};
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 /// The release that introduced `promoted-max` and deprecated `masters`, and its schema.
 const RENAMED: Version = Version::new(2, 0, 0);
@@ -25,7 +30,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Rename it to `promoted-max` once every node runs Pacemaker 2.0 or later and the configuration \
           names schema 3.0 or later. `cib-lint --fix` does that, with `--unsafe-fixes` as long as some nodes \
           may run an older release.",
-    references: &[sources::UPGRADE_TO_4, sources::CHANGE_LOG],
+    references: &[references::UPGRADE_TO_4, references::CHANGE_LOG],
     bad: &[
         Example::new(
             "Renamed by the upgrade",
@@ -93,12 +98,12 @@ fn finding(
     let message = if upgrade.transforms(SCHEMA) {
         format!(
             "the upgrade renames `masters` of the bundle {} to `promoted-max`",
-            shown(id)
+            quote_value(id)
         )
     } else {
         format!(
             "`masters` of the bundle {} is deprecated: the new name is `promoted-max`",
-            shown(id)
+            quote_value(id)
         )
     };
     let finding = Finding::new(Subject::new("bundle", id), masters.name_span(), message);

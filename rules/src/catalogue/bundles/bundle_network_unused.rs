@@ -1,8 +1,12 @@
 //! `bundle-network-unused`: settings for addresses that the containers do not have
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "bundle-network-unused",
@@ -15,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           `ip-range-start`. Without it, the containers use the network of the node, and Pacemaker \
           ignores these settings.",
     remedy: "Set `ip-range-start`, or remove the other settings.",
-    references: &[sources::CLONES],
+    references: &[references::CLONES],
     bad: &[Example::new(
         "Only a control port",
         r#"<resources>
@@ -67,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "`{name}` of the bundle {} has no effect without `ip-range-start`",
-            shown(resource.id())
+            quote_value(resource.id())
         );
         cx.report(
             Finding::of_resource(resource, span, message)

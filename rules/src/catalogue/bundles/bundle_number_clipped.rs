@@ -1,10 +1,14 @@
 //! `bundle-number-clipped`: a number of containers that Pacemaker replaces
 
-use cib_model::{Attr, Integer};
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
+use cib_model::value::Integer;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "bundle-number-clipped",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           replaces `replicas` and `replicas-per-host` below 1 with 1, and a `promoted-max` below 0 \
           with 0. It cannot promote more containers than there are.",
     remedy: "Write the intended number. To stop the bundle, set `target-role=Stopped`.",
-    references: &[sources::CLONES],
+    references: &[references::CLONES],
     bad: &[
         Example::new(
             "No containers",
@@ -72,8 +76,8 @@ fn check(cx: &mut Context<'_>) {
             if attr.get().is_ok_and(|number| number < least) {
                 let message = format!(
                     "`{name}` of the bundle {} is {}: Pacemaker uses {least}",
-                    shown(resource.id()),
-                    shown(attr.as_str())
+                    quote_value(resource.id()),
+                    quote_value(attr.as_str())
                 );
                 cx.report(
                     Finding::of_resource(resource, attr.span(), message)
@@ -94,7 +98,7 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "the bundle {} has only {containers}: Pacemaker cannot promote {promoted}",
-                shown(resource.id())
+                quote_value(resource.id())
             );
             cx.report(
                 Finding::of_resource(resource, attr.span(), message)

@@ -1,8 +1,12 @@
 //! `bundle-parameters-ignored`: parameters of a bundle, which has no agent
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "bundle-parameters-ignored",
@@ -14,7 +18,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "A bundle has no agent that could use parameters. Pacemaker passes them neither to the \
           container nor to the resource in it, and logs nothing.",
     remedy: "Set the parameters on the primitive in the bundle, or as `options` of the container.",
-    references: &[sources::CLONES],
+    references: &[references::CLONES],
     bad: &[Example::new(
         "Parameters of the bundle",
         r#"<resources>
@@ -55,7 +59,7 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "the parameters of the bundle {} have no effect",
-            shown(resource.id())
+            quote_value(resource.id())
         );
         cx.report(
             Finding::of_resource(resource, set.place.tag, message)

@@ -1,10 +1,14 @@
 //! `bundle-port-invalid`: an invalid port
 
-use cib_model::{ClusterResource, Span};
+use cib_model::Span;
+use cib_model::cluster::ClusterResource;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "bundle-port-invalid",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           number, and `crm_verify` reports nothing: the container engine refuses to start the container, or \
           the cluster cannot connect to it.",
     remedy: "Write a port from 1 to 65535, or a range such as `8000-8010`.",
-    references: &[sources::CLONES],
+    references: &[references::CLONES],
     bad: &[Example::new(
         "An invalid control port",
         r#"<resources>
@@ -77,8 +81,8 @@ fn check(cx: &mut Context<'_>) {
 fn finding(resource: &ClusterResource<'_>, span: Span, text: &str, what: &str) -> Finding {
     let message = format!(
         "the {what} {} of the bundle {} is invalid",
-        shown(text),
-        shown(resource.id())
+        quote_value(text),
+        quote_value(resource.id())
     );
     Finding::of_resource(resource, span, message)
         .help("write ports from 1 to 65535, in a range with the smaller number first")

@@ -1,8 +1,12 @@
 //! `bundle-replicas-per-host-reset`: several containers on a node that share one port
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "bundle-replicas-per-host-reset",
@@ -15,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           can do so. Pacemaker treats `replicas-per-host` as 1, and `crm_verify` reports an error.",
     remedy: "Set `ip-range-start` to give each container an address, or remove \
              `replicas-per-host`.",
-    references: &[sources::CLONES],
+    references: &[references::CLONES],
     bad: &[Example::new(
         "Containers that share a port",
         r#"<resources>
@@ -59,7 +63,7 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "the containers of the bundle {} have no addresses: Pacemaker treats `replicas-per-host` as 1",
-            shown(resource.id())
+            quote_value(resource.id())
         );
         cx.report(
             Finding::of_resource(resource, per_host.span(), message)

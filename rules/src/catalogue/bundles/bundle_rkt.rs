@@ -1,10 +1,14 @@
 //! `bundle-rkt`: a bundle in containers that are no longer supported
 
-use cib_model::{Attr, Resource, Version};
+use cib_model::Version;
+use cib_model::cib::{Attr, Resource};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 const DEPRECATED: Version = Version::new(2, 1, 8);
 const SCHEMA: Version = Version::new(4, 0, 0);
@@ -20,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           the configuration, with the primitive in it and the constraints that name it. Pacemaker \
           2.1.8 and later log a warning.",
     remedy: "Before the upgrade, run the image with podman or docker.",
-    references: &[sources::UPGRADE_TO_4_RESOURCES, sources::CHANGE_LOG],
+    references: &[references::UPGRADE_TO_4_RESOURCES, references::CHANGE_LOG],
     bad: &[
         Example::new(
             "Removed by the upgrade",
@@ -69,11 +73,14 @@ fn check(cx: &mut Context<'_>) {
         let (severity, message) = if upgrade.transforms(SCHEMA) {
             let message = format!(
                 "the upgrade removes the bundle {}: Pacemaker no longer supports rkt",
-                shown(id)
+                quote_value(id)
             );
             (Severity::Error, message)
         } else {
-            let message = format!("the bundle {} uses rkt, which is deprecated", shown(id));
+            let message = format!(
+                "the bundle {} uses rkt, which is deprecated",
+                quote_value(id)
+            );
             (Severity::Info, message)
         };
         cx.report(

@@ -1,8 +1,12 @@
 //! `bundle-unreachable`: a bundle whose containers cannot be reached
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "bundle-unreachable",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           reports an error. If the network of the container is `none`, the cluster cannot connect to it.",
     remedy: "Set `ip-range-start` or `control-port`, and do not set the network of the container \
              to `none`.",
-    references: &[sources::CLONES],
+    references: &[references::CLONES],
     bad: &[
         Example::new(
             "No network",
@@ -63,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
         if !bundle.is_reached() {
             let message = format!(
                 "the bundle {} has neither `ip-range-start` nor `control-port`: Pacemaker ignores it",
-                shown(resource.id())
+                quote_value(resource.id())
             );
             cx.report(
                 Finding::of_resource(resource, resource.span(), message).help(
@@ -76,7 +80,7 @@ fn check(cx: &mut Context<'_>) {
         if let Some(network) = network.filter(|network| network.as_str() == "none") {
             let message = format!(
                 "the containers of the bundle {} have no network: the cluster cannot connect to them",
-                shown(resource.id())
+                quote_value(resource.id())
             );
             cx.report(
                 Finding::of_resource(resource, network.span(), message)

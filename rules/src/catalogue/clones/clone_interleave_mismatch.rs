@@ -1,10 +1,14 @@
 //! `clone-interleave-mismatch`: clones whose instances cannot be paired
 
-use cib_model::{Cluster, ClusterResource};
+use cib_model::Cluster;
+use cib_model::cluster::ClusterResource;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "clone-interleave-mismatch",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           own node. Pacemaker can pair them only if both clones have the same `clone-node-max`. Otherwise it \
           leaves instances of the dependent clone stopped; `crm_verify` reports an error.",
     remedy: "Set the same `clone-node-max` on both clones, or remove `interleave`.",
-    references: &[sources::CLONES],
+    references: &[references::CLONES],
     bad: &[Example::new(
         "Two instances per node, and one",
         r#"<configuration>
@@ -88,8 +92,8 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "the clones {} and {} cannot be interleaved: they run {own} and {other} instances per node",
-            shown(dependent.id()),
-            shown(primary.id())
+            quote_value(dependent.id()),
+            quote_value(primary.id())
         );
         cx.report(
             Finding::of_resource(dependent, name.span(), message)

@@ -1,8 +1,12 @@
 //! `clone-limits-contradictory`: limits of a clone that contradict each other
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "clone-limits-contradictory",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           starts. A node cannot promote more instances than it runs (`promoted-node-max` above \
           `clone-node-max`), and a clone not more than it has (`promoted-max` above `clone-max`).",
     remedy: "Lower the limit that is too high, or raise the other one.",
-    references: &[sources::CLONES],
+    references: &[references::CLONES],
     bad: &[Example::new(
         "More instances required than possible",
         r#"<resources>
@@ -82,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
             let message = format!(
                 "`{}={number}` of {} exceeds `{limit}={most}`: the clone can never reach it",
                 setting.name,
-                shown(resource.id())
+                quote_value(resource.id())
             );
             let mut finding = Finding::of_resource(resource, setting.value.span(), message)
                 .help(format!("lower `{}`, or raise `{limit}`", setting.name));

@@ -1,8 +1,12 @@
 //! `clone-node-max-ignored`: several instances per node in an anonymous clone
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "clone-node-max-ignored",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           `globally-unique` is false.",
     remedy: "Set `globally-unique=true` if the agent can distinguish its instances. Otherwise \
              remove `clone-node-max`.",
-    references: &[sources::CLONES],
+    references: &[references::CLONES],
     bad: &[Example::new(
         "`globally-unique` is false",
         r#"<resources>
@@ -61,7 +65,7 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "the clone {} is anonymous{whenever}: Pacemaker treats its `clone-node-max` as 1",
-            shown(resource.id())
+            quote_value(resource.id())
         );
         let mut finding = Finding::of_resource(resource, setting.value.span(), message)
             .help("set `globally-unique=true`, or remove `clone-node-max`");

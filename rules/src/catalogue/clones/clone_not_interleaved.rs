@@ -1,11 +1,16 @@
 //! `clone-not-interleaved`: instances that wait for those on all nodes
 
-use cib_model::{Boolean, Change, Order, Scalar as _, Score, Values};
+use cib_model::change::{Change, ChangeTarget};
+use cib_model::cib::Order;
+use cib_model::text::quote_value;
+use cib_model::value::{Boolean, Scalar as _, Score};
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "clone-not-interleaved",
@@ -19,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           service restarts on all nodes.",
     remedy: "Set `interleave=true` on the clone that waits. If it needs the other clone on every \
              node, set `interleave=false`.",
-    references: &[sources::CLONES],
+    references: &[references::CLONES],
     bad: &[Example::new(
         "An order constraint between two clones",
         r#"<configuration>
@@ -77,15 +82,15 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "the clone {} is not interleaved: each instance waits for those of {} on all nodes",
-            shown(clone.id()),
-            shown(before.id())
+            quote_value(clone.id()),
+            quote_value(before.id())
         );
         cx.report(
             Finding::of_resource(clone, then.span(), message)
                 .related(clone.span(), "has no `interleave`")
                 .help("set `interleave=true`, or `interleave=false` if this is intended")
                 .change(Change::set(
-                    Values::MetaAttributes(clone.id().to_owned()),
+                    ChangeTarget::MetaAttributes(clone.id().to_owned()),
                     "interleave",
                     "true",
                 )),

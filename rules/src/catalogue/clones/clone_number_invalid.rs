@@ -1,11 +1,15 @@
 //! `clone-number-invalid`: a limit that is not a whole number
 
-use cib_model::facts::{MetaKind, OptionKind};
-use cib_model::{Integer, Scalar as _, SetKind, facts};
+use cib_model::cib::SetKind;
+use cib_model::facts::{self, MetaKind, OptionKind};
+use cib_model::text::quote_value;
+use cib_model::value::{Integer, Scalar as _};
 
-use crate::finding::{Finding, shown, shown_holder};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, shown_holder};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "clone-number-invalid",
@@ -19,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           `clone-node-max` is 0, the clone never runs; if `promoted-max` is 0, no instance is \
           promoted. No tool reports this.",
     remedy: "Write a whole number.",
-    references: &[sources::CLONES],
+    references: &[references::CLONES],
     bad: &[Example::new(
         "A word instead of a number",
         r#"<resources>
@@ -78,7 +82,7 @@ fn check(cx: &mut Context<'_>) {
                 "`{}` of {} is {}: Pacemaker reads it as {read}",
                 name.as_str(),
                 shown_holder(held.holder),
-                shown(text)
+                quote_value(text)
             );
             cx.report(Finding::of_set(held, value.span(), message).help("write a whole number"));
         }

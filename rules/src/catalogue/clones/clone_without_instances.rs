@@ -1,10 +1,13 @@
 //! `clone-without-instances`: a clone that never runs
 
-use cib_model::{Integer, Scalar as _};
+use cib_model::text::quote_value;
+use cib_model::value::{Integer, Scalar as _};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "clone-without-instances",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           and logs nothing. If `clone-max` is not set, it is the number of nodes.",
     remedy: "Remove the limit to run an instance on every node, or write the intended number. To \
              stop the clone, set `target-role=Stopped`.",
-    references: &[sources::CLONES],
+    references: &[references::CLONES],
     bad: &[
         Example::new(
             "`clone-max` is 0",
@@ -73,8 +76,8 @@ fn check(cx: &mut Context<'_>) {
         let message = format!(
             "`{}` of {} is {}: no instance ever runs",
             setting.name,
-            shown(resource.id()),
-            shown(setting.value.as_str())
+            quote_value(resource.id()),
+            quote_value(setting.value.as_str())
         );
         cx.report(
             Finding::of_resource(resource, setting.value.span(), message).help(format!(

@@ -1,10 +1,16 @@
 //! `clone-without-notify`: an agent that does not get the notifications that it requires
 
-use cib_model::{Attr, Boolean, Change, Scalar as _, Values, facts};
+use cib_model::change::{Change, ChangeTarget};
+use cib_model::cib::Attr;
+use cib_model::facts;
+use cib_model::text::quote_value;
+use cib_model::value::{Boolean, Scalar as _};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "clone-without-notify",
@@ -18,7 +24,11 @@ pub(crate) const RULE: Rule = Rule {
           whether the peer is outdated. Without `notify=true` they refuse to work, or promote an \
           instance with old data.",
     remedy: "Set `notify=true` on the clone.",
-    references: &[sources::CLONES, sources::DRBD_AGENT, sources::PAF_AGENT],
+    references: &[
+        references::CLONES,
+        references::DRBD_AGENT,
+        references::PAF_AGENT,
+    ],
     bad: &[Example::new(
         "DRBD",
         r#"<resources>
@@ -70,8 +80,8 @@ fn check(cx: &mut Context<'_>) {
         let Some(member) = needy else { continue };
         let message = format!(
             "the clone {} sends no notifications: the agent of {} requires them",
-            shown(resource.id()),
-            shown(member.id())
+            quote_value(resource.id()),
+            quote_value(member.id())
         );
         let span = cluster
             .meta_of(resource, "notify")
@@ -81,7 +91,7 @@ fn check(cx: &mut Context<'_>) {
                 .related(member.span(), "requires `notify=true`")
                 .help("set `notify=true` on the clone")
                 .change(Change::set(
-                    Values::MetaAttributes(resource.id().to_owned()),
+                    ChangeTarget::MetaAttributes(resource.id().to_owned()),
                     "notify",
                     "true",
                 )),

@@ -2,12 +2,17 @@
 
 use std::cell::LazyCell;
 
-use cib_model::{Boolean, Cluster, ClusterNode, Scalar as _};
+use cib_model::Cluster;
+use cib_model::cluster::ClusterNode;
+use cib_model::text::quote_value;
+use cib_model::value::{Boolean, Scalar as _};
 use foldhash::HashSet;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "drbd-on-any-node",
@@ -23,7 +28,7 @@ pub(crate) const RULE: Rule = Rule {
           copy.",
     remedy: "Ban the clone from the nodes that do not have the data: add location constraints with the score `-INFINITY`. \
              A node that only provides a vote for quorum can be in permanent standby instead.",
-    references: &[sources::DRBD_AGENT, sources::CONSTRAINTS],
+    references: &[references::DRBD_AGENT, references::CONSTRAINTS],
     bad: &[Example::new(
         "Two instances on three nodes",
         r#"<configuration>
@@ -104,7 +109,7 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "{} has `clone-max={instances}`, but is allowed on {allowed} nodes: it cannot start on a node without the DRBD resource",
-            shown(clone.id())
+            quote_value(clone.id())
         );
         cx.report(
             Finding::of_resource(clone, setting.value.span(), message)

@@ -1,8 +1,12 @@
 //! `globally-unique-ignored`: instances that the agent cannot distinguish
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "globally-unique-ignored",
@@ -15,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           resource of the class `systemd`, `lsb` or `service`, Pacemaker treats \
           `globally-unique=true` as false: the instances cannot have different settings.",
     remedy: "Remove `globally-unique`, or use an OCF agent.",
-    references: &[sources::CLONES],
+    references: &[references::CLONES],
     bad: &[Example::new(
         "A systemd service",
         r#"<resources>
@@ -57,9 +61,9 @@ fn check(cx: &mut Context<'_>) {
             .map_or("", |primitive| primitive.class());
         let message = format!(
             "the clone {} cannot be globally unique: the agent of {} has the class {}, which does not support this",
-            shown(resource.id()),
-            shown(member.id()),
-            shown(class)
+            quote_value(resource.id()),
+            quote_value(member.id()),
+            quote_value(class)
         );
         cx.report(
             Finding::of_resource(resource, setting.value.span(), message)

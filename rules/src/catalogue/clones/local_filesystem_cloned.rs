@@ -1,10 +1,15 @@
 //! `local-filesystem-cloned`: a file system for one node is in a clone
 
-use cib_model::{Boolean, Cluster, ResolvedPrimitive, Scalar as _};
+use cib_model::Cluster;
+use cib_model::cluster::ResolvedPrimitive;
+use cib_model::text::quote_value;
+use cib_model::value::{Boolean, Scalar as _};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "local-filesystem-cloned",
@@ -17,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           `Filesystem` refuses to start them in a clone.",
     remedy: "Take the resource out of the clone, or use a cluster file system such as GFS2. If each node has a disk of its \
              own under this name, set `force_clones=true`.",
-    references: &[sources::RESOURCE_AGENTS, sources::CLONES],
+    references: &[references::RESOURCE_AGENTS, references::CLONES],
     bad: &[Example::new(
         "xfs on all nodes",
         r#"<resources>
@@ -66,9 +71,9 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "{} cannot start: {} is for one node at a time, and the clone {} mounts it on several",
-            shown(resource.id()),
-            shown(kind.value.as_str()),
-            shown(clone.id())
+            quote_value(resource.id()),
+            quote_value(kind.value.as_str()),
+            quote_value(clone.id())
         );
         cx.report(
             Finding::of_resource(resource, kind.value.span(), message)

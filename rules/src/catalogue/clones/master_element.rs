@@ -1,11 +1,15 @@
 //! `master-element`: a promotable clone in its old form
 
-use cib_model::{Attr, AttributeSet, CloneResource, Cluster, NvPair, Place, Resource, Version};
+use cib_model::cib::{Attr, AttributeSet, CloneResource, ElementSpans, NvPair, Resource};
+use cib_model::text::quote_value;
+use cib_model::{Cluster, Version};
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 /// The release that introduced `promotable` and deprecated `<master>`.
 const DEPRECATED: Version = Version::new(2, 0, 0);
@@ -24,7 +28,11 @@ pub(crate) const RULE: Rule = Rule {
           configuration for `master` then find nothing.",
     remedy: "Write `<clone>` with `promotable=\"true\"` once every node runs Pacemaker 2.0 or later. `cib-lint \
           --fix` does that, with `--unsafe-fixes` as long as some nodes may run an older release.",
-    references: &[sources::CLONES, sources::UPGRADE_TO_4, sources::CHANGE_LOG],
+    references: &[
+        references::CLONES,
+        references::UPGRADE_TO_4,
+        references::CHANGE_LOG,
+    ],
     bad: &[
         Example::new(
             "Replaced by the upgrade",
@@ -78,12 +86,12 @@ fn check(cx: &mut Context<'_>) {
         let message = if upgrade.transforms(SCHEMA) {
             format!(
                 "the upgrade replaces the `<master>` {} with a promotable `<clone>`",
-                shown(id)
+                quote_value(id)
             )
         } else {
             format!(
                 "the clone {} uses the deprecated element `<master>`",
-                shown(id)
+                quote_value(id)
             )
         };
         let mut finding = Finding::new(Subject::new("master", id), master.place.tag, message)
@@ -154,7 +162,7 @@ fn has_permission_for_masters(cluster: &Cluster<'_>) -> bool {
     about.any(|about| about.as_str().contains("master"))
 }
 
-fn first_child(master: &CloneResource<'_>) -> Option<Place> {
+fn first_child(master: &CloneResource<'_>) -> Option<ElementSpans> {
     let sets = master
         .meta_attributes
         .iter()

@@ -1,13 +1,17 @@
 //! `meta-attribute-renamed`: a meta-attribute under its old name
 
+use cib_model::Version;
+use cib_model::cib::SetKind;
 use cib_model::facts::{self, MetaOf};
-use cib_model::{SetKind, Version};
+use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::finding::{Finding, shown, shown_holder};
+use crate::context::Context;
+use crate::finding::{Finding, shown_holder};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "meta-attribute-renamed",
@@ -21,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
           not set.",
     remedy: "Rename the meta-attribute once every node runs Pacemaker 2.0 or later. `cib-lint --fix` does \
           that, with `--unsafe-fixes` as long as some nodes may run an older release.",
-    references: &[sources::CLONES, sources::CHANGE_LOG],
+    references: &[references::CLONES, references::CHANGE_LOG],
     bad: &[Example::new(
         "The old name",
         r#"<resources>
@@ -75,15 +79,15 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "{} of {} is deprecated: it was renamed to {} in Pacemaker {}",
-                shown(old.name),
+                quote_value(old.name),
                 shown_holder(held.holder),
-                shown(new),
+                quote_value(new),
                 old.deprecated
             );
             let mut finding = Finding::of_set(held, name.span(), message).help(format!(
                 "rename {} to {}",
-                shown(old.name),
-                shown(new)
+                quote_value(old.name),
+                quote_value(new)
             ));
             if held.set.pair(new).is_none() {
                 // Until then, the new name in any other set takes precedence, even with a lower score.
@@ -99,7 +103,7 @@ fn check(cx: &mut Context<'_>) {
                 edits.set(name, new);
                 finding = finding.fix(Fix::new(
                     safety,
-                    format!("rename {} to {}", shown(old.name), shown(new)),
+                    format!("rename {} to {}", quote_value(old.name), quote_value(new)),
                     edits,
                 ));
             }

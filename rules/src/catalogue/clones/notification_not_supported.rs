@@ -1,11 +1,14 @@
 //! `notification-not-supported`: notifications for an agent that does not support them
 
-use cib_model::{Change, Values};
+use cib_model::change::{Change, ChangeTarget};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::incapable::cannot_notify;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::clone_support::cannot_notify;
 
 pub(crate) const RULE: Rule = Rule {
     id: "notification-not-supported",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           this action reports that it does not support it, and Pacemaker continues: the only \
           effect is that every action takes longer.",
     remedy: "Remove `notify`.",
-    references: &[sources::CLONES, sources::AGENT_API],
+    references: &[references::CLONES, references::AGENT_API],
     bad: &[Example::new(
         "A web server",
         r#"<resources>
@@ -60,14 +63,14 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "notifications of the clone {} have no effect: its agent {} does not support them",
-            shown(clone.id()),
-            shown(&agent.name),
+            quote_value(clone.id()),
+            quote_value(&agent.name),
         );
         cx.report(
             Finding::of_resource(clone, setting.value.span(), message)
                 .help("remove `notify`")
                 .change(Change::unset(
-                    Values::MetaAttributes(clone.id().to_owned()),
+                    ChangeTarget::MetaAttributes(clone.id().to_owned()),
                     "notify",
                 )),
         );

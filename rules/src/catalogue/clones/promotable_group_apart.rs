@@ -1,10 +1,13 @@
 //! `promotable-group-apart`: a promotable clone of a group whose members may run on different nodes
 
-use cib_model::ResourceElement;
+use cib_model::cluster::ResourceElement;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "promotable-group-apart",
@@ -16,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker promotes the members of a cloned group together on one node. With `collocated=false` they \
           may run on different nodes, and Pacemaker never promotes an instance. `crm_verify` reports an error.",
     remedy: "Remove `collocated` from the group.",
-    references: &[sources::CLONES],
+    references: &[references::CLONES],
     bad: &[Example::new(
         "Members need not run together",
         r#"<resources>
@@ -66,7 +69,7 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "the members of the group {} need not run together: no instance is ever promoted",
-            shown(resource.id())
+            quote_value(resource.id())
         );
         cx.report(
             Finding::of_resource(resource, setting.value.span(), message)

@@ -1,8 +1,12 @@
 //! `promotable-refused`: a promotable clone of a resource that cannot be promoted
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "promotable-refused",
@@ -15,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           resource of the class `systemd`, `lsb` or `service` in a promotable clone, and with it \
           the whole clone, or its part of a cloned group: it does not run on any node.",
     remedy: "Remove `promotable`, or use an OCF agent that can be promoted.",
-    references: &[sources::CLONES],
+    references: &[references::CLONES],
     bad: &[
         Example::new(
             "A systemd service",
@@ -73,8 +77,8 @@ fn check(cx: &mut Context<'_>) {
             }
             let message = format!(
                 "the resource {} has the class {}, which cannot be promoted: Pacemaker does not run it",
-                shown(member.id()),
-                shown(class)
+                quote_value(member.id()),
+                quote_value(class)
             );
             let mut finding = Finding::of_resource(member, member.span(), message)
                 .help("remove `promotable`, or use an OCF agent");

@@ -1,10 +1,16 @@
 //! `promoted-instance-unmonitored`: a promoted instance without a monitor
 
-use cib_model::{Change, Duration, Operation, Role, Version};
+use cib_model::Version;
+use cib_model::change::Change;
+use cib_model::cib::Operation;
+use cib_model::text::quote_value;
+use cib_model::value::{Duration, Role};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "promoted-instance-unmonitored",
@@ -18,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           fails.",
     remedy: "Add a monitor with `role=\"Promoted\"` and its own interval: Pacemaker ignores both \
              monitors if they have the same interval.",
-    references: &[sources::CLONES, sources::OPERATIONS],
+    references: &[references::CLONES, references::OPERATIONS],
     bad: &[Example::new(
         "One monitor without a role",
         r#"<resources>
@@ -79,7 +85,7 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "the resource {} has no monitor for the role Promoted: its promoted instance is not monitored",
-            shown(resource.id())
+            quote_value(resource.id())
         );
         let role = if cluster.version < PROMOTED {
             "Master"

@@ -1,10 +1,13 @@
 //! `promoted-limit-without-promotable`: a limit for promoted instances of a clone that is not promotable
 
-use cib_model::Attr;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "promoted-limit-without-promotable",
@@ -16,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "`promoted-max` and `promoted-node-max` have an effect only with `promotable=true`. \
           Without it, Pacemaker never promotes an instance, and no tool reports this.",
     remedy: "Set `promotable=true`, or remove the limit.",
-    references: &[sources::CLONES],
+    references: &[references::CLONES],
     bad: &[
         Example::new(
             "A clone that is not promotable",
@@ -74,7 +77,7 @@ fn check(cx: &mut Context<'_>) {
         let message = format!(
             "`{}` of {} has no effect: the clone is not promotable",
             setting.name,
-            shown(resource.id())
+            quote_value(resource.id())
         );
         let span = setting
             .pair

@@ -1,11 +1,14 @@
 //! `promotion-not-supported`: a promotable clone whose agent does not support promotion
 
-use cib_model::{Change, Values};
+use cib_model::change::{Change, ChangeTarget};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::incapable::cannot_promote;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::clone_support::cannot_promote;
 
 pub(crate) const RULE: Rule = Rule {
     id: "promotion-not-supported",
@@ -20,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           and so does the demotion after it: Pacemaker stops the instance, and does not start it \
           on that node until an administrator cleans up the failure.",
     remedy: "Remove `promotable`, or use an agent that can be promoted.",
-    references: &[sources::CLONES, sources::AGENT_API],
+    references: &[references::CLONES, references::AGENT_API],
     bad: &[Example::new(
         "A web server",
         r#"<resources>
@@ -61,15 +64,15 @@ fn check(cx: &mut Context<'_>) {
         let message = format!(
             "the {} {} cannot be promoted: its agent {} has no actions promote and demote",
             clone.kind(),
-            shown(clone.id()),
-            shown(&agent.name),
+            quote_value(clone.id()),
+            quote_value(&agent.name),
         );
         let setting = cluster.meta_of(clone, "promotable");
         let span = setting.map_or(clone.span(), |setting| setting.value.span());
         let mut finding = Finding::of_resource(clone, span, message)
             .help("remove `promotable`, or use an agent that can be promoted")
             .change(Change::unset(
-                Values::MetaAttributes(clone.id().to_owned()),
+                ChangeTarget::MetaAttributes(clone.id().to_owned()),
                 "promotable",
             ));
         if let Some(member) = cluster.primitives_within(clone).first() {

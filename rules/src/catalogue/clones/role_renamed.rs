@@ -1,11 +1,16 @@
 //! `role-renamed`: a role under its old name
 
-use cib_model::{Attr, Cib, Id, SetKind, Span, Version};
+use cib_model::cib::{Attr, SetKind};
+use cib_model::text::quote_value;
+use cib_model::value::Id;
+use cib_model::{Cib, Span, Version};
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "role-renamed",
@@ -19,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           may have the new names in schema 3.7 and later.",
     remedy: "Write the new name once every node runs Pacemaker 2.1 or later. `cib-lint --fix` does that, with \
           `--unsafe-fixes` as long as some nodes may run an older release.",
-    references: &[sources::CLONES, sources::CHANGE_LOG],
+    references: &[references::CLONES, references::CHANGE_LOG],
     bad: &[Example::new(
         "A role in a constraint",
         r#"<configuration>
@@ -78,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
         let (kind, id) = place.subject;
         let message = format!(
             "the role {} is deprecated: it was renamed to `{new}` in Pacemaker 2.1",
-            shown(place.role)
+            quote_value(place.role)
         );
         let mut finding = Finding::new(Subject::new(kind, id), place.span, message);
         if !place.by_schema || upgrade.may_write(SCHEMA) {

@@ -1,10 +1,13 @@
 //! `two-primaries-under-local-filesystem`: DRBD is promoted on two nodes for a file system that works on one
 
+use cib_model::text::quote_value;
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "two-primaries-under-local-filesystem",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           primary has no use, but it removes the protection: a mount by mistake on the second node, or a broken \
           connection, gives two versions of the data.",
     remedy: "Set `promoted-max` to 1.",
-    references: &[sources::DRBD_AGENT, sources::CLONES],
+    references: &[references::DRBD_AGENT, references::CLONES],
     bad: &[Example::new(
         "xfs on a device with two primaries",
         r#"<configuration>
@@ -96,9 +99,9 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "{} is promoted on {} nodes, but {} on it is for one node: the second primary puts the data at risk",
-            shown(clone.id()),
+            quote_value(clone.id()),
             several.value.as_str(),
-            shown(kind.value.as_str())
+            quote_value(kind.value.as_str())
         );
         cx.report(
             Finding::of_resource(&clone, several.value.span(), message)

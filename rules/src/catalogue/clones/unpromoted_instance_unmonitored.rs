@@ -1,10 +1,14 @@
 //! `unpromoted-instance-unmonitored`: instances that are not promoted have no monitor
 
-use cib_model::{Operation, Role};
+use cib_model::cib::Operation;
+use cib_model::text::quote_value;
+use cib_model::value::Role;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "unpromoted-instance-unmonitored",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           use this monitor to ask for the promotion of an instance: without it, the instance waits forever.",
     remedy: "Add a monitor without a role and with its own interval: Pacemaker ignores both monitors if they \
              have the same interval.",
-    references: &[sources::CLONES, sources::OPERATIONS],
+    references: &[references::CLONES, references::OPERATIONS],
     bad: &[Example::new(
         "One monitor, for the promoted instance",
         r#"<resources>
@@ -78,7 +82,7 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "the resource {} has a monitor for the role Promoted only: unpromoted instances are not monitored",
-            shown(resource.id())
+            quote_value(resource.id())
         );
         cx.report(
             Finding::of_resource(resource, resource.span(), message)

@@ -1,8 +1,10 @@
 //! `all-resources-stopped`: the cluster stops all resources
 
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "all-resources-stopped",
@@ -15,7 +17,7 @@ pub(crate) const RULE: Rule = Rule {
           their `target-role` is. The option is meant for work on the storage or the network, and \
           stays on until it is changed.",
     remedy: "Set the option to `false`, or remove it, when the resources may run again.",
-    references: &[sources::CLUSTER_OPTIONS],
+    references: &[references::CLUSTER_OPTIONS],
     bad: &[
         Example::new(
             "All resources stay stopped",

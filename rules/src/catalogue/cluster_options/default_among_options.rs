@@ -2,10 +2,13 @@
 
 use cib_model::Cluster;
 use cib_model::facts::{self, MetaKind};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "default-among-options",
@@ -21,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           forever.",
     remedy: "Set it in `rsc_defaults`: `pcs resource defaults update NAME=VALUE`, or `crm configure \
           rsc_defaults NAME=VALUE`. Set options of operations in `op_defaults`.",
-    references: &[sources::CLUSTER_OPTIONS, sources::RESOURCES],
+    references: &[references::CLUSTER_OPTIONS, references::RESOURCES],
     bad: &[
         Example::new(
             "`resource-stickiness` as a cluster option",
@@ -61,7 +64,10 @@ fn check(cx: &mut Context<'_>) {
         let Some((effect, help)) = unread(cluster, name.as_str()) else {
             continue;
         };
-        let message = format!("{} is not a cluster option: {effect}", shown(name.as_str()));
+        let message = format!(
+            "{} is not a cluster option: {effect}",
+            quote_value(name.as_str())
+        );
         let subject = Subject::new("option", name.as_str());
         cx.report(Finding::new(subject, name.span(), message).help(help));
     }
@@ -76,7 +82,7 @@ fn unread(cluster: &Cluster<'_>, name: &str) -> Option<(String, String)> {
             None => meta.default_of(MetaKind::Defaults),
         };
         let effect = match value {
-            Some(value) => format!("`{}` stays {}", meta.name, shown(value)),
+            Some(value) => format!("`{}` stays {}", meta.name, quote_value(value)),
             None => "it changes no resource".to_owned(),
         };
         return Some((effect, format!("set `{}` in `rsc_defaults`", meta.name)));

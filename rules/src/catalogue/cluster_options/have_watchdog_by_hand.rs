@@ -1,9 +1,13 @@
 //! `have-watchdog-by-hand`: an option that only Pacemaker sets
 
-use crate::finding::{Finding, Subject, shown};
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "have-watchdog-by-hand",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           does not turn on watchdog fencing.",
     remedy: "Remove the option. For watchdog fencing, run SBD on every node and set \
           `stonith-watchdog-timeout`.",
-    references: &[sources::CLUSTER_OPTIONS],
+    references: &[references::CLUSTER_OPTIONS],
     bad: &[Example::new(
         "`have-watchdog` in another set",
         r#"<crm_config>
@@ -51,7 +55,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(name) = &pair.name else { continue };
         let message = format!(
             "this value of {} has no effect: Pacemaker sets the option itself",
-            shown(name.as_str())
+            quote_value(name.as_str())
         );
         cx.report(
             Finding::new(Subject::new("option", name.as_str()), name.span(), message)

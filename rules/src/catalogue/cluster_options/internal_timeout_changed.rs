@@ -1,11 +1,14 @@
 //! `internal-timeout-changed`: a timeout that users rarely need to change
 
+use cib_model::change::{Change, ChangeTarget};
 use cib_model::facts;
-use cib_model::{Change, Values};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "internal-timeout-changed",
@@ -20,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           makes the cluster wait for a node that hangs.",
     remedy: "Remove the option, unless the support of your distribution asked you to set it. Find \
           out why it was needed.",
-    references: &[sources::CLUSTER_OPTIONS],
+    references: &[references::CLUSTER_OPTIONS],
     bad: &[
         Example::new(
             "A shorter election timeout",
@@ -68,13 +71,13 @@ fn check(cx: &mut Context<'_>) {
         if value.is_none() || value == option.read(default, release) || setting.is_hidden() {
             continue;
         }
-        let name = shown(setting.name);
+        let name = quote_value(setting.name);
         let message = format!(
             "{name} is {} instead of the default `{default}`: clusters rarely need another value",
-            shown(text)
+            quote_value(text)
         );
         let help = format!("remove {name}, unless the support of your distribution asked for it");
-        let change = Change::unset(Values::ClusterOptions, setting.name);
+        let change = Change::unset(ChangeTarget::ClusterOptions, setting.name);
         cx.report(
             Finding::of_option(&setting, message)
                 .help(help)

@@ -1,10 +1,12 @@
 //! `maintenance-mode-left-on`: the cluster manages no resources
 
-use cib_model::{Change, Values};
+use cib_model::change::{Change, ChangeTarget};
 
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "maintenance-mode-left-on",
@@ -18,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           services keep running.",
     remedy: "Turn maintenance mode off when the work is done. Before that, check what the cluster \
           would do: `crm_simulate --live-check`.",
-    references: &[sources::CLUSTER_OPTIONS],
+    references: &[references::CLUSTER_OPTIONS],
     bad: &[
         Example::new(
             "Maintenance mode is on",
@@ -62,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
         )
         .help("set `maintenance-mode` to `false` when the work is done")
         .change(Change::set(
-            Values::ClusterOptions,
+            ChangeTarget::ClusterOptions,
             "maintenance-mode",
             "false",
         )),

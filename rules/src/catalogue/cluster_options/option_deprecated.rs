@@ -1,10 +1,14 @@
 //! `option-deprecated`: a deprecated cluster option without a replacement
 
-use cib_model::{Fate, Version};
+use cib_model::Version;
+use cib_model::cluster::UpgradeEffect;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "option-deprecated",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker still reads the option, but logs a warning. A later release will behave as if \
           the option were not set.",
     remedy: "Remove the option, or configure the same behavior in a way that stays supported.",
-    references: &[sources::CLUSTER_OPTIONS, sources::CHANGE_LOG],
+    references: &[references::CLUSTER_OPTIONS, references::CHANGE_LOG],
     bad: &[
         Example::new(
             "`concurrent-fencing` is deprecated",
@@ -54,13 +58,13 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for option in cx.retired_options() {
-        let Fate::Deprecated(release) = option.fate else {
+        let UpgradeEffect::Deprecated(release) = option.fate else {
             continue;
         };
         if option.retired.to.is_some() {
             continue;
         }
-        let old = shown(option.name.as_str());
+        let old = quote_value(option.name.as_str());
         let message =
             format!("{old} is deprecated in Pacemaker {release} and later, and has no replacement");
         let subject = Subject::new("option", option.name.as_str());

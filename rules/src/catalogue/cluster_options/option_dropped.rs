@@ -1,11 +1,15 @@
 //! `option-dropped`: a cluster option that was removed without a replacement
 
-use cib_model::{Fate, Version};
+use cib_model::Version;
+use cib_model::cluster::UpgradeEffect;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "option-dropped",
@@ -19,10 +23,10 @@ pub(crate) const RULE: Rule = Rule {
           no resource moves away after a failure.",
     remedy: "If there is a replacement, configure it before the upgrade. Then remove the option.",
     references: &[
-        sources::CLUSTER_OPTIONS,
-        sources::UPGRADE_TO_3,
-        sources::UPGRADE_TO_4,
-        sources::CHANGE_LOG,
+        references::CLUSTER_OPTIONS,
+        references::UPGRADE_TO_3,
+        references::UPGRADE_TO_4,
+        references::CHANGE_LOG,
     ],
     bad: &[Example::new(
         "`notification-agent`, which alerts replace",
@@ -58,12 +62,12 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for option in cx.retired_options() {
-        let old = shown(option.name.as_str());
+        let old = quote_value(option.name.as_str());
         let message = match option.fate {
             _ if option.retired.to.is_some() => continue,
-            Fate::Deprecated(_) => continue,
-            Fate::Rewritten(_) => format!("the upgrade removes the cluster option {old}"),
-            Fate::Unread(release) => {
+            UpgradeEffect::Deprecated(_) => continue,
+            UpgradeEffect::Rewritten(_) => format!("the upgrade removes the cluster option {old}"),
+            UpgradeEffect::Unread(release) => {
                 format!("{old} has no effect in Pacemaker {release} and later")
             }
         };

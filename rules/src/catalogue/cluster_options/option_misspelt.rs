@@ -1,9 +1,13 @@
 //! `option-misspelt`: a name that is almost that of an option
 
-use crate::finding::{Finding, Subject, shown};
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "option-misspelt",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Write the name as Pacemaker does: in lower case and with hyphens. Names that resemble no option \
           are not reported, because agents and administrators store their own values among the options \
           (`hana_prd_site_mode`, `azure-events_globalPullState`, `redis_REPL_INFO`).",
-    references: &[sources::CLUSTER_OPTIONS],
+    references: &[references::CLUSTER_OPTIONS],
     bad: &[
         Example::new(
             "An extra letter",
@@ -66,10 +70,13 @@ fn check(cx: &mut Context<'_>) {
             None => meant.default_in(cluster.version),
         };
         let effect = match current {
-            Some(current) => format!("`{}` stays {}", meant.name, shown(current)),
+            Some(current) => format!("`{}` stays {}", meant.name, quote_value(current)),
             None => format!("`{}` does not change", meant.name),
         };
-        let message = format!("{} is not a cluster option: {effect}", shown(name.as_str()));
+        let message = format!(
+            "{} is not a cluster option: {effect}",
+            quote_value(name.as_str())
+        );
         let subject = Subject::new("option", name.as_str());
         let mut finding = Finding::new(subject, name.span(), message)
             .help(format!("did you mean `{}`?", meant.name));

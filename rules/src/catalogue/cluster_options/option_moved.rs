@@ -1,13 +1,16 @@
 //! `option-moved`: a former cluster option that is now a default
 
-use cib_model::{
-    Attr, AttributeSet, Cluster, Edits, Fate, NvPair, Place, RetiredOption, RscDefaults, Version,
-};
+use cib_model::cib::{Attr, AttributeSet, Edits, ElementSpans, NvPair, RscDefaults};
+use cib_model::cluster::{RetiredOption, UpgradeEffect};
+use cib_model::text::quote_value;
+use cib_model::{Cluster, Version};
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "option-moved",
@@ -24,9 +27,9 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Set the default in `rsc_defaults` or `op_defaults` before the upgrade: every release \
           since 1.0 reads it there.",
     references: &[
-        sources::CLUSTER_OPTIONS,
-        sources::RESOURCES,
-        sources::UPGRADE_TO_3,
+        references::CLUSTER_OPTIONS,
+        references::RESOURCES,
+        references::UPGRADE_TO_3,
     ],
     bad: &[Example::new(
         "The upgrade moves the option",
@@ -74,7 +77,7 @@ struct Destination<'c> {
     name: &'static str,
     value: &'c str,
     /// The place of the section and its sets; none where the document does not have it.
-    present: Option<(Place, &'c [AttributeSet<'c>])>,
+    present: Option<(ElementSpans, &'c [AttributeSet<'c>])>,
 }
 
 fn check(cx: &mut Context<'_>) {
@@ -99,30 +102,32 @@ fn check(cx: &mut Context<'_>) {
 }
 
 fn finding(option: &RetiredOption<'_>, to: &Destination<'_>) -> Finding {
-    let old = shown(option.name.as_str());
+    let old = quote_value(option.name.as_str());
     let (section, name) = (to.section, to.name);
     let present = to.plain_sets().find_map(|set| set.pair(name));
     let (severity, message) = match option.fate {
-        Fate::Unread(release) | Fate::Deprecated(release) => (
+        UpgradeEffect::Unread(release) | UpgradeEffect::Deprecated(release) => (
             Severity::Warning,
             format!(
                 "{old} has no effect in Pacemaker {release} and later: `{name}` in `{section}` \
                  replaces it"
             ),
         ),
-        Fate::Rewritten(_) if present.is_some() => (
+        UpgradeEffect::Rewritten(_) if present.is_some() => (
             Severity::Warning,
             format!("the upgrade removes {old}: `{section}` already has `{name}`"),
         ),
-        Fate::Rewritten(_) if to.present.is_some() && to.plain_sets().next().is_none() => (
-            Severity::Warning,
-            format!("the upgrade removes {old}: `{section}` has only sets with rules"),
-        ),
-        Fate::Rewritten(_) if !option.set.rules.is_empty() => (
+        UpgradeEffect::Rewritten(_) if to.present.is_some() && to.plain_sets().next().is_none() => {
+            (
+                Severity::Warning,
+                format!("the upgrade removes {old}: `{section}` has only sets with rules"),
+            )
+        }
+        UpgradeEffect::Rewritten(_) if !option.set.rules.is_empty() => (
             Severity::Warning,
             format!("the upgrade moves {old} to `{section}`, but loses its rule"),
         ),
-        Fate::Rewritten(_) => (
+        UpgradeEffect::Rewritten(_) => (
             Severity::Info,
             format!("the upgrade moves {old} to `{name}` in `{section}`"),
         ),

@@ -1,11 +1,16 @@
 //! `option-renamed`: a cluster option with an old name
 
-use cib_model::{Fate, NvPair, RetiredOption, Version, facts};
+use cib_model::cib::NvPair;
+use cib_model::cluster::{RetiredOption, UpgradeEffect};
+use cib_model::text::quote_value;
+use cib_model::{Version, facts};
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "option-renamed",
@@ -23,10 +28,10 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Write the new name when every node runs a release that supports it. If both are set, \
           remove the old one.",
     references: &[
-        sources::CLUSTER_OPTIONS,
-        sources::UPGRADE_TO_3,
-        sources::UPGRADE_TO_4,
-        sources::CHANGE_LOG,
+        references::CLUSTER_OPTIONS,
+        references::UPGRADE_TO_3,
+        references::UPGRADE_TO_4,
+        references::CHANGE_LOG,
     ],
     bad: &[Example::new(
         "An old name with underscores",
@@ -74,26 +79,26 @@ fn check(cx: &mut Context<'_>) {
 }
 
 fn finding(cx: &Context<'_>, option: &RetiredOption<'_>, new: &str) -> Finding {
-    let old = shown(option.name.as_str());
+    let old = quote_value(option.name.as_str());
     let overtaken = overtaken(option, new);
     let (severity, message) = match (option.fate, overtaken) {
-        (Fate::Rewritten(_), Some(_)) => (
+        (UpgradeEffect::Rewritten(_), Some(_)) => (
             Severity::Warning,
             format!(
                 "the upgrade renames {old} to `{new}`: its value then replaces that of `{new}`"
             ),
         ),
-        (Fate::Rewritten(_), None) => (
+        (UpgradeEffect::Rewritten(_), None) => (
             Severity::Info,
             format!("the upgrade renames {old} to `{new}`"),
         ),
-        (Fate::Unread(release), _) => (
+        (UpgradeEffect::Unread(release), _) => (
             Severity::Warning,
             format!(
                 "{old} has no effect in Pacemaker {release} and later: it was renamed to `{new}`"
             ),
         ),
-        (Fate::Deprecated(release), _) => (
+        (UpgradeEffect::Deprecated(release), _) => (
             Severity::Info,
             format!(
                 "{old} is deprecated in Pacemaker {release} and later: it was renamed to `{new}`"

@@ -1,12 +1,16 @@
 //! `option-too-new`: an option that the release does not support yet
 
+use cib_model::change::{Change, ChangeTarget};
 use cib_model::facts::{self, ClusterOption};
-use cib_model::{Change, Cluster, Values, Version};
+use cib_model::text::quote_value;
+use cib_model::{Cluster, Version};
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "option-too-new",
@@ -19,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           before Pacemaker 3.0.2, where the option is called `stonith-enabled`. If the nodes run \
           different releases, the effect depends on which of them is the DC.",
     remedy: "Use the name that the release supports, or upgrade all nodes first.",
-    references: &[sources::CLUSTER_OPTIONS, sources::CHANGE_LOG],
+    references: &[references::CLUSTER_OPTIONS, references::CHANGE_LOG],
     bad: &[
         Example::new(
             "A new name in an old release",
@@ -76,8 +80,8 @@ fn check(cx: &mut Context<'_>) {
             Some(former) => {
                 let current = match set {
                     Some(set) if set.is_hidden() => "as it is".to_owned(),
-                    Some(set) => shown(set.value.as_str()),
-                    None => shown(former.default_in(cluster.version).unwrap_or_default()),
+                    Some(set) => quote_value(set.value.as_str()),
+                    None => quote_value(former.default_in(cluster.version).unwrap_or_default()),
                 };
                 format!(": `{}` stays {current}", former.name)
             }
@@ -85,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "{} has no effect in Pacemaker {} (new in {}){effect}",
-            shown(name.as_str()),
+            quote_value(name.as_str()),
             cluster.version,
             option.since
         );
@@ -105,14 +109,14 @@ fn check(cx: &mut Context<'_>) {
             let title = format!("write `{}`", former.name);
             finding = finding.fix(Fix::new(Safety::Manual, title, edits));
         } else if former.is_none() {
-            finding = finding.change(Change::unset(Values::ClusterOptions, name.as_str()));
+            finding = finding.change(Change::unset(ChangeTarget::ClusterOptions, name.as_str()));
         }
         cx.report(finding);
     }
 }
 
-fn value_of<'c>(pair: &'c cib_model::NvPair<'_>) -> Option<&'c str> {
-    pair.value.as_ref().map(cib_model::Attr::as_str)
+fn value_of<'c>(pair: &'c cib_model::cib::NvPair<'_>) -> Option<&'c str> {
+    pair.value.as_ref().map(cib_model::cib::Attr::as_str)
 }
 
 /// Whether a cluster may know an option although its release is too old: Pacemaker wrote the option itself, or the option

@@ -1,10 +1,15 @@
 //! `option-value-hidden`: a value that never takes effect
 
-use cib_model::{OptionSetting, Setting, Version};
+use cib_model::Version;
+use cib_model::cib::Setting;
+use cib_model::cluster::OptionSetting;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "option-value-hidden",
@@ -21,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Keep one value. For a value that changes with time, use a set with a rule and a \
           higher score. Put the normal value into another set that is not called \
           `cib-bootstrap-options`.",
-    references: &[sources::CLUSTER_OPTIONS, sources::RULES],
+    references: &[references::CLUSTER_OPTIONS, references::RULES],
     bad: &[Example::new(
         "`cib-bootstrap-options` wins over a higher score",
         r#"<crm_config>
@@ -63,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
         if is_same || value.option.by_cluster || means_the_same(&value, &winner, cluster.version) {
             continue;
         }
-        let name = shown(value.setting.name);
+        let name = quote_value(value.setting.name);
         let (of_name, in_set) = (
             winner.name == value.setting.name,
             std::ptr::eq(winning_set, value.set),
@@ -77,17 +82,20 @@ fn check(cx: &mut Context<'_>) {
         } else {
             format!(
                 "the value {} of {name}",
-                shown(value.setting.value.as_str())
+                quote_value(value.setting.value.as_str())
             )
         };
         let message = match (of_name, in_set) {
-            (false, _) => format!("{what} has no effect: {} is set, too", shown(winner.name)),
+            (false, _) => format!(
+                "{what} has no effect: {} is set, too",
+                quote_value(winner.name)
+            ),
             (true, true) => format!("{what} has no effect: the same set has an earlier value"),
             (true, false) if value.setting.conditional => format!(
                 "{what} has no effect, even when its rule applies: the set {} wins",
-                shown(id)
+                quote_value(id)
             ),
-            (true, false) => format!("{what} has no effect: the set {} wins", shown(id)),
+            (true, false) => format!("{what} has no effect: the set {} wins", quote_value(id)),
         };
         cx.report(
             Finding::of_option(&value.setting, message)

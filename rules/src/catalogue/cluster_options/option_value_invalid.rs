@@ -1,12 +1,16 @@
 //! `option-value-invalid`: an invalid value, for which Pacemaker uses the default
 
+use cib_model::Version;
+use cib_model::cluster::OptionSetting;
 use cib_model::facts::{ClusterOption, OptionKind, retired_option_value};
-use cib_model::{OptionSetting, Version, nearest};
+use cib_model::text::{quote_value, suggest};
 
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "option-value-invalid",
@@ -21,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Write a value of the right type: `true` or `false`; a time such as `90s`, `5min` or \
           `PT1H` (days are not supported); a whole number; a percentage with its sign; or one of \
           the words that the option accepts.",
-    references: &[sources::CLUSTER_OPTIONS],
+    references: &[references::CLUSTER_OPTIONS],
     bad: &[
         Example::new(
             "A misspelt boolean",
@@ -78,7 +82,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(default) = option.default_in(cluster.version) else {
             continue;
         };
-        let name = shown(setting.name);
+        let name = quote_value(setting.name);
         let later = option.values.iter().find(|known| known.name == value);
         let message = match later {
             _ if value.is_empty() => {
@@ -86,13 +90,13 @@ fn check(cx: &mut Context<'_>) {
             }
             Some(later) => format!(
                 "{name} cannot be {} before Pacemaker {}: {} uses the default, `{default}`",
-                shown(value),
+                quote_value(value),
                 later.since,
                 cluster.version
             ),
             None => format!(
                 "{name} cannot be {}: Pacemaker uses the default, `{default}`",
-                shown(value)
+                quote_value(value)
             ),
         };
         let mut finding = Finding::of_option(&setting, message);
@@ -118,9 +122,9 @@ fn meant(option: &ClusterOption, value: &str, release: Version) -> Option<String
     let nearest = match option.kind {
         // `t` and `0n` are too short for a guess.
         OptionKind::Boolean if value.len() > 2 => {
-            nearest(value, ["true", "false", "yes", "off"].into_iter())
+            suggest(value, ["true", "false", "yes", "off"].into_iter())
         }
-        OptionKind::Enum => nearest(value, words(option, release)),
+        OptionKind::Enum => suggest(value, words(option, release)),
         _ => None,
     };
     let percentage = || {

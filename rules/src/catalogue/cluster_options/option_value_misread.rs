@@ -1,8 +1,12 @@
 //! `option-value-misread`: Pacemaker reads only a part of the value
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "option-value-misread",
@@ -15,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           1. It reads only the first letters of a unit and ignores fractions: `5month` means five \
           minutes, and `1.5min` one minute. Nothing is logged.",
     remedy: "Write only the number, and write times in whole units: `90s` instead of `1.5min`.",
-    references: &[sources::CLUSTER_OPTIONS],
+    references: &[references::CLUSTER_OPTIONS],
     bad: &[
         Example::new(
             "`1e3` means 1",
@@ -62,13 +66,13 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         // Pacemaker reads an invalid timeout as -1, which the rules about watchdogs report.
-        if option.setting.is_hidden() || read == cib_model::OptionValue::Number(-1) {
+        if option.setting.is_hidden() || read == cib_model::cluster::OptionValue::Number(-1) {
             continue;
         }
         let message = format!(
             "{} is {}, but Pacemaker reads it as `{read}`",
-            shown(option.setting.name),
-            shown(text)
+            quote_value(option.setting.name),
+            quote_value(text)
         );
         cx.report(
             Finding::of_option(&option.setting, message)

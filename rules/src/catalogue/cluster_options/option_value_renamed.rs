@@ -1,11 +1,15 @@
 //! `option-value-renamed`: a value with an old name
 
-use cib_model::{Fate, Version, facts};
+use cib_model::cluster::UpgradeEffect;
+use cib_model::text::quote_value;
+use cib_model::{Version, facts};
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "option-value-renamed",
@@ -20,9 +24,9 @@ pub(crate) const RULE: Rule = Rule {
           schema before 4.0.",
     remedy: "Write the new value when every node runs a release that supports it.",
     references: &[
-        sources::CLUSTER_OPTIONS,
-        sources::UPGRADE_TO_4,
-        sources::CHANGE_LOG,
+        references::CLUSTER_OPTIONS,
+        references::UPGRADE_TO_4,
+        references::CHANGE_LOG,
     ],
     bad: &[
         Example::new(
@@ -74,19 +78,19 @@ fn check(cx: &mut Context<'_>) {
         let (Some(fate), Some(new)) = (fate, retired.new_value) else {
             continue;
         };
-        let (option, old) = (shown(name.as_str()), shown(value.as_str()));
+        let (option, old) = (quote_value(name.as_str()), quote_value(value.as_str()));
         let (severity, message) = match fate {
-            Fate::Rewritten(_) => (
+            UpgradeEffect::Rewritten(_) => (
                 Severity::Info,
                 format!("the upgrade changes {option} from {old} to `{new}`"),
             ),
-            Fate::Unread(release) => (
+            UpgradeEffect::Unread(release) => (
                 Severity::Warning,
                 format!(
                     "{option} cannot be {old} in Pacemaker {release} and later: the default is used"
                 ),
             ),
-            Fate::Deprecated(release) => (
+            UpgradeEffect::Deprecated(release) => (
                 Severity::Info,
                 format!(
                     "the value {old} of {option} is deprecated in Pacemaker {release} and later: \

@@ -1,8 +1,12 @@
 //! `option-without-effect`: an option that another one disables
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "option-without-effect",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           move away from a node that shuts down, or unhealthy nodes get other scores than the \
           configured ones. Nothing is logged.",
     remedy: "Set the other option, too, or remove this one.",
-    references: &[sources::CLUSTER_OPTIONS],
+    references: &[references::CLUSTER_OPTIONS],
     bad: &[
         Example::new(
             "`shutdown-lock-limit` without `shutdown-lock`",
@@ -84,7 +88,7 @@ fn check(cx: &mut Context<'_>) {
         if needs.values.contains(&value.as_str()) {
             continue;
         }
-        let name = shown(option.setting.name);
+        let name = quote_value(option.setting.name);
         let message = format!("{name} has no effect: `{}` is `{value}`", other.name);
         let Some(at) = &option.setting.pair.name else {
             continue;

@@ -1,11 +1,14 @@
 //! `profile-option-differs`: a cluster option differs from the recommendation of the vendor
 
 use cib_model::facts::Topic;
+use cib_model::text::quote_value;
 
-use crate::finding::{Subject, shown};
-use crate::profiles::Advised;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Subject;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::profiles::Advised;
 
 pub(crate) const RULE: Rule = Rule {
     id: "profile-option-differs",
@@ -20,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           progress, and recovers no resources.",
     remedy: "Set the recommended value. If you have a reason for another value, run cib-lint \
           without the profile.",
-    references: &[sources::TRENTO, sources::AZURE],
+    references: &[references::TRENTO, references::AZURE],
     bad: &[
         Example::new(
             "`stonith-timeout` is too short for the platform",
@@ -68,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
         let subject = |name: &str| Subject::new("option", name);
         match setting {
             Some(setting) if advice.objects_to(&setting) => {
-                let shown_name = shown(setting.name);
+                let shown_name = quote_value(setting.name);
                 let value = setting.value;
                 cx.report(advice.finding_of(
                     subject(setting.name),
@@ -84,8 +87,8 @@ fn check(cx: &mut Context<'_>) {
                 let set = cluster.bootstrap_options();
                 let set = set.or_else(|| section.property_sets.first());
                 let id = set.and_then(|set| set.id.as_ref());
-                let span = id.map_or(section.place.tag, cib_model::Attr::span);
-                cx.report(advice.missing(subject(name), &shown(name), span));
+                let span = id.map_or(section.place.tag, cib_model::cib::Attr::span);
+                cx.report(advice.missing(subject(name), &quote_value(name), span));
             }
             _ => {}
         }

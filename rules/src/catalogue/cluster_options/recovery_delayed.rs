@@ -1,10 +1,15 @@
 //! `recovery-delayed`: a delay before every reaction of the cluster
 
-use cib_model::{Change, Duration, Scalar as _, Values, Version};
+use cib_model::Version;
+use cib_model::change::{Change, ChangeTarget};
+use cib_model::text::quote_value;
+use cib_model::value::{Duration, Scalar as _};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "recovery-delayed",
@@ -18,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           configurations that depend on the order in which the results of ping resources arrive.",
     remedy: "Remove the option. For ping resources, set the parameter `dampen` of the agent, \
           which delays only their results.",
-    references: &[sources::CLUSTER_OPTIONS],
+    references: &[references::CLUSTER_OPTIONS],
     bad: &[
         Example::new(
             "A delay of two seconds",
@@ -61,13 +66,13 @@ fn check(cx: &mut Context<'_>) {
         if Duration::read(text).is_ok_and(|delay| delay > Duration::ZERO) {
             let message = format!(
                 "{} delays every recovery by {}",
-                shown(setting.name),
-                shown(text)
+                quote_value(setting.name),
+                quote_value(text)
             );
             cx.report(
                 Finding::of_option(&setting, message)
-                    .help(format!("remove {}", shown(setting.name)))
-                    .change(Change::unset(Values::ClusterOptions, setting.name)),
+                    .help(format!("remove {}", quote_value(setting.name)))
+                    .change(Change::unset(ChangeTarget::ClusterOptions, setting.name)),
             );
         }
     }

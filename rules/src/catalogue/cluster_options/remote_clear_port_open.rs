@@ -1,8 +1,12 @@
 //! `remote-clear-port-open`: remote commands without encryption
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "remote-clear-port-open",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           configuration from anywhere, and so run agents as root.",
     remedy: "Remove `remote-clear-port`, and use `remote-tls-port` or ssh.",
     references: &[
-        sources::SCHEMA,
+        references::SCHEMA,
         "https://clusterlabs.org/projects/pacemaker/doc/3.0/Pacemaker_Administration/html/administrative.html",
     ],
     bad: &[Example::new(
@@ -42,7 +46,7 @@ fn check(cx: &mut Context<'_>) {
     }
     let message = format!(
         "the cluster accepts remote commands and passwords in clear text on port {}",
-        shown(port.as_str())
+        quote_value(port.as_str())
     );
     let subject = Subject::new("document", "");
     cx.report(

@@ -1,10 +1,13 @@
 //! `remote-tls-port-anonymous`: clients cannot verify the cluster
 
 use cib_model::Version;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 /// The first release that supports certificates (`PCMK_ca_file` and others in its environment).
 const CERTIFICATES: Version = Version::new(3, 0, 0);
@@ -24,7 +27,7 @@ pub(crate) const RULE: Rule = Rule {
           later, set certificates in the environment of the daemons.",
     references: &[
         "https://clusterlabs.org/projects/pacemaker/doc/3.0/Pacemaker_Explained/html/local-options.html",
-        sources::CHANGE_LOG,
+        references::CHANGE_LOG,
     ],
     bad: &[Example::new(
         "A release without certificates",
@@ -53,7 +56,7 @@ fn check(cx: &mut Context<'_>) {
     };
     let message = format!(
         "remote clients cannot verify the identity of the cluster: port {} has no certificate",
-        shown(port.as_str())
+        quote_value(port.as_str())
     );
     let subject = Subject::new("document", "");
     cx.report(

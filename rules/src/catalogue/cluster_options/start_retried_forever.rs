@@ -1,10 +1,15 @@
 //! `start-retried-forever`: a resource that never moves although it cannot start
 
-use cib_model::{Change, Integer, ResolvedPrimitive, Scalar as _, Values};
+use cib_model::change::{Change, ChangeTarget};
+use cib_model::cluster::ResolvedPrimitive;
+use cib_model::text::quote_value;
+use cib_model::value::{Integer, Scalar as _};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "start-retried-forever",
@@ -19,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           never moves, although another node could run it.",
     remedy: "Set `migration-threshold`, for all resources in `rsc_defaults`, or remove \
           `start-failure-is-fatal`.",
-    references: &[sources::CLUSTER_OPTIONS, sources::RESOURCES],
+    references: &[references::CLUSTER_OPTIONS, references::RESOURCES],
     bad: &[Example::new(
         "A resource without `migration-threshold`",
         r#"<configuration>
@@ -77,13 +82,13 @@ fn check(cx: &mut Context<'_>) {
     let message = format!(
         "the resource {}{more} no `migration-threshold`: with `start-failure-is-fatal=false`, the \
          cluster retries a failed start on the same node forever",
-        shown(first.id())
+        quote_value(first.id())
     );
-    let place = first.primitive.id.as_ref().map(cib_model::Attr::span);
+    let place = first.primitive.id.as_ref().map(cib_model::cib::Attr::span);
     let mut finding = Finding::of_option(&setting, message)
         .help("set `migration-threshold` in the resource defaults, for example to 3")
         .change(Change::set(
-            Values::ResourceDefaults,
+            ChangeTarget::ResourceDefaults,
             "migration-threshold",
             "3",
         ));

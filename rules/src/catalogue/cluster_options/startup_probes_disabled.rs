@@ -1,8 +1,10 @@
 //! `startup-probes-disabled`: the cluster does not look for active resources
 
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "startup-probes-disabled",
@@ -18,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           deprecated since Pacemaker 3.0.2.",
     remedy: "Remove the option. If a node cannot run a resource at all, set \
           `resource-discovery=\"never\"` in the location constraint that bans it.",
-    references: &[sources::CLUSTER_OPTIONS, sources::CONSTRAINTS],
+    references: &[references::CLUSTER_OPTIONS, references::CONSTRAINTS],
     bad: &[Example::new(
         "No check for active resources",
         r#"<crm_config>

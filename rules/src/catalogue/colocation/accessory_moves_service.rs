@@ -1,12 +1,17 @@
 //! `accessory-moves-service`: the failure of a console, a backup or a monitoring agent moves or stops a service that users need
 
+use cib_model::cib::Attr;
+use cib_model::cluster::{ClusterResource, ColocatedPair};
 use cib_model::drill::{Event, InstanceRole, Placement};
-use cib_model::{Attr, Cluster, ClusterResource, ColocatedPair, facts};
+use cib_model::text::quote_value;
+use cib_model::{Cluster, facts};
 
-use crate::drilled::{after, drill, is_certain, nodes_of};
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::drill::{after, drill, is_certain, nodes_of};
 
 pub(crate) const RULE: Rule = Rule {
     id: "accessory-moves-service",
@@ -20,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
           they do not use.",
     remedy: "Set `influence=\"false\"` on the colocation constraint (Pacemaker 2.1 and later), or use a low score instead of \
              `INFINITY`.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "The console must run with the storage",
         r#"<configuration>
@@ -122,10 +127,10 @@ fn finding(pair: &ColocatedPair<'_, '_>, accessory: &str, node: &str, follows: &
     let id = pair.colocation.id.as_ref().map_or("", Attr::as_str);
     let message = format!(
         "if {} fails on {}, {} {follows}: the colocation {} is mandatory",
-        shown(accessory),
-        shown(node),
-        shown(pair.primary.resource.id()),
-        shown(id)
+        quote_value(accessory),
+        quote_value(node),
+        quote_value(pair.primary.resource.id()),
+        quote_value(id)
     );
     let subject = Subject::new("rsc_colocation", id);
     Finding::new(subject, pair.dependent.name.span(), message)

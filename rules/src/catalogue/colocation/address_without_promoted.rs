@@ -1,10 +1,13 @@
 //! `address-without-promoted`: an address waits for a promotion, but can run on another node
 
-use cib_model::AddressApart;
+use cib_model::cluster::AddressApart;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "address-without-promoted",
@@ -16,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "An order constraint decides when the address starts, not where. Without a colocation constraint, the address \
           can start on the node of a replica: clients reach a database that refuses to write, or that has old data.",
     remedy: "Add a colocation constraint with the role `Promoted`.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "Ordered, but not colocated",
         r#"<configuration>
@@ -59,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for AddressApart { address, promotion } in cx.cluster.addresses_apart() {
-        let [id, clone] = [address, promotion.resource].map(|it| shown(it.id()));
+        let [id, clone] = [address, promotion.resource].map(|it| quote_value(it.id()));
         let message = format!(
             "{id} starts after {clone} is promoted, but can run on another node than the promoted instance"
         );

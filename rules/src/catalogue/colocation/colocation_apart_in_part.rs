@@ -1,9 +1,14 @@
 //! `colocation-apart-in-part`: a colocation with several sets keeps only some of its resources apart
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Attr, Boolean, IdRef, ResourceSet, Scalar as _, Score};
+use cib_model::cib::{Attr, ResourceSet};
+use cib_model::text::quote_value;
+use cib_model::value::{Boolean, IdRef, Scalar as _, Score};
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "colocation-apart-in-part",
@@ -16,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           member of the next set. This is enough to keep all resources together, because each one follows the \
           one before. It is not enough to keep all of them apart: the other members can share a node.",
     remedy: "Write one sequential set with all resources that must run apart, or one colocation for each pair.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "`app` and `web` can share a node",
         r#"<configuration>
@@ -74,9 +79,9 @@ fn check(cx: &mut Context<'_>) {
         let id = colocation.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "the colocation {} does not keep all resources apart: {} and {} can run on one node",
-            shown(id),
-            shown(one.as_str()),
-            shown(other.as_str())
+            quote_value(id),
+            quote_value(one.as_str()),
+            quote_value(other.as_str())
         );
         let subject = Subject::new("rsc_colocation", id);
         cx.report(

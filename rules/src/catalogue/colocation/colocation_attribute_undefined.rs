@@ -1,10 +1,16 @@
 //! `colocation-attribute-undefined`: a colocation uses a node attribute that no node has
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Attr, ClusterNode, Score};
+use cib_model::cib::Attr;
+use cib_model::cluster::ClusterNode;
+use cib_model::text::quote_value;
+use cib_model::value::Score;
 use foldhash::{HashMap, HashMapExt as _};
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "colocation-attribute-undefined",
@@ -17,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           for example on the same site. If no node has the attribute, a colocation with INFINITY has no \
           effect, and with -INFINITY the dependent resource cannot run.",
     remedy: "Set the attribute on every node, or correct its name.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "No node has the attribute `rack`",
         r#"<configuration>
@@ -92,8 +98,8 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "the colocation {} uses the node attribute {}, which no node has: {then}",
-            shown(id),
-            shown(name)
+            quote_value(id),
+            quote_value(name)
         );
         let subject = Subject::new("rsc_colocation", id);
         cx.report(

@@ -1,9 +1,14 @@
 //! `colocation-impossible`: resources must run together, but no node may run all of them
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Attr, ColocationConflict};
+use cib_model::cib::Attr;
+use cib_model::cluster::ColocationConflict;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "colocation-impossible",
@@ -16,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           with them. If location constraints leave no such node, some of the resources stay stopped. \
           Pacemaker does not report this.",
     remedy: "Remove a ban or the colocation.",
-    references: &[sources::CONSTRAINTS, sources::CLONES],
+    references: &[references::CONSTRAINTS, references::CLONES],
     bad: &[Example::new(
         "No node for both resources",
         r#"<configuration>
@@ -67,9 +72,9 @@ fn check(cx: &mut Context<'_>) {
                 let id = pair.colocation.id.as_ref().map_or("", Attr::as_str);
                 let message = format!(
                     "{} must run with {} (colocation {}), but no node may run both",
-                    shown(pair.dependent.resource.id()),
-                    shown(pair.primary.resource.id()),
-                    shown(id)
+                    quote_value(pair.dependent.resource.id()),
+                    quote_value(pair.primary.resource.id()),
+                    quote_value(id)
                 );
                 let subject = Subject::new("rsc_colocation", id);
                 (
@@ -80,7 +85,10 @@ fn check(cx: &mut Context<'_>) {
             }
             ColocationConflict::GroupWithoutNode { group, bans } => {
                 let id = group.id();
-                let message = format!("no node may run all members of the group {}", shown(id));
+                let message = format!(
+                    "no node may run all members of the group {}",
+                    quote_value(id)
+                );
                 (
                     Finding::new(Subject::new("group", id), group.span(), message)
                         .help("remove a location constraint that bans a member of the group"),
@@ -90,7 +98,7 @@ fn check(cx: &mut Context<'_>) {
             ColocationConflict::Opposite(_) => continue,
         };
         for (id, ban) in bans {
-            finding = finding.related(ban.place.tag, format!("bans {}", shown(id)));
+            finding = finding.related(ban.place.tag, format!("bans {}", quote_value(id)));
         }
         cx.report(finding);
     }

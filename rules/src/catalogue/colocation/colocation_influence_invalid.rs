@@ -1,9 +1,13 @@
 //! `colocation-influence-invalid`: the `influence` of a colocation is not a boolean
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::Attr;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "colocation-influence-invalid",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           schema accepts any text. If the value is not a boolean, Pacemaker logs an error and uses the \
           default: the meta-attribute `critical` of the dependent resource.",
     remedy: "Set `influence` to `true` or `false`.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "A value that is not a boolean",
         r#"<configuration>
@@ -57,8 +61,8 @@ fn check(cx: &mut Context<'_>) {
         let id = colocation.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "`influence` of the colocation {1} is {0}, which is not a boolean: Pacemaker uses the default",
-            shown(influence.as_str()),
-            shown(id)
+            quote_value(influence.as_str()),
+            quote_value(id)
         );
         let subject = Subject::new("rsc_colocation", id);
         cx.report(

@@ -1,9 +1,15 @@
 //! `colocation-of-templates`: a colocation has a template or tag on both sides
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Attr, IdRef, Meant};
+use cib_model::cib::Attr;
+use cib_model::cluster::ConstraintTarget;
+use cib_model::text::quote_value;
+use cib_model::value::IdRef;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "colocation-of-templates",
@@ -15,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker logs an error and ignores a colocation between two templates or tags, even if each of \
           them has only one resource. One side has to be a resource.",
     remedy: "Name a resource on one side, or use resource sets, which can contain templates and tags.",
-    references: &[sources::REUSING, sources::CONSTRAINTS],
+    references: &[references::REUSING, references::CONSTRAINTS],
     bad: &[Example::new(
         "Two templates",
         r#"<configuration>
@@ -57,7 +63,7 @@ fn check(cx: &mut Context<'_>) {
         let stands_for_some = |name: &Attr<'_, IdRef>| {
             let meant = cluster.meaning_of(name.as_str());
             meant.is_some_and(|meant| {
-                !matches!(meant, Meant::Resource(_)) && !meant.resources().is_empty()
+                !matches!(meant, ConstraintTarget::Resource(_)) && !meant.resources().is_empty()
             })
         };
         if !stands_for_some(rsc) || !stands_for_some(with) {
@@ -66,9 +72,9 @@ fn check(cx: &mut Context<'_>) {
         let id = colocation.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "the colocation {} has templates or tags on both sides, {} and {}: Pacemaker ignores it",
-            shown(id),
-            shown(rsc.as_str()),
-            shown(with.as_str())
+            quote_value(id),
+            quote_value(rsc.as_str()),
+            quote_value(with.as_str())
         );
         let subject = Subject::new("rsc_colocation", id);
         cx.report(

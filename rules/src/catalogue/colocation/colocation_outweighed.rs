@@ -1,12 +1,18 @@
 //! `colocation-outweighed`: two resources that a negative score should keep apart stay together after a node returned
 
+use cib_model::Cluster;
+use cib_model::cib::Attr;
+use cib_model::cluster::{ClusterResource, ColocatedPair};
 use cib_model::drill::{Event, Placement};
-use cib_model::{Attr, Cluster, ClusterResource, ColocatedPair, Score};
+use cib_model::text::quote_value;
+use cib_model::value::Score;
 
-use crate::drilled::{after, drill, is_certain, nodes_of};
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::drill::{after, drill, is_certain, nodes_of};
 
 pub(crate) const RULE: Rule = Rule {
     id: "colocation-outweighed",
@@ -19,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
           stickiness, or the sum of its other scores, is as high as the negative score of the colocation. The next failure then \
           stops both.",
     remedy: "Use a negative score that outweighs the stickiness, or lower the stickiness.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "The stickiness outweighs the colocation",
         r#"<configuration>
@@ -145,10 +151,10 @@ fn finding(pair: &ColocatedPair<'_, '_>, node: &str) -> Finding {
     let place = score.map_or(colocation.place.tag, Attr::span);
     let message = format!(
         "after {} fails and returns, {} and {} stay on the same node: other scores outweigh {}",
-        shown(node),
-        shown(pair.dependent.resource.id()),
-        shown(pair.primary.resource.id()),
-        score.map_or_else(|| shown(id), |it| shown(it.as_str()))
+        quote_value(node),
+        quote_value(pair.dependent.resource.id()),
+        quote_value(pair.primary.resource.id()),
+        score.map_or_else(|| quote_value(id), |it| quote_value(it.as_str()))
     );
     Finding::new(Subject::new("rsc_colocation", id), place, message)
         .help("use a score that outweighs the stickiness, such as `-5000` for a stickiness of 1000; nothing outweighs `INFINITY`")

@@ -1,11 +1,15 @@
 //! `colocation-score-attribute`: `score-attribute` has no effect in a colocation
 
-use cib_model::{Attr, Version};
+use cib_model::Version;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "colocation-score-attribute",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           to schema 3.0 removes them.",
     remedy: "Write a `score` instead. `cib-lint --fix` removes the attribute, which is safe, because it has no \
           effect.",
-    references: &[sources::CONSTRAINTS, sources::UPGRADE_TO_3],
+    references: &[references::CONSTRAINTS, references::UPGRADE_TO_3],
     bad: &[Example::new(
         "A node attribute instead of a score",
         r#"<cib validate-with="pacemaker-2.10">
@@ -69,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
             let Some(attr) = attr else { continue };
             let message = format!(
                 "`{name}` of the colocation {} has no effect, and the upgrade removes it",
-                shown(id)
+                quote_value(id)
             );
             cx.report(
                 Finding::new(

@@ -1,9 +1,14 @@
 //! `colocation-set-without-effect`: a colocation with a single set has no effect
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Attr, Boolean, Scalar as _};
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
+use cib_model::value::{Boolean, Scalar as _};
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "colocation-set-without-effect",
@@ -16,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           each other. If there is no other set, the colocation has no effect. A single set with only one \
           member has no effect either.",
     remedy: "Remove `sequential=\"false\"`, or add the set with which the members must run.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "The only set has `sequential=\"false\"`",
         r#"<configuration>
@@ -85,7 +90,10 @@ fn check(cx: &mut Context<'_>) {
             _ => continue,
         };
         let id = colocation.id.as_ref().map_or("", Attr::as_str);
-        let message = format!("the colocation {} has {why}: it has no effect", shown(id));
+        let message = format!(
+            "the colocation {} has {why}: it has no effect",
+            quote_value(id)
+        );
         let subject = Subject::new("rsc_colocation", id);
         cx.report(Finding::new(subject, place, message).help(help));
     }

@@ -1,10 +1,15 @@
 //! `colocation-with-itself`: a colocation combines a resource with itself
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Attr, Colocation, IdRef, Role, Scalar as _, Score};
+use cib_model::cib::{Attr, Colocation};
+use cib_model::text::quote_value;
+use cib_model::value::{IdRef, Role, Scalar as _, Score};
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "colocation-with-itself",
@@ -17,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           Probably another resource was meant. If the promoted and the unpromoted instances of one clone \
           must run apart, the scheduler crashes, and the cluster no longer reacts.",
     remedy: "Correct the name, or remove the constraint.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "The same resource on both sides",
         r#"<configuration>
@@ -107,12 +112,12 @@ fn finding(
     };
     let message = format!(
         "the colocation {} combines {} with {}: {then}",
-        shown(id),
-        shown(other.as_str()),
+        quote_value(id),
+        quote_value(other.as_str()),
         if name == other {
             "itself".to_owned()
         } else {
-            shown(name.as_str())
+            quote_value(name.as_str())
         }
     );
     let finding = Finding::new(Subject::new("rsc_colocation", id), name.span(), message)

@@ -1,9 +1,15 @@
 //! `colocation-without-score`: a colocation has no score, or a score of 0
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Attr, ResourceSet, Score, Span};
+use cib_model::Span;
+use cib_model::cib::{Attr, ResourceSet};
+use cib_model::text::quote_value;
+use cib_model::value::Score;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "colocation-without-score",
@@ -15,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "The default score of a colocation is 0, and Pacemaker ignores a colocation with a score of 0.",
     remedy: "Write `score=\"INFINITY\"` for a mandatory colocation, or another number for a preference. \
           Otherwise, remove the constraint.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "No score",
         r#"<configuration>
@@ -95,7 +101,10 @@ fn finding(tag: &'static str, id: &str, place: Span, is_written: bool) -> Findin
     } else {
         "colocation"
     };
-    let message = format!("the {kind} {} has {what}: it has no effect", shown(id));
+    let message = format!(
+        "the {kind} {} has {what}: it has no effect",
+        quote_value(id)
+    );
     Finding::new(Subject::new(tag, id), place, message).help(
         "write `score=\"INFINITY\"` for a mandatory colocation, or another number for a preference",
     )

@@ -1,9 +1,14 @@
 //! `colocations-opposite`: two resources must run together and must run apart
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Apart, Attr, ColocationConflict, Tie};
+use cib_model::cib::Attr;
+use cib_model::cluster::{AntiColocationConflict, ColocationConflict, ColocationLink};
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "colocations-opposite",
@@ -17,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           in which it places the resources, one of them stays stopped, or one of the constraints is \
           ignored.",
     remedy: "Decide which of the constraints is right, and remove the other.",
-    references: &[sources::CONSTRAINTS, sources::CLONES],
+    references: &[references::CONSTRAINTS, references::CLONES],
     bad: &[Example::new(
         "Two constraints for the same pair",
         r#"<configuration>
@@ -52,16 +57,16 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for conflict in cx.colocation_conflicts() {
-        let ColocationConflict::Opposite(Apart { pair, ties }) = conflict else {
+        let ColocationConflict::Opposite(AntiColocationConflict { pair, ties }) = conflict else {
             continue;
         };
         let colocation = pair.colocation;
         let id = colocation.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "the colocation {} keeps {} and {} apart, but they must run together",
-            shown(id),
-            shown(pair.dependent.resource.id()),
-            shown(pair.primary.resource.id())
+            quote_value(id),
+            quote_value(pair.dependent.resource.id()),
+            quote_value(pair.primary.resource.id())
         );
         let of_set = colocation
             .resource_sets
@@ -72,11 +77,11 @@ fn check(cx: &mut Context<'_>) {
         let mut finding = Finding::new(Subject::new("rsc_colocation", id), place, message);
         for tie in ties.into_iter().take(MOST_TIES) {
             finding = match tie {
-                Tie::Colocation(other) => finding.related(
+                ColocationLink::Colocation(other) => finding.related(
                     other.id.as_ref().map_or(other.place.tag, Attr::span),
                     "keeps them together",
                 ),
-                Tie::Group(group) => {
+                ColocationLink::Group(group) => {
                     finding.related(group.span(), "members of a group run together")
                 }
             };

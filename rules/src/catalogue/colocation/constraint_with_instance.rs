@@ -1,11 +1,15 @@
 //! `constraint-with-instance`: a constraint names a single instance of a clone
 
-use cib_model::{Attr, Version};
+use cib_model::Version;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "constraint-with-instance",
@@ -19,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           the constraint then applies to every instance.",
     remedy: "Remove the attribute, and use separate resources for instances that must differ. `cib-lint --fix \
           --unsafe-fixes` removes it; the constraint then applies to every instance.",
-    references: &[sources::CONSTRAINTS, sources::CHANGE_LOG],
+    references: &[references::CONSTRAINTS, references::CHANGE_LOG],
     bad: &[Example::new(
         "A colocation with one instance",
         r#"<cib validate-with="none">
@@ -82,13 +86,13 @@ fn check(cx: &mut Context<'_>) {
             let id = id.map_or("", Attr::as_str);
             let message = format!(
                 "the constraint {} selects an instance with {}: {then}",
-                shown(id),
-                shown(&attribute.name)
+                quote_value(id),
+                quote_value(&attribute.name)
             );
             cx.report(
                 Finding::new(Subject::new(kind, id), attribute.value.name_span(), message)
                     .severity(severity)
-                    .help(format!("remove {}", shown(&attribute.name)))
+                    .help(format!("remove {}", quote_value(&attribute.name)))
                     .fix_by_removing_attribute(cx.cluster, &attribute.value, Safety::Unsafe),
             );
         }

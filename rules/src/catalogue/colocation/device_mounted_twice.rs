@@ -1,10 +1,13 @@
 //! `device-mounted-twice`: two resources can mount the same device on different nodes
 
-use cib_model::MountedTwice;
+use cib_model::cluster::MountedTwice;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown, shown_of};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, shown_of};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "device-mounted-twice",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           two resources use the same device.",
     remedy: "Correct the device of one resource, or remove one. If both are meant, add a colocation constraint with the \
              score `INFINITY`.",
-    references: &[sources::RESOURCE_AGENTS, sources::CONSTRAINTS],
+    references: &[references::RESOURCE_AGENTS, references::CONSTRAINTS],
     bad: &[Example::new(
         "A copied resource with the old device",
         r#"<configuration>
@@ -73,8 +76,8 @@ fn check(cx: &mut Context<'_>) {
         let [(one, known), (other, device)] = [first, second];
         let message = format!(
             "{} and {} can mount {} on different nodes at the same time: this destroys the data",
-            shown(one.id()),
-            shown(other.id()),
+            quote_value(one.id()),
+            quote_value(other.id()),
             shown_of(device.name, device.value.as_str())
         );
         cx.report(

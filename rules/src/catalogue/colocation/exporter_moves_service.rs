@@ -1,10 +1,15 @@
 //! `exporter-moves-service`: a service that only reports on another one can move it
 
-use cib_model::{Attr, Cluster, ClusterResource, ColocatedPair, facts};
+use cib_model::cib::Attr;
+use cib_model::cluster::{ClusterResource, ColocatedPair};
+use cib_model::text::quote_value;
+use cib_model::{Cluster, facts};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "exporter-moves-service",
@@ -18,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           report.",
     remedy: "Set `influence=\"false\"` on the colocation constraint (Pacemaker 2.1 and later), or use a low score instead of \
              `INFINITY`.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "The exporter must run with the database",
         r#"<configuration>
@@ -62,9 +67,9 @@ fn check(cx: &mut Context<'_>) {
         let id = pair.colocation.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "if {} fails, it can move {} to another node: the colocation {} is mandatory",
-            shown(exporter.id()),
-            shown(service.id()),
-            shown(id)
+            quote_value(exporter.id()),
+            quote_value(service.id()),
+            quote_value(id)
         );
         let subject = Subject::new("rsc_colocation", id);
         cx.report(

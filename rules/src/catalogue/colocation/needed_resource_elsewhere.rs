@@ -1,11 +1,16 @@
 //! `needed-resource-elsewhere`: a resource can run on a node without what it needs there
 
-use cib_model::{Attr, Cluster, Need, NeedOrder, NeedPlace};
+use cib_model::Cluster;
+use cib_model::cib::Attr;
+use cib_model::cluster::{Need, NeedOrder, NeedPlace};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::needs::{self, Unmet};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::dependencies::{self, Unmet};
 
 pub(crate) const RULE: Rule = Rule {
     id: "needed-resource-elsewhere",
@@ -21,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
           `cib-lint needs` lists it.",
     remedy: "Add a colocation constraint with the score `INFINITY`, and an order constraint. Or put both \
              resources into one group.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "The file system can be mounted where DRBD is not promoted",
         r#"<configuration>
@@ -82,28 +87,28 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for need in needs::unmet(cx, Unmet::Place) {
+    for need in dependencies::unmet(cx, Unmet::Place) {
         cx.report(finding(cluster, &need));
     }
 }
 
 fn finding(cluster: &Cluster<'_>, need: &Need<'_, '_>) -> Finding {
-    if let Some(finding) = needs::never_promoted(cluster, need) {
+    if let Some(finding) = dependencies::never_promoted(cluster, need) {
         return finding;
     }
-    let [taker, giver] = needs::ends(cluster, need).map(|it| shown(it.id()));
+    let [taker, giver] = dependencies::ends(cluster, need).map(|it| quote_value(it.id()));
     let promoted = if need.is_promoted {
         "the promoted instance of "
     } else {
         ""
     };
     if let NeedPlace::AnyRole(colocation) = need.place {
-        let id = shown(colocation.id.as_ref().map_or("", Attr::as_str));
+        let id = quote_value(colocation.id.as_ref().map_or("", Attr::as_str));
         let but = format!("can run where {giver} is not promoted");
         let help =
             format!("in the colocation constraint {id}, set the role of {giver} to `Promoted`");
         let label = "does not ask for the promoted instance";
-        return needs::finding(need, &but)
+        return dependencies::finding(need, &but)
             .related(colocation.place.tag, label)
             .help(help);
     }
@@ -115,9 +120,9 @@ fn finding(cluster: &Cluster<'_>, need: &Need<'_, '_>) -> Finding {
         } else {
             "can run on another node".to_owned()
         };
-        return needs::finding(need, &but).help(colocate);
+        return dependencies::finding(need, &but).help(colocate);
     }
     let action = if need.is_promoted { "promote" } else { "start" };
     let help = format!("{colocate}; and an order constraint: {action} {giver}, then start {taker}");
-    needs::finding(need, "neither runs with it nor starts after it").help(help)
+    dependencies::finding(need, "neither runs with it nor starts after it").help(help)
 }

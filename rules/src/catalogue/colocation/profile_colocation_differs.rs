@@ -1,13 +1,18 @@
 //! `profile-colocation-differs`: a colocation is missing, or not as the profile recommends
 
+use cib_model::cib::{Attr, Colocation};
+use cib_model::cluster::ClusterResource;
 use cib_model::facts::{AdvisedConstraint, ConstraintKind};
-use cib_model::{Attr, ClusterResource, Colocation, Integer, Role, Scalar as _};
+use cib_model::text::quote_value;
+use cib_model::value::{Integer, Role, Scalar as _};
 use foldhash::{HashMap, HashMapExt as _, HashSet};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::profiles::{Advised, InForce, advisors, pages};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::profiles::{Advised, InForce, advisors, pages};
 
 pub(crate) const RULE: Rule = Rule {
     id: "profile-colocation-differs",
@@ -20,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
           the locks are lost together. The colocation must not be mandatory, or one of them stops when only \
           one node is left. An IP address has to run where the database is promoted.",
     remedy: "Add the colocation with the score that the profile recommends.",
-    references: &[sources::TRENTO, sources::AZURE, sources::CONSTRAINTS],
+    references: &[references::TRENTO, references::AZURE, references::CONSTRAINTS],
     bad: &[
         Example::new(
             "The address can run with any instance of the database",
@@ -102,8 +107,11 @@ fn check(cx: &mut Context<'_>) {
         if found.is_empty() && !has_sets {
             let message = format!(
                 "the colocation of {} with {} is missing, which the profile `{}` recommends ({})",
-                shown(first.id()),
-                others.iter().min().map_or_else(String::new, |id| shown(id)),
+                quote_value(first.id()),
+                others
+                    .iter()
+                    .min()
+                    .map_or_else(String::new, |id| quote_value(id)),
                 advice.profile,
                 advisors(&advice.it.given),
             );
@@ -142,7 +150,7 @@ fn objection(advice: &InForce<AdvisedConstraint>, colocation: &Colocation<'_>) -
         let asks = asks.replace("{}", &wanted);
         let message = format!(
             "the score of the colocation is {}: {asks}",
-            shown(score.as_str())
+            quote_value(score.as_str())
         );
         let help = format!("set the score to {wanted}; see {see}");
         return Some(Finding::new(subject, score.span(), message).help(help));
@@ -155,16 +163,20 @@ fn objection(advice: &InForce<AdvisedConstraint>, colocation: &Colocation<'_>) -
     }
     let with = colocation.with_rsc.as_ref()?;
     let span = role.map_or(with.span(), Attr::span);
-    let asks = asks.replace("{}", &shown(wanted));
+    let asks = asks.replace("{}", &quote_value(wanted));
     let message = format!(
         "the colocation applies to any instance of {}: {asks}",
-        shown(with.as_str())
+        quote_value(with.as_str())
     );
-    let help = format!("set `with-rsc-role` to {}; see {see}", shown(wanted));
+    let help = format!("set `with-rsc-role` to {}; see {see}", quote_value(wanted));
     Some(Finding::new(subject, span, message).help(help))
 }
 
 fn scores(advice: &AdvisedConstraint) -> String {
-    let scores: Vec<_> = advice.score.iter().map(|score| shown(score)).collect();
+    let scores: Vec<_> = advice
+        .score
+        .iter()
+        .map(|score| quote_value(score))
+        .collect();
     scores.join(" or ")
 }

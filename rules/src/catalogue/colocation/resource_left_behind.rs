@@ -2,13 +2,18 @@
 
 use std::cell::OnceCell;
 
+use cib_model::Cluster;
+use cib_model::cib::Attr;
+use cib_model::cluster::{ClusterNode, ClusterResource, ColocatedPair};
 use cib_model::drill::{Event, Placement};
-use cib_model::{Attr, Cluster, ClusterNode, ClusterResource, ColocatedPair};
+use cib_model::text::quote_value;
 
-use crate::drilled::{after, drill, is_affordable, is_certain, nodes_of};
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::drill::{after, drill, is_affordable, is_certain, nodes_of};
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-left-behind",
@@ -21,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
           could run both. This can happen at the start of the cluster, or after a node failed: the other resource moves, and its \
           stickiness keeps it there when the node returns. Pacemaker does not report this.",
     remedy: "Ban the other resource from the same nodes, or remove the ban.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "`db` stays on `node2`, where `report` is banned",
         r#"<configuration>
@@ -148,19 +153,19 @@ fn is_limited<'c>(cluster: &Cluster<'c>, pair: &ColocatedPair<'_, 'c>) -> bool {
 fn finding(pair: &ColocatedPair<'_, '_>, event: &Event<'_>, node: &str) -> Finding {
     let id = pair.colocation.id.as_ref().map_or("", Attr::as_str);
     let when = match event {
-        Event::NodeReturns(node) => format!("after {} fails and returns", shown(node)),
+        Event::NodeReturns(node) => format!("after {} fails and returns", quote_value(node)),
         _ => "after a start of the cluster".to_owned(),
     };
     let message = format!(
         "{when}, {} runs nowhere: it must run with {}, which is on {}",
-        shown(pair.dependent.resource.id()),
-        shown(pair.primary.resource.id()),
-        shown(node)
+        quote_value(pair.dependent.resource.id()),
+        quote_value(pair.primary.resource.id()),
+        quote_value(node)
     );
     let help = format!(
         "ban {} from {} too, or remove the ban",
-        shown(pair.primary.resource.id()),
-        shown(node)
+        quote_value(pair.primary.resource.id()),
+        quote_value(node)
     );
     let subject = Subject::new("rsc_colocation", id);
     Finding::new(subject, pair.dependent.name.span(), message).help(help)

@@ -1,10 +1,14 @@
 //! `resources-apart-outnumber-nodes`: more resources must run apart than the cluster has nodes
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Attr, Colocation};
+use cib_model::cib::{Attr, Colocation};
+use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "resources-apart-outnumber-nodes",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Each of these resources needs a node of its own. With fewer nodes, some of them stay stopped. \
           With just as many nodes, one of them stays stopped as soon as a node fails.",
     remedy: "Use a negative score other than `-INFINITY`: the resources can then share a node if necessary.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "Three resources on two nodes",
         r#"<configuration>
@@ -96,7 +100,7 @@ fn check(cx: &mut Context<'_>) {
         let id = colocation.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "the colocation {} keeps {count} resources apart, but the cluster has only {nodes} nodes",
-            shown(id)
+            quote_value(id)
         );
         let of_set = colocation
             .resource_sets

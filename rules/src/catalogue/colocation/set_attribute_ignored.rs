@@ -1,9 +1,15 @@
 //! `set-attribute-ignored`: a resource set has an attribute that its constraint ignores
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Attr, Boolean, ResourceSet, Scalar as _, Span, facts, prose_list};
+use cib_model::cib::{Attr, ResourceSet};
+use cib_model::text::{prose_list, quote_value};
+use cib_model::value::{Boolean, Scalar as _};
+use cib_model::{Span, facts};
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "set-attribute-ignored",
@@ -17,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           `sequential` only in colocation and order constraints. Elsewhere it ignores them without a \
           message.",
     remedy: "Remove the attribute, and write a separate constraint for its purpose.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "`action` in a colocation",
         r#"<configuration>
@@ -72,8 +78,8 @@ fn check(cx: &mut Context<'_>) {
             }
             let message = format!(
                 "the resource set {} has {}, which has an effect only in {} constraints",
-                shown(id),
-                shown(name),
+                quote_value(id),
+                quote_value(name),
                 kinds(used_in)
             );
             let subject = Subject::new("resource_set", id);

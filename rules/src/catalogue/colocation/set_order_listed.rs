@@ -1,10 +1,14 @@
 //! `set-order-listed`: a resource set uses `ordering="listed"`, which is deprecated
 
-use cib_model::{Attr, Version};
+use cib_model::Version;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "set-order-listed",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "`ordering=\"listed\"` in the resource set of a colocation is deprecated since Pacemaker 2.1.7. It \
           still works.",
     remedy: "List the resources in the order in which a group would list them, and remove `ordering`.",
-    references: &[sources::CONSTRAINTS, sources::CHANGE_LOG],
+    references: &[references::CONSTRAINTS, references::CHANGE_LOG],
     bad: &[Example::new(
         "A deprecated order",
         r#"<configuration>
@@ -80,8 +84,8 @@ fn check(cx: &mut Context<'_>) {
         let id = set.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "the `ordering` of the resource set {} is {}, which is deprecated since Pacemaker 2.1.7",
-            shown(id),
-            shown(ordering.as_str())
+            quote_value(id),
+            quote_value(ordering.as_str())
         );
         cx.report(
             Finding::new(

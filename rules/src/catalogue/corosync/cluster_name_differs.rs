@@ -1,9 +1,13 @@
 //! `cluster-name-differs`: the CIB and corosync.conf name the cluster differently
 
-use crate::corosync::confs;
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "cluster-name-differs",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           CIB. With two names, alerts, rules and agents use one, while the quorum device and file \
           systems such as GFS2 use the other. Or the two files belong to different clusters.",
     remedy: "Write the same name in both files.",
-    references: &[sources::COROSYNC_CONF, sources::CLUSTER_OPTIONS],
+    references: &[references::COROSYNC_CONF, references::CLUSTER_OPTIONS],
     bad: &[Example::with_files(
         "Different names",
         r#"<crm_config>
@@ -68,8 +72,8 @@ fn check(cx: &mut Context<'_>) {
     }
     let message = format!(
         "the cluster name is {} in the CIB, but {} in corosync.conf",
-        shown(setting.value.as_str()),
-        shown(entry.value)
+        quote_value(setting.value.as_str()),
+        quote_value(entry.value)
     );
     cx.report(
         Finding::of_option(&setting, message)

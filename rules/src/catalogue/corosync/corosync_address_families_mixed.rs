@@ -3,11 +3,14 @@
 use std::net::IpAddr;
 
 use cib_model::corosync::Member;
+use cib_model::text::quote_value;
 
-use crate::corosync::confs;
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-address-families-mixed",
@@ -20,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           Host names can cause the same problem if some nodes resolve them to IPv4 and others to \
           IPv6. The file does not show this.",
     remedy: "Use only IPv4 or only IPv6 addresses on each link.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "IPv4 and IPv6 on one link",
         "",
@@ -94,8 +97,8 @@ fn check(cx: &mut Context<'_>) {
                 let message = format!(
                     "the addresses {} and {} mix IPv4 and IPv6 on one link: corosync refuses to \
                      start",
-                    shown(address.value),
-                    shown(first.value)
+                    quote_value(address.value),
+                    quote_value(first.value)
                 );
                 cx.report(
                     Finding::of_member(conf, member, address.value_span, message)

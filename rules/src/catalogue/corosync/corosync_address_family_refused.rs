@@ -2,13 +2,15 @@
 
 use std::net::IpAddr;
 
-use cib_model::CorosyncConf;
-use cib_model::corosync::{Entry, Member};
+use cib_model::corosync::{CorosyncConf, Entry, Member};
+use cib_model::text::quote_value;
 
-use crate::corosync::confs;
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-address-family-refused",
@@ -21,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           addresses. It refuses to start if a node has another address. Without `ip_version`, the \
           transport `udp` uses only IPv4 addresses; `knet` and `udpu` use both.",
     remedy: "Remove `ip_version`, or set it to the family of the addresses.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "An IPv4 address with `ip_version: ipv6`",
         "",
@@ -85,7 +87,7 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "{reason} allows only {allowed} addresses, not {}: corosync refuses to start",
-            shown(first.value)
+            quote_value(first.value)
         );
         let mut finding = Finding::of_value(conf, first, message).help(format!(
             "set `ip_version` to `{other}`, or write {allowed} addresses"

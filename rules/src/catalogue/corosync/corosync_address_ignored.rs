@@ -1,12 +1,14 @@
 //! `corosync-address-ignored`: addresses that corosync ignores
 
-use cib_model::CorosyncConf;
-use cib_model::corosync::{Entry, Generation, Transport};
+use cib_model::corosync::{CorosyncConf, Entry, Generation, Transport};
+use cib_model::text::quote_value;
 
-use crate::corosync::{confs, name};
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::{confs, name};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-address-ignored",
@@ -20,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           `nodelist`, corosync uses its addresses, and logs that it ignores those in `interface`. \
           Changes to such a line have no effect.",
     remedy: "Remove the line, and write the addresses into the `nodelist`.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "`mcastaddr` with the transport `knet`",
         "",
@@ -67,9 +69,13 @@ fn check(cx: &mut Context<'_>) {
             let Some(reason) = addresses.ignored(&conf.it, entry) else {
                 continue;
             };
-            let message = format!("{} has no effect: {reason}", shown(&name(conf, entry)));
+            let message = format!(
+                "{} has no effect: {reason}",
+                quote_value(&name(conf, entry))
+            );
             cx.report(
-                Finding::of_key(conf, entry, message).help(format!("remove {}", shown(entry.key))),
+                Finding::of_key(conf, entry, message)
+                    .help(format!("remove {}", quote_value(entry.key))),
             );
         }
     }

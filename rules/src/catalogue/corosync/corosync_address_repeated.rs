@@ -1,11 +1,14 @@
 //! `corosync-address-repeated`: two nodes with one address
 
 use cib_model::corosync::{Link, Member};
+use cib_model::text::quote_value;
 
-use crate::corosync::confs;
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-address-repeated",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           them cannot join. If a node has the same address for two links, the second link is \
           useless: it fails together with the first.",
     remedy: "Give every node a different address for every link.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "Two links with the same address",
         "",
@@ -75,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
                     other.1.address.value.eq_ignore_ascii_case(address.value)
                 };
                 if let Some((owner, first)) = known.iter().find(is_same) {
-                    let address_shown = shown(address.value);
+                    let address_shown = quote_value(address.value);
                     let message = if std::ptr::eq(*owner, member) {
                         format!(
                             "two links of a node have the same address {address_shown}: both fail together"

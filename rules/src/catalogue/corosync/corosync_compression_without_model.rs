@@ -1,9 +1,13 @@
 //! `corosync-compression-without-model`: compression settings while compression is off
 
-use crate::corosync::{confs, name};
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::{confs, name};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-compression-without-model",
@@ -15,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Corosync compresses messages only if `knet_compression_model` is set. It is not set by \
           default, and a level or threshold alone has no effect.",
     remedy: "Set `knet_compression_model`, or remove the line.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[
         Example::with_files(
             "A level without a model",
@@ -69,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "{} has no effect without `knet_compression_model`",
-                shown(&name(conf, entry))
+                quote_value(&name(conf, entry))
             );
             let help = format!("set `knet_compression_model`, or remove `{key}`");
             cx.report(Finding::of_key(conf, entry, message).help(help));

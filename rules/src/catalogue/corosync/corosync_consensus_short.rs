@@ -1,9 +1,11 @@
 //! `corosync-consensus-short`: a consensus timeout that is too short
 
-use crate::corosync::confs;
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-consensus-short",
@@ -18,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           was raised. The token timeout is `token` plus `token_coefficient` for every node after the second. \
           In a cluster of two nodes, a shorter `consensus` works.",
     remedy: "Remove `consensus`: the default is 1.2 times the token timeout.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "`consensus` is shorter than the token timeout",
         "",

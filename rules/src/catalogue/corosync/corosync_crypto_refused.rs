@@ -2,10 +2,12 @@
 
 use cib_model::corosync::{Generation, Transport};
 
-use crate::corosync::confs;
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-crypto-refused",
@@ -18,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           cipher without a hash. Since corosync 3 only the transport `knet` encrypts: with `udp` \
           or `udpu`, corosync rejects any cipher or hash.",
     remedy: "Set both `crypto_cipher` and `crypto_hash`, with the transport `knet`.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[
         Example::with_files(
             "A cipher without a hash",

@@ -1,9 +1,13 @@
 //! `corosync-debug-left-on`: a debug log that was left on
 
-use crate::corosync::{confs, name};
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::{confs, name};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-debug-left-on",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           `trace` logs even more. The debug log is often switched on to find a problem and then \
           forgotten. It fills the disk and hides important messages.",
     remedy: "Remove the line, or set `debug: off`.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "The debug log is on",
         "",
@@ -60,8 +64,8 @@ fn check(cx: &mut Context<'_>) {
                 let name = name(conf, entry);
                 let message = format!(
                     "{} is {}: corosync logs every message",
-                    shown(&name),
-                    shown(entry.value)
+                    quote_value(&name),
+                    quote_value(entry.value)
                 );
                 cx.report(Finding::of_value(conf, entry, message).help("set `debug: off`"));
             }

@@ -2,13 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use cib_model::CorosyncConf;
-use cib_model::corosync::Entry;
+use cib_model::corosync::{CorosyncConf, Entry};
+use cib_model::text::quote_value;
 
-use crate::corosync::{ConfFile, confs, name};
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::{ConfFile, confs, name};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-files-differ",
@@ -22,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           split. Corosync does not compare the files. The usual cause is a change that was not \
           copied to all nodes.",
     remedy: "Copy the correct file to all nodes, and reload it with `corosync-cfgtool -R`.",
-    references: &[sources::COROSYNC_CONF, sources::VOTEQUORUM],
+    references: &[references::COROSYNC_CONF, references::VOTEQUORUM],
     bad: &[Example::with_files(
         "Different token timeouts",
         "",
@@ -116,7 +118,10 @@ fn difference(
     for (key, entry) in &found {
         let Some(other) = expected.get(key) else {
             if has_section(&first.it, &key.0) {
-                let message = format!("{} is missing in the other corosync.conf", shown(&key.0));
+                let message = format!(
+                    "{} is missing in the other corosync.conf",
+                    quote_value(&key.0)
+                );
                 return Some(differs(conf, entry, message));
             }
             continue;
@@ -125,7 +130,7 @@ fn difference(
             // The value may be the cluster key, so the message does not show it.
             let message = format!(
                 "the two corosync.conf files have different values of {}",
-                shown(&key.0)
+                quote_value(&key.0)
             );
             let finding = differs(conf, entry, message);
             return Some(finding.related_in(first.file, other.value_span, "the other value"));
@@ -135,7 +140,10 @@ fn difference(
         !found.contains_key(*key) && has_section(&conf.it, &key.0)
     };
     let (key, entry) = expected.iter().find(missing)?;
-    let message = format!("{} is missing in the other corosync.conf", shown(&key.0));
+    let message = format!(
+        "{} is missing in the other corosync.conf",
+        quote_value(&key.0)
+    );
     Some(differs(first, entry, message))
 }
 

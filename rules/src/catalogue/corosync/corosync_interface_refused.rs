@@ -3,11 +3,14 @@
 use std::net::IpAddr;
 
 use cib_model::corosync::{Generation, Transport};
+use cib_model::text::quote_value;
 
-use crate::corosync::{ConfFile, confs, name};
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::{ConfFile, confs, name};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-interface-refused",
@@ -21,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           `udp` also needs a multicast address, which corosync takes from `mcastaddr` or derives \
           from `cluster_name`.",
     remedy: "Remove the setting, or use the transport that supports it.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "`ttl` with the transport `knet`",
         "",
@@ -87,7 +90,7 @@ fn check(cx: &mut Context<'_>) {
                 if entry.number().is_some_and(|number| number != 1) {
                     let message = format!(
                         "{} does not work with this transport: corosync refuses to start",
-                        shown(&name(conf, entry))
+                        quote_value(&name(conf, entry))
                     );
                     cx.report(
                         Finding::of_value(conf, entry, message).help(format!("remove `{key}`")),
@@ -111,7 +114,7 @@ fn multicast(conf: &ConfFile<'_>) -> Option<Finding> {
         let address = entry.value.parse::<IpAddr>().ok()?;
         let message = format!(
             "{} is not a multicast address: corosync refuses to start",
-            shown(entry.value)
+            quote_value(entry.value)
         );
         let finding = Finding::of_value(conf, entry, message);
         return (!address.is_multicast())

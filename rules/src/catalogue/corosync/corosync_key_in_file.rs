@@ -1,9 +1,11 @@
 //! `corosync-key-in-file`: a key that all users of a node can read
 
-use crate::corosync::confs;
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-key-in-file",
@@ -17,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           node. The manual page advises against it.",
     remedy: "Remove the key from the file, and create a new one with `corosync-keygen`. It writes \
           /etc/corosync/authkey, which only root can read.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "The key is in corosync.conf",
         "",

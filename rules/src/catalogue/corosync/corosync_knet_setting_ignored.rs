@@ -1,11 +1,14 @@
 //! `corosync-knet-setting-ignored`: settings of a transport that is not used
 
 use cib_model::corosync::Transport;
+use cib_model::text::quote_value;
 
-use crate::corosync::{confs, name};
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::{confs, name};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-knet-setting-ignored",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "`link_mode` and all settings whose names start with `knet_` work only with the \
           transport `knet`. With `udp` or `udpu`, corosync ignores them.",
     remedy: "Remove the line, or change to `transport: knet` while the cluster is stopped.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "`link_mode` with the transport `udpu`",
         "",
@@ -74,10 +77,11 @@ fn check(cx: &mut Context<'_>) {
             }
             let message = format!(
                 "{} has no effect: the transport is not `knet`",
-                shown(&name(conf, entry))
+                quote_value(&name(conf, entry))
             );
             cx.report(
-                Finding::of_key(conf, entry, message).help(format!("remove {}", shown(entry.key))),
+                Finding::of_key(conf, entry, message)
+                    .help(format!("remove {}", quote_value(entry.key))),
             );
         }
     }

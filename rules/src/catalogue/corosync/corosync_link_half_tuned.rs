@@ -1,9 +1,13 @@
 //! `corosync-link-half-tuned`: a link with a ping interval or a ping timeout, but not both
 
-use crate::corosync::{confs, name};
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::{confs, name};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-link-half-tuned",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           may not fit the other one: if the timeout is shorter than the interval, a working link \
           goes up and down.",
     remedy: "Set both, or remove both.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "An interval without a timeout",
         "",
@@ -77,13 +81,13 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "{} is set without {}: a working link can go up and down",
-                shown(&name(conf, entry)),
-                shown(other)
+                quote_value(&name(conf, entry)),
+                quote_value(other)
             );
             cx.report(Finding::of_key(conf, entry, message).help(format!(
                 "set {} too, or remove {}",
-                shown(other),
-                shown(entry.key)
+                quote_value(other),
+                quote_value(entry.key)
             )));
         }
     }

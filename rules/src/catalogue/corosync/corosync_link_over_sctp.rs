@@ -1,9 +1,11 @@
 //! `corosync-link-over-sctp`: a link over SCTP
 
-use crate::corosync::confs;
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-link-over-sctp",
@@ -15,7 +17,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Kronosnet will remove SCTP, and pcs warns about it. SCTP has very few users, and the \
           link does not come up if the kernel module is missing.",
     remedy: "Remove `knet_transport`: the default is UDP.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "A link over SCTP",
         "",

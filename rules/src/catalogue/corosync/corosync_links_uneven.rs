@@ -3,11 +3,14 @@
 use std::collections::BTreeSet;
 
 use cib_model::corosync::{Member, Transport};
+use cib_model::text::quote_value;
 
-use crate::corosync::confs;
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-links-uneven",
@@ -20,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           link that another node has, or if an `interface` belongs to a link for which no node \
           has an address.",
     remedy: "Give every node a `ringX_addr` for every link.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "`node2` has no second address",
         "",
@@ -90,7 +93,7 @@ fn check(cx: &mut Context<'_>) {
                 let message = format!(
                     "the node {} has no `ring{missing}_addr`, but other nodes have one: corosync \
                      refuses to start",
-                    shown(member.label())
+                    quote_value(member.label())
                 );
                 let help = "give every node an address for every link";
                 cx.report(Finding::of_member(conf, member, member.span(), message).help(help));

@@ -2,9 +2,11 @@
 
 use cib_model::corosync::ProblemKind;
 
+use crate::context::Context;
 use crate::finding::{Finding, Subject};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-malformed",
@@ -18,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           line. At the first error corosync stops reading, and the node cannot join the cluster \
           at its next start.",
     remedy: "Write one statement per line, then check the file with `corosync -t -c FILE`.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[
         Example::with_files(
             "A section on one line",

@@ -2,10 +2,12 @@
 
 use cib_model::corosync::Transport;
 
-use crate::corosync::confs;
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-multicast",
@@ -20,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           of corosync 3 does not need it.",
     remedy: "Use the transport `knet` (`udpu` with corosync 2) and a `nodelist` with the addresses of \
           all nodes.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "Multicast, the default of corosync 1",
         "",

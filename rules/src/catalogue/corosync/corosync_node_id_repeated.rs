@@ -1,9 +1,13 @@
 //! `corosync-node-id-repeated`: two nodes with the same id
 
-use crate::corosync::confs;
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-node-id-repeated",
@@ -15,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Corosync counts votes by node id, and Pacemaker identifies a node by it. Corosync \
           refuses to start if two nodes have the same id.",
     remedy: "Give every node a unique `nodeid`, and use the same file on all nodes.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "Two nodes with the same id",
         "",
@@ -78,8 +82,8 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "the node {} has the same `nodeid` as {}: corosync refuses to start",
-                shown(member.label()),
-                shown(other.label())
+                quote_value(member.label()),
+                quote_value(other.label())
             );
             let mut finding = Finding::of_member(conf, member, id.value_span, message)
                 .help("give every node a unique `nodeid`");

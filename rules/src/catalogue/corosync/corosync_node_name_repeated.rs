@@ -1,9 +1,13 @@
 //! `corosync-node-name-repeated`: two nodes with the same name
 
-use crate::corosync::confs;
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-node-name-repeated",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           forgets one of them, and an action for one node, such as fencing, can hit the other. \
           Names that differ only in case are the same name.",
     remedy: "Give every node its own name.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "Two nodes with the same name",
         "",
@@ -82,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "two nodes have the name {}: Pacemaker treats them as one node",
-                shown(name.value)
+                quote_value(name.value)
             );
             cx.report(
                 Finding::of_member(conf, member, name.value_span, message)

@@ -1,9 +1,13 @@
 //! `corosync-node-not-in-cib`: a node that is only in corosync.conf
 
-use crate::corosync::confs;
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-node-not-in-cib",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           vote is missing, and constraints and fence devices for it have no effect.",
     remedy: "Start the cluster on that node. If the node has another name in the CIB, write that \
           name in corosync.conf.",
-    references: &[sources::COROSYNC_CONF, sources::CLUSTER_OPTIONS],
+    references: &[references::COROSYNC_CONF, references::CLUSTER_OPTIONS],
     bad: &[Example::with_files(
         "`web1` is not in the CIB",
         r#"<nodes>
@@ -77,16 +81,16 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "the node {} is in corosync.conf, but not in the CIB: {why}",
-                shown(name.value)
+                quote_value(name.value)
             );
             let mut finding = Finding::of_member(conf, &member, name.value_span, message);
             finding = match namesake {
                 Some(node) => finding
                     .help(format!(
                         "write the name {} in both files",
-                        shown(&node.name)
+                        quote_value(&node.name)
                     ))
-                    .related_in(cib_model::FileId::Cib, node.span, "possibly the same host"),
+                    .related_in(cib_model::input::FileId::Cib, node.span, "possibly the same host"),
                 None => {
                     finding.help("start the cluster on that node, or write the name that the node has in the CIB")
                 }

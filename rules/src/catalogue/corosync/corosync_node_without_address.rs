@@ -1,9 +1,13 @@
 //! `corosync-node-without-address`: a node without an address
 
-use crate::corosync::confs;
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-node-without-address",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           `ring0_addr` is empty, corosync refuses to start.",
     remedy: "Set `ring0_addr` to the address at which the other nodes reach this node, or remove \
           the node from the list.",
-    references: &[sources::COROSYNC_CONF, sources::VOTEQUORUM],
+    references: &[references::COROSYNC_CONF, references::VOTEQUORUM],
     bad: &[Example::with_files(
         "`node2` has no address",
         "",
@@ -74,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
                 let message = format!(
                     "the `{}` of the node {} is empty: corosync refuses to start",
                     link.address.key,
-                    shown(member.label())
+                    quote_value(member.label())
                 );
                 cx.report(
                     Finding::of_value(conf, link.address, message)
@@ -90,7 +94,7 @@ fn check(cx: &mut Context<'_>) {
             }
             let message = format!(
                 "the node {} has no `ring0_addr`: its vote does not count",
-                shown(member.label())
+                quote_value(member.label())
             );
             cx.report(
                 Finding::of_member(conf, &member, member.span(), message)

@@ -3,11 +3,14 @@
 use std::net::Ipv6Addr;
 
 use cib_model::corosync::Transport;
+use cib_model::text::quote_value;
 
-use crate::corosync::confs;
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-node-without-id",
@@ -21,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           impossible with an IPv6 address.",
     remedy: "Give every node a unique `nodeid`, starting at 1. In a running cluster, use the ids \
           that `corosync-quorumtool -l` shows.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "An IPv6 address without an id",
         "",
@@ -76,7 +79,7 @@ fn check(cx: &mut Context<'_>) {
             let span = id.map_or(member.span(), |id| id.value_span);
             let message = format!(
                 "the node {} has no valid `nodeid`: corosync refuses to start",
-                shown(member.label())
+                quote_value(member.label())
             );
             let finding = Finding::of_member(conf, &member, span, message);
             cx.report(finding.help("set `nodeid` to a unique number, starting at 1"));

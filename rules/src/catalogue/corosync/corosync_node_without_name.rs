@@ -1,11 +1,14 @@
 //! `corosync-node-without-name`: a node without a name
 
 use cib_model::corosync::{Member, Transport};
+use cib_model::text::quote_value;
 
-use crate::corosync::{ConfFile, confs};
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::{ConfFile, confs};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-node-without-name",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           constraints and fence devices then refer to a node that never joins. With several \
           links, corosync refuses to start.",
     remedy: "Give every node a `name`, as `crm_node -n` shows it on that node.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "A node without a name",
         "",
@@ -101,7 +104,7 @@ fn once(conf: &ConfFile<'_>, members: &[&Member<'_, '_>], what: &str) -> Option<
         let empty = member.value("name");
         empty.map_or(member.span(), |name| name.key_span)
     };
-    let label = shown(first.label());
+    let label = quote_value(first.label());
     let nodes = match others.len() {
         0 => format!("the node {label} has"),
         1 => format!("the node {label} and another node have"),

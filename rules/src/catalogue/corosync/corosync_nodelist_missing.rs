@@ -2,10 +2,12 @@
 
 use cib_model::corosync::Generation;
 
-use crate::corosync::confs;
+use crate::context::Context;
 use crate::finding::{Finding, Subject};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-nodelist-missing",
@@ -20,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           fail this way after an upgrade.",
     remedy: "Add a `nodelist` with a `node` for every cluster node, each with `name`, `nodeid` \
           and `ring0_addr`.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "No `nodelist`",
         "",

@@ -1,11 +1,14 @@
 //! `corosync-setting-removed`: settings that corosync no longer supports
 
 use cib_model::facts;
+use cib_model::text::quote_value;
 
-use crate::corosync::{confs, name};
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::{confs, name};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-setting-removed",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           transport `knet` replace redundant rings, and Pacemaker has not been a corosync plugin \
           since corosync 2.",
     remedy: "Remove the line. If cib-lint names a replacement, use it.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[
         Example::with_files(
             "`rrp_mode` for redundant rings",
@@ -76,7 +79,7 @@ fn check(cx: &mut Context<'_>) {
             let path = section.path.as_str();
             let message = format!(
                 "the section {} has no effect: corosync {until} removed it",
-                shown(path)
+                quote_value(path)
             );
             let finding = Finding::of_setting(conf.file, path, section.span, message);
             cx.report(finding.help(known.instead.unwrap_or("remove the section")));
@@ -96,7 +99,7 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "{} has no effect: corosync {until} removed it{then}",
-                shown(&name)
+                quote_value(&name)
             );
             let mut finding = Finding::of_key(conf, entry, message);
             if is_for_other_link {

@@ -1,12 +1,15 @@
 //! `corosync-setting-unknown`: a name that corosync does not know
 
-use cib_model::corosync::{Entry, Section};
-use cib_model::{CorosyncConf, facts, nearest};
+use cib_model::corosync::{CorosyncConf, Entry, Section};
+use cib_model::facts;
+use cib_model::text::{quote_value, suggest};
 
-use crate::corosync::{ConfFile, confs};
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::{ConfFile, confs};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-setting-unknown",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Corosync ignores unknown names and logs nothing: the intended setting keeps its \
           default. A valid key in the wrong section is unknown, too.",
     remedy: "Correct the name, or remove the line.",
-    references: &[sources::COROSYNC_CONF, sources::VOTEQUORUM],
+    references: &[references::COROSYNC_CONF, references::VOTEQUORUM],
     bad: &[
         Example::with_files(
             "A misspelt key",
@@ -93,16 +96,19 @@ fn unknown_section(conf: &ConfFile<'_>, section: &Section<'_>) -> Option<Finding
         (path == parent).then_some(name)
     });
     let home = |known: &&facts::CorosyncSection| known.path.rsplit('.').next() == Some(own);
-    let help = if let Some(meant) = nearest(own, siblings) {
-        format!("did you mean {}?", shown(meant))
+    let help = if let Some(meant) = suggest(own, siblings) {
+        format!("did you mean {}?", quote_value(meant))
     } else if let Some(home) = facts::corosync_sections().iter().find(home) {
-        format!("move the section: corosync reads only {}", shown(home.path))
+        format!(
+            "move the section: corosync reads only {}",
+            quote_value(home.path)
+        )
     } else {
         return None;
     };
     let message = format!(
         "corosync ignores the unknown section {}",
-        shown(&section.path)
+        quote_value(&section.path)
     );
     Some(Finding::of_setting(conf.file, section.path.as_str(), section.span, message).help(help))
 }
@@ -116,10 +122,13 @@ fn unknown_key(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
         .keys
         .iter()
         .map(|key| key.name.trim_end_matches('*'));
-    let (help, severity) = match (nearest(entry.key, names), home(&conf.it, entry)) {
-        (Some(meant), _) => (format!("did you mean {}?", shown(meant)), Severity::Warning),
+    let (help, severity) = match (suggest(entry.key, names), home(&conf.it, entry)) {
+        (Some(meant), _) => (
+            format!("did you mean {}?", quote_value(meant)),
+            Severity::Warning,
+        ),
         (None, Some(home)) => (
-            format!("move the line to the section {}", shown(home)),
+            format!("move the line to the section {}", quote_value(home)),
             Severity::Warning,
         ),
         // Perhaps another program uses it.
@@ -127,11 +136,11 @@ fn unknown_key(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
     };
     let place = match section.path {
         "" => "outside of all sections".to_owned(),
-        path => format!("in {}", shown(path)),
+        path => format!("in {}", quote_value(path)),
     };
     let message = format!(
         "corosync ignores the unknown key {} {place}",
-        shown(entry.key)
+        quote_value(entry.key)
     );
     Some(
         Finding::of_key(conf, entry, message)

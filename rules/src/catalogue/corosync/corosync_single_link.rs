@@ -2,10 +2,12 @@
 
 use cib_model::corosync::Transport;
 
-use crate::corosync::confs;
+use crate::context::Context;
 use crate::finding::{Finding, Subject};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-single-link",
@@ -18,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           fenced. A second link over other switches prevents this. One link can be enough if it \
           is a bond over two switches, or if a cloud has only one network.",
     remedy: "Give every node a `ring1_addr` in another network.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "Two nodes with one link",
         "",

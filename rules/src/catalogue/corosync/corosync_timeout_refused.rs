@@ -1,12 +1,14 @@
 //! `corosync-timeout-refused`: timeouts that are too short for corosync
 
-use cib_model::CorosyncConf;
-use cib_model::corosync::Entry;
+use cib_model::corosync::{CorosyncConf, Entry};
+use cib_model::text::quote_value;
 
-use crate::corosync::{confs, name};
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::{confs, name};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-timeout-refused",
@@ -21,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           least 30. The usual cause is a time in seconds.",
     remedy: "Write the time in milliseconds, or remove the line: the defaults are right for most \
           networks.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[
         Example::with_files(
             "A token timeout in seconds",
@@ -99,7 +101,7 @@ fn check(cx: &mut Context<'_>) {
             if let Some(time) = time.filter(|time| *time < least) {
                 let message = format!(
                     "{} is {time} ms: corosync refuses to start with less than {least} ms",
-                    shown(&name(conf, entry))
+                    quote_value(&name(conf, entry))
                 );
                 cx.report(
                     Finding::of_value(conf, entry, message).help("write the time in milliseconds"),

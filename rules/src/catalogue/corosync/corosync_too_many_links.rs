@@ -2,10 +2,12 @@
 
 use cib_model::corosync::{Generation, Transport};
 
-use crate::corosync::confs;
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-too-many-links",
@@ -18,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           one link since corosync 3, which removed redundant rings. Corosync refuses to start \
           with more links.",
     remedy: "Use the transport `knet`, and number the links from 0.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "A ninth link",
         "",

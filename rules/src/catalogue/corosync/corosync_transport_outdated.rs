@@ -1,11 +1,14 @@
 //! `corosync-transport-outdated`: a transport of corosync 2
 
 use cib_model::corosync::{Generation, Transport};
+use cib_model::text::quote_value;
 
-use crate::corosync::confs;
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-transport-outdated",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           remain for existing clusters. Corosync 2 does not have `knet`.",
     remedy: "Change to `transport: knet` while the cluster is stopped, with the same key on all \
           nodes.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "The transport `udpu`",
         "",
@@ -71,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "the transport {} supports only one link and no encryption",
-            shown(entry.value)
+            quote_value(entry.value)
         );
         let help = "set `transport: knet` while the cluster is stopped";
         cx.report(Finding::of_value(conf, entry, message).help(help));

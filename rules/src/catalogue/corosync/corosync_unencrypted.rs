@@ -2,10 +2,12 @@
 
 use cib_model::corosync::{Generation, Transport};
 
-use crate::corosync::confs;
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-unencrypted",
@@ -20,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           network without other users.",
     remedy: "Set `crypto_cipher: aes256` and `crypto_hash: sha256`, with the transport `knet`, \
           and copy the same key to all nodes (`corosync-keygen`).",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "No encryption",
         "",

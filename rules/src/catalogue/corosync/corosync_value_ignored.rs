@@ -1,11 +1,14 @@
 //! `corosync-value-ignored`: a value that corosync silently ignores
 
 use cib_model::facts::{CorosyncValue, Otherwise};
+use cib_model::text::quote_value;
 
-use crate::corosync::{confs, name, takes};
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::{confs, name, takes};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-value-ignored",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "For some settings, corosync accepts only certain words and ignores all others: \
           `secauth: yes` does not turn on encryption, only `on` does. Nothing is logged.",
     remedy: "Write a word that corosync accepts, in the same case.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[
         Example::with_files(
             "`secauth: yes` does not encrypt",
@@ -82,9 +85,9 @@ fn check(cx: &mut Context<'_>) {
             let default = key.default.unwrap_or_default();
             let message = format!(
                 "{} cannot be {}: corosync uses the default, {}",
-                shown(&name(conf, entry)),
-                shown(entry.value),
-                shown(default)
+                quote_value(&name(conf, entry)),
+                quote_value(entry.value),
+                quote_value(default)
             );
             cx.report(Finding::of_value(conf, entry, message).help(takes(&key.kind)));
         }

@@ -2,11 +2,14 @@
 
 use cib_model::corosync::Generation;
 use cib_model::facts::{CorosyncValue, Otherwise};
+use cib_model::text::quote_value;
 
-use crate::corosync::{confs, name, takes};
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::{confs, name, takes};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-value-refused",
@@ -20,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           rejects the whole file, and the node cannot join the cluster at its next start.",
     remedy: "Write a valid value with nothing after it, then check the file with `corosync -t -c \
           FILE`.",
-    references: &[sources::COROSYNC_CONF],
+    references: &[references::COROSYNC_CONF],
     bad: &[
         Example::with_files(
             "A word instead of a number",
@@ -99,7 +102,7 @@ fn check(cx: &mut Context<'_>) {
             if is_version && is_counted && entry.number().is_some_and(|version| version != 2) {
                 let message = format!(
                     "`totem.version` is {}: corosync supports only version 2",
-                    shown(entry.value)
+                    quote_value(entry.value)
                 );
                 cx.report(Finding::of_value(conf, entry, message).help("write `version: 2`"));
             }
@@ -108,8 +111,8 @@ fn check(cx: &mut Context<'_>) {
             }
             let message = format!(
                 "{} cannot be {}: corosync refuses to start",
-                shown(&name(conf, entry)),
-                shown(entry.value)
+                quote_value(&name(conf, entry)),
+                quote_value(entry.value)
             );
             cx.report(Finding::of_value(conf, entry, message).help(takes(&key.kind)));
         }

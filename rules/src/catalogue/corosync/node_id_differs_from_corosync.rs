@@ -1,9 +1,13 @@
 //! `node-id-differs-from-corosync`: a node with two ids
 
-use crate::corosync::confs;
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-id-differs-from-corosync",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           installed again, or a CIB from another cluster.",
     remedy: "Write the id from corosync.conf into the CIB. Or write the id from the CIB into \
           corosync.conf on all nodes while the cluster is stopped.",
-    references: &[sources::COROSYNC_CONF, sources::CLUSTER_OPTIONS],
+    references: &[references::COROSYNC_CONF, references::CLUSTER_OPTIONS],
     bad: &[Example::with_files(
         "Two ids for `node1`",
         r#"<nodes>
@@ -86,14 +90,14 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "the node {} has the id {} in the CIB, but {} in corosync.conf: when it joins, its settings are lost",
-            shown(name.as_str()),
-            shown(id.as_str()),
-            shown(entry.value)
+            quote_value(name.as_str()),
+            quote_value(id.as_str()),
+            quote_value(entry.value)
         );
         cx.report(
             Finding::new(Subject::new("node", name.as_str()), id.span(), message)
                 .related_in(conf.file, entry.value_span, "the id that Pacemaker uses")
-                .help(format!("set the id to {}", shown(entry.value))),
+                .help(format!("set the id to {}", quote_value(entry.value))),
         );
     }
 }

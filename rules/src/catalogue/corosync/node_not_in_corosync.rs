@@ -1,11 +1,14 @@
 //! `node-not-in-corosync`: a node that is only in the CIB
 
 use cib_model::corosync::Member;
+use cib_model::text::quote_value;
 
-use crate::corosync::confs;
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-not-in-corosync",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           usual cause is a node that was removed from corosync.conf, but not from Pacemaker.",
     remedy: "Remove the node from Pacemaker (`crm_node --remove NAME`), or add it to the \
           `nodelist` on all nodes.",
-    references: &[sources::COROSYNC_CONF, sources::CLUSTER_OPTIONS],
+    references: &[references::COROSYNC_CONF, references::CLUSTER_OPTIONS],
     bad: &[Example::with_files(
         "`node2` is missing in corosync.conf",
         r#"<nodes>
@@ -85,7 +88,7 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "the node {} is in the CIB, but not in corosync.conf: it cannot join",
-            shown(&node.name)
+            quote_value(&node.name)
         );
         let mut finding = Finding::new(
             Subject::new("node", node.name.as_ref()),

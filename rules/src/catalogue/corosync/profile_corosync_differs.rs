@@ -1,12 +1,15 @@
 //! `profile-corosync-differs`: a corosync setting differs from the recommendation of the vendor
 
 use cib_model::facts::Topic;
+use cib_model::text::quote_value;
 
-use crate::corosync::confs;
-use crate::finding::{Subject, shown};
-use crate::profiles::Advised;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Subject;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
+use crate::shared::profiles::Advised;
 
 pub(crate) const RULE: Rule = Rule {
     id: "profile-corosync-differs",
@@ -19,7 +22,11 @@ pub(crate) const RULE: Rule = Rule {
           timeouts for physical servers, the cluster then loses the node and fences it, although \
           the node works.",
     remedy: "Set the recommended values in `totem` on all nodes.",
-    references: &[sources::TRENTO, sources::AZURE, sources::COROSYNC_CONF],
+    references: &[
+        references::TRENTO,
+        references::AZURE,
+        references::COROSYNC_CONF,
+    ],
     bad: &[
         Example::with_files(
             "A token timeout of five seconds",
@@ -82,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
     for conf in confs(cx) {
         for advice in advised.about(Topic::Corosync) {
             let name = advice.it.name;
-            let said = shown(name);
+            let said = quote_value(name);
             let subject = Subject::new("setting", name);
             if let Some(entry) = conf.it.value(name) {
                 if entry.is_hidden() || advice.is_met_by(entry.value) {

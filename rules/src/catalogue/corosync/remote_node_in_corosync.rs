@@ -1,11 +1,15 @@
 //! `remote-node-in-corosync`: a remote node that is also a cluster node
 
-use cib_model::{FileId, NodeKind};
+use cib_model::cluster::NodeKind;
+use cib_model::input::FileId;
+use cib_model::text::quote_value;
 
-use crate::corosync::confs;
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "remote-node-in-corosync",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           never cast, so a majority is harder to reach. If corosync does run there, a cluster \
           node and a remote node have the same name, and Pacemaker cannot tell them apart.",
     remedy: "Remove the node from the `nodelist`, or rename it.",
-    references: &[sources::COROSYNC_CONF, sources::VOTEQUORUM],
+    references: &[references::COROSYNC_CONF, references::VOTEQUORUM],
     bad: &[Example::with_files(
         "A remote node in the `nodelist`",
         r#"<resources>
@@ -73,7 +77,7 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "the {kind} node {} is in the `nodelist`, but runs no corosync and has no vote",
-                shown(name.value)
+                quote_value(name.value)
             );
             cx.report(
                 Finding::of_member(conf, &member, name.value_span, message)

@@ -1,10 +1,14 @@
 //! `domain-defined-twice`: two files define the same domain
 
-use cib_model::{Domain, DomainText, InFile};
+use cib_model::input::InFile;
+use cib_model::libvirt::{Domain, DomainText};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "domain-defined-twice",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           both until you change them. A fence device that names the domain then stops whichever of the two \
           exists. Two hypervisors can have domains of the same name, but then only the UUID tells them apart.",
     remedy: "Give the copy its own name, and remove its `<uuid>`: libvirt generates a new one.",
-    references: &[sources::LIBVIRT_DOMAIN],
+    references: &[references::LIBVIRT_DOMAIN],
     bad: &[Example::with_files(
         "A copy with the UUID of the original",
         "",
@@ -68,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "the {what} {} belongs to two domains: a hypervisor accepts only one of them",
-            shown(&place.text)
+            quote_value(&place.text)
         );
         let name = domain.it.name().unwrap_or_default();
         let finding = Finding::new(Subject::new("domain", name), place.span, message)

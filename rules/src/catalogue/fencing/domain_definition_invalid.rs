@@ -1,10 +1,14 @@
 //! `domain-definition-invalid`: libvirt refuses the definition of a domain
 
-use cib_model::{Domain, Span, facts, is_readable_uuid, nearest};
+use cib_model::libvirt::{Domain, is_readable_uuid};
+use cib_model::text::{quote_value, suggest};
+use cib_model::{Span, facts};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "domain-definition-invalid",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           a `/` in its name, or with an invalid UUID. The domain then does not exist. Its fence device starts \
           and its monitor succeeds, but fencing fails.",
     remedy: "Correct the file, and run `virsh define` again.",
-    references: &[sources::LIBVIRT_DOMAIN],
+    references: &[references::LIBVIRT_DOMAIN],
     bad: &[
         Example::with_files(
             "No type",
@@ -61,7 +65,7 @@ fn problems(domain: &Domain<'_>) -> Vec<(Span, String, String)> {
     let mut problems = Vec::new();
     let subject = domain.name().map_or_else(
         || "the domain".to_owned(),
-        |name| format!("the domain {}", shown(name)),
+        |name| format!("the domain {}", quote_value(name)),
     );
     match domain.kind.as_ref().filter(|kind| !kind.text.is_empty()) {
         None => {
@@ -75,10 +79,10 @@ fn problems(domain: &Domain<'_>) -> Vec<(Span, String, String)> {
         Some(kind) if facts::domain_type(&kind.text).is_none() => {
             let wrong = format!(
                 "{subject} has the unknown type {}: libvirt refuses it",
-                shown(&kind.text)
+                quote_value(&kind.text)
             );
             let types = || facts::domain_types().iter().map(|kind| kind.name);
-            let help = match nearest(&kind.text, types()) {
+            let help = match suggest(&kind.text, types()) {
                 Some(near) => format!("did you mean `{near}`?"),
                 None => "write a type that libvirt supports: `lxc`, `kvm`, `xen`, ...".to_owned(),
             };
@@ -96,7 +100,7 @@ fn problems(domain: &Domain<'_>) -> Vec<(Span, String, String)> {
             ));
         }
         Some(name) if name.text.contains('/') => {
-            let name_shown = shown(&name.text);
+            let name_shown = quote_value(&name.text);
             let wrong =
                 format!("the domain name {name_shown} contains a `/`: libvirt refuses the domain");
             problems.push((name.span, wrong, "remove the `/` from the name".to_owned()));
@@ -110,7 +114,7 @@ fn problems(domain: &Domain<'_>) -> Vec<(Span, String, String)> {
     {
         let wrong = format!(
             "{subject} has the invalid UUID {}: libvirt refuses it",
-            shown(&uuid.text)
+            quote_value(&uuid.text)
         );
         let help = "write a UUID as `uuidgen` prints it, or remove `<uuid>`".to_owned();
         problems.push((uuid.span, wrong, help));

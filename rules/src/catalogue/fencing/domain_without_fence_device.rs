@@ -1,10 +1,16 @@
 //! `domain-without-fence-device`: no fence device stops a domain
 
-use cib_model::{Cluster, DomainText, FenceDevice, FileId};
+use cib_model::Cluster;
+use cib_model::cluster::FenceDevice;
+use cib_model::input::FileId;
+use cib_model::libvirt::DomainText;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "domain-without-fence-device",
@@ -16,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "If the domain is a cluster node, the cluster cannot fence this node through libvirt, and possibly \
           not at all. If the domain is not a cluster node, nothing is wrong.",
     remedy: "Add the domain to `hostlist` or `pcmk_host_map` of a fence device, or leave out its file.",
-    references: &[sources::FENCING, sources::EXTERNAL_LIBVIRT],
+    references: &[references::FENCING, references::EXTERNAL_LIBVIRT],
     bad: &[Example::with_files(
         "No fence device for `node2`",
         r#"<resources>
@@ -86,7 +92,7 @@ fn check(cx: &mut Context<'_>) {
     };
     let message = format!(
         "no fence device stops the domain {}{more}",
-        shown(&first.text)
+        quote_value(&first.text)
     );
     let subject = Subject::new("domain", &*first.text);
     let finding = Finding::new(subject, first.span, message).in_file(file);

@@ -1,12 +1,17 @@
 //! `fence-action-stops-nothing`: a fence device runs an action that leaves its target running
 
+use cib_model::cib::Setting;
+use cib_model::cluster::FenceDevice;
 use cib_model::facts::{self, FenceAction};
-use cib_model::{Cluster, FenceDevice, Setting, Version};
+use cib_model::text::quote_value;
+use cib_model::{Cluster, Version};
 
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-action-stops-nothing",
@@ -22,7 +27,7 @@ pub(crate) const RULE: Rule = Rule {
           starts again, and a node with two power supplies never loses power.",
     remedy: "Remove the parameter, or set it to `off`. `cib-lint --fix --unsafe-fixes` removes the parameter; \
           the device then stops its target.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "`status` instead of `reboot`",
         r#"<resources>
@@ -68,11 +73,14 @@ fn check(cx: &mut Context<'_>) {
         if replaced.is_empty() || device.known.is_some_and(|agent| agent.heuristic) {
             continue;
         }
-        let names: Vec<_> = replaced.iter().map(|asked| shown(asked.name())).collect();
+        let names: Vec<_> = replaced
+            .iter()
+            .map(|asked| quote_value(asked.name()))
+            .collect();
         let message = format!(
             "the fence device {} runs {} instead of {}: {}",
-            shown(device.id()),
-            shown(action),
+            quote_value(device.id()),
+            quote_value(action),
             names.join(" and "),
             if facts::leaves_node_running(action) {
                 "fencing reports success, but the node keeps running"
@@ -80,7 +88,7 @@ fn check(cx: &mut Context<'_>) {
                 "the node does not stay off"
             }
         );
-        let name = shown(setting.name);
+        let name = quote_value(setting.name);
         let help = if setting.name == "action" {
             format!("remove {name}: Pacemaker before 3.0 runs it instead of fencing")
         } else {

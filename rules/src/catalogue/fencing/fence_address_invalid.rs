@@ -1,12 +1,16 @@
 //! `fence-address-invalid`: the host of a fence device is invalid
 
+use cib_model::cib::Setting;
+use cib_model::cluster::{FenceDevice, RefusedAddress};
 use cib_model::connection::DefectKind;
-use cib_model::{FenceDevice, RefusedAddress, Setting};
+use cib_model::text::quote_value;
 
-use crate::connection::report_defects;
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::connection::report_defects;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-address-invalid",
@@ -20,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           multicast address. With any other value, the device fails to start and cannot fence.",
     remedy: "Write the host alone, the port in `ipport` and the user in `username`. For `multicast_address`, \
           write the address from `fence_virt.conf`, by default `225.0.0.12`.",
-    references: &[sources::FENCE_VIRT, sources::FENCING],
+    references: &[references::FENCE_VIRT, references::FENCING],
     bad: &[
         Example::new(
             "A port after the host",
@@ -89,8 +93,8 @@ fn finding(device: &FenceDevice<'_>, setting: Setting<'_>, refused: RefusedAddre
     let message = format!(
         "`{}` of the fence device {} is {}, {problem}: `{}` cannot send a request",
         setting.name,
-        shown(device.id()),
-        shown(setting.value.as_str()),
+        quote_value(device.id()),
+        quote_value(setting.value.as_str()),
         device.agent()
     );
     Finding::of_device(device, setting.value.span(), message).help(help)

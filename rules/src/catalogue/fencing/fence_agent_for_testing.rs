@@ -1,10 +1,13 @@
 //! `fence-agent-for-testing`: a fence device uses an agent that is made only for tests
 
-use cib_model::Attr;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-agent-for-testing",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           elsewhere while the node still writes to their data.",
     remedy: "Fence through something that works without the node: its hypervisor, its management board, its power \
           supply, or SBD with a watchdog.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "Fencing over ssh",
         r#"<resources>
@@ -53,7 +56,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let span = device.resource.agent().map_or(device.span(), Attr::span);
-        let (id, agent) = (shown(device.id()), shown(device.agent()));
+        let (id, agent) = (quote_value(device.id()), quote_value(device.agent()));
         let message = format!(
             "the fence device {id} uses the test agent {agent}: it does not reliably stop a node"
         );

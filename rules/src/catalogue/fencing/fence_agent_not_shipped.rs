@@ -1,8 +1,12 @@
 //! `fence-agent-not-shipped`: the distribution of the cluster does not ship a fence agent
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-agent-not-shipped",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           such a system.",
     remedy: "Use the agent from the fence-agents package for the same hardware: `fence_virsh` or `fence_xvm` for \
           libvirt domains, `fence_ipmilan` for management boards, `fence_sbd` for SBD.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "`external/libvirt` on Red Hat Enterprise Linux 9",
         r#"<configuration>
@@ -64,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
         if !device.resource.is_of_cluster_glue() {
             continue;
         }
-        let (id, name) = (shown(device.id()), shown(agent.as_str()));
+        let (id, name) = (quote_value(device.id()), quote_value(agent.as_str()));
         let message = format!(
             "the fence device {id} cannot start: {distribution} does not ship its agent {name}"
         );

@@ -1,12 +1,16 @@
 //! `fence-board-shared`: a fence device uses one management board for several nodes
 
+use cib_model::Cluster;
+use cib_model::cluster::{Endpoint, FenceDevice, Target, Targets, host_name};
 use cib_model::facts::{FenceAction, FenceAgent};
-use cib_model::{Cluster, Endpoint, FenceDevice, Target, Targets, host_name};
+use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-board-shared",
@@ -21,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
           and reports success: the failed node keeps running while its resources start elsewhere.",
     remedy: "Create one fence device per node, with the address of its own board and only this node in \
           `pcmk_host_list`.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "Two targets",
         r#"<resources>
@@ -97,16 +101,19 @@ fn check(cx: &mut Context<'_>) {
         if let Some((other, taken)) = taken {
             let message = format!(
                 "the management board {} is used for {} and {}: it switches only the machine that contains it",
-                shown(&endpoint.host),
-                shown(taken.name),
-                shown(target.name)
+                quote_value(&endpoint.host),
+                quote_value(taken.name),
+                quote_value(target.name)
             );
             cx.report(
                 Finding::of_device(device, endpoint.span(), message)
-                    .related(other.span(), format!("used for {}", shown(taken.name)))
+                    .related(
+                        other.span(),
+                        format!("used for {}", quote_value(taken.name)),
+                    )
                     .help(format!(
                         "write the address of the management board of {}",
-                        shown(target.name)
+                        quote_value(target.name)
                     )),
             );
         }
@@ -135,7 +142,7 @@ fn report_extent(
     };
     let message = format!(
         "the fence device {} {extent}, but its management board switches only one machine",
-        shown(device.id())
+        quote_value(device.id())
     );
     cx.report(
         Finding::of_device(device, endpoint.span(), message)

@@ -1,8 +1,12 @@
 //! `fence-delay-above-limit`: `pcmk_delay_base` of a fence device is larger than its `pcmk_delay_max`
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-delay-above-limit",
@@ -15,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           shortens a larger `pcmk_delay_base` to this limit: the device waits less than configured, and \
           without a random part.",
     remedy: "Set `pcmk_delay_max` to more than `pcmk_delay_base`, or remove it.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "30 seconds with a limit of 10 seconds",
         r#"<resources>
@@ -52,7 +56,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let (limit, longest) = (cut.limit, cut.longest);
-        let id = shown(device.id());
+        let id = quote_value(device.id());
         let message = format!(
             "the fence device {id} waits only {limit} instead of {longest}: `pcmk_delay_max` is smaller than `pcmk_delay_base`"
         );

@@ -1,11 +1,14 @@
 //! `fence-delay-in-larger-cluster`: a fence device has a delay in a cluster of more than two nodes
 
-use cib_model::NoQuorumPolicy;
+use cib_model::cluster::NoQuorumPolicy;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-delay-in-larger-cluster",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           only the partition with quorum fences, and the delay only slows down every recovery.",
     remedy: "Remove `pcmk_delay_base` and `pcmk_delay_max` from the device. `cib-lint --fix --unsafe-fixes` \
           does that; the device then fences without a delay.",
-    references: &[sources::FENCING, sources::VOTEQUORUM],
+    references: &[references::FENCING, references::VOTEQUORUM],
     bad: &[Example::new(
         "A random delay with three nodes",
         r#"<configuration>
@@ -70,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "the fence device {} waits up to {delay}: in a cluster of {count} nodes, this only slows down recovery",
-            shown(device.id())
+            quote_value(device.id())
         );
         cx.report(
             Finding::of_device(device, setting.value.span(), message)

@@ -1,11 +1,15 @@
 //! `fence-delay-unreadable`: Pacemaker cannot parse the delay of a fence device
 
-use cib_model::{Version, base_delay_is_read, delay_is_read};
+use cib_model::Version;
+use cib_model::cluster::{base_delay_is_read, delay_is_read};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-delay-unreadable",
@@ -21,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
           seconds. Before Pacemaker 3.0.2, the delay ends at the first space: `1 min` is one second.",
     remedy: "Write `5s`, or `node1:5s;node2:10s`. `cib-lint --fix --unsafe-fixes` corrects the separators of a \
           map; the device then waits as configured.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "`=` instead of `:` in a map",
         r#"<resources>
@@ -62,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
         {
             continue;
         }
-        let (id, value) = (shown(device.id()), shown(text));
+        let (id, value) = (quote_value(device.id()), quote_value(text));
         let message = format!(
             "the fence device {id} waits less than configured: Pacemaker cannot parse all of its `{}` {value}",
             setting.name
@@ -70,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
         let mut finding = Finding::of_device(device, setting.value.span(), message);
         let meant = text.replace('=', ":").replace(',', ";");
         finding = if is_map && meant != text && base_delay_is_read(&meant, cluster.version) {
-            let title = format!("write {}", shown(&meant));
+            let title = format!("write {}", quote_value(&meant));
             let mut edits = cluster.edits();
             edits.set(setting.value, &meant);
             finding

@@ -1,10 +1,14 @@
 //! `fence-delay-uses-up-timeout`: the delay of a fence device leaves no time to fence
 
-use cib_model::{Version, delay_uses_up_timeout};
+use cib_model::Version;
+use cib_model::cluster::delay_uses_up_timeout;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-delay-uses-up-timeout",
@@ -19,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Set `stonith-timeout`, or the timeout of the device, to more than the delay plus the time that the \
           device needs.",
     references: &[
-        sources::FENCING,
+        references::FENCING,
         "https://github.com/ClusterLabs/pacemaker/pull/3082",
     ],
     bad: &[Example::new(
@@ -90,7 +94,7 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "the fence device {} has no time left to fence: its delay is up to {most}, and Pacemaker {} allows {timeout} for both",
-            shown(device.id()),
+            quote_value(device.id()),
             cluster.version
         );
         cx.report(

@@ -1,11 +1,15 @@
 //! `fence-delays-equal`: two nodes wait equally long before they fence each other
 
-use cib_model::{Duration, NodeFencing};
+use cib_model::cluster::NodeFencing;
+use cib_model::text::quote_value;
+use cib_model::value::Duration;
 
-use crate::corosync::race_of_two;
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::race_of_two;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-delays-equal",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           equally long still fence each other at the same moment, and both go down.",
     remedy: "Keep the delay on the device that fences the more important node, and remove the other delay. If one \
           device fences both nodes, use `pcmk_delay_max`, or `pcmk_delay_base=\"node1:10s;node2:0s\"`.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "The same delay for both nodes",
         r#"<configuration>
@@ -85,8 +89,8 @@ fn check(cx: &mut Context<'_>) {
     }
     let message = format!(
         "the nodes {} and {} both wait {base} before they fence each other: in a split, both go down",
-        shown(&one.name),
-        shown(&other.name)
+        quote_value(&one.name),
+        quote_value(&other.name)
     );
     let mut finding = Finding::new(Subject::new("cluster", ""), place.value.span(), message)
         .help("keep the delay only on the device that fences the more important node");

@@ -1,10 +1,15 @@
 //! `fence-device-cloned`: a fence device is cloned
 
-use cib_model::{Change, Resource, Version};
+use cib_model::Version;
+use cib_model::change::Change;
+use cib_model::cib::Resource;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-cloned",
@@ -17,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           clone only adds monitors on all nodes, including the targets of the device. Its instances have their \
           own ids, which a fencing level does not name.",
     remedy: "Move the primitive out of the clone.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "A cloned fence device",
         r#"<resources>
@@ -54,7 +59,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let clone = clone.id();
-        let id = shown(device.id());
+        let id = quote_value(device.id());
         let message = format!(
             "the fence device {id} is cloned without need: every allowed node can use it without a clone"
         );

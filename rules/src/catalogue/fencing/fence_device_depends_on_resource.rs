@@ -1,10 +1,14 @@
 //! `fence-device-depends-on-resource`: a fence device depends on a resource of its own cluster
 
-use cib_model::{Attr, Colocation, IdRef, Order, Primitive, Score};
+use cib_model::cib::{Attr, Colocation, Order, Primitive};
+use cib_model::text::quote_value;
+use cib_model::value::{IdRef, Score};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-depends-on-resource",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           fenced. A constraint keeps the device from starting, and so from being monitored, until the resource \
           runs. Pacemaker can still fence with the device.",
     remedy: "Use an address that does not depend on the cluster, and remove the constraint.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "An address that the cluster manages",
         r#"<resources>
@@ -62,9 +66,9 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "the fence device {} needs the address {} of the resource {}: fencing fails when this resource is stopped",
-            shown(device.id()),
-            shown(&endpoint.host),
-            shown(holder.id())
+            quote_value(device.id()),
+            quote_value(&endpoint.host),
+            quote_value(holder.id())
         );
         let place = holder.primitive.id.as_ref();
         cx.report(
@@ -110,8 +114,8 @@ fn report_constraint(cx: &mut Context<'_>, place: &Attr<'_, IdRef>, resource: &s
     }
     let message = format!(
         "the fence device {} depends on the resource {}: Pacemaker may not monitor the device while the resource is stopped",
-        shown(device.id()),
-        shown(resource)
+        quote_value(device.id()),
+        quote_value(resource)
     );
     cx.report(
         Finding::of_device(device, place.span(), message)

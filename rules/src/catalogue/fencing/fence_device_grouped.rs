@@ -1,10 +1,14 @@
 //! `fence-device-grouped`: a fence device is in a group
 
-use cib_model::{Attr, Change, Group, Resource};
+use cib_model::change::Change;
+use cib_model::cib::{Attr, Group, Resource};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-grouped",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           members after it do not start either. A ban or stop of the group affects all its devices: if one way \
           to fence is lost, all are lost.",
     remedy: "Move the device out of the group. At most, it needs a location constraint.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "Two fence devices in a group",
         r#"<resources>
@@ -54,8 +58,8 @@ fn check(cx: &mut Context<'_>) {
         let span = group.id.as_ref().map_or(group.place.tag, Attr::span);
         let message = format!(
             "the group {} contains the fence device {}: the device starts and stops with the group",
-            shown(name),
-            shown(device.id())
+            quote_value(name),
+            quote_value(device.id())
         );
         let finding = Finding::new(Subject::new("group", name), span, message)
             .related(device.span(), "a fence device")

@@ -1,10 +1,13 @@
 //! `fence-device-never-unfences`: a fence device locks nodes out, but never lets them back in
 
-use cib_model::Agent;
+use cib_model::facts::Agent;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-never-unfences",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           Without unfencing, no keys are registered: fencing has nothing to remove, and a node that was locked \
           out stays locked out.",
     remedy: "Set the meta-attribute `provides` of the device to `unfencing`.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "`fence_scsi` without unfencing",
         r#"<configuration>
@@ -66,7 +69,7 @@ fn check(cx: &mut Context<'_>) {
     for device in shuts_out.filter(|device| cluster.is_stopped(&device.resource).is_none()) {
         let message = format!(
             "the fence device {} locks nodes out, but Pacemaker does not unfence them when they start",
-            shown(device.id())
+            quote_value(device.id())
         );
         cx.report(
             Finding::of_device(device, device.span(), message)

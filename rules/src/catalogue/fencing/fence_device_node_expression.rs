@@ -1,10 +1,14 @@
 //! `fence-device-node-expression`: a meta-attribute of a fence device depends on a node attribute
 
-use cib_model::{Attr, Version};
+use cib_model::Version;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 const DEPRECATED: Version = Version::new(2, 1, 8);
 
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Every node can use a fence device, so a rule about the attributes of one node is meaningless for it. \
           Pacemaker 2.1.8 and later warn about such a rule, and a future release will ignore it.",
     remedy: "Remove the expression, or use location constraints instead.",
-    references: &[sources::FENCING, sources::CHANGE_LOG],
+    references: &[references::FENCING, references::CHANGE_LOG],
     bad: &[Example::new(
         "A priority that depends on the rack",
         r#"<resources>
@@ -66,12 +70,12 @@ fn check(cx: &mut Context<'_>) {
             .meta_attributes
             .iter()
             .flat_map(|set| &set.rules);
-        for expression in rules.flat_map(cib_model::Rule::node_expressions) {
+        for expression in rules.flat_map(cib_model::cib::Rule::node_expressions) {
             let attribute = expression.attribute.as_ref().map_or("", Attr::as_str);
             let message = format!(
                 "a meta-attribute of the fence device {} depends on the node attribute {}: this is deprecated",
-                shown(device.id()),
-                shown(attribute)
+                quote_value(device.id()),
+                quote_value(attribute)
             );
             let subject = Subject::new("primitive", device.id());
             cx.report(

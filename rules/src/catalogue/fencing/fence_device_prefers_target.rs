@@ -1,10 +1,15 @@
 //! `fence-device-prefers-target`: a fence device prefers its own target, or can run only there
 
-use cib_model::{Location, OnOwnTarget, Span};
+use cib_model::Span;
+use cib_model::cib::Location;
+use cib_model::cluster::OnOwnTarget;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-prefers-target",
@@ -18,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           only on its target, no other node can use it, and the target is not fenced.",
     remedy: "Reverse the constraint: ban the device from its target with the score -INFINITY, and allow it on all \
           other nodes.",
-    references: &[sources::FENCING, sources::CONSTRAINTS],
+    references: &[references::FENCING, references::CONSTRAINTS],
     bad: &[Example::new(
         "`fence-node1` runs on `node1`",
         r#"<configuration>
@@ -71,7 +76,7 @@ fn check(cx: &mut Context<'_>) {
             ),
             OnOwnTarget::Forbidden | OnOwnTarget::Free | OnOwnTarget::Undecided => continue,
         };
-        let (id, name) = (shown(device.id()), shown(target.name));
+        let (id, name) = (quote_value(device.id()), quote_value(target.name));
         let message = format!("the fence device {id} {verb} its own target {name}: {effect}");
         cx.report(
             Finding::of_device(device, place, message)
@@ -87,12 +92,12 @@ fn check(cx: &mut Context<'_>) {
 fn score_span(location: &Location<'_>) -> Span {
     let rule = || location.rules.iter().find_map(|rule| rule.score.as_ref());
     let score = location.score.as_ref().or_else(rule);
-    score.map_or(location.place.tag, cib_model::Attr::span)
+    score.map_or(location.place.tag, cib_model::cib::Attr::span)
 }
 
 fn node_span(location: &Location<'_>) -> Span {
     location
         .node
         .as_ref()
-        .map_or(location.place.tag, cib_model::Attr::span)
+        .map_or(location.place.tag, cib_model::cib::Attr::span)
 }

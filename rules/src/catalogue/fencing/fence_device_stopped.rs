@@ -1,8 +1,12 @@
 //! `fence-device-stopped`: a fence device is disabled
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-stopped",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           not fenced.",
     remedy: "Remove `target-role`, or set it to `Started`. If you no longer need the device, remove its \
           primitive.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "A disabled fence device",
         r#"<resources>
@@ -48,7 +52,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(setting) = cluster.is_stopped(&device.resource) else {
             continue;
         };
-        let id = shown(device.id());
+        let id = quote_value(device.id());
         let message = format!("the fence device {id} is disabled: no node can use it");
         let mut finding = Finding::of_device(device, setting.value.span(), message)
             .related(device.span(), "the fence device")

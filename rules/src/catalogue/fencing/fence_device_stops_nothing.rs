@@ -2,12 +2,16 @@
 
 use std::cell::LazyCell;
 
-use cib_model::{Cluster, FenceDevice, Weakness};
+use cib_model::Cluster;
+use cib_model::cluster::{FenceDevice, Weakness};
+use cib_model::text::quote_value;
 use foldhash::HashSet;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-stops-nothing",
@@ -22,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
           crash dump. Without another device, a node that hangs or loses its network is never fenced.",
     remedy: "Use fencing levels with a device that stops the node: put `fence_heuristics_ping` before this device \
           in the same level, and `fence_kdump` into an earlier level of its own.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "`fence_kdump` alone",
         r#"<configuration>
@@ -77,7 +81,7 @@ fn check(cx: &mut Context<'_>) {
         if !is_used || cluster.is_in_topology(device) {
             continue;
         }
-        let (id, name) = (shown(device.id()), shown(agent.name));
+        let (id, name) = (quote_value(device.id()), quote_value(agent.name));
         let message = if !agent.confirms {
             format!(
                 "the fence device {id} does not stop its target, but the success of its agent {name} counts as fencing"

@@ -1,11 +1,15 @@
 //! `fence-device-unusable`: no node is allowed to use a fence device
 
-use cib_model::{ClusterNode, Score};
+use cib_model::cluster::ClusterNode;
+use cib_model::text::quote_value;
+use cib_model::value::Score;
 
-use crate::bans::is_banned_everywhere;
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::bans::is_banned_everywhere;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-unusable",
@@ -20,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           not see those that agents such as `ping` set.",
     remedy: "Remove a ban: at least one node other than the target must be able to use the device. With \
           `symmetric-cluster=false`, allow the device on a node with a score of 0 or more.",
-    references: &[sources::FENCING, sources::CONSTRAINTS],
+    references: &[references::FENCING, references::CONSTRAINTS],
     bad: &[Example::new(
         "`fence-node1` is banned from both nodes",
         r#"<configuration>
@@ -68,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
         let members = cluster.telling_members(&device.resource);
         let placement = |node: &&ClusterNode<'_>| cluster.placement(&device.resource, node);
         let placements: Vec<_> = members.iter().map(placement).collect();
-        let id = shown(device.id());
+        let id = quote_value(device.id());
         let mut finding = Finding::of_device(
             device,
             device.span(),

@@ -1,8 +1,12 @@
 //! `fence-device-with-rules`: a setting of a fence device depends on a rule
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-with-rules",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           Each node evaluates the rule itself, so two nodes can use different values.",
     remedy: "Write values that are always valid. For different values on different nodes, create one device per \
           node.",
-    references: &[sources::FENCING, sources::RULES],
+    references: &[references::FENCING, references::RULES],
     bad: &[Example::new(
         "A rule in meta-attributes",
         r#"<resources>
@@ -54,7 +58,7 @@ fn check(cx: &mut Context<'_>) {
             .iter()
             .chain(&primitive.meta_attributes);
         for rule in sets.filter_map(|set| set.rules.first()) {
-            let id = shown(device.id());
+            let id = quote_value(device.id());
             let message = format!(
                 "the fence device {id} depends on a rule that Pacemaker evaluates only once, when it reads the device"
             );

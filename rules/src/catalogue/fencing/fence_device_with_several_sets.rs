@@ -1,8 +1,12 @@
 //! `fence-device-with-several-sets`: a fence device has several sets of the same kind
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-with-several-sets",
@@ -15,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           several sets contain the same name, the order and the scores of the sets decide which value counts, \
           and this differs between releases.",
     remedy: "Put all parameters into one set, and all meta-attributes into another.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "Two sets of parameters",
         r#"<resources>
@@ -58,7 +62,7 @@ fn check(cx: &mut Context<'_>) {
             let Some(second) = sets.get(1).filter(|_| !has_rules) else {
                 continue;
             };
-            let id = shown(device.id());
+            let id = quote_value(device.id());
             let message = format!(
                 "the fence device {id} has {} sets of {kind}: Pacemaker supports only one",
                 sets.len()

@@ -1,10 +1,14 @@
 //! `fence-device-without-ban`: a fence device can run on its own target
 
-use cib_model::{Change, OnOwnTarget};
+use cib_model::change::Change;
+use cib_model::cluster::OnOwnTarget;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-without-ban",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           When the target fails, only other nodes can fence it. Pacemaker uses another node for fencing if \
           possible, so this is only advice; vendors recommend a ban.",
     remedy: "Ban the device from its target: add an `rsc_location` with this node and the score -INFINITY.",
-    references: &[sources::FENCING, sources::CONSTRAINTS],
+    references: &[references::FENCING, references::CONSTRAINTS],
     bad: &[Example::new(
         "No location constraint",
         r#"<configuration>
@@ -60,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
     let on_own = cx.on_own_targets();
     for (device, target, _) in on_own.filter(|(.., relation)| matches!(relation, OnOwnTarget::Free))
     {
-        let (id, name) = (shown(device.id()), shown(target.name));
+        let (id, name) = (quote_value(device.id()), quote_value(target.name));
         let message = format!(
             "the fence device {id} can run on its own target {name}: its monitor then does not test the connection from other nodes"
         );

@@ -1,11 +1,16 @@
 //! `fence-device-without-monitor`: a fence device has no recurring monitor
 
+use cib_model::Cluster;
+use cib_model::change::Change;
+use cib_model::cluster::FenceDevice;
 use cib_model::facts::FenceAgent;
-use cib_model::{Change, Cluster, FenceDevice};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-without-monitor",
@@ -18,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           host or a stopped daemon is noticed only when a node must be fenced. SBD devices need no monitor: \
           the SBD daemon on every node watches the disk itself.",
     remedy: "Add a monitor operation with an interval, for example 60 seconds.",
-    references: &[sources::OPERATIONS, sources::FENCING],
+    references: &[references::OPERATIONS, references::FENCING],
     bad: &[Example::new(
         "No operations",
         r#"<resources>
@@ -53,7 +58,7 @@ fn check(cx: &mut Context<'_>) {
         if cluster.recurring_monitor(&device.resource).is_some() || needs_none(device) {
             continue;
         }
-        let id = shown(device.id());
+        let id = quote_value(device.id());
         let message = format!(
             "the fence device {id} has no recurring monitor: Pacemaker does not notice when the device stops working"
         );

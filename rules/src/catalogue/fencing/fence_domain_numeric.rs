@@ -1,11 +1,14 @@
 //! `fence-domain-numeric`: a fence device names its libvirt domain by a number
 
 use cib_model::connection::DefectKind;
+use cib_model::text::quote_value;
 
-use crate::connection::report_defects;
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::connection::report_defects;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-domain-numeric",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           A number is at best the ID of a running domain, and libvirt assigns a new ID at every start. The \
           device then fences nothing, or the wrong domain.",
     remedy: "Write the name or UUID of the domain. Set the TCP port in `ipport`.",
-    references: &[sources::VIRSH, sources::FENCE_VIRT],
+    references: &[references::VIRSH, references::FENCE_VIRT],
     bad: &[Example::new(
         "The port of ssh in `port`",
         r#"<resources>
@@ -67,8 +70,8 @@ fn check(cx: &mut Context<'_>) {
             if !plug.name.is_empty() && plug.name.bytes().all(|byte| byte.is_ascii_digit()) {
                 let message = format!(
                     "the `pcmk_host_map` of the fence device {} names the domain of {} by a number: the ID of a domain changes at every start",
-                    shown(device.id()),
-                    shown(plug.node)
+                    quote_value(device.id()),
+                    quote_value(plug.node)
                 );
                 let finding = Finding::of_device(device, plug.span, message);
                 cx.report(finding.help("write the name or UUID of the domain"));

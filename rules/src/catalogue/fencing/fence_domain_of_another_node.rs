@@ -1,10 +1,13 @@
 //! `fence-domain-of-another-node`: a fence device stops the domain of another node
 
-use cib_model::FencedMachine;
+use cib_model::cluster::FencedDomain;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-domain-of-another-node",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           node, a healthy node goes down. The failed node keeps running, and its resources start a second time \
           elsewhere.",
     remedy: "Give each node the domain that it runs in.",
-    references: &[sources::FENCING, sources::EXTERNAL_LIBVIRT],
+    references: &[references::FENCING, references::EXTERNAL_LIBVIRT],
     bad: &[
         Example::new(
             "The domain has the name of the other node",
@@ -91,7 +94,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn finding(cx: &Context<'_>, machine: &FencedMachine<'_, '_>) -> Option<Finding> {
+fn finding(cx: &Context<'_>, machine: &FencedDomain<'_, '_>) -> Option<Finding> {
     let stopped = cx.companions.domains_called(machine.domain).next()?;
     let own = cx.companions.domains.iter().find(|domain| {
         let name = domain.it.name();
@@ -99,34 +102,35 @@ fn finding(cx: &Context<'_>, machine: &FencedMachine<'_, '_>) -> Option<Finding>
     })?;
     let message = format!(
         "the fence device {} stops {}, the domain of another node, instead of {}",
-        shown(machine.device.id()),
-        shown(machine.domain),
-        shown(own.it.name()?)
+        quote_value(machine.device.id()),
+        quote_value(machine.domain),
+        quote_value(own.it.name()?)
     );
     let finding = Finding::of_device(machine.device, machine.span, message);
-    let place = |domain: &cib_model::Domain<'_>| domain.name.as_ref().map(|name| name.span);
+    let place =
+        |domain: &cib_model::libvirt::Domain<'_>| domain.name.as_ref().map(|name| name.span);
     Some(
         finding
             .related_in(
                 own.file,
                 place(&own.it)?,
-                format!("the domain of {}", shown(machine.node)),
+                format!("the domain of {}", quote_value(machine.node)),
             )
             .related_in(
                 stopped.file,
                 place(&stopped.it)?,
                 "the domain that is stopped",
             )
-            .help(format!("write {}", shown(own.it.name()?))),
+            .help(format!("write {}", quote_value(own.it.name()?))),
     )
 }
 
 /// Without the definitions of the domains, only the name suggests the mistake.
-fn by_name(machine: &FencedMachine<'_, '_>) -> Finding {
-    let (node, domain) = (shown(machine.node), shown(machine.domain));
+fn by_name(machine: &FencedDomain<'_, '_>) -> Finding {
+    let (node, domain) = (quote_value(machine.node), quote_value(machine.domain));
     let message = format!(
         "the fence device {} stops the domain {domain} to fence {node}: {domain} is the name of another node",
-        shown(machine.device.id())
+        quote_value(machine.device.id())
     );
     Finding::of_device(machine.device, machine.span, message)
         .severity(Severity::Warning)

@@ -1,10 +1,13 @@
 //! `fence-domain-of-other-driver`: `hypervisor_uri` names a driver that does not manage the domain
 
-use cib_model::{FencedMachine, HypervisorUri};
+use cib_model::cluster::{FencedDomain, HypervisorUri};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-domain-of-other-driver",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           `lxc+ssh://` never finds a virtual machine. The device starts, and its monitor succeeds because it \
           does not look for the domain. Fencing the node then fails.",
     remedy: "Write the driver that matches the `type` of the domain: `lxc` for `lxc`, `qemu` for `kvm`.",
-    references: &[sources::LIBVIRT_URI, sources::LIBVIRT_DOMAIN],
+    references: &[references::LIBVIRT_URI, references::LIBVIRT_DOMAIN],
     bad: &[Example::with_files(
         "A container with the driver `qemu`",
         r#"<resources>
@@ -60,7 +63,7 @@ fn check(cx: &mut Context<'_>) {
     }
     let machines = cluster.fenced_machines();
     for uri in cluster.hypervisor_uris() {
-        let own = |machine: &&FencedMachine<'_, '_>| machine.device.id() == uri.device.id();
+        let own = |machine: &&FencedDomain<'_, '_>| machine.device.id() == uri.device.id();
         let found = machines
             .iter()
             .filter(own)
@@ -74,7 +77,7 @@ fn check(cx: &mut Context<'_>) {
 fn finding(
     cx: &Context<'_>,
     uri: &HypervisorUri<'_, '_>,
-    machine: &FencedMachine<'_, '_>,
+    machine: &FencedDomain<'_, '_>,
 ) -> Option<Finding> {
     let parts = uri.uri.as_ref().ok()?;
     let driver = parts
@@ -92,9 +95,9 @@ fn finding(
     let kind = domain.it.kind.as_ref()?;
     let message = format!(
         "the fence device {} cannot find the domain {}: its type is {}, but `hypervisor_uri` names the driver `{}`",
-        shown(machine.device.id()),
-        shown(machine.domain),
-        shown(&kind.text),
+        quote_value(machine.device.id()),
+        quote_value(machine.domain),
+        quote_value(&kind.text),
         driver.name
     );
     let place = uri.setting.value.part(&parts.driver.range);

@@ -1,10 +1,15 @@
 //! `fence-domain-unknown`: a fence device names a domain that no given file defines
 
-use cib_model::{Companions, Domain, FencedMachine, InFile, nearest};
+use cib_model::cluster::FencedDomain;
+use cib_model::input::{Companions, InFile};
+use cib_model::libvirt::Domain;
+use cib_model::text::{quote_value, suggest};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-domain-unknown",
@@ -20,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
           missing: this is then only advice, unless the other files of the host are given.",
     remedy: "Write the domain as `virsh list --all` prints it. If it is correct, pass its file too: `virsh \
           dumpxml DOMAIN`.",
-    references: &[sources::EXTERNAL_LIBVIRT, sources::VIRSH],
+    references: &[references::EXTERNAL_LIBVIRT, references::VIRSH],
     bad: &[Example::with_files(
         "A misspelt domain in `hostlist`",
         r#"<resources>
@@ -78,24 +83,24 @@ fn check(cx: &mut Context<'_>) {
 }
 
 fn finding(
-    machine: &FencedMachine<'_, '_>,
+    machine: &FencedDomain<'_, '_>,
     free: &[&InFile<Domain<'_>>],
     companions: &Companions<'_>,
     one_host: bool,
 ) -> Finding {
     let message = format!(
         "the fence device {} stops the domain {} to fence {}, but no given file defines this domain",
-        shown(machine.device.id()),
-        shown(machine.domain),
-        shown(machine.node)
+        quote_value(machine.device.id()),
+        quote_value(machine.domain),
+        quote_value(machine.node)
     );
     let finding = Finding::of_device(machine.device, machine.span, message);
     let names = companions
         .domains
         .iter()
         .filter_map(|domain| domain.it.name());
-    // `nearest` ignores case, so names that differ only in case are compared here.
-    let meant = nearest(machine.domain, names);
+    // `suggest` ignores case, so names that differ only in case are compared here.
+    let meant = suggest(machine.domain, names);
     let near = free
         .iter()
         .find(|domain| meant.is_some() && domain.it.name() == meant);
@@ -119,5 +124,5 @@ fn finding(
     };
     finding
         .related_in(near.file, name.span, "a domain without a fence device")
-        .help(format!("did you mean {}?", shown(&name.text)))
+        .help(format!("did you mean {}?", quote_value(&name.text)))
 }

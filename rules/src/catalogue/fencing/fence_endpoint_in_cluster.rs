@@ -3,13 +3,17 @@
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
+use cib_model::cluster::{FenceDevice, FencedDomain};
 use cib_model::facts::Through;
-use cib_model::{FenceDevice, FencedMachine, is_loopback};
+use cib_model::libvirt::is_loopback;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::guests::fences_guests_only;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::guests::fences_guests_only;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-endpoint-in-cluster",
@@ -22,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
           hypervisor or management board of the target. Neither is a node that is itself a guest. The device \
           fails to start, or does not find its target.",
     remedy: "Write the host name or address of the hypervisor or management board.",
-    references: &[sources::FENCING, sources::FENCE_VIRT],
+    references: &[references::FENCING, references::FENCE_VIRT],
     bad: &[Example::new(
         "The loopback address",
         r#"<resources>
@@ -71,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// Returns the names of the nodes that are fenced through libvirt, in lower case.
-fn guests(machines: Vec<FencedMachine<'_, '_>>) -> BTreeSet<String> {
+fn guests(machines: Vec<FencedDomain<'_, '_>>) -> BTreeSet<String> {
     let names = machines.into_iter().map(|machine| machine.node);
     names.map(str::to_ascii_lowercase).collect()
 }
@@ -86,8 +90,8 @@ fn to_loopback<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Option<Finding
     (is_used && is_loopback(host.value.as_str().trim())).then(|| {
         let message = format!(
             "the fence device {} connects to {}: this is the node that runs the device, not another host",
-            shown(device.id()),
-            shown(host.value.as_str())
+            quote_value(device.id()),
+            quote_value(host.value.as_str())
         );
         Finding::of_device(device, host.value.span(), message)
     })
@@ -116,8 +120,8 @@ fn to_guest<'c>(
     (is_other && guests.contains(&node.name.to_ascii_lowercase())).then(|| {
         let message = format!(
             "the fence device {} connects to the node {}: this node is itself a guest, not a hypervisor",
-            shown(device.id()),
-            shown(&node.name)
+            quote_value(device.id()),
+            quote_value(&node.name)
         );
         Finding::of_device(device, endpoint.span(), message)
     })

@@ -1,10 +1,13 @@
 //! `fence-endpoint-on-target`: a fence device connects to the node that it fences
 
 use cib_model::facts::Through;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-endpoint-on-target",
@@ -16,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "The host of the device is the name or address of its own target. A failed node does not answer there, so \
           fencing fails. While the node works, the agent talks to the wrong machine.",
     remedy: "Write the address of the hypervisor, management board or power supply of the node.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "The address of the node",
         r#"<resources>
@@ -58,7 +61,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(target) = target.filter(|_| is_host) else {
             continue;
         };
-        let (id, name) = (shown(device.id()), shown(target.name));
+        let (id, name) = (quote_value(device.id()), quote_value(target.name));
         let message = format!(
             "the fence device {id} connects to its own target {name}: a failed node does not answer"
         );

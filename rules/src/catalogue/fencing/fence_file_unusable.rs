@@ -2,9 +2,11 @@
 
 use cib_model::connection::DefectKind;
 
-use crate::connection::report_defects;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::connection::report_defects;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-file-unusable",
@@ -17,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           and a relative path leads nowhere. The agent then refuses every action. In a URI this is usually a warning, \
           because ssh and libvirt can fall back on default files.",
     remedy: "Write the absolute path. For ssh, name the private key, not the file that ends in `.pub`.",
-    references: &[sources::FENCING_LIBRARY, sources::FENCE_VIRT],
+    references: &[references::FENCING_LIBRARY, references::FENCE_VIRT],
     bad: &[Example::new(
         "A path that starts with `~`",
         r#"<resources>

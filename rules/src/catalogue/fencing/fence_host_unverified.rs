@@ -1,10 +1,15 @@
 //! `fence-host-unverified`: a fence device does not check the identity of its host
 
-use cib_model::{FenceDevice, LibvirtUri, Span, UriParameter};
+use cib_model::Span;
+use cib_model::cluster::FenceDevice;
+use cib_model::libvirt::{LibvirtUri, UriParameter};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-host-unverified",
@@ -18,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           the node keeps running.",
     remedy: "Add the host's key to `/root/.ssh/known_hosts` on every node, or make every node trust the \
           certificate of its authority. Then remove the parameter.",
-    references: &[sources::LIBVIRT_REMOTE, sources::FENCING],
+    references: &[references::LIBVIRT_REMOTE, references::FENCING],
     bad: &[Example::new(
         "`no_verify=1` disables the check",
         r#"<resources>
@@ -102,7 +107,7 @@ fn report(
     name: &str,
     severity: Severity,
 ) {
-    let (id, name) = (shown(device.id()), shown(name));
+    let (id, name) = (quote_value(device.id()), quote_value(name));
     let message = format!(
         "the fence device {id} does not check the identity of its host: {name} disables the check"
     );

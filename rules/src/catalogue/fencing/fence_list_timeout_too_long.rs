@@ -1,8 +1,12 @@
 //! `fence-list-timeout-too-long`: a fence device may report its targets too late
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-list-timeout-too-long",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           without it, and logs this.",
     remedy: "Shorten the timeout of the device, or increase `stonith-timeout`. Or list the targets in \
           `pcmk_host_list` or `pcmk_host_map`.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "120 seconds, longer than the default of `stonith-timeout`",
         r#"<configuration>
@@ -78,7 +82,7 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "the fence device {} may take {timeout} to report its targets, but Pacemaker waits only {limit}",
-            shown(device.id())
+            quote_value(device.id())
         );
         cx.report(
             Finding::of_device(device, setting.value.span(), message).help(format!(

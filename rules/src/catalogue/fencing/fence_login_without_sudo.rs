@@ -1,8 +1,12 @@
 //! `fence-login-without-sudo`: `fence_virsh` does not log in as root, and may not find the domains
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-login-without-sudo",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           agent does not find the system domains, and fencing fails.",
     remedy: "Set `use_sudo=\"1\"`, and allow the user to run `virsh` with sudo without a password. Or set \
           `uri_default` for the user on the host, or `LIBVIRT_DEFAULT_URI` in `ssh_options`.",
-    references: &[sources::LIBVIRT_URI, sources::FENCING],
+    references: &[references::LIBVIRT_URI, references::FENCING],
     bad: &[Example::new(
         "A login as `fencing`",
         r#"<resources>
@@ -62,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
         if !is_certain || uses_sudo || cluster.tells_virsh_where(device) {
             continue;
         }
-        let (id, name) = (shown(device.id()), shown(user.value.as_str()));
+        let (id, name) = (quote_value(device.id()), quote_value(user.value.as_str()));
         let message = format!(
             "the fence device {id} runs `virsh` as the user {name} without sudo: it may not find the system domains"
         );

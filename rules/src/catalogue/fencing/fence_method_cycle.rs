@@ -1,11 +1,14 @@
 //! `fence-method-cycle`: a fence device power-cycles its target without checking the result
 
 use cib_model::facts::{FenceAgent, Through};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-method-cycle",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           device does not execute the command, fencing reports success while the node keeps running.",
     remedy: "Remove `method`: the default is `onoff`. `cib-lint --fix --unsafe-fixes` removes it; the agent \
           then switches the node off and on in two steps.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "`method` is `cycle`",
         r#"<resources>
@@ -61,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
         {
             continue;
         }
-        let id = shown(device.id());
+        let id = quote_value(device.id());
         let message = format!(
             "the fence device {id} does not check that its target loses power: `method` is `cycle`"
         );

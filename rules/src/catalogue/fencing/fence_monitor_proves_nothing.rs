@@ -1,11 +1,14 @@
 //! `fence-monitor-proves-nothing`: the monitor of a fence device does not test the connection
 
 use cib_model::facts;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-monitor-proves-nothing",
@@ -20,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           a useful warning.",
     remedy: "Remove `pcmk_monitor_action`, and fix the problem that the monitor reports. `cib-lint --fix \
           --unsafe-fixes` removes it; a device that cannot be reached then fails.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "The monitor runs `metadata`",
         r#"<resources>
@@ -60,10 +63,10 @@ fn check(cx: &mut Context<'_>) {
         if !facts::is_answered_by_agent(action) || is_never_checked {
             continue;
         }
-        let id = shown(device.id());
+        let id = quote_value(device.id());
         let message = format!(
             "the monitor of the fence device {id} runs {}: this does not test the connection",
-            shown(action)
+            quote_value(action)
         );
         cx.report(
             Finding::of_device(device, setting.value.span(), message)

@@ -1,12 +1,17 @@
 //! `fence-parameter-ignored`: a fence device has a parameter that Pacemaker and its agent ignore
 
+use cib_model::cib::{Attr, Setting};
+use cib_model::cluster::{FenceDevice, ResolvedPrimitive};
 use cib_model::facts::{self, FenceAction};
-use cib_model::{Attr, Cluster, FenceDevice, ResolvedPrimitive, Setting, Span, Version};
+use cib_model::text::quote_value;
+use cib_model::{Cluster, Span, Version};
 
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-parameter-ignored",
@@ -25,7 +30,7 @@ pub(crate) const RULE: Rule = Rule {
           cluster options. `cib-lint --fix` removes the parameter, or renames an `action` that still has an \
           effect. It keeps `stonith-timeout`, which shows how much time the device needs. Pacemaker restarts \
           the device, as after any change of its parameters.",
-    references: &[sources::FENCING, sources::EXTERNAL_LIBVIRT],
+    references: &[references::FENCING, references::EXTERNAL_LIBVIRT],
     bad: &[Example::new(
         "`action` has no effect",
         r#"<resources>
@@ -72,7 +77,7 @@ fn check(cx: &mut Context<'_>) {
             cx.report_if(read_for_now(cluster, device, &setting));
             continue;
         }
-        let (id, name) = (shown(device.id()), shown(setting.name));
+        let (id, name) = (quote_value(device.id()), quote_value(setting.name));
         let message = format!("the parameter {name} of the fence device {id} has no effect");
         let help = format!("remove {name}; instead, {}", ignored.instead);
         // `reboot` is the default anyway, unless `stonith-action` is set.
@@ -116,7 +121,7 @@ fn read_for_now(
     }
     let message = format!(
         "the fence device {} sets `action`, which Pacemaker 3.0 and later ignore",
-        shown(device.id())
+        quote_value(device.id())
     );
     let finding = Finding::of_device(device, name_of(setting), message).severity(Severity::Info);
     let name = setting.pair.name.as_ref().filter(|_| action == "off");

@@ -1,11 +1,15 @@
 //! `fence-parameter-misspelt`: a fence device has an unknown `pcmk_` parameter
 
-use cib_model::{Attr, facts, nearest};
+use cib_model::cib::Attr;
+use cib_model::facts;
+use cib_model::text::{quote_value, suggest};
 
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-parameter-misspelt",
@@ -19,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           the delay or the timeout were not set.",
     remedy: "Correct the name. `cib-lint --fix --unsafe-fixes` does that for a misspelt name, if the correct \
           parameter is not set yet; the corrected setting then takes effect.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "`pcmk_hostlist` instead of `pcmk_host_list`",
         r#"<resources>
@@ -61,20 +65,20 @@ fn check(cx: &mut Context<'_>) {
     for (device, setting) in cx.cluster.fence_parameters_named(is_misspelt) {
         let written = setting.name;
         let name = written.to_ascii_lowercase().replace('-', "_");
-        let (id, shown_name) = (shown(device.id()), shown(written));
+        let (id, shown_name) = (quote_value(device.id()), quote_value(written));
         let message = format!(
             "the fence device {id} has the unknown parameter {shown_name}: it has no effect"
         );
         let place = setting.pair.name.as_ref();
         let span = place.map_or(setting.pair.place.tag, Attr::span);
         let finding = Finding::of_device(device, span, message);
-        let Some(meant) = nearest(&name, facts::fence_parameters().iter().copied()) else {
+        let Some(meant) = suggest(&name, facts::fence_parameters().iter().copied()) else {
             cx.report(finding.help(format!(
                 "remove {shown_name}: neither Pacemaker nor the agent reads it"
             )));
             continue;
         };
-        let mut finding = finding.help(format!("did you mean {}?", shown(meant)));
+        let mut finding = finding.help(format!("did you mean {}?", quote_value(meant)));
         if let Some(place) = place.filter(|_| cluster.device_parameter(device, meant).is_none()) {
             let mut edits = cluster.edits();
             edits.set(place, meant);

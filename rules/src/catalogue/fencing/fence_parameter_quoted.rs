@@ -1,11 +1,14 @@
 //! `fence-parameter-quoted`: a parameter of a fence device contains quotation marks
 
 use cib_model::facts;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-parameter-quoted",
@@ -20,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           with a mark in its name. The device fences fewer nodes than listed, or none.",
     remedy: "Remove the quotation marks. `cib-lint --fix --unsafe-fixes` does that; the device then fences \
           nodes that it did not fence before.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "A list in quotation marks",
         r#"<resources>
@@ -63,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
         if !names_hosts {
             continue;
         }
-        let (id, name) = (shown(device.id()), shown(setting.name));
+        let (id, name) = (quote_value(device.id()), quote_value(setting.name));
         let mark = &text[at..=at];
         let message = format!(
             "the parameter {name} of the fence device {id} contains a `{mark}`, which becomes part of its value"

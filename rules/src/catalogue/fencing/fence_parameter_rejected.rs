@@ -2,9 +2,11 @@
 
 use cib_model::connection::DefectKind;
 
-use crate::connection::report_defects;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::connection::report_defects;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-parameter-rejected",
@@ -18,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           prompt in vain if the default is replaced. The device fails to start and cannot fence.",
     remedy: "Write times as whole seconds. Name the domain once. Put options for ssh into `/root/.ssh/config`, or \
           keep the part of `ssh_options` that sets the prompt.",
-    references: &[sources::FENCE_VIRT, sources::FENCING_LIBRARY],
+    references: &[references::FENCE_VIRT, references::FENCING_LIBRARY],
     bad: &[Example::new(
         "A time with a unit",
         r#"<resources>

@@ -1,11 +1,16 @@
 //! `fence-parameter-renamed`: a fence device uses a parameter name that Pacemaker 2.0 ignores
 
-use cib_model::{Attr, AttributeSet, Cluster, Fate, NvPair, Upgrade, Version, facts};
+use cib_model::cib::{Attr, AttributeSet, NvPair};
+use cib_model::cluster::{Upgrade, UpgradeEffect};
+use cib_model::text::quote_value;
+use cib_model::{Cluster, Version, facts};
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-parameter-renamed",
@@ -21,7 +26,11 @@ pub(crate) const RULE: Rule = Rule {
           uses its defaults: another action, or another argument.",
     remedy: "Write the new names before the upgrade: Pacemaker 1.1.6 and later read them. `cib-lint --fix` \
           renames the parameter, with `--unsafe-fixes` if the current release does not read both names.",
-    references: &[sources::FENCING, sources::UPGRADE_TO_3, sources::CHANGE_LOG],
+    references: &[
+        references::FENCING,
+        references::UPGRADE_TO_3,
+        references::CHANGE_LOG,
+    ],
     bad: &[Example::new(
         "The upgrade does not rename `pcmk_poweroff_action`",
         r#"<resources>
@@ -81,23 +90,23 @@ fn finding(
     let retired = facts::retired_fence_parameter(name.as_str())?;
     let new = retired.to?;
     let kept = kept(pair.value.as_ref()?.as_str(), retired.value_prefix);
-    let (of, old) = (shown(&subject.id), shown(name.as_str()));
+    let (of, old) = (quote_value(&subject.id), quote_value(name.as_str()));
     let (severity, message) = match (upgrade.fate(retired)?, kept) {
-        (Fate::Rewritten(_), Some(_)) => (
+        (UpgradeEffect::Rewritten(_), Some(_)) => (
             Severity::Info,
             format!("the upgrade renames {old} of {of} to `{new}`"),
         ),
-        (Fate::Rewritten(_), None) => (
+        (UpgradeEffect::Rewritten(_), None) => (
             Severity::Warning,
             format!("the upgrade drops {old} of {of}: it maps more than the port"),
         ),
-        (Fate::Unread(release), _) => (
+        (UpgradeEffect::Unread(release), _) => (
             Severity::Warning,
             format!(
                 "{old} of {of} has no effect in Pacemaker {release} and later: the new name is `{new}`"
             ),
         ),
-        (Fate::Deprecated(release), _) => (
+        (UpgradeEffect::Deprecated(release), _) => (
             Severity::Info,
             format!(
                 "{old} of {of} is deprecated in Pacemaker {release} and later: the new name is `{new}`"

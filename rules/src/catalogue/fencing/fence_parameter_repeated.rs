@@ -1,10 +1,14 @@
 //! `fence-parameter-repeated`: a fence device has two values for one parameter
 
-use cib_model::{Attr, Version};
+use cib_model::Version;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-parameter-repeated",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           address, password or list of nodes may never take effect, and you notice this only when a node must \
           be fenced.",
     remedy: "Keep the correct value, and remove the others.",
-    references: &[sources::CLUSTER_OPTIONS],
+    references: &[references::CLUSTER_OPTIONS],
     bad: &[Example::new(
         "Pacemaker ignores the list with `node3`",
         r#"<resources>
@@ -58,7 +62,7 @@ fn check(cx: &mut Context<'_>) {
             .flatten()
             .flat_map(|set| set.dropped_pairs())
         {
-            let value = |pair: &cib_model::NvPair<'_>| {
+            let value = |pair: &cib_model::cib::NvPair<'_>| {
                 pair.value.as_ref().map(|value| value.as_str().to_owned())
             };
             let Some(name) = dropped
@@ -70,8 +74,8 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "this {} of the fence device {} has no effect: Pacemaker uses only the first value in the set",
-                shown(name.as_str()),
-                shown(device.id())
+                quote_value(name.as_str()),
+                quote_value(device.id())
             );
             let span = kept.name.as_ref().map_or(kept.place.tag, Attr::span);
             cx.report(

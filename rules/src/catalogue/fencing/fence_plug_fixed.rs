@@ -1,11 +1,15 @@
 //! `fence-plug-fixed`: a fence device for several nodes always switches the same plug
 
-use cib_model::facts::FenceAgent;
-use cib_model::{Cluster, FenceDevice, Targets, facts};
+use cib_model::Cluster;
+use cib_model::cluster::{FenceDevice, Targets};
+use cib_model::facts::{self, FenceAgent};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-plug-fixed",
@@ -19,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           failed node keeps running and its resources start elsewhere.",
     remedy: "Remove the parameter, and map each node to its plug: `pcmk_host_map=\"node1:plug1;node2:plug2\"`. Or \
           create one device per node, each with its plug and its node in `pcmk_host_list`.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "One plug for two nodes",
         r#"<resources>
@@ -54,12 +58,12 @@ fn check(cx: &mut Context<'_>) {
         let Some(plug) = cluster.fixed_plug(device) else {
             continue;
         };
-        let id = shown(device.id());
+        let id = quote_value(device.id());
         let does = if facts::plug_parameter(device.agent()) == Some(plug.name) {
             // A key, which no message shows.
-            format!("uses the same {}", shown(plug.name))
+            format!("uses the same {}", quote_value(plug.name))
         } else {
-            format!("switches {}", shown(plug.value.as_str()))
+            format!("switches {}", quote_value(plug.value.as_str()))
         };
         let (message, help) = if device.fences_several() {
             (

@@ -1,12 +1,16 @@
 //! `fence-plug-shared`: two nodes have the same plug
 
+use cib_model::Cluster;
+use cib_model::cluster::{FenceDevice, Plug, host_name};
 use cib_model::facts::{FenceAgent, Through};
-use cib_model::{Cluster, FenceDevice, Plug, host_name};
+use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-plug-shared",
@@ -19,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           the same host, fencing one node can stop the other, and reports success: the failed node keeps \
           running while its resources start elsewhere.",
     remedy: "Give each node its own plug. Often, a line was copied and only the name of the node was changed.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "The domain `vm1` for both nodes",
         r#"<resources>
@@ -78,10 +82,10 @@ fn check(cx: &mut Context<'_>) {
                 of_other_node
             });
             if let Some((_, taken)) = earlier.min_by_key(|(number, _)| *number) {
-                let (node, other) = (shown(plug.node), shown(taken.node));
+                let (node, other) = (quote_value(plug.node), quote_value(taken.node));
                 let message = format!(
                     "the nodes {other} and {node} share the plug {}: fencing one can stop the other",
-                    shown(plug.name)
+                    quote_value(plug.name)
                 );
                 cx.report(
                     Finding::of_device(device, plug.span, message)

@@ -1,11 +1,14 @@
 //! `fence-plugs-differ`: two fence devices name different domains for one node
 
-use cib_model::Plug;
+use cib_model::cluster::Plug;
+use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-plugs-differ",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           of them stops another machine and reports success: the node keeps running while its resources start \
           elsewhere.",
     remedy: "Find the domain of the node (`virsh list` on the host), and correct the other device.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "`node1` as `vm1` and as `vm2`",
         r#"<resources>
@@ -69,12 +72,12 @@ fn check(cx: &mut Context<'_>) {
                 .entry((endpoint.through, endpoint.host.clone(), node))
                 .or_default();
             if let Some((taken, other)) = seen.iter().find(|(taken, _)| taken.name != plug.name) {
-                let (node, name) = (shown(plug.node), shown(plug.name));
+                let (node, name) = (quote_value(plug.node), quote_value(plug.name));
                 let message = format!(
                     "{} fences the node {node} as the domain {name}, but {} as {}: one of them stops another machine",
-                    shown(device.id()),
-                    shown(other),
-                    shown(taken.name)
+                    quote_value(device.id()),
+                    quote_value(other),
+                    quote_value(taken.name)
                 );
                 cx.report(
                     Finding::of_device(device, plug.span, message)

@@ -2,9 +2,11 @@
 
 use cib_model::connection::DefectKind;
 
-use crate::connection::report_defects;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::connection::report_defects;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-port-invalid",
@@ -17,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           usually left over from a change of the transport: ssh does not answer on the ports of libvirt, 16509 \
           and 16514. This case is a warning, because a host can run a service on any port.",
     remedy: "Write the port of the service that the agent connects to, or remove the port to use the default.",
-    references: &[sources::LIBVIRT_REMOTE, sources::FENCING_LIBRARY],
+    references: &[references::LIBVIRT_REMOTE, references::FENCING_LIBRARY],
     bad: &[Example::new(
         "ssh on the TCP port of libvirt",
         r#"<resources>

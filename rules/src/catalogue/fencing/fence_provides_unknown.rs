@@ -1,8 +1,12 @@
 //! `fence-provides-unknown`: `provides` of a fence device is invalid
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-provides-unknown",
@@ -15,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           Resources with `requires=\"unfencing\"` then do not wait for this device.",
     remedy: "Write `unfencing` if the agent can unfence nodes (`fence_scsi`, `fence_mpath`). Otherwise, remove \
           `provides`.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "`unfence` instead of `unfencing`",
         r#"<resources>
@@ -59,7 +63,7 @@ fn check(cx: &mut Context<'_>) {
         if value.eq_ignore_ascii_case("unfencing") || provides.conditional {
             continue;
         }
-        let (id, value) = (shown(device.id()), shown(value));
+        let (id, value) = (quote_value(device.id()), quote_value(value));
         let message = format!(
             "the fence device {id} sets `provides` to {value}: Pacemaker knows only `unfencing`"
         );

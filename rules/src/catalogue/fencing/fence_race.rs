@@ -1,11 +1,17 @@
 //! `fence-race`: two nodes can fence each other at once in a split
 
-use cib_model::{Change, Cluster, Duration, FenceDevice, NodeFencing, StepDevice, Values};
+use cib_model::Cluster;
+use cib_model::change::{Change, ChangeTarget};
+use cib_model::cluster::{FenceDevice, NodeFencing, StepDevice};
+use cib_model::text::quote_value;
+use cib_model::value::Duration;
 
-use crate::corosync::race_of_two;
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::race_of_two;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-race",
@@ -20,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Set `pcmk_delay_base` on the device that fences the more important node, `pcmk_delay_max` on a \
           device that fences both, or the cluster option `priority-fencing-delay`. With a quorum device, no \
           delay is needed: pass corosync.conf too, and this rule finds nothing.",
-    references: &[sources::FENCING, sources::VOTEQUORUM],
+    references: &[references::FENCING, references::VOTEQUORUM],
     bad: &[Example::new(
         "One device for both nodes, without a delay",
         r#"<configuration>
@@ -79,27 +85,27 @@ fn check(cx: &mut Context<'_>) {
     };
     let message = format!(
         "the nodes {} and {} fence each other at once in a split: {reason}",
-        shown(&one.name),
-        shown(&other.name)
+        quote_value(&one.name),
+        quote_value(&other.name)
     );
     let mut finding = Finding::new(Subject::new("cluster", ""), first.device.map_or(first.span, FenceDevice::span), message)
-        .label(format!("fences {} without a delay", shown(&one.name)))
+        .label(format!("fences {} without a delay", quote_value(&one.name)))
         .help("set `pcmk_delay_base` on each device that fences the more important node, or set `priority-fencing-delay`");
     if second.name == first.name {
         // A fixed delay on a shared device would delay both nodes equally.
-        let parameters = Values::Parameters(first.name.to_owned());
+        let parameters = ChangeTarget::Parameters(first.name.to_owned());
         finding = finding
             .help(format!(
                 "set `pcmk_delay_max` of {} to `15s`, or set `priority-fencing-delay`",
-                shown(first.name)
+                quote_value(first.name)
             ))
             .change(Change::set(parameters, "pcmk_delay_max", "15s"));
     } else {
-        let parameters = Values::Parameters(first.name.to_owned());
+        let parameters = ChangeTarget::Parameters(first.name.to_owned());
         finding = finding.change(Change::set(parameters, "pcmk_delay_base", "5s"));
         finding = finding.related(
             second.device.map_or(second.span, FenceDevice::span),
-            format!("fences {} without a delay", shown(&other.name)),
+            format!("fences {} without a delay", quote_value(&other.name)),
         );
     }
     cx.report(finding);

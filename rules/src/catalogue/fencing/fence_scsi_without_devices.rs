@@ -1,10 +1,13 @@
 //! `fence-scsi-without-devices`: a `fence_scsi` device does not name its disks
 
 use cib_model::Version;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-scsi-without-devices",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           also add disks without restarting all resources.",
     remedy: "List the shared disks, with paths that are the same on all nodes: \
           `devices=\"/dev/disk/by-id/wwn-...\"`.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "No disk",
         r#"<resources>
@@ -56,7 +59,7 @@ fn check(cx: &mut Context<'_>) {
         if !is_scsi || names_disks || cluster.version < WITHOUT_CLVMD {
             continue;
         }
-        let id = shown(device.id());
+        let id = quote_value(device.id());
         let message = format!(
             "the fence device {id} has no `devices`: it can find only disks that clvmd manages"
         );

@@ -1,10 +1,13 @@
 //! `fence-shared-hypervisor`: all fence devices depend on the same host
 
-use cib_model::is_loopback;
+use cib_model::libvirt::is_loopback;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-shared-hypervisor",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           together with it. This is good enough for a test, but not for production.",
     remedy: "Distribute the nodes over several hosts, and add a second fencing level that works without them: \
           SBD, or the hosts' own management boards.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "Two nodes on one host",
         r#"<resources>
@@ -88,7 +91,7 @@ fn check(cx: &mut Context<'_>) {
     }
     let message = format!(
         "all fence devices depend on the host {}: if it fails, no node can be fenced",
-        shown(&first.host)
+        quote_value(&first.host)
     );
     let mut finding = Finding::new(Subject::new("cluster", ""), first.span(), message)
         .help("distribute the nodes over several hosts, or add a second fencing level that works without this host");

@@ -1,10 +1,13 @@
 //! `fence-target-not-in-hostlist`: a fence device has a target that is not in its `hostlist`
 
+use cib_model::text::quote_value;
 use foldhash::HashSet;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-target-not-in-hostlist",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           attempt fails.",
     remedy: "Add the node to `hostlist`, with its domain. Or remove `pcmk_host_list`: Pacemaker then asks the \
           agent for its list.",
-    references: &[sources::FENCING, sources::EXTERNAL_LIBVIRT],
+    references: &[references::FENCING, references::EXTERNAL_LIBVIRT],
     bad: &[Example::new(
         "`node1` is missing in `hostlist`",
         r#"<resources>
@@ -68,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
             {
                 continue;
             }
-            let (id, name) = (shown(device.id()), shown(target.name));
+            let (id, name) = (quote_value(device.id()), quote_value(target.name));
             let message = format!(
                 "the fence device {id} cannot fence {name}: the node is in `{}`, but not in `{}`",
                 target.parameter, setting.name

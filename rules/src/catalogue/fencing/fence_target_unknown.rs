@@ -1,12 +1,17 @@
 //! `fence-target-unknown`: a target of a fence device is not a cluster node
 
-use cib_model::{Change, Cluster, FenceDevice, HostEntry, Span, Values, nearest};
+use cib_model::change::{Change, ChangeTarget};
+use cib_model::cluster::{FenceDevice, HostEntry};
+use cib_model::text::{quote_value, suggest};
+use cib_model::{Cluster, Span};
 use foldhash::HashSet;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use crate::suggestions::Suggestions;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::suggestions::Suggestions;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-target-unknown",
@@ -18,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker never fences a node of this name, so the entry has no effect. Usually, the name of a node \
           is misspelt, and this node has no fencing. Or the entry remains from a node that was removed.",
     remedy: "Write the target as in `<node uname=\"...\">`, or remove it.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "`node2.example.com` instead of `node2`",
         r#"<configuration>
@@ -73,16 +78,16 @@ fn check(cx: &mut Context<'_>) {
             if cluster.node(target.name).is_some() || is_spoilt() {
                 continue;
             }
-            let (id, name) = (shown(device.id()), shown(target.name));
+            let (id, name) = (quote_value(device.id()), quote_value(target.name));
             let message =
                 format!("the target {name} of the fence device {id} is not a cluster node");
             let meant = suggestions.find(|| {
                 let namesake = nodes.iter().find(|node| node.is_namesake(target.name));
-                let near = || nearest(target.name, nodes.iter().map(|node| node.name.as_ref()));
+                let near = || suggest(target.name, nodes.iter().map(|node| node.name.as_ref()));
                 namesake.map(|node| node.name.as_ref()).or_else(near)
             });
             let help = match meant {
-                Some(meant) => format!("did you mean {}?", shown(meant)),
+                Some(meant) => format!("did you mean {}?", quote_value(meant)),
                 None => "write the target as in `<node uname=\"...\">`, or remove it".to_owned(),
             };
             let finding = Finding::of_device(device, target.span, message).help(help);
@@ -120,7 +125,7 @@ fn corrected(
     let text = value.as_str();
     let before = text.get(..at(target.start())?)?;
     let behind = text.get(at(target.end())?..)?;
-    let parameters = Values::Parameters(device.id().to_owned());
+    let parameters = ChangeTarget::Parameters(device.id().to_owned());
     let corrected = [before, meant, behind].concat();
     let change = Change::set(parameters, setting.name, corrected);
     value.is_verbatim().then_some(change)

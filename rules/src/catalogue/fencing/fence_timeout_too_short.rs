@@ -2,11 +2,16 @@
 
 use std::collections::HashSet;
 
-use cib_model::{Cluster, Duration, FenceDevice, Scalar as _, Timeout, Told};
+use cib_model::Cluster;
+use cib_model::cluster::{FenceDevice, RequestedAction};
+use cib_model::text::quote_value;
+use cib_model::value::{Duration, Scalar as _, Timeout};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-timeout-too-short",
@@ -23,7 +28,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Set `pcmk_reboot_timeout`, `pcmk_off_timeout` or `stonith-timeout` to the sum of these waits plus \
           some seconds. For a delay, use `pcmk_delay_base`.",
     references: &[
-        sources::FENCING,
+        references::FENCING,
         "https://github.com/ClusterLabs/fence-agents/issues/526",
     ],
     bad: &[Example::new(
@@ -98,7 +103,7 @@ fn below_minimum<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<
         let message = format!(
             "`{}` gives the fence device {} only {timeout}: Pacemaker stops the agent before it has fenced the node",
             setting.name,
-            shown(device.id())
+            quote_value(device.id())
         );
         Finding::of_device(device, setting.value.span(), message)
             .help(format!("set `{}` to `60`, or remove it", setting.name))
@@ -143,7 +148,7 @@ fn slow_action<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Fi
     let place = own.unwrap_or(longest);
     let message = format!(
         "the agent of the fence device {} {verb} {takes}s, but Pacemaker stops it after {limit}",
-        shown(device.id())
+        quote_value(device.id())
     );
     let mut finding = Finding::of_device(device, place.value.span(), message)
         .severity(severity)
@@ -164,7 +169,7 @@ fn slow_action<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Fi
 }
 
 /// The action in the name of the timeout.
-fn action(told: &Told<'_>) -> &'static str {
+fn action(told: &RequestedAction<'_>) -> &'static str {
     let named = told.limit.map_or("", |limit| limit.name);
     if named == "pcmk_off_timeout" || told.action == "off" {
         "off"
@@ -184,7 +189,7 @@ fn slow_login<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Fin
     }
     let message = format!(
         "the agent of the fence device {} may wait {login}s for a prompt, but Pacemaker stops its monitor after {limit}",
-        shown(device.id())
+        quote_value(device.id())
     );
     Some(
         Finding::of_device(device, monitor.value.span(), message)

@@ -1,11 +1,17 @@
 //! `fence-timeout-unit`: Pacemaker ignores the unit in a timeout of a fence device
 
-use cib_model::{Cluster, Duration, FenceDevice, Scalar as _, Setting, Version};
+use cib_model::cib::Setting;
+use cib_model::cluster::FenceDevice;
+use cib_model::text::quote_value;
+use cib_model::value::{Duration, Scalar as _};
+use cib_model::{Cluster, Version};
 
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-timeout-unit",
@@ -20,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Write the number of seconds. `cib-lint --fix --unsafe-fixes` does that; the agent then gets the \
           intended time.",
     references: &[
-        sources::FENCING,
+        references::FENCING,
         "https://github.com/ClusterLabs/pacemaker/pull/3369",
     ],
     bad: &[Example::new(
@@ -100,8 +106,8 @@ fn misread(
     let message = format!(
         "the `{}` of the fence device {} is {}, but Pacemaker {} {instead}",
         setting.name,
-        shown(device.id()),
-        shown(text),
+        quote_value(device.id()),
+        quote_value(text),
         cluster.version
     );
     let fences = matches!(setting.name, "pcmk_reboot_timeout" | "pcmk_off_timeout");

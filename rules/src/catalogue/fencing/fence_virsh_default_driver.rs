@@ -1,8 +1,12 @@
 //! `fence-virsh-default-driver`: `fence_virsh` may not find a domain with the default driver
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-virsh-default-driver",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Write `uri_default = \"lxc:///system\"` into `/etc/libvirt/libvirt.conf` on the hypervisor. Or let \
           `cib-gen` write the device: it sets `ssh_options`. Or use `external/libvirt`, whose `hypervisor_uri` \
           names the driver.",
-    references: &[sources::LIBVIRT_URI, sources::VIRSH],
+    references: &[references::LIBVIRT_URI, references::VIRSH],
     bad: &[Example::with_files(
         "A container",
         r#"<resources>
@@ -75,9 +79,9 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "the fence device {} may not find the domain {}: it runs `virsh` without a URI, and the domain has the type {}",
-            shown(machine.device.id()),
-            shown(machine.domain),
-            shown(&kind.text)
+            quote_value(machine.device.id()),
+            quote_value(machine.domain),
+            quote_value(&kind.text)
         );
         let finding = Finding::of_device(machine.device, machine.span, message)
             .related_in(file, kind.span, "not a qemu domain")

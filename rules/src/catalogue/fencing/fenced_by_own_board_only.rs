@@ -1,11 +1,14 @@
 //! `fenced-by-own-board-only`: a node can be fenced only through its own management board
 
 use cib_model::facts::FenceAgent;
+use cib_model::text::quote_value;
 
-use crate::alone::is_alone;
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::single_node::is_alone;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fenced-by-own-board-only",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           the resources of a node that is down.",
     remedy: "Add a second method in a later fencing level: a power distribution unit (PDU), or SBD with a \
           watchdog.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "`node1` has only its management board",
         r#"<configuration>
@@ -72,14 +75,14 @@ fn check(cx: &mut Context<'_>) {
     let message = format!(
         "the node {} can be fenced only through its own management board{also}: without power, the \
          board does not answer",
-        shown(&node.name)
+        quote_value(&node.name)
     );
     let subject = Subject::new("node", node.name.as_ref());
     let mut finding = Finding::new(subject, board.span(), message).help(
         "add a second fencing level: a power distribution unit (PDU), or SBD with a watchdog",
     );
     for (node, board) in others.iter().take(3) {
-        let words = format!("the only way to fence {}", shown(&node.name));
+        let words = format!("the only way to fence {}", quote_value(&node.name));
         finding = finding.related(board.span(), words);
     }
     cx.report(finding);

@@ -1,12 +1,16 @@
 //! `fencing-disabled`: fencing is disabled
 
-use cib_model::{Boolean, Change, Scalar as _};
+use cib_model::change::Change;
+use cib_model::text::quote_value;
+use cib_model::value::{Boolean, Scalar as _};
 
-use crate::alone::is_alone;
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::single_node::is_alone;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fencing-disabled",
@@ -21,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Configure a fence device for every node, test it, and remove the option: the default is `true`. \
           cib-lint does not fix this for you: with fencing enabled but without a fence device, Pacemaker \
           starts no resources.",
-    references: &[sources::FENCING, sources::CLUSTER_OPTIONS],
+    references: &[references::FENCING, references::CLUSTER_OPTIONS],
     bad: &[Example::new(
         "`stonith-enabled` is `false`",
         r#"<crm_config>
@@ -58,7 +62,7 @@ fn check(cx: &mut Context<'_>) {
     let what = format!(
         "`{}` is {}{when}",
         setting.name,
-        shown(setting.value.as_str())
+        quote_value(setting.value.as_str())
     );
     if is_alone(cx) {
         // No other node could fence this one or take over its resources.

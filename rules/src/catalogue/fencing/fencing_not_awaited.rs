@@ -2,13 +2,17 @@
 
 use std::collections::HashSet;
 
-use cib_model::{Attr, ResolvedPrimitive, Resource};
+use cib_model::cib::{Attr, Resource};
+use cib_model::cluster::ResolvedPrimitive;
+use cib_model::text::quote_value;
 
-use crate::alone::is_alone;
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use crate::storage::is_storage;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::single_node::is_alone;
+use crate::shared::storage::is_storage;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fencing-not-awaited",
@@ -22,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
           its disk twice. As a resource default, the setting applies to every resource.",
     remedy: "Remove `requires`. Set it only on resources that can safely run twice, such as fence devices and \
           clones without data.",
-    references: &[sources::RESOURCES],
+    references: &[references::RESOURCES],
     bad: &[Example::new(
         "A default for all resources",
         r#"<configuration>
@@ -86,8 +90,8 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "{} can start while a lost node still runs it: `requires` is {}",
-            shown(primitive.id()),
-            shown(setting.value.as_str())
+            quote_value(primitive.id()),
+            quote_value(setting.value.as_str())
         );
         let subject = Subject::new("primitive", primitive.id());
         let help = "remove `requires`, or set it to `fencing`";

@@ -1,11 +1,14 @@
 //! `host-check-invalid`: `pcmk_host_check` is invalid, so the device cannot fence any node
 
-use cib_model::{facts, nearest};
+use cib_model::facts;
+use cib_model::text::{quote_value, suggest};
 
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-check-invalid",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Write one of the four values, or remove the parameter: with `pcmk_host_list` or `pcmk_host_map`, \
           the default is `static-list`. `cib-lint --fix --unsafe-fixes` corrects a misspelt value; the device \
           then fences nodes that it did not fence before.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "`static_list` instead of `static-list`",
         r#"<resources>
@@ -63,12 +66,12 @@ fn check(cx: &mut Context<'_>) {
         if is_one || quoted {
             continue;
         }
-        let (id, value) = (shown(device.id()), shown(text));
+        let (id, value) = (quote_value(device.id()), quote_value(text));
         let message = format!(
             "the fence device {id} cannot fence any node: its `pcmk_host_check` {value} is invalid"
         );
         let mut finding = Finding::of_device(device, setting.value.span(), message);
-        finding = match abbreviated(text).or_else(|| nearest(text, ways.iter().copied())) {
+        finding = match abbreviated(text).or_else(|| suggest(text, ways.iter().copied())) {
             Some(meant) => {
                 let mut edits = cluster.edits();
                 edits.set(setting.value, meant);

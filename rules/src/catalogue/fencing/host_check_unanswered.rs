@@ -1,10 +1,13 @@
 //! `host-check-unanswered`: `pcmk_host_check` needs an action that the fence agent does not have
 
 use cib_model::facts::FenceAction;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-check-unanswered",
@@ -16,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "With `dynamic-list`, Pacemaker asks the agent for a list of its targets; with `status`, it asks for \
           the status of the node. An agent without this action fails, and Pacemaker does not use the device.",
     remedy: "List the nodes in `pcmk_host_list` or `pcmk_host_map`, and remove `pcmk_host_check`.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "`fence_ipmilan` cannot list its targets",
         r#"<resources>
@@ -62,10 +65,13 @@ fn check(cx: &mut Context<'_>) {
         if setting.conditional || !device.lacks(action) || is_replaced {
             continue;
         }
-        let (id, check) = (shown(device.id()), shown(setting.value.as_str()));
+        let (id, check) = (
+            quote_value(device.id()),
+            quote_value(setting.value.as_str()),
+        );
         let message = format!(
             "the fence device {id} cannot fence any node: its agent {} does not support {check}",
-            shown(agent.as_str())
+            quote_value(agent.as_str())
         );
         cx.report(
             Finding::of_device(device, setting.value.span(), message)

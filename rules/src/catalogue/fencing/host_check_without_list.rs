@@ -1,8 +1,12 @@
 //! `host-check-without-list`: `pcmk_host_check` is `static-list`, but the fence device has no list
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-check-without-list",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           this until a node must be fenced.",
     remedy: "List the nodes in `pcmk_host_list` or `pcmk_host_map`. To use the agent's own list, such as \
           `hostlist`, write `dynamic-list`.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "No list",
         r#"<resources>
@@ -56,7 +60,7 @@ fn check(cx: &mut Context<'_>) {
         if !is_static || setting.conditional || has_list {
             continue;
         }
-        let id = shown(device.id());
+        let id = quote_value(device.id());
         let message = format!(
             "the fence device {id} cannot fence any node: `static-list` needs `pcmk_host_list` or `pcmk_host_map`"
         );

@@ -2,11 +2,14 @@
 
 use std::ops::Range;
 
-use cib_model::{host_list_entries, is_host_list_character};
+use cib_model::cluster::{host_list_entries, is_host_list_character};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-list-cut",
@@ -20,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           and `off`, and every line that contains `invalid` or `variable`. The device does not fence a node \
           whose entry is ignored.",
     remedy: "Write only node names, separated by spaces or commas. Set plugs in `pcmk_host_map`.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[
         Example::new(
             "A plug after the node name",
@@ -71,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
         if is_plain(text) || text.contains(['"', '\'']) {
             continue;
         }
-        let id = shown(device.id());
+        let id = quote_value(device.id());
         let read = host_list_entries(text);
         for word in words(text) {
             let at = read.partition_point(|it| it.range.start < word.start);
@@ -79,12 +82,12 @@ fn check(cx: &mut Context<'_>) {
             if kept.is_some_and(|kept| kept.host_range == kept.range) {
                 continue;
             }
-            let entry = shown(&text[word.clone()]);
+            let entry = quote_value(&text[word.clone()]);
             let message = match kept {
                 Some(kept) => format!(
                     "the entry {entry} in the `pcmk_host_list` of the fence device {id} is \
                      truncated: Pacemaker reads it as {}",
-                    shown(kept.host)
+                    quote_value(kept.host)
                 ),
                 None if spoils_its_line(&text[word.clone()]) => format!(
                     "the entry {entry} in the `pcmk_host_list` of the fence device {id} makes \

@@ -1,9 +1,13 @@
 //! `host-list-unread`: `pcmk_host_check` makes Pacemaker ignore `pcmk_host_list`
 
-use crate::finding::{Finding, shown};
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-list-unread",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Remove `pcmk_host_check`: with a list, its default is `static-list`. Or remove the list. \
           `cib-lint --fix --unsafe-fixes` removes `pcmk_host_check`; the device then fences only the nodes in \
           the list.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "With `none`, every node is a target",
         r#"<resources>
@@ -63,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
         if check.conditional || list.conditional {
             continue;
         }
-        let (id, way) = (shown(device.id()), shown(check.value.as_str()));
+        let (id, way) = (quote_value(device.id()), quote_value(check.value.as_str()));
         let message = format!(
             "the `pcmk_host_list` of the fence device {id} is ignored: with `pcmk_host_check` {way}, {instead}"
         );

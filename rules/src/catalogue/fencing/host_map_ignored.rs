@@ -1,10 +1,13 @@
 //! `host-map-ignored`: an `external/` fence agent never receives the plugs in `pcmk_host_map`
 
-use cib_model::HostEntry;
+use cib_model::cluster::HostEntry;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-map-ignored",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           the node.",
     remedy: "Set the domain in the agent's own parameter, for `external/libvirt` in \
           `hostlist=\"node:domain\"`, and remove `pcmk_host_map`.",
-    references: &[sources::FENCING, sources::EXTERNAL_LIBVIRT],
+    references: &[references::FENCING, references::EXTERNAL_LIBVIRT],
     bad: &[Example::new(
         "The domain is only in `pcmk_host_map`",
         r#"<resources>
@@ -56,13 +59,16 @@ fn check(cx: &mut Context<'_>) {
         let Some(map) = map.filter(|_| device.agent().starts_with("external/")) else {
             continue;
         };
-        let entries = cib_model::host_map_entries(map.value.as_str(), cluster.version);
+        let entries = cib_model::cluster::host_map_entries(map.value.as_str(), cluster.version);
         let renamed = |entry: &&HostEntry<'_>| entry.plug.is_some_and(|plug| plug != entry.host);
         let Some(entry) = entries.iter().find(renamed) else {
             continue;
         };
-        let (id, agent) = (shown(device.id()), shown(device.agent()));
-        let (host, plug) = (shown(entry.host), shown(entry.plug.unwrap_or_default()));
+        let (id, agent) = (quote_value(device.id()), quote_value(device.agent()));
+        let (host, plug) = (
+            quote_value(entry.host),
+            quote_value(entry.plug.unwrap_or_default()),
+        );
         let message = format!(
             "the `pcmk_host_map` of the fence device {id} maps {host} to {plug}, but the agent {agent} never receives this map"
         );

@@ -2,12 +2,16 @@
 
 use std::ops::Range;
 
-use cib_model::{Version, host_map_entries};
+use cib_model::Version;
+use cib_model::cluster::host_map_entries;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-map-malformed",
@@ -24,7 +28,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Write `node1:plug1;node2:plug2`, without spaces around the colons. If the device knows the nodes \
           by their own names, use `pcmk_host_list`. `cib-lint --fix --unsafe-fixes` replaces the comma with a \
           semicolon; the device then fences nodes that it did not fence before.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "Commas between the entries",
         r#"<resources>
@@ -59,11 +63,11 @@ fn check(cx: &mut Context<'_>) {
         if setting.is_hidden() {
             continue;
         }
-        let (text, id) = (setting.value.as_str(), shown(device.id()));
+        let (text, id) = (setting.value.as_str(), quote_value(device.id()));
         let Some(Flaw { range, kind }) = first_flaw(text) else {
             continue;
         };
-        let entry = shown(&text[range.clone()]);
+        let entry = quote_value(&text[range.clone()]);
         let message = match kind {
             Kind::NoNode => {
                 format!(
@@ -153,8 +157,8 @@ fn comma_between_entries(plug: &str) -> Option<usize> {
 fn as_read(text: &str, version: Version) -> String {
     let entries = host_map_entries(text, version);
     let entries = entries.iter().map(|entry| {
-        let plug = shown(entry.plug.unwrap_or_default());
-        format!("node {} with plug {plug}", shown(entry.host))
+        let plug = quote_value(entry.plug.unwrap_or_default());
+        format!("node {} with plug {plug}", quote_value(entry.host))
     });
     entries.collect::<Vec<_>>().join(", ")
 }

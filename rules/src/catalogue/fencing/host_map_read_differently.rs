@@ -1,10 +1,15 @@
 //! `host-map-read-differently`: `pcmk_host_map` has a different meaning after the upgrade
 
-use cib_model::{HostEntry, Setting, Version, host_map_entries, host_map_has_escapes};
+use cib_model::Version;
+use cib_model::cib::Setting;
+use cib_model::cluster::{HostEntry, host_map_entries, host_map_has_escapes};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-map-read-differently",
@@ -19,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           device may switch a plug that does not exist, or the plug of another machine.",
     remedy: "Write every entry as `node:plug`, with one colon and no backslash. If a plug needs \
           such a character, change the map when you upgrade the node that runs the fencing.",
-    references: &[sources::FENCING, sources::CHANGE_LOG],
+    references: &[references::FENCING, references::CHANGE_LOG],
     bad: &[Example::new(
         "A backslash that Pacemaker 3.0.2 no longer removes",
         r#"<resources>
@@ -67,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "the `pcmk_host_map` of the fence device {} changes its meaning: Pacemaker {then} reads other plugs than {now}",
-            shown(device.id())
+            quote_value(device.id())
         );
         cx.report(
             Finding::of_device(device, span, message)

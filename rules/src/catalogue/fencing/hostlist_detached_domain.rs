@@ -1,11 +1,14 @@
 //! `hostlist-detached-domain`: a space next to a colon in `hostlist` separates a host from its domain
 
-use cib_model::{HostEntry, host_domain_entries};
+use cib_model::cluster::{HostEntry, host_domain_entries};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hostlist-detached-domain",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           not exist. It fences nothing, or the wrong domain.",
     remedy: "Write `node:domain` without spaces. `cib-lint --fix --unsafe-fixes` removes the spaces; the agent \
           then looks for another domain than before.",
-    references: &[sources::EXTERNAL_LIBVIRT],
+    references: &[references::EXTERNAL_LIBVIRT],
     bad: &[Example::new(
         "Spaces around the colon",
         r#"<resources>
@@ -55,10 +58,10 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let word = &setting.value.as_str()[entry.range.clone()];
-        let id = shown(device.id());
+        let id = quote_value(device.id());
         let message = format!(
             "the entry {} in the `hostlist` of the fence device {id} has a space next to its colon: the host loses its domain",
-            shown(word)
+            quote_value(word)
         );
         let mut finding = Finding::of_device(device, setting.value.part(&entry.range), message)
             .help("write `node:domain` without spaces");

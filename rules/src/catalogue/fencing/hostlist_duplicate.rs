@@ -1,11 +1,14 @@
 //! `hostlist-duplicate`: a `hostlist` names a host twice
 
+use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hostlist-duplicate",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           domains, one of the domains is never fenced.",
     remedy: "Remove the wrong entry. `cib-lint --fix` removes the second entry if both name the same domain; \
           otherwise, decide which one is correct.",
-    references: &[sources::EXTERNAL_LIBVIRT],
+    references: &[references::EXTERNAL_LIBVIRT],
     bad: &[Example::new(
         "Two domains for one node",
         r#"<resources>
@@ -60,10 +63,10 @@ fn check(cx: &mut Context<'_>) {
                 continue;
             };
             earlier.insert(host, first);
-            let id = shown(device.id());
+            let id = quote_value(device.id());
             let message = format!(
                 "the `hostlist` of the fence device {id} names {} twice: the agent ignores the second entry",
-                shown(entry.host)
+                quote_value(entry.host)
             );
             let mut finding =
                 Finding::of_device(device, setting.value.part(&entry.host_range), message)

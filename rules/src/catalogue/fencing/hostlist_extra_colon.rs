@@ -1,9 +1,13 @@
 //! `hostlist-extra-colon`: a `hostlist` entry has more than one colon
 
-use crate::finding::{Finding, shown};
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hostlist-extra-colon",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           domain.",
     remedy: "Write `host:domain` with one colon. `cib-lint --fix` writes what the agent reads now. If that \
           removes a word, cib-lint only suggests the change, because the word may be the correct domain.",
-    references: &[sources::EXTERNAL_LIBVIRT],
+    references: &[references::EXTERNAL_LIBVIRT],
     bad: &[Example::new(
         "Three parts",
         r#"<resources>
@@ -54,13 +58,13 @@ fn check(cx: &mut Context<'_>) {
             if word.matches(':').count() < 2 {
                 continue;
             }
-            let id = shown(device.id());
+            let id = quote_value(device.id());
             let domain = entry.plug.unwrap_or_default();
             let message = format!(
                 "the entry {} in the `hostlist` of the fence device {id} has too many colons: the agent reads it as the host {} and the domain {}",
-                shown(word),
-                shown(entry.host),
-                shown(domain)
+                quote_value(word),
+                quote_value(entry.host),
+                quote_value(domain)
             );
             let mut finding = Finding::of_device(device, setting.value.part(&entry.range), message)
                 .help("write `host:domain` with one colon");
@@ -75,7 +79,11 @@ fn check(cx: &mut Context<'_>) {
                 };
                 let mut edits = cx.cluster.edits();
                 edits.set_part(setting.value, &entry.range, &read);
-                finding = finding.fix(Fix::new(safety, format!("write {}", shown(&read)), edits));
+                finding = finding.fix(Fix::new(
+                    safety,
+                    format!("write {}", quote_value(&read)),
+                    edits,
+                ));
             }
             cx.report(finding);
         }

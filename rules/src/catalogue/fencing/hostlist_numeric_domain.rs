@@ -1,8 +1,12 @@
 //! `hostlist-numeric-domain`: a `hostlist` uses the ID of a domain, which changes at every start
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hostlist-numeric-domain",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           or the wrong domain.",
     remedy: "Write the name or UUID of the domain. `virsh list --all` and `virsh domuuid` print \
           them.",
-    references: &[sources::EXTERNAL_LIBVIRT],
+    references: &[references::EXTERNAL_LIBVIRT],
     bad: &[Example::new(
         "The ID of a running container",
         r#"<resources>
@@ -55,11 +59,11 @@ fn check(cx: &mut Context<'_>) {
             let Some(domain) = entry.plug.filter(number) else {
                 continue;
             };
-            let id = shown(device.id());
+            let id = quote_value(device.id());
             let message = format!(
                 "the `hostlist` of the fence device {id} names the domain of {} by its ID {}: the ID changes at every start",
-                shown(entry.host),
-                shown(domain)
+                quote_value(entry.host),
+                quote_value(domain)
             );
             let place = entry.range.end - domain.len()..entry.range.end;
             cx.report(

@@ -1,9 +1,13 @@
 //! `hostlist-separator`: a `hostlist` contains `;` or `=`, which are not separators
 
-use crate::finding::{Finding, shown};
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hostlist-separator",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           find the host in its list and fails.",
     remedy: "Write `node1:domain1,node2:domain2`. `cib-lint --fix --unsafe-fixes` does that; the device can \
           then fence nodes that it could not fence before.",
-    references: &[sources::EXTERNAL_LIBVIRT],
+    references: &[references::EXTERNAL_LIBVIRT],
     bad: &[Example::new(
         "A semicolon, as in `pcmk_host_map`",
         r#"<resources>
@@ -54,7 +58,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let sign = &text[at..=at];
-        let id = shown(device.id());
+        let id = quote_value(device.id());
         let message = format!(
             "the `hostlist` of the fence device {id} contains `{sign}`: the agent reads it as part of a name"
         );

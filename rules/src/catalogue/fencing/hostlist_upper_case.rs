@@ -1,9 +1,13 @@
 //! `hostlist-upper-case`: a host name in `hostlist` has upper-case letters: the agent never finds it
 
-use crate::finding::{Finding, shown};
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hostlist-upper-case",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           lower case, too.",
     remedy: "Write the host name in lower case; the domain after the colon keeps its case. `cib-lint --fix \
           --unsafe-fixes` does that; with cluster-glue 1.0.12, the device can then fence the node.",
-    references: &[sources::EXTERNAL_LIBVIRT],
+    references: &[references::EXTERNAL_LIBVIRT],
     bad: &[Example::new(
         "An upper-case letter in the host name",
         r#"<resources>
@@ -54,14 +58,14 @@ fn check(cx: &mut Context<'_>) {
             .iter()
             .filter(|entry| entry.host.contains(|c: char| c.is_ascii_uppercase()))
         {
-            let id = shown(device.id());
+            let id = quote_value(device.id());
             let message = format!(
                 "the host {} in the `hostlist` of the fence device {id} has an upper-case letter: the agent of cluster-glue 1.0.12 never finds it",
-                shown(entry.host)
+                quote_value(entry.host)
             );
             let domain = entry.plug.unwrap_or(entry.host);
             let lower = entry.host.to_ascii_lowercase();
-            let help = format!("write {}", shown(&format!("{lower}:{domain}")));
+            let help = format!("write {}", quote_value(&format!("{lower}:{domain}")));
             let mut edits = cx.cluster.edits();
             match entry.plug {
                 Some(_) => edits.set_part(setting.value, &entry.host_range, &lower),

@@ -1,10 +1,13 @@
 //! `hypervisor-uri-alias`: a `hypervisor_uri` is an alias that each node resolves in its own libvirt.conf
 
-use cib_model::UriErrorKind;
+use cib_model::libvirt::UriErrorKind;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-alias",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           runs the device. If the alias is missing or different there, the device fails to start \
           or connects to the wrong host.",
     remedy: "Write the complete URI: then every node connects to the same host.",
-    references: &[sources::LIBVIRT_URI],
+    references: &[references::LIBVIRT_URI],
     bad: &[Example::new(
         "A host name instead of a URI",
         r#"<resources>
@@ -56,8 +59,8 @@ fn check(cx: &mut Context<'_>) {
         if error.kind != UriErrorKind::Alias {
             continue;
         }
-        let text = shown(found.setting.value.as_str());
-        let id = shown(found.device.id());
+        let text = quote_value(found.setting.value.as_str());
+        let id = quote_value(found.device.id());
         let message = format!(
             "the `hypervisor_uri` of the fence device {id} is the alias {text}: each node looks it up in its own libvirt.conf"
         );

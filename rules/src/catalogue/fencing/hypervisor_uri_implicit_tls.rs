@@ -1,8 +1,12 @@
 //! `hypervisor-uri-implicit-tls`: a `hypervisor_uri` has a host but no transport: libvirt uses TLS
 
-use crate::finding::{Finding, shown, shown_uri, shown_uri_part};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, shown_uri, shown_uri_part};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-implicit-tls",
@@ -15,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           certificates, the connection fails with \"Cannot read CA certificate\", and the device \
           fails to start.",
     remedy: "Add the transport: `+ssh`, or `+tls` if every node has the certificates.",
-    references: &[sources::LIBVIRT_URI, sources::LIBVIRT_REMOTE],
+    references: &[references::LIBVIRT_URI, references::LIBVIRT_REMOTE],
     bad: &[Example::new(
         "A host without a transport",
         r#"<resources>
@@ -67,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
         if uri.is_local() || is_deliberate {
             continue;
         }
-        let id = shown(found.device.id());
+        let id = quote_value(found.device.id());
         let text = found.setting.value.as_str();
         let message = format!(
             "the `hypervisor_uri` of the fence device {id}, {}, has no transport: libvirt connects to {} over TLS",

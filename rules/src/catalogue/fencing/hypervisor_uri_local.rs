@@ -1,9 +1,13 @@
 //! `hypervisor-uri-local`: a `hypervisor_uri` points to the node that runs the device
 
-use crate::finding::{Finding, shown, shown_uri};
-use crate::guests::fences_guests_only;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, shown_uri};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::guests::fences_guests_only;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-local",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           nodes: the device fails to start there. Such a URI is correct only if the cluster nodes \
           are hypervisors and the device fences their guests.",
     remedy: "Write the hypervisor into the URI: `lxc+ssh://root@HOST/`.",
-    references: &[sources::LIBVIRT_URI, sources::EXTERNAL_LIBVIRT],
+    references: &[references::LIBVIRT_URI, references::EXTERNAL_LIBVIRT],
     bad: &[Example::new(
         "The address `0.0.0.0`",
         r#"<resources>
@@ -57,7 +61,7 @@ fn check(cx: &mut Context<'_>) {
         if !hypervisor || fences_guests_only(cluster, found.device) {
             continue;
         }
-        let id = shown(found.device.id());
+        let id = quote_value(found.device.id());
         if let Some(socket) = uri.local_socket() {
             let message = format!(
                 "the fence device {id} connects to a local socket: it works only on nodes where this is the socket of the hypervisor"

@@ -1,11 +1,14 @@
 //! `hypervisor-uri-malformed`: a `hypervisor_uri` is not a valid URI
 
-use cib_model::UriErrorKind;
+use cib_model::libvirt::UriErrorKind;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown, shown_uri};
+use crate::context::Context;
+use crate::finding::{Finding, shown_uri};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-malformed",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           wrong host, so the device fails to start and cannot fence.",
     remedy: "Write `driver+transport://user@host/path`, for example \
           `lxc+ssh://root@192.168.122.1/`.",
-    references: &[sources::LIBVIRT_URI, sources::EXTERNAL_LIBVIRT],
+    references: &[references::LIBVIRT_URI, references::EXTERNAL_LIBVIRT],
     bad: &[Example::new(
         "No colon after the driver",
         r#"<resources>
@@ -58,7 +61,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let text = found.setting.value.as_str();
-        let id = shown(found.device.id());
+        let id = quote_value(found.device.id());
         let message = format!(
             "the `hypervisor_uri` of the fence device {id}, {}, {}",
             shown_uri(text),

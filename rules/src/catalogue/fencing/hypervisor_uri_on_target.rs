@@ -1,10 +1,13 @@
 //! `hypervisor-uri-on-target`: a `hypervisor_uri` points to the node that the device fences
 
-use cib_model::Target;
+use cib_model::cluster::Target;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-on-target",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           agent then connects to libvirt on that same node, gets no answer, and fencing fails. \
           Even if the node answers, its libvirt manages only its guests, not the node itself.",
     remedy: "Write the hypervisor that runs the virtual machine of the node.",
-    references: &[sources::LIBVIRT_URI, sources::EXTERNAL_LIBVIRT],
+    references: &[references::LIBVIRT_URI, references::EXTERNAL_LIBVIRT],
     bad: &[Example::new(
         "The URI points to the target",
         r#"<resources>
@@ -64,8 +67,8 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
-        let id = shown(found.device.id());
-        let name = shown(target.name);
+        let id = quote_value(found.device.id());
+        let name = quote_value(target.name);
         let message = format!(
             "the `hypervisor_uri` of the fence device {id} points to its own target {name}: fencing fails if that node hangs"
         );

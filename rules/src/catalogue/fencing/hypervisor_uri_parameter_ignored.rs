@@ -2,9 +2,11 @@
 
 use cib_model::connection::DefectKind;
 
-use crate::connection::report_defects;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::connection::report_defects;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-parameter-ignored",
@@ -17,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           connects without the intended key or certificate. If the defaults do not work, the device cannot \
           fence.",
     remedy: "Correct the name of the parameter or the transport, or remove the parameter.",
-    references: &[sources::LIBVIRT_URI],
+    references: &[references::LIBVIRT_URI],
     bad: &[Example::new(
         "A misspelt name",
         r#"<resources>

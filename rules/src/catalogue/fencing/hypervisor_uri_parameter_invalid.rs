@@ -2,9 +2,11 @@
 
 use cib_model::connection::DefectKind;
 
-use crate::connection::report_defects;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::connection::report_defects;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-parameter-invalid",
@@ -17,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           need a number, and `mode`, `proxy` and `auth` one of a few words. With any other value, the device \
           fails to start and cannot fence.",
     remedy: "Correct the value, and separate parameters with `&`, written as `&amp;` in XML.",
-    references: &[sources::LIBVIRT_URI],
+    references: &[references::LIBVIRT_URI],
     bad: &[Example::new(
         "A word instead of a number",
         r#"<resources>

@@ -2,9 +2,11 @@
 
 use cib_model::connection::DefectKind;
 
-use crate::connection::report_defects;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::connection::report_defects;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-password",
@@ -18,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           support report.",
     remedy: "Remove the password from the URI, and change it. Log in with an ssh key, or write the password into \
           `/etc/libvirt/auth.conf` on every node.",
-    references: &[sources::LIBVIRT_URI, sources::LIBVIRT_AUTH],
+    references: &[references::LIBVIRT_URI, references::LIBVIRT_AUTH],
     bad: &[Example::new(
         "A password after the user name",
         r#"<resources>

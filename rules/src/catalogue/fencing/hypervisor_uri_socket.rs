@@ -1,10 +1,13 @@
 //! `hypervisor-uri-socket`: a `hypervisor_uri` names the socket of libvirtd, which the host may not have
 
-use cib_model::UriParameter;
+use cib_model::libvirt::UriParameter;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-socket",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           enabled. Without it, the connection is refused and fencing fails.",
     remedy: "Remove `socket=` from the URI: libvirt then finds the socket itself. Or enable \
           `virtproxyd.socket` on the hypervisor.",
-    references: &[sources::LIBVIRT_DAEMONS, sources::LIBVIRT_URI],
+    references: &[references::LIBVIRT_DAEMONS, references::LIBVIRT_URI],
     bad: &[Example::new(
         "The socket of libvirtd",
         r#"<resources>
@@ -58,7 +61,10 @@ fn check(cx: &mut Context<'_>) {
         let Some(socket) = socket.filter(|_| uri.local_socket().is_none()) else {
             continue;
         };
-        let (id, path) = (shown(found.device.id()), shown(socket.value.text));
+        let (id, path) = (
+            quote_value(found.device.id()),
+            quote_value(socket.value.text),
+        );
         let message = format!(
             "the `hypervisor_uri` of the fence device {id} names the socket {path}: a host without libvirtd may not have it"
         );

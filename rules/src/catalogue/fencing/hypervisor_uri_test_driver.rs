@@ -1,8 +1,12 @@
 //! `hypervisor-uri-test-driver`: a `hypervisor_uri` uses libvirt's test driver, which fences nothing
 
-use crate::finding::{Finding, shown, shown_uri_part};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, shown_uri_part};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-test-driver",
@@ -15,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           reports success, and Pacemaker starts the resources on another node while the first \
           node still runs: both write to the same data.",
     remedy: "Write the driver and host of the real hypervisor.",
-    references: &[sources::LIBVIRT_URI, "https://libvirt.org/drvtest.html"],
+    references: &[references::LIBVIRT_URI, "https://libvirt.org/drvtest.html"],
     bad: &[Example::new(
         "A simulated hypervisor",
         r#"<resources>
@@ -54,7 +58,7 @@ fn check(cx: &mut Context<'_>) {
         if uri.known_driver().is_none_or(|driver| driver.hypervisor) {
             continue;
         }
-        let id = shown(found.device.id());
+        let id = quote_value(found.device.id());
         let name = shown_uri_part(found.setting.value.as_str(), &uri.driver.range);
         let message = format!(
             "the fence device {id} uses libvirt's driver {name}: it reports success but fences nothing"

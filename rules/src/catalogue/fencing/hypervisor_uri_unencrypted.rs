@@ -1,8 +1,12 @@
 //! `hypervisor-uri-unencrypted`: a `hypervisor_uri` uses an unencrypted TCP connection
 
-use crate::finding::{Finding, shown, shown_uri};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, shown_uri};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-unencrypted",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           any program there. On hosts where systemd listens for libvirt, `listen_tcp` has no \
           effect and the connection is refused.",
     remedy: "Use `+ssh` with a restricted key, or `+tls` with client certificates.",
-    references: &[sources::LIBVIRT_REMOTE, sources::LIBVIRT_DAEMONS],
+    references: &[references::LIBVIRT_REMOTE, references::LIBVIRT_DAEMONS],
     bad: &[Example::new(
         "Plain TCP",
         r#"<resources>
@@ -58,7 +62,7 @@ fn check(cx: &mut Context<'_>) {
         if uri.transport().is_none_or(|transport| transport.encrypted) {
             continue;
         }
-        let id = shown(found.device.id());
+        let id = quote_value(found.device.id());
         let text = shown_uri(found.setting.value.as_str());
         let message = format!(
             "the `hypervisor_uri` of the fence device {id}, {text}, uses unencrypted TCP: anyone on the network can read it, and may get access"

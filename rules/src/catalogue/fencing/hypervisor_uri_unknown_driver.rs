@@ -1,11 +1,14 @@
 //! `hypervisor-uri-unknown-driver`: a `hypervisor_uri` names a driver that libvirt does not have
 
-use cib_model::{facts, nearest};
+use cib_model::facts;
+use cib_model::text::{quote_value, suggest};
 
-use crate::finding::{Finding, shown, shown_uri_part};
+use crate::context::Context;
+use crate::finding::{Finding, shown_uri_part};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-unknown-driver",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Write the driver of the hypervisor: `lxc`, `qemu` (also for KVM) or `xen`. If the path fits the \
           likely driver, `cib-lint --fix --unsafe-fixes` writes that driver; the device then connects to a \
           hypervisor and fences there.",
-    references: &[sources::LIBVIRT_URI],
+    references: &[references::LIBVIRT_URI],
     bad: &[Example::new(
         "`kvm` instead of `qemu`",
         r#"<resources>
@@ -60,7 +63,7 @@ fn check(cx: &mut Context<'_>) {
             Some(driver) if !driver.supported => "no longer has",
             _ => "does not have",
         };
-        let id = shown(found.device.id());
+        let id = quote_value(found.device.id());
         let name = shown_uri_part(found.setting.value.as_str(), &uri.driver.range);
         let message = format!(
             "the `hypervisor_uri` of the fence device {id} names the driver {name}, which libvirt {dropped}"
@@ -68,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
         let supported = facts::libvirt_drivers()
             .iter()
             .filter(|driver| driver.supported && driver.hypervisor);
-        let near = || nearest(uri.driver.text, supported.map(|driver| driver.name));
+        let near = || suggest(uri.driver.text, supported.map(|driver| driver.name));
         let meant = facts::libvirt_driver_meant(uri.driver.text).or_else(near);
         let help = match meant {
             Some(meant) => format!("did you mean `{meant}`?"),

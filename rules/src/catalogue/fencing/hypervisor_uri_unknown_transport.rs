@@ -1,11 +1,14 @@
 //! `hypervisor-uri-unknown-transport`: a `hypervisor_uri` has a transport that libvirt or the driver does not support
 
-use cib_model::{facts, nearest};
+use cib_model::facts;
+use cib_model::text::{quote_value, suggest};
 
-use crate::finding::{Finding, shown, shown_uri_part};
+use crate::context::Context;
+use crate::finding::{Finding, shown_uri_part};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-unknown-transport",
@@ -22,9 +25,9 @@ pub(crate) const RULE: Rule = Rule {
           --unsafe-fixes` removes it there, and otherwise writes the likely transport if that is encrypted; \
           the device then connects to the host and fences there.",
     references: &[
-        sources::LIBVIRT_URI,
-        sources::LIBVIRT_REMOTE,
-        sources::LIBVIRT_ESX,
+        references::LIBVIRT_URI,
+        references::LIBVIRT_REMOTE,
+        references::LIBVIRT_ESX,
     ],
     bad: &[Example::new(
         "A misspelt transport",
@@ -64,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(written) = uri.unknown_transport() else {
             continue;
         };
-        let id = shown(found.device.id());
+        let id = quote_value(found.device.id());
         let name = shown_uri_part(found.setting.value.as_str(), &written.range);
         let place = found.setting.value.part(&written.range);
         if uri.direct().is_some() {
@@ -90,7 +93,7 @@ fn check(cx: &mut Context<'_>) {
         let known = facts::libvirt_transports()
             .iter()
             .map(|transport| transport.name);
-        let meant = nearest(written.text, known);
+        let meant = suggest(written.text, known);
         let help = match meant {
             Some(meant) => format!("did you mean `{meant}`?"),
             None => "write `ssh` or `tls`".to_owned(),

@@ -1,8 +1,12 @@
 //! `hypervisor-uri-without-command`: a `hypervisor_uri` has the transport `ext` but no command
 
-use crate::finding::{Finding, shown, shown_uri};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, shown_uri};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-without-command",
@@ -15,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           names. Without it, libvirt rejects the URI: \"for 'ext' transport, command is \
           required\". The device fails to start, and its target is not fenced.",
     remedy: "Add the program with `?command=PATH`, or use `+ssh`.",
-    references: &[sources::LIBVIRT_URI, sources::LIBVIRT_REMOTE],
+    references: &[references::LIBVIRT_URI, references::LIBVIRT_REMOTE],
     bad: &[Example::new(
         "`ext` without parameters",
         r#"<resources>
@@ -55,7 +59,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(written) = written.filter(|_| uri.lacks_command()) else {
             continue;
         };
-        let id = shown(found.device.id());
+        let id = quote_value(found.device.id());
         let text = shown_uri(found.setting.value.as_str());
         let message = format!(
             "the `hypervisor_uri` of the fence device {id}, {text}, has the transport `ext` but no `command`"

@@ -1,8 +1,12 @@
 //! `hypervisor-uri-without-host`: a `hypervisor_uri` for a remote hypervisor has no host
 
-use crate::finding::{Finding, shown, shown_uri};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, shown_uri};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-without-host",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           fails to start or reaches the wrong machine, and its target is not fenced. The drivers \
           for ESX and Hyper-V reject such a URI.",
     remedy: "Write the hypervisor after the `//`.",
-    references: &[sources::LIBVIRT_URI],
+    references: &[references::LIBVIRT_URI],
     bad: &[Example::new(
         "No host after `//`",
         r#"<resources>
@@ -55,7 +59,7 @@ fn check(cx: &mut Context<'_>) {
         if !uri.lacks_host() {
             continue;
         }
-        let id = shown(found.device.id());
+        let id = quote_value(found.device.id());
         let text = shown_uri(found.setting.value.as_str());
         let (driver, path) = (uri.driver.text, uri.expected_path());
         let (scheme, reason) = if uri.direct().is_some() {

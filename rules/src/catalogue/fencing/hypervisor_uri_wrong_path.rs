@@ -1,9 +1,13 @@
 //! `hypervisor-uri-wrong-path`: a `hypervisor_uri` has a path that its driver does not accept
 
-use crate::finding::{Finding, shown, shown_uri_part};
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, shown_uri_part};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-wrong-path",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           of the cluster.",
     remedy: "Write the path that the driver expects. `cib-lint --fix --unsafe-fixes` does that; the device can \
           then reach domains that it did not reach before.",
-    references: &[sources::LIBVIRT_URI],
+    references: &[references::LIBVIRT_URI],
     bad: &[Example::new(
         "The path of another driver",
         r#"<resources>
@@ -58,7 +62,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let path = uri.path.text;
-        let id = shown(found.device.id());
+        let id = quote_value(found.device.id());
         let expected = uri.expected_path();
         let shown_path = shown_uri_part(found.setting.value.as_str(), &uri.path.range);
         let message = if driver.session.contains(&path) {

@@ -1,10 +1,13 @@
 //! `libvirt-off-unverified`: a fence device reports success for `off` if it does not find the domain
 
 use cib_model::facts::FenceAction;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirt-off-unverified",
@@ -20,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           reboot fails in these cases, because the agent cannot start the domain again.",
     remedy: "Let the cluster reboot nodes (the default of `stonith-action`), or use \
           `fence_virsh`, which checks the state of the domain.",
-    references: &[sources::EXTERNAL_LIBVIRT, sources::CLUSTER_OPTIONS],
+    references: &[references::EXTERNAL_LIBVIRT, references::CLUSTER_OPTIONS],
     bad: &[Example::new(
         "`off` instead of a reboot",
         r#"<resources>
@@ -61,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
-        let id = shown(device.id());
+        let id = quote_value(device.id());
         let message = format!(
             "the fence device {id} uses only `off`: it reports success even if it does not find the domain"
         );
@@ -83,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
     };
     let message = format!(
         "nodes are only switched off: the fence device {} reports success even if it does not find the domain",
-        shown(device.id())
+        quote_value(device.id())
     );
     cx.report(
         Finding::of_option(&action, message)

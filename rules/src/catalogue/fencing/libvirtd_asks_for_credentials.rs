@@ -1,10 +1,14 @@
 //! `libvirtd-asks-for-credentials`: a libvirt daemon asks fence devices for credentials
 
-use cib_model::{FileId, HypervisorUri};
+use cib_model::cluster::HypervisorUri;
+use cib_model::input::FileId;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-asks-for-credentials",
@@ -20,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           it identifies processes on the same host.",
     remedy: "Put the credentials on every node that can run the device, and test them there: \
           `virsh -c URI list </dev/null`.",
-    references: &[sources::LIBVIRT_AUTH],
+    references: &[references::LIBVIRT_AUTH],
     bad: &[Example::with_files(
         "A password over TCP",
         TCP,
@@ -82,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
 }
 
 fn finding(uri: &HypervisorUri<'_, '_>, auth: &str, how: &str, place: cib_model::Span) -> Finding {
-    let id = shown(uri.device.id());
+    let id = quote_value(uri.device.id());
     let subject = Subject::new("setting", auth);
     if how == "polkit" {
         let message = format!(

@@ -1,11 +1,14 @@
 //! `libvirtd-conf-malformed`: the configuration file of a libvirt daemon has a syntax error
 
-use cib_model::DaemonProblemKind;
 use cib_model::facts::{self, DaemonSettingKind};
+use cib_model::libvirt::DaemonProblemKind;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-conf-malformed",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           strict: texts in quotes, numbers without quotes, one statement per line, no comments in \
           lists.",
     remedy: "Write `name = \"text\"`, `name = 1` or `name = [\"one\", \"two\"]`.",
-    references: &[sources::LIBVIRT_REMOTE],
+    references: &[references::LIBVIRT_REMOTE],
     bad: &[
         Example::with_files(
             "A text without quotes",
@@ -52,7 +55,7 @@ fn check(cx: &mut Context<'_>) {
         for problem in &conf.it.problems {
             let name = problem.setting.unwrap_or_default();
             let what = match problem.setting {
-                Some(name) => format!("the setting {}", shown(name)),
+                Some(name) => format!("the setting {}", quote_value(name)),
                 None => "this line".to_owned(),
             };
             let message = format!("{what} {}: the daemon does not start", problem.kind);

@@ -1,10 +1,14 @@
 //! `libvirtd-listen-ignored`: a libvirt daemon listens on the network only if started with `--listen`
 
-use cib_model::{LibvirtdConf, WrittenSetting, facts};
+use cib_model::facts;
+use cib_model::libvirt::{LibvirtdConf, WrittenSetting};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-listen-ignored",
@@ -21,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Enable the socket: `systemctl enable --now virtproxyd-tls.socket`, or \
           `libvirtd-tls.socket` if the host still runs libvirtd. Change the address and port in \
           the socket.",
-    references: &[sources::LIBVIRT_DAEMONS],
+    references: &[references::LIBVIRT_DAEMONS],
     bad: &[
         Example::with_files(
             "`listen_tcp` alone does not open a port",
@@ -64,7 +68,7 @@ fn of_driver(conf: &LibvirtdConf<'_>, daemon: &str) -> Option<Finding> {
     let setting = conf.settings.iter().find(network)?;
     let message = format!(
         "`{daemon}` never listens on the network: {} has no effect",
-        shown(setting.name)
+        quote_value(setting.name)
     );
     let subject = Subject::new("setting", setting.name);
     let finding = Finding::new(subject, setting.name_span, message).severity(Severity::Warning);
@@ -80,7 +84,7 @@ fn unless_asked(conf: &LibvirtdConf<'_>) -> Option<Finding> {
     let sockets = conf.sockets(transport).join("` or `");
     let message = format!(
         "{} has no effect unless the daemon is started with `--listen`: systemd starts it without this option",
-        shown(setting.name)
+        quote_value(setting.name)
     );
     let subject = Subject::new("setting", setting.name);
     let finding = Finding::new(subject, setting.span, message);

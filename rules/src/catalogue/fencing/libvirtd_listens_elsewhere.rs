@@ -2,11 +2,16 @@
 
 use std::net::IpAddr;
 
-use cib_model::{FileId, HypervisorUri, LibvirtdConf, WrittenSetting, is_loopback};
+use cib_model::cluster::HypervisorUri;
+use cib_model::input::FileId;
+use cib_model::libvirt::{LibvirtdConf, WrittenSetting, is_loopback};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-listens-elsewhere",
@@ -20,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
           address. The device does not start and cannot fence.",
     remedy: "Set `listen_addr` to the address in the `hypervisor_uri`, or write the address on \
           which the daemon listens into the URI.",
-    references: &[sources::LIBVIRT_REMOTE],
+    references: &[references::LIBVIRT_REMOTE],
     bad: &[Example::with_files(
         "The loopback address",
         NAME,
@@ -87,9 +92,9 @@ fn check(cx: &mut Context<'_>) {
         let host = first.remote_host().unwrap_or_default();
         let message = format!(
             "libvirt listens only on {}, but the fence device {} connects to {}",
-            shown(address),
-            shown(first.device.id()),
-            shown(host)
+            quote_value(address),
+            quote_value(first.device.id()),
+            quote_value(host)
         );
         let subject = Subject::new("setting", setting.name);
         let finding = Finding::new(subject, setting.span, message).in_file(daemon.file);

@@ -1,10 +1,15 @@
 //! `libvirtd-not-listening`: a `hypervisor_uri` uses a transport that the libvirt daemon does not offer
 
-use cib_model::{FileId, HypervisorUri, InFile, LibvirtdConf};
+use cib_model::cluster::HypervisorUri;
+use cib_model::input::{FileId, InFile};
+use cib_model::libvirt::LibvirtdConf;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-not-listening",
@@ -19,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           is refused: the device does not start and cannot fence.",
     remedy: "Enable the socket (`libvirtd-tcp.socket`, `virtproxyd-tls.socket`, ...), or use \
           `+ssh`, which needs no port of libvirt.",
-    references: &[sources::LIBVIRT_DAEMONS, sources::LIBVIRT_REMOTE],
+    references: &[references::LIBVIRT_DAEMONS, references::LIBVIRT_REMOTE],
     bad: &[Example::with_files(
         "TCP is disabled",
         TCP,
@@ -79,7 +84,7 @@ fn finding(
     let shout = transport.to_uppercase();
     let sockets = daemon.it.sockets(transport).join("` or `");
     let help = format!("enable `{sockets}`, or use `+ssh` in the `hypervisor_uri`");
-    let device = shown(first.device.id());
+    let device = quote_value(first.device.id());
     let Some(setting) = daemon.it.get(flag) else {
         let message = format!(
             "the `hypervisor_uri` of the fence device {device} uses {shout}, but the daemon's file does not enable it"

@@ -1,10 +1,12 @@
 //! `libvirtd-open-without-need`: a libvirt daemon opens its TCP port, but no fence device uses it
 
-use cib_model::FileId;
+use cib_model::input::FileId;
 
+use crate::context::Context;
 use crate::finding::{Finding, Subject};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-open-without-need",
@@ -17,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           client that logs in is root on the hypervisor. Fencing does not need the port: all \
           devices use another transport.",
     remedy: "Close the port with `listen_tcp = 0`, unless other programs need it.",
-    references: &[sources::LIBVIRT_REMOTE],
+    references: &[references::LIBVIRT_REMOTE],
     bad: &[Example::with_files(
         "The devices use SSH",
         SSH,

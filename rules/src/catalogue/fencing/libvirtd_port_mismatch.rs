@@ -1,10 +1,15 @@
 //! `libvirtd-port-mismatch`: a libvirt daemon listens on another port than fence devices connect to
 
-use cib_model::{FileId, HypervisorUri, InFile, LibvirtdConf};
+use cib_model::cluster::HypervisorUri;
+use cib_model::input::{FileId, InFile};
+use cib_model::libvirt::LibvirtdConf;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-port-mismatch",
@@ -17,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           on another port, the connection is refused: the device does not start and cannot fence.",
     remedy: "Write the port of the daemon into the URI (`qemu+tls://host:PORT/system`), or use \
           the default port in both places.",
-    references: &[sources::LIBVIRT_REMOTE, sources::LIBVIRT_URI],
+    references: &[references::LIBVIRT_REMOTE, references::LIBVIRT_URI],
     bad: &[Example::with_files(
         "Another port in the daemon's file",
         r#"<resources>
@@ -81,7 +86,7 @@ fn finding(
     uris: &[&HypervisorUri<'_, '_>],
 ) -> Option<Finding> {
     let (first, others) = uris.split_first()?;
-    let id = shown(first.device.id());
+    let id = quote_value(first.device.id());
     let message = format!(
         "libvirt listens on port {port}, but the fence device {id} connects to port {}",
         first.port()?

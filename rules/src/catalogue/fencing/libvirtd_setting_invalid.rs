@@ -1,11 +1,14 @@
 //! `libvirtd-setting-invalid`: a libvirt daemon does not accept the value of a setting
 
 use cib_model::facts::{self, DaemonSetting, DaemonSettingKind};
-use cib_model::{WrittenSetting, nearest};
+use cib_model::libvirt::WrittenSetting;
+use cib_model::text::{quote_value, suggest};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-setting-invalid",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           daemon does not start, and fence devices that connect through it cannot fence. With a \
           port above 65535, it starts but listens on another port.",
     remedy: "Write a value of the correct type: ports in quotes, flags as 0 or 1.",
-    references: &[sources::LIBVIRT_REMOTE, sources::LIBVIRT_AUTH],
+    references: &[references::LIBVIRT_REMOTE, references::LIBVIRT_AUTH],
     bad: &[
         Example::with_files(
             "A port without quotes",
@@ -52,7 +55,7 @@ fn check(cx: &mut Context<'_>) {
             let Some((severity, wrong)) = wrong(setting, written) else {
                 continue;
             };
-            let message = format!("the setting {} {wrong}", shown(setting.name));
+            let message = format!("the setting {} {wrong}", quote_value(setting.name));
             let subject = Subject::new("setting", setting.name);
             let finding = Finding::new(subject, written.span, message)
                 .in_file(conf.file)
@@ -78,14 +81,17 @@ fn wrong(setting: &DaemonSetting, written: &WrittenSetting<'_>) -> Option<(Sever
     }
     let text = written.value.text()?;
     if !setting.values.is_empty() && !setting.values.contains(&text) {
-        let text = shown(text);
+        let text = quote_value(text);
         let wrong = format!("has the invalid value {text}: the daemon does not start");
         return Some((Severity::Error, wrong));
     }
     let is_name = text.starts_with(|c: char| c.is_ascii_alphabetic());
     let is_port = text.parse::<u16>().is_ok_and(|port| port > 0);
     (setting.port && !is_name && !is_port).then(|| {
-        let wrong = format!("is {}, which is not a port from 1 to 65535", shown(text));
+        let wrong = format!(
+            "is {}, which is not a port from 1 to 65535",
+            quote_value(text)
+        );
         (Severity::Warning, wrong)
     })
 }
@@ -105,7 +111,7 @@ fn help(setting: &DaemonSetting, written: &WrittenSetting<'_>) -> String {
             "put the value in quotes".to_owned()
         }
         DaemonSettingKind::Text => {
-            let near = text.and_then(|text| nearest(text, setting.values.iter().copied()));
+            let near = text.and_then(|text| suggest(text, setting.values.iter().copied()));
             match near {
                 Some(near) => format!("write `{name} = \"{near}\"`"),
                 None => format!("write one of `{}`", setting.values.join("`, `")),

@@ -1,8 +1,12 @@
 //! `libvirtd-setting-repeated`: a libvirt daemon ignores the second value of a repeated setting
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-setting-repeated",
@@ -15,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           without a warning, unlike most programs. A line that was added at the end of the file \
           to require a password or to close a port has no effect.",
     remedy: "Keep only the line with the correct value.",
-    references: &[sources::LIBVIRT_REMOTE],
+    references: &[references::LIBVIRT_REMOTE],
     bad: &[Example::with_files(
         "A line added at the end",
         "",
@@ -41,7 +45,7 @@ fn check(cx: &mut Context<'_>) {
             if first.value == setting.value {
                 continue;
             }
-            let name = shown(setting.name);
+            let name = quote_value(setting.name);
             let message =
                 format!("the setting {name} is repeated: the daemon uses only the first value");
             let subject = Subject::new("setting", setting.name);

@@ -1,10 +1,13 @@
 //! `libvirtd-setting-unknown`: a libvirt daemon ignores a misspelt setting
 
-use cib_model::{facts, nearest};
+use cib_model::facts;
+use cib_model::text::{quote_value, suggest};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-setting-unknown",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           its default. A password that the file seems to require is not required, or a port stays \
           closed.",
     remedy: "Correct the name; names are case-sensitive.",
-    references: &[sources::LIBVIRT_REMOTE],
+    references: &[references::LIBVIRT_REMOTE],
     bad: &[
         Example::with_files(
             "A misspelt name",
@@ -51,12 +54,12 @@ fn check(cx: &mut Context<'_>) {
                 continue;
             }
             let names = facts::daemon_settings().iter().map(|known| known.name);
-            let Some(meant) = nearest(setting.name, names) else {
+            let Some(meant) = suggest(setting.name, names) else {
                 continue;
             };
             let message = format!(
                 "the setting {} does not exist: libvirt ignores it",
-                shown(setting.name)
+                quote_value(setting.name)
             );
             let subject = Subject::new("setting", setting.name);
             let finding = Finding::new(subject, setting.name_span, message)

@@ -1,10 +1,14 @@
 //! `libvirtd-tcp-without-authentication`: a libvirt daemon accepts TCP connections without authentication
 
-use cib_model::{FileId, LibvirtdConf, UrisTo, is_loopback};
+use cib_model::cluster::UrisTo;
+use cib_model::input::FileId;
+use cib_model::libvirt::{LibvirtdConf, is_loopback};
 
+use crate::context::Context;
 use crate::finding::{Finding, Subject};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-tcp-without-authentication",
@@ -19,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           also applies if systemd listens instead of the daemon.",
     remedy: "Use `+ssh` with a dedicated key, or `+tls` with client certificates, and remove \
           `auth_tcp`.",
-    references: &[sources::LIBVIRT_REMOTE, sources::LIBVIRT_AUTH],
+    references: &[references::LIBVIRT_REMOTE, references::LIBVIRT_AUTH],
     bad: &[Example::with_files(
         "The port is open",
         "",

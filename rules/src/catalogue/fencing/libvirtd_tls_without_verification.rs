@@ -1,10 +1,13 @@
 //! `libvirtd-tls-without-verification`: a libvirt daemon accepts TLS clients without a certificate
 
-use cib_model::{FileId, UrisTo};
+use cib_model::cluster::UrisTo;
+use cib_model::input::FileId;
 
+use crate::context::Context;
 use crate::finding::{Finding, Subject};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-tls-without-verification",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           encrypted, but open to everyone.",
     remedy: "Remove `tls_no_verify_certificate` and give each node a client certificate, or \
           require a login: `auth_tls = \"sasl\"`.",
-    references: &[sources::LIBVIRT_REMOTE, sources::LIBVIRT_TLS],
+    references: &[references::LIBVIRT_REMOTE, references::LIBVIRT_TLS],
     bad: &[
         Example::with_files(
             "The port is open",

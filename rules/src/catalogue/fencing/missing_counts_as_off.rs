@@ -1,12 +1,16 @@
 //! `missing-counts-as-off`: a fence device reports a machine that it does not find as switched off
 
+use cib_model::Cluster;
+use cib_model::cluster::FenceDevice;
 use cib_model::facts::Through;
-use cib_model::{Cluster, FenceDevice};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "missing-counts-as-off",
@@ -22,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Remove `missing_as_off`, unless machines really disappear when they stop, or one \
           fencing level asks all hosts of a guest that migrates. `cib-lint --fix \
           --unsafe-fixes` removes it; fencing then fails if the machine is not found.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "`missing_as_off` is enabled",
         r#"<resources>
@@ -63,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(flag) = flag.filter(|_| device.agent().starts_with("fence_")) else {
             continue;
         };
-        let id = shown(device.id());
+        let id = quote_value(device.id());
         if covers_migration(cluster, device) {
             let message = format!(
                 "the fence device {id} skips domains that its host does not have: a misspelt domain counts as fenced"

@@ -1,11 +1,13 @@
 //! `no-fence-device`: fencing is enabled, but there is no fence device
 
-use crate::alone::is_alone;
-use cib_model::Change;
+use cib_model::change::Change;
 
+use crate::context::Context;
 use crate::finding::{Finding, Subject};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::single_node::is_alone;
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-fence-device",
@@ -17,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker starts no resources in such a cluster, and never fences a failed node. Nodes \
           with SBD need no fence device if `stonith-watchdog-timeout` is set.",
     remedy: "Add a fence device for every node, or use watchdog fencing with SBD.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "No primitive of class `stonith`",
         r#"<configuration>

@@ -1,15 +1,18 @@
 //! `node-without-fencing`: no fence device can fence a node
 
-use cib_model::{
-    Cluster, ClusterNode, Connection, FenceDevice, NodeFencing, NodeKind, StepDevice, Target,
-    Verdict,
+use cib_model::Cluster;
+use cib_model::cluster::{
+    ClusterNode, Connection, FenceDevice, FencingVerdict, NodeFencing, NodeKind, StepDevice, Target,
 };
+use cib_model::text::quote_value;
 
-use crate::bans::is_banned_everywhere;
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use crate::suggestions::Suggestions;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::bans::is_banned_everywhere;
+use crate::shared::suggestions::Suggestions;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-without-fencing",
@@ -24,7 +27,7 @@ pub(crate) const RULE: Rule = Rule {
           allow the device only on its own target.",
     remedy: "Add the node to `hostlist`, `pcmk_host_list` or `pcmk_host_map` of a device that can \
           stop it, spelt as in `<node uname=\"...\">`. Allow the device on at least one other node.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "No device has the target `node2`",
         r#"<configuration>
@@ -70,9 +73,9 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let node = &fencing.node;
-        let name = shown(&node.name);
+        let name = quote_value(&node.name);
         let devices = || fencing.steps.iter().flat_map(|step| &step.devices);
-        let (problem, help) = if fencing.verdict == Verdict::OnlyByItself {
+        let (problem, help) = if fencing.verdict == FencingVerdict::OnlyByItself {
             only_by_itself(fencing)
         } else if fencing.steps.iter().any(|step| step.level.is_some()) {
             (
@@ -100,7 +103,10 @@ fn check(cx: &mut Context<'_>) {
         if devices().next().is_none()
             && let Some((device, target)) = suggestions.find(|| namesake(cluster, node))
         {
-            let label = format!("{} has a target with a similar name", shown(device.id()));
+            let label = format!(
+                "{} has a target with a similar name",
+                quote_value(device.id())
+            );
             finding = finding.related(target.span, label);
         }
         cx.report(finding);
@@ -132,12 +138,12 @@ fn has_error_at_cause<'c>(cx: &Context<'c>, fencing: &NodeFencing<'_, 'c>) -> bo
 
 /// Returns the problem and the help for a node whose devices can run only on itself.
 fn only_by_itself(fencing: &NodeFencing<'_, '_>) -> (String, String) {
-    let name = shown(&fencing.node.name);
+    let name = quote_value(&fencing.node.name);
     let mut devices = fencing.steps.iter().flat_map(|step| &step.devices);
     let device = devices.find(|device| device.runs_only_on_target());
     let id = device.map_or_else(
         || "its fence device".to_owned(),
-        |device| shown(device.name),
+        |device| quote_value(device.name),
     );
     (
         format!("the node {name} cannot be fenced, because no other node can use {id}"),
@@ -149,7 +155,7 @@ fn only_by_itself(fencing: &NodeFencing<'_, '_>) -> (String, String) {
 
 /// Returns the help for a device that cannot be used.
 fn repair(cx: &Context<'_>, device: &StepDevice<'_, '_>, node: &ClusterNode<'_>) -> String {
-    let (id, name) = (shown(device.name), shown(&node.name));
+    let (id, name) = (quote_value(device.name), quote_value(&node.name));
     if device.is_stopped {
         format!("enable {id}: remove its `target-role`")
     } else if device.connects_to(node, cx.companions) {

@@ -1,10 +1,15 @@
 //! `priority-fencing-delay-too-short`: `priority-fencing-delay` is not longer than the delays of the fence devices
 
-use cib_model::{Cluster, Duration, FenceDevice};
+use cib_model::Cluster;
+use cib_model::cluster::FenceDevice;
+use cib_model::text::quote_value;
+use cib_model::value::Duration;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "priority-fencing-delay-too-short",
@@ -19,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           the longest `pcmk_delay_base` or `pcmk_delay_max` is safe.",
     remedy: "Set `priority-fencing-delay` to at least twice the longest delay of a fence device, \
           or remove the delays of the devices.",
-    references: &[sources::CLUSTER_OPTIONS],
+    references: &[references::CLUSTER_OPTIONS],
     bad: &[Example::new(
         "As long as a random delay",
         r#"<configuration>
@@ -84,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
     };
     let message = format!(
         "`priority-fencing-delay` is {delay}, but the fence device {} already waits up to {longest}: {then}",
-        shown(device.id())
+        quote_value(device.id())
     );
     cx.report(
         Finding::of_option(&setting, message)

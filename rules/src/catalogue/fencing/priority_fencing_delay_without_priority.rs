@@ -1,10 +1,13 @@
 //! `priority-fencing-delay-without-priority`: `priority-fencing-delay` has no effect: no resource has a priority
 
-use cib_model::{Duration, Scalar as _, Score, Setting};
+use cib_model::cib::Setting;
+use cib_model::value::{Duration, Scalar as _, Score};
 
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "priority-fencing-delay-without-priority",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           delay: after a split, two nodes can fence each other at the same time.",
     remedy: "Set `priority` on the important resources, or for all of them in the resource \
           defaults; a promoted instance counts one more.",
-    references: &[sources::CLUSTER_OPTIONS],
+    references: &[references::CLUSTER_OPTIONS],
     bad: &[Example::new(
         "A resource without `priority`",
         r#"<configuration>

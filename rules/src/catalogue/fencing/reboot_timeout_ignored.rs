@@ -1,10 +1,13 @@
 //! `reboot-timeout-ignored`: a fence device never uses its `pcmk_reboot_timeout`
 
 use cib_model::facts::FenceAction;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "reboot-timeout-ignored",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           if all are off at once. `pcmk_off_timeout` then applies, not `pcmk_reboot_timeout`, and \
           the device has only the time that `stonith-timeout` gives to all devices.",
     remedy: "Set `pcmk_off_timeout` (and `pcmk_on_timeout`) on the device, in addition or instead.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "`fence_scsi` cannot reboot",
         r#"<configuration>
@@ -81,7 +84,7 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "the fence device {} ignores `pcmk_reboot_timeout`: {why}, so Pacemaker sends `off`",
-            shown(device.id())
+            quote_value(device.id())
         );
         let mut finding = Finding::of_device(device, timeout.value.span(), message)
             .help("set `pcmk_off_timeout` on the device");

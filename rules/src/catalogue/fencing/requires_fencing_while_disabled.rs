@@ -1,11 +1,14 @@
 //! `requires-fencing-while-disabled`: a resource requires fencing, but fencing is disabled
 
-use cib_model::{Requires, Scalar as _};
+use cib_model::text::quote_value;
+use cib_model::value::{Requires, Scalar as _};
 
-use crate::alone::is_alone;
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::single_node::is_alone;
 
 pub(crate) const RULE: Rule = Rule {
     id: "requires-fencing-while-disabled",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           disabled, this never happens: the resource starts while a lost node may still run it. Pacemaker \
           treats `unfencing` as `quorum`. `crm_verify` warns about both.",
     remedy: "Configure a fence device for every node and enable fencing, or write `quorum`.",
-    references: &[sources::RESOURCES],
+    references: &[references::RESOURCES],
     bad: &[Example::new(
         "`requires` is `fencing`",
         r#"<configuration>
@@ -72,8 +75,8 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "the resource {} requires {}, but fencing is disabled: {then}",
-            shown(primitive.id()),
-            shown(value)
+            quote_value(primitive.id()),
+            quote_value(value)
         );
         let subject = Subject::new("primitive", primitive.id());
         let mut finding = Finding::new(subject, setting.value.span(), message)

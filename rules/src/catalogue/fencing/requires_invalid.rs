@@ -1,11 +1,14 @@
 //! `requires-invalid`: `requires` has an invalid value
 
-use cib_model::{Requires, Scalar as _, nearest};
+use cib_model::text::{quote_value, suggest};
+use cib_model::value::{Requires, Scalar as _};
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "requires-invalid",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           requirement.",
     remedy: "Write `nothing`, `quorum`, `fencing` or `unfencing`, or remove `requires`. `cib-lint --fix \
           --unsafe-fixes` writes the value that was probably meant.",
-    references: &[sources::RESOURCES],
+    references: &[references::RESOURCES],
     bad: &[Example::new(
         "A misspelt value",
         r#"<resources>
@@ -54,12 +57,12 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "{} is not a valid value for `requires` of the resource {}: Pacemaker uses the default",
-            shown(value),
-            shown(primitive.id())
+            quote_value(value),
+            quote_value(primitive.id())
         );
         let subject = Subject::new("primitive", primitive.id());
         let mut finding = Finding::new(subject, setting.value.span(), message);
-        if let Some(meant) = nearest(value, Requires::NAMES.into_iter()) {
+        if let Some(meant) = suggest(value, Requires::NAMES.into_iter()) {
             let mut edits = cluster.edits();
             edits.set(setting.value, meant);
             let title = format!("write `{meant}`");

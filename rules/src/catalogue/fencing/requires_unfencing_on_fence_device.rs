@@ -1,11 +1,14 @@
 //! `requires-unfencing-on-fence-device`: a fence device requires unfencing
 
-use cib_model::{Requires, Scalar as _};
+use cib_model::text::quote_value;
+use cib_model::value::{Requires, Scalar as _};
 
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "requires-unfencing-on-fence-device",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Remove `requires` from the device. `cib-lint --fix --unsafe-fixes` does that, and changes nothing \
           unless the device inherits another value. If the device can unfence nodes, its metadata or the \
           meta-attribute `provides` declares this.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "`requires` on a fence device",
         r#"<resources>
@@ -61,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "the fence device {} requires unfencing: Pacemaker treats this as `quorum`",
-            shown(device.id())
+            quote_value(device.id())
         );
         cx.report(
             Finding::of_device(device, setting.value.span(), message)

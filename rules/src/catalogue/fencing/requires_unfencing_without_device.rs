@@ -1,10 +1,15 @@
 //! `requires-unfencing-without-device`: a resource requires unfencing, but no fence device unfences nodes
 
-use cib_model::{Agent, FenceDevice, Requires, Scalar as _};
+use cib_model::cluster::FenceDevice;
+use cib_model::facts::Agent;
+use cib_model::text::quote_value;
+use cib_model::value::{Requires, Scalar as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "requires-unfencing-without-device",
@@ -20,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Write `fencing`, or remove `requires`: the default is `unfencing` if a device \
           unfences. If the metadata of such a device does not declare it, set its meta-attribute \
           `provides` to `unfencing`.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "`fence_ipmilan` only switches power",
         r#"<configuration>
@@ -70,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "the resource {} requires unfencing, but no fence device unfences nodes",
-            shown(primitive.id())
+            quote_value(primitive.id())
         );
         let subject = Subject::new("primitive", primitive.id());
         cx.report(

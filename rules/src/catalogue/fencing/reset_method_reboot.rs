@@ -1,9 +1,13 @@
 //! `reset-method-reboot`: `reset_method=reboot` reports success even if the node does not reboot
 
-use crate::finding::{Finding, shown};
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "reset-method-reboot",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           node.",
     remedy: "Remove `reset_method`: the default, `power_cycle`, destroys the domain and starts it again. \
           `cib-lint --fix --unsafe-fixes` writes this default.",
-    references: &[sources::EXTERNAL_LIBVIRT],
+    references: &[references::EXTERNAL_LIBVIRT],
     bad: &[Example::new(
         "A reboot instead of a power cycle",
         r#"<resources>
@@ -62,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
         if setting.value.as_str() != "reboot" {
             continue;
         }
-        let id = shown(device.id());
+        let id = quote_value(device.id());
         let message = format!(
             "the fence device {id} reports success even if its target does not reboot: `reset_method` is `reboot`"
         );

@@ -1,11 +1,15 @@
 //! `sbd-not-running`: a fence device needs SBD, which does not run
 
+use cib_model::cib::Attr;
 use cib_model::facts::FenceAgent;
-use cib_model::{Attr, Boolean, Scalar as _};
+use cib_model::text::quote_value;
+use cib_model::value::{Boolean, Scalar as _};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "sbd-not-running",
@@ -19,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           node. `have-watchdog` shows whether SBD runs on the node that coordinates the cluster. \
           A node without SBD may count as fenced and still write data.",
     remedy: "Enable SBD on every node and restart the cluster, or use other fence devices.",
-    references: &[sources::CLUSTER_OPTIONS],
+    references: &[references::CLUSTER_OPTIONS],
     bad: &[Example::new(
         "SBD does not run",
         r#"<configuration>
@@ -74,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
         let span = device.resource.agent().map_or(device.span(), Attr::span);
         let message = format!(
             "the fence device {} writes a message to a disk, but SBD, which must read it, does not run",
-            shown(device.id())
+            quote_value(device.id())
         );
         cx.report(
             Finding::of_device(device, span, message)

@@ -1,11 +1,17 @@
 //! `shared-storage-without-fencing`: several nodes write to the same storage while fencing is disabled
 
-use cib_model::{Attr, Boolean, Cluster, ResolvedPrimitive, Scalar as _, SharedStorage, Version};
+use cib_model::cib::Attr;
+use cib_model::cluster::{ResolvedPrimitive, SharedStorage};
+use cib_model::text::quote_value;
+use cib_model::value::{Boolean, Scalar as _};
+use cib_model::{Cluster, Version};
 
-use crate::alone::is_alone;
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::single_node::is_alone;
 
 pub(crate) const RULE: Rule = Rule {
     id: "shared-storage-without-fencing",
@@ -20,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
           why the agent of DLM refuses to start, unless `allow_stonith_disabled` is set.",
     remedy: "Configure a fence device for every node, test it, and enable fencing.",
     references: &[
-        sources::FENCING,
+        references::FENCING,
         "https://manpages.debian.org/dlm_controld.8",
     ],
     bad: &[Example::new(
@@ -73,7 +79,7 @@ fn check(cx: &mut Context<'_>) {
         if is_safe || has_dlm && kind == SharedStorage::FileSystem {
             continue;
         }
-        let id = shown(primitive.id());
+        let id = quote_value(primitive.id());
         let message = match kind {
             SharedStorage::LockManager if starts_unfenced(cluster, primitive) => {
                 format!(

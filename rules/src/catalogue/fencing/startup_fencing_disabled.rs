@@ -1,11 +1,13 @@
 //! `startup-fencing-disabled`: Pacemaker assumes that nodes missing at startup are down
 
-use cib_model::{Boolean, Scalar as _};
+use cib_model::value::{Boolean, Scalar as _};
 
+use crate::context::Context;
 use crate::finding::Finding;
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "startup-fencing-disabled",
@@ -20,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Remove the option: the default is `true`. If a node that starts alone should wait instead of \
           fencing the others, set `wait_for_all: 1` in corosync.conf. `cib-lint --fix --unsafe-fixes` removes \
           the option; the cluster then fences nodes that it does not see at startup.",
-    references: &[sources::CLUSTER_OPTIONS],
+    references: &[references::CLUSTER_OPTIONS],
     bad: &[Example::new(
         "`startup-fencing` is disabled",
         r#"<crm_config>

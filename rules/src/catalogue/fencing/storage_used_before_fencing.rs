@@ -2,11 +2,15 @@
 
 use std::collections::HashSet;
 
-use crate::alone::is_alone;
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use crate::storage::is_storage;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::single_node::is_alone;
+use crate::shared::storage::is_storage;
 
 pub(crate) const RULE: Rule = Rule {
     id: "storage-used-before-fencing",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "With `requires=nothing` or `requires=quorum`, Pacemaker starts the resource on another node while the lost node may \
           still write to the same device. Two nodes then write at the same time, and data is lost.",
     remedy: "Remove `requires`, or set it to `fencing`.",
-    references: &[sources::RESOURCES, sources::FENCING],
+    references: &[references::RESOURCES, references::FENCING],
     bad: &[Example::new(
         "A file system that does not wait",
         r#"<resources>
@@ -75,8 +79,8 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "{} can start while a lost node still writes to the same storage: `requires` is {}",
-            shown(primitive.id()),
-            shown(value)
+            quote_value(primitive.id()),
+            quote_value(value)
         );
         let subject = Subject::new("primitive", primitive.id());
         let help = "remove `requires`, or set it to `fencing`";

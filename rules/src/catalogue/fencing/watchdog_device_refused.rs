@@ -1,8 +1,12 @@
 //! `watchdog-device-refused`: Pacemaker rejects a `fence_watchdog` device
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "watchdog-device-refused",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Give the `fence_watchdog` primitive the id `watchdog`, and no other device that id. \
           Set `stonith-watchdog-timeout` to twice `SBD_WATCHDOG_TIMEOUT`, and run SBD on every \
           node.",
-    references: &[sources::FENCING, sources::CLUSTER_OPTIONS],
+    references: &[references::FENCING, references::CLUSTER_OPTIONS],
     bad: &[Example::new(
         "Another id",
         r#"<configuration>
@@ -70,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
             (false, true) => (
                 format!(
                     "this id is reserved for `fence_watchdog`, and its agent is {}",
-                    shown(device.agent())
+                    quote_value(device.agent())
                 ),
                 "give the device another id",
             ),
@@ -80,7 +84,7 @@ fn check(cx: &mut Context<'_>) {
             ),
             _ => continue,
         };
-        let message = format!("the fence device {} cannot fence: {cause}", shown(id));
+        let message = format!("the fence device {} cannot fence: {cause}", quote_value(id));
         cx.report(Finding::of_device(device, device.span(), message).help(help));
     }
 }

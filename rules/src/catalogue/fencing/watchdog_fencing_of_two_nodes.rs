@@ -1,8 +1,12 @@
 //! `watchdog-fencing-of-two-nodes`: only watchdogs fence the two nodes of a cluster
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "watchdog-fencing-of-two-nodes",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           `auto_tie_breaker` in corosync.conf decides which node keeps quorum.",
     remedy: "Add a quorum device (qdevice), a third node or a fence device. If corosync.conf \
           already has a quorum device or `auto_tie_breaker`, allow this finding.",
-    references: &[sources::VOTEQUORUM, "https://manpages.debian.org/sbd.8"],
+    references: &[references::VOTEQUORUM, "https://manpages.debian.org/sbd.8"],
     bad: &[Example::new(
         "No fence device",
         r#"<configuration>
@@ -70,8 +74,8 @@ fn check(cx: &mut Context<'_>) {
     }
     let message = format!(
         "only watchdogs fence {} and {}: after a split, both or none continue unless a quorum device decides",
-        shown(&one.name),
-        shown(&other.name)
+        quote_value(&one.name),
+        quote_value(&other.name)
     );
     cx.report(
         Finding::of_option(&setting, message)

@@ -1,10 +1,14 @@
 //! `watchdog-timeout-automatic`: each node only guesses how long the others need to fence themselves
 
-use cib_model::{Integer, Scalar as _, WatchdogTimeout};
+use cib_model::cluster::WatchdogTimeout;
+use cib_model::text::quote_value;
+use cib_model::value::{Integer, Scalar as _};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "watchdog-timeout-automatic",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           resources start elsewhere while it may still run. Nothing checks that the values are \
           equal. An invalid time counts as negative, too.",
     remedy: "Set the option to twice the longest `SBD_WATCHDOG_TIMEOUT` of all nodes.",
-    references: &[sources::CLUSTER_OPTIONS],
+    references: &[references::CLUSTER_OPTIONS],
     bad: &[Example::new(
         "A negative timeout",
         r#"<configuration>
@@ -65,14 +69,14 @@ fn check(cx: &mut Context<'_>) {
         let message = format!(
             "`{}` is {}: every node uses its own `SBD_WATCHDOG_TIMEOUT` for all others",
             setting.name,
-            shown(value)
+            quote_value(value)
         );
         (Severity::Info, message)
     } else {
         let message = format!(
             "`{}` is {}, which is not a valid time: Pacemaker uses `-1`",
             setting.name,
-            shown(value)
+            quote_value(value)
         );
         (Severity::Warning, message)
     };

@@ -1,10 +1,13 @@
 //! `watchdog-timeout-exceeds-fencing-timeout`: fencing times out before the watchdog stops the node
 
-use cib_model::{Version, WatchdogTimeout};
+use cib_model::Version;
+use cib_model::cluster::WatchdogTimeout;
 
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "watchdog-timeout-exceeds-fencing-timeout",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           always fails. Pacemaker 2.1.8 and later wait long enough, but log a warning each time.",
     remedy: "Make `stonith-timeout` longer than `stonith-watchdog-timeout`.",
     references: &[
-        sources::CLUSTER_OPTIONS,
+        references::CLUSTER_OPTIONS,
         "https://github.com/ClusterLabs/pacemaker/pull/3385",
     ],
     bad: &[Example::new(

@@ -1,12 +1,15 @@
 //! `watchdog-timeout-with-sbd-disk`: `stonith-watchdog-timeout` is set, but SBD uses a shared disk
 
-use cib_model::FenceDevice;
+use cib_model::cluster::FenceDevice;
 use cib_model::facts::FenceAgent;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "watchdog-timeout-with-sbd-disk",
@@ -22,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Remove `stonith-watchdog-timeout`: the device fences through the disk. `cib-lint --fix \
           --unsafe-fixes` removes the option. Or use SBD without a disk, and remove the device.",
     references: &[
-        sources::CLUSTER_OPTIONS,
+        references::CLUSTER_OPTIONS,
         "https://manpages.debian.org/sbd.8",
     ],
     bad: &[Example::new(
@@ -79,7 +82,7 @@ fn check(cx: &mut Context<'_>) {
     let message = format!(
         "a lost node counts as stopped after `{}`, but with the SBD disk of the fence device {} it may still run",
         setting.name,
-        shown(device.id())
+        quote_value(device.id())
     );
     cx.report(
         Finding::of_option(&setting, message)

@@ -1,11 +1,14 @@
 //! `watchdog-timeout-without-watchdog`: `stonith-watchdog-timeout` is set, but SBD does not run
 
-use cib_model::{Boolean, Scalar as _, WatchdogTimeout};
+use cib_model::cluster::WatchdogTimeout;
+use cib_model::value::{Boolean, Scalar as _};
 
+use crate::context::Context;
 use crate::finding::Finding;
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "watchdog-timeout-without-watchdog",
@@ -21,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Set up SBD on every node, or remove the option. `cib-lint --fix --unsafe-fixes` removes the \
           option.",
     references: &[
-        sources::CLUSTER_OPTIONS,
+        references::CLUSTER_OPTIONS,
         "https://github.com/ClusterLabs/crmsh/issues/1922",
     ],
     bad: &[Example::new(

@@ -1,8 +1,12 @@
 //! `fence-device-outside-topology`: a fence device is in no fencing level of its targets
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-outside-topology",
@@ -14,7 +18,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "If a node has fencing levels, Pacemaker uses only the devices in these levels, even if \
           all levels fail. It never uses a device outside them.",
     remedy: "Add a level with the device for its targets, or remove the device.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "`pdu` is in no level",
         r#"<configuration>
@@ -53,7 +57,7 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "the fence device {} is never used: its targets have fencing levels without it",
-            shown(device.id())
+            quote_value(device.id())
         );
         cx.report(
             Finding::of_device(device, device.span(), message)

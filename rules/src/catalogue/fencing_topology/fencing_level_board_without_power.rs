@@ -1,11 +1,14 @@
 //! `fencing-level-board-without-power`: a fencing level cuts the power before it uses the management board
 
-use cib_model::Attr;
+use cib_model::cib::Attr;
 use cib_model::facts::Through;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fencing-level-board-without-power",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           board no longer answers, and the level fails although the node is off.",
     remedy: "Give the board its own level before the level of the power switches, or list it \
           first.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "The power switch comes first",
         r#"<configuration>
@@ -67,9 +70,9 @@ fn check(cx: &mut Context<'_>) {
         let id = level.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "the fencing level {} uses the board {} after {} has cut its power: the level fails",
-            shown(id),
-            shown(board),
-            shown(switch)
+            quote_value(id),
+            quote_value(board),
+            quote_value(switch)
         );
         cx.report(
             Finding::new(Subject::new("fencing-level", id), *span, message)

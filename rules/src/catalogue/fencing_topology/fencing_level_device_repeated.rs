@@ -1,11 +1,15 @@
 //! `fencing-level-device-repeated`: a fencing level names a device twice
 
-use cib_model::{Attr, Cluster, FencingLevel};
+use cib_model::Cluster;
+use cib_model::cib::{Attr, FencingLevel};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fencing-level-device-repeated",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           another node that can use the device. A cluster of two nodes has none while one of them \
           is fenced: the level fails, although the device has switched the node off.",
     remedy: "Name each device once. `cib-lint --fix --unsafe-fixes` removes the second one.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "`pdu` is repeated",
         r#"<fencing-topology>
@@ -48,8 +52,8 @@ fn check(cx: &mut Context<'_>) {
             let id = level.id.as_ref().map_or("", Attr::as_str);
             let message = format!(
                 "the fencing level {} contains {} twice: it fails if only one node can use the device",
-                shown(id),
-                shown(name)
+                quote_value(id),
+                quote_value(name)
             );
             let subject = Subject::new("fencing-level", id);
             let finding = Finding::new(subject, *span, message)

@@ -1,12 +1,17 @@
 //! `fencing-level-device-spent`: a fencing level needs a device that an earlier level has already used
 
+use cib_model::cib::{Attr, FencingLevel};
+use cib_model::cluster::{ClusterNode, StepDevice};
 use cib_model::facts::FenceAction;
-use cib_model::{Attr, Cluster, ClusterNode, FencingLevel, Span, StepDevice};
+use cib_model::text::quote_value;
+use cib_model::{Cluster, Span};
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fencing-level-device-spent",
@@ -20,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
           worked before. A level of several devices uses `off` and `on`, a level with one device \
           uses `reboot`: only levels of the same kind conflict, unless `stonith-action` is `off`.",
     remedy: "Use other devices in the later level, or remove the level.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "Both levels need `xvm`",
         r#"<configuration>
@@ -118,9 +123,9 @@ fn finding(
     let id = id.map_or("", Attr::as_str);
     let message = format!(
         "the fencing level {} always fails: it needs {} again, but the only node that can fence {} has already used it",
-        shown(id),
-        shown(device.name),
-        shown(&target.name)
+        quote_value(id),
+        quote_value(device.name),
+        quote_value(&target.name)
     );
     Finding::new(Subject::new("fencing-level", id), device.span, message)
         .related(spent, "used before")

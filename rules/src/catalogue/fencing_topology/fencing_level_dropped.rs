@@ -1,11 +1,15 @@
 //! `fencing-level-dropped`: the upgrade removes a fencing level with an index above 9
 
-use cib_model::{Attr, Version};
+use cib_model::Version;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 const SCHEMA: Version = Version::new(4, 0, 0);
 
@@ -19,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "No release of Pacemaker has ever used such a level, and the upgrade to schema 4.0 \
           removes it. The devices in it are never used.",
     remedy: "Number the levels of a target from 1 to 9, or remove the level.",
-    references: &[sources::FENCING, sources::UPGRADE_TO_4],
+    references: &[references::FENCING, references::UPGRADE_TO_4],
     bad: &[Example::new(
         "The index 10",
         r#"<configuration>
@@ -65,8 +69,8 @@ fn check(cx: &mut Context<'_>) {
         let id = level.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "the upgrade removes the fencing level {}: its index is {}, the highest is 9",
-            shown(id),
-            shown(index.as_str())
+            quote_value(id),
+            quote_value(index.as_str())
         );
         let mut edits = cx.cluster.edits();
         edits.remove(level.place);

@@ -1,11 +1,15 @@
 //! `fencing-level-fences-nothing`: a fencing level has no device that stops the node
 
+use cib_model::Cluster;
+use cib_model::cib::{Attr, FencingLevel};
 use cib_model::facts::FenceAgent;
-use cib_model::{Attr, Cluster, FencingLevel};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fencing-level-fences-nothing",
@@ -20,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           another level, a node that hangs is never fenced.",
     remedy: "Put the check before a device that stops the node, in the same level. After the level of \
           `fence_kdump`, add a level with a device that stops the node.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "Only a check",
         r#"<configuration>
@@ -68,8 +72,8 @@ fn check(cx: &mut Context<'_>) {
         let (severity, message) = if consists_of(cluster, level, lies) {
             let message = format!(
                 "the fencing level {} succeeds without stopping the node: {} only runs a check",
-                shown(id),
-                shown(name)
+                quote_value(id),
+                quote_value(name)
             );
             (Severity::Error, message)
         } else if is_first
@@ -79,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
         {
             let message = format!(
                 "the levels of this node have only {}: it stops nothing, and succeeds only if the node has crashed",
-                shown(name)
+                quote_value(name)
             );
             (Severity::Warning, message)
         } else {

@@ -1,11 +1,14 @@
 //! `fencing-level-heuristic-late`: a fencing level runs a check or `fence_kdump` too late
 
-use cib_model::Attr;
+use cib_model::cib::Attr;
 use cib_model::facts::FenceAgent;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fencing-level-heuristic-late",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           and a negative one makes the level fail although the node is off. `fence_kdump` succeeds only if the \
           node has crashed, and needs its own level before the others.",
     remedy: "List the check first in its level. Put `fence_kdump` alone into the first level.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "The check comes last",
         r#"<configuration>
@@ -93,8 +96,8 @@ fn check(cx: &mut Context<'_>) {
             let id = level.id.as_ref().map_or("", Attr::as_str);
             let message = format!(
                 "the fence device {} in the fencing level {} {words}",
-                shown(name),
-                shown(id)
+                quote_value(name),
+                quote_value(id)
             );
             let help = if confirms {
                 "put the device alone into the first level of the node"

@@ -1,10 +1,14 @@
 //! `fencing-level-never-tried`: Pacemaker ignores a fencing level with an index above 9
 
-use cib_model::{Attr, FencingLevel, Version};
+use cib_model::Version;
+use cib_model::cib::{Attr, FencingLevel};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fencing-level-never-tried",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker uses levels 1 to 9 and ignores all others, with a message in its log. In Pacemaker 3.0.2 \
           and later, `crm_verify` reports this as an error; in earlier releases, it reports nothing.",
     remedy: "Number the levels of a target from 1 to 9.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "The index 10",
         r#"<fencing-topology>
@@ -56,8 +60,8 @@ fn check(cx: &mut Context<'_>) {
         let id = level.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "the fencing level {} is ignored: its index is {}, the highest is {}",
-            shown(id),
-            shown(index.as_str()),
+            quote_value(id),
+            quote_value(index.as_str()),
             FencingLevel::HIGHEST_INDEX
         );
         cx.report(

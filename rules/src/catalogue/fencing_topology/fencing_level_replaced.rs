@@ -1,11 +1,14 @@
 //! `fencing-level-replaced`: two fencing levels of one target have the same index
 
-use cib_model::{Attr, FencingLevel};
+use cib_model::cib::{Attr, FencingLevel};
+use cib_model::text::quote_value;
 use foldhash::HashMap;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fencing-level-replaced",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           instead of them.",
     remedy: "Give each level of a target its own index. List devices that belong together in one \
           level, separated by commas.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "The same index twice",
         r#"<fencing-topology>
@@ -65,8 +68,8 @@ fn check(cx: &mut Context<'_>) {
         let other = later.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "the fencing level {} is ignored: {} has the same target and index, and replaces it",
-            shown(id),
-            shown(other)
+            quote_value(id),
+            quote_value(other)
         );
         cx.report(
             Finding::new(Subject::new("fencing-level", id), index.span(), message)

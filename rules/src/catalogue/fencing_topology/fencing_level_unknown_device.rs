@@ -2,13 +2,17 @@
 
 use std::cell::LazyCell;
 
-use cib_model::{Attr, FenceDevice, ResolvedPrimitive, WATCHDOG, nearest};
+use cib_model::cib::Attr;
+use cib_model::cluster::{FenceDevice, ResolvedPrimitive, WATCHDOG};
+use cib_model::text::{quote_value, suggest};
 use foldhash::HashSet;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use crate::suggestions::Suggestions;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::suggestions::Suggestions;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fencing-level-unknown-device",
@@ -22,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
           next level. Without another level, the node never counts as fenced, although it may be \
           off.",
     remedy: "Write the ids of fence devices (primitives of class `stonith`), separated by commas.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "A resource that is not a fence device",
         r#"<configuration>
@@ -95,12 +99,12 @@ fn check(cx: &mut Context<'_>) {
             let id = level.id.as_ref().map_or("", Attr::as_str);
             let message = format!(
                 "the fencing level {} needs {}, {what}: it always fails",
-                shown(id),
-                shown(name)
+                quote_value(id),
+                quote_value(name)
             );
             let names = cluster.fence_devices().iter().map(FenceDevice::id);
-            let help = match suggestions.find(|| nearest(name, names)) {
-                Some(meant) => format!("did you mean {}?", shown(meant)),
+            let help = match suggestions.find(|| suggest(name, names)) {
+                Some(meant) => format!("did you mean {}?", quote_value(meant)),
                 None => "write the id of a primitive of class `stonith`".to_owned(),
             };
             let subject = Subject::new("fencing-level", id);

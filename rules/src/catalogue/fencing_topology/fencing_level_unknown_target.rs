@@ -1,11 +1,14 @@
 //! `fencing-level-unknown-target`: a fencing level matches no node
 
-use cib_model::{Attr, FencingLevel, nearest};
+use cib_model::cib::{Attr, FencingLevel};
+use cib_model::text::{quote_value, suggest};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use crate::suggestions::Suggestions;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::suggestions::Suggestions;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fencing-level-unknown-target",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           node then has no topology: any single device that can fence it is enough.",
     remedy: "Write the name as in `<node uname=\"...\">`, a pattern that matches it, or an \
           attribute that the nodes have.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "A node that does not exist",
         r#"<configuration>
@@ -62,20 +65,23 @@ fn check(cx: &mut Context<'_>) {
         let id = level.id.as_ref().map_or("", Attr::as_str);
         let message = match meant {
             Some(_) => {
-                format!("the fencing level {} is never used: {words}", shown(id))
+                format!(
+                    "the fencing level {} is never used: {words}",
+                    quote_value(id)
+                )
             }
             None if !is_balanced(place.as_str()) => format!(
                 "the fencing level {} is ignored: {} is not a valid regular expression",
-                shown(id),
-                shown(place.as_str())
+                quote_value(id),
+                quote_value(place.as_str())
             ),
             None => continue,
         };
         let subject = Subject::new("fencing-level", id);
         let names = nodes.iter().map(|node| node.name.as_ref());
         let written = level.target.as_ref();
-        let help = match written.and_then(|it| suggestions.find(|| nearest(it.as_str(), names))) {
-            Some(meant) => format!("did you mean {}?", shown(meant)),
+        let help = match written.and_then(|it| suggestions.find(|| suggest(it.as_str(), names))) {
+            Some(meant) => format!("did you mean {}?", quote_value(meant)),
             None => {
                 "write the name of a node, or a pattern or attribute that matches one".to_owned()
             }
@@ -87,11 +93,11 @@ fn check(cx: &mut Context<'_>) {
 /// The attribute that selects the nodes of a level, and why it matches none.
 fn target<'c>(level: &'c FencingLevel<'c>) -> Option<(&'c Attr<'c>, String)> {
     if let Some(name) = &level.target {
-        let words = format!("the node {} does not exist", shown(name.as_str()));
+        let words = format!("the node {} does not exist", quote_value(name.as_str()));
         return Some((name, words));
     }
     if let Some(pattern) = &level.target_pattern {
-        let words = format!("no node name matches {}", shown(pattern.as_str()));
+        let words = format!("no node name matches {}", quote_value(pattern.as_str()));
         return Some((pattern, words));
     }
     let (name, value) = (
@@ -100,8 +106,8 @@ fn target<'c>(level: &'c FencingLevel<'c>) -> Option<(&'c Attr<'c>, String)> {
     );
     let words = format!(
         "no node has the attribute {} with the value {}",
-        shown(name.as_str()),
-        shown(value.as_str())
+        quote_value(name.as_str()),
+        quote_value(value.as_str())
     );
     Some((value, words))
 }

@@ -1,10 +1,14 @@
 //! `fencing-level-wrong-device`: a fencing level needs a device that cannot fence its target
 
-use cib_model::{Attr, ClusterNode};
+use cib_model::cib::Attr;
+use cib_model::cluster::ClusterNode;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fencing-level-wrong-device",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "All devices of a level must succeed. If one cannot fence the node, the whole level \
           fails, whatever the others do.",
     remedy: "Use devices that can fence the node, or add the node to the targets of the device.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "A device for another node",
         r#"<configuration>
@@ -71,9 +75,9 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "the fencing level {} always fails: its device {} cannot fence {}",
-                shown(id),
-                shown(name),
-                shown(&node.name)
+                quote_value(id),
+                quote_value(name),
+                quote_value(&node.name)
             );
             cx.report(
                 Finding::new(Subject::new("fencing-level", id), span, message)

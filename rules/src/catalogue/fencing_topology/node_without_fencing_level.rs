@@ -1,10 +1,13 @@
 //! `node-without-fencing-level`: a node has no fencing level, unlike other nodes
 
-use cib_model::NodeKind;
+use cib_model::cluster::NodeKind;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-without-fencing-level",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           the other nodes have an order, or need several devices at once, this node was probably \
           forgotten.",
     remedy: "Write levels for the node as for the others, or a pattern that matches all nodes.",
-    references: &[sources::FENCING],
+    references: &[references::FENCING],
     bad: &[Example::new(
         "Levels only for `node1`",
         r#"<configuration>
@@ -78,8 +81,8 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "the node {} has no fencing levels, unlike {}: Pacemaker considers it fenced after any one of its {} devices",
-            shown(&node.name),
-            shown(&other.name),
+            quote_value(&node.name),
+            quote_value(&other.name),
             devices.len()
         );
         let subject = Subject::new("node", node.name.as_ref());

@@ -1,12 +1,16 @@
 //! `colocation-with-group-apart`: a colocation with a group whose members may run on different nodes
 
-use cib_model::{
-    Attr, Boolean, Cluster, Colocation, ResourceElement, Scalar as _, Score, Setting, Span,
-};
+use cib_model::cib::{Attr, Colocation, Setting};
+use cib_model::cluster::ResourceElement;
+use cib_model::text::quote_value;
+use cib_model::value::{Boolean, Scalar as _, Score};
+use cib_model::{Cluster, Span};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "colocation-with-group-apart",
@@ -19,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           which another resource could run. Pacemaker reports an error for a mandatory colocation \
           with it, and places the resource as if the constraint did not exist.",
     remedy: "Colocate with the member that matters, or remove `collocated=false` from the group.",
-    references: &[sources::CONSTRAINTS, sources::CLONES],
+    references: &[references::CONSTRAINTS, references::CLONES],
     bad: &[Example::new(
         "A mandatory colocation with such a group",
         r#"<configuration>
@@ -68,8 +72,8 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "the colocation {} has no effect: the members of the group {} need not run together",
-                shown(id),
-                shown(name)
+                quote_value(id),
+                quote_value(name)
             );
             cx.report(
                 Finding::new(Subject::new("rsc_colocation", id), place, message)

@@ -1,11 +1,16 @@
 //! `group-apart`: a group without the properties of a group
 
-use cib_model::{Boolean, ResourceElement, Scalar as _, Version};
+use cib_model::Version;
+use cib_model::cluster::ResourceElement;
+use cib_model::text::quote_value;
+use cib_model::value::{Boolean, Scalar as _};
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "group-apart",
@@ -18,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           2.1.5. They still work.",
     remedy: "Take the members out of the group, and use constraints and resource sets for the \
              dependencies that remain.",
-    references: &[sources::CLONES, sources::CHANGE_LOG],
+    references: &[references::CLONES, references::CHANGE_LOG],
     bad: &[Example::new(
         "Members in any order",
         r#"<resources>
@@ -76,10 +81,10 @@ fn check(cx: &mut Context<'_>) {
             let has = if is_own { "has" } else { "inherits" };
             let message = format!(
                 "the group {} {has} `{name}=\"false\"`, which is deprecated since Pacemaker 2.1.5",
-                shown(resource.id())
+                quote_value(resource.id())
             );
             let named = setting.pair.name.as_ref();
-            let place = named.map_or(setting.pair.place.tag, cib_model::Attr::span);
+            let place = named.map_or(setting.pair.place.tag, cib_model::cib::Attr::span);
             cx.report(
                 Finding::new(Subject::new("group", resource.id()), place, message)
                     .help("take the members out of the group, and use constraints instead"),

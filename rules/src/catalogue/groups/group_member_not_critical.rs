@@ -1,10 +1,16 @@
 //! `group-member-not-critical`: a member that is not critical, with others after it
 
-use cib_model::{Boolean, Cluster, ClusterResource, ResourceElement, Scalar as _, Setting};
+use cib_model::Cluster;
+use cib_model::cib::Setting;
+use cib_model::cluster::{ClusterResource, ResourceElement};
+use cib_model::text::quote_value;
+use cib_model::value::{Boolean, Scalar as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "group-member-not-critical",
@@ -17,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           not move. Pacemaker stops that member, and also all members after it in the group, even \
           critical ones.",
     remedy: "Move members that are not critical to the end of the group.",
-    references: &[sources::CONSTRAINTS, sources::CLONES],
+    references: &[references::CONSTRAINTS, references::CLONES],
     bad: &[Example::new(
         "In the middle of the group",
         r#"<configuration>
@@ -72,9 +78,9 @@ fn check(cx: &mut Context<'_>) {
             let Some(behind) = critical else { continue };
             let message = format!(
                 "{} is not critical, but when it fails, {} after it in the group {} stops too",
-                shown(member.id()),
-                shown(behind.id()),
-                shown(group.id())
+                quote_value(member.id()),
+                quote_value(behind.id()),
+                quote_value(group.id())
             );
             cx.report(
                 Finding::new(
@@ -85,7 +91,7 @@ fn check(cx: &mut Context<'_>) {
                 .related(behind.span(), "comes after it")
                 .help(format!(
                     "move {} to the end of the group",
-                    shown(member.id())
+                    quote_value(member.id())
                 )),
             );
         }

@@ -1,11 +1,14 @@
 //! `profile-group-order`: group members that are not in the recommended order
 
 use cib_model::facts::Topic;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::profiles::{Advised, advisors, pages};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::profiles::{Advised, advisors, pages};
 
 pub(crate) const RULE: Rule = Rule {
     id: "profile-group-order",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "The members of a group start one after the other, and stop in reverse order. An instance \
           that starts before its address or its file system is available fails.",
     remedy: "Move the members into the recommended order.",
-    references: &[sources::TRENTO],
+    references: &[references::TRENTO],
     bad: &[
         Example::new(
             "The instance before its address",
@@ -74,17 +77,17 @@ fn check(cx: &mut Context<'_>) {
                     Some((before, id)) if at < before => {
                         let message = format!(
                             "{} starts after {}: the profile `{}` recommends the order {} ({})",
-                            shown(member.id()),
-                            shown(id),
+                            quote_value(member.id()),
+                            quote_value(id),
                             advice.profile,
-                            shown(&advice.it.order.join(", ")),
+                            quote_value(&advice.it.order.join(", ")),
                             advisors(&advice.it.given),
                         );
                         let subject = Subject::new("group", group.id());
                         cx.report(Finding::new(subject, member.span(), message).help(format!(
                             "move {} before {}; see {}",
-                            shown(member.id()),
-                            shown(id),
+                            quote_value(member.id()),
+                            quote_value(id),
                             pages(&advice.it.given)
                         )));
                         break;

@@ -1,11 +1,16 @@
 //! `constraint-about-nothing`: a constraint does not apply to any resource
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-
-use cib_model::{Attr, Meant, Span};
+use cib_model::Span;
+use cib_model::cib::Attr;
+use cib_model::cluster::ConstraintTarget;
+use cib_model::text::quote_value;
 use foldhash::HashSet;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "constraint-about-nothing",
@@ -18,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           resources that use the template or have the tag. If there are no such resources, Pacemaker logs \
           an error and ignores the constraint, even if only one name in a resource set is wrong.",
     remedy: "Name an existing resource, use the template in a resource, or remove the constraint.",
-    references: &[sources::REUSING, sources::CONSTRAINTS],
+    references: &[references::REUSING, references::CONSTRAINTS],
     bad: &[Example::new(
         "No resource uses the template",
         r#"<configuration>
@@ -61,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
     for named in cluster.cib.named_by_constraints() {
         // For a tag without resources, another rule reports its members.
         let (what, place) = match cluster.meaning_of(named.name.as_str()) {
-            Some(Meant::Template(template, made)) if made.is_empty() => (
+            Some(ConstraintTarget::Template(template, made)) if made.is_empty() => (
                 "a template that no resource uses",
                 template.id.as_ref().map(Attr::span),
             ),
@@ -70,8 +75,8 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "the constraint {} names {}, {what}: Pacemaker ignores the constraint",
-            shown(named.constraint),
-            shown(named.name.as_str())
+            quote_value(named.constraint),
+            quote_value(named.name.as_str())
         );
         let subject = Subject::new(named.tag, named.constraint);
         cx.report(

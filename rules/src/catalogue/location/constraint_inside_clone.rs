@@ -1,9 +1,13 @@
 //! `constraint-inside-clone`: a constraint names a resource inside a clone or bundle
 
-use crate::finding::{Finding, Subject, shown};
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "constraint-inside-clone",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           a clone by its name.",
     remedy: "Name the clone or the bundle. `cib-lint --fix --unsafe-fixes` does that; the constraint then \
           takes effect.",
-    references: &[sources::CONSTRAINTS, sources::CLONES],
+    references: &[references::CONSTRAINTS, references::CLONES],
     bad: &[Example::new(
         "A resource inside a clone",
         r#"<configuration>
@@ -67,14 +71,14 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "the constraint {} names {}, which is inside the {} {}: {then}",
-            shown(named.constraint),
-            shown(named.name.as_str()),
+            quote_value(named.constraint),
+            quote_value(named.name.as_str()),
             outermost.kind(),
-            shown(outermost.id())
+            quote_value(outermost.id())
         );
         let mut edits = cluster.edits();
         edits.set(named.name, outermost.id());
-        let title = format!("write {}", shown(outermost.id()));
+        let title = format!("write {}", quote_value(outermost.id()));
         let subject = Subject::new(named.tag, named.constraint);
         cx.report(
             Finding::new(subject, named.name.span(), message)
@@ -82,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
                 .help(format!(
                     "name the {} {}",
                     outermost.kind(),
-                    shown(outermost.id())
+                    quote_value(outermost.id())
                 ))
                 .fix(Fix::new(Safety::Unsafe, title, edits)),
         );

@@ -1,13 +1,16 @@
 //! `constraint-on-group-member`: a constraint names a group member instead of the group
 
-use cib_model::{
-    Apart, Attr, Cluster, ClusterResource, ColocationConflict, Location, Rule as Conditions,
-};
+use cib_model::Cluster;
+use cib_model::cib::{Attr, Location, Rule as Conditions};
+use cib_model::cluster::{AntiColocationConflict, ClusterResource, ColocationConflict};
+use cib_model::text::quote_value;
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "constraint-on-group-member",
@@ -20,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           moves the whole group, or keeps the members after it from running. The definition of the group \
           does not show this.",
     remedy: "Name the group, unless the constraint is meant for this member only.",
-    references: &[sources::CONSTRAINTS, sources::CLONES],
+    references: &[references::CONSTRAINTS, references::CLONES],
     bad: &[Example::new(
         "A location constraint on a member",
         r#"<configuration>
@@ -90,15 +93,15 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "the constraint {} names {}, a member of the group {}: it moves the whole group",
-            shown(named.constraint),
-            shown(named.name.as_str()),
-            shown(group.id())
+            quote_value(named.constraint),
+            quote_value(named.name.as_str()),
+            quote_value(group.id())
         );
         let subject = Subject::new(named.tag, named.constraint);
         cx.report(
             Finding::new(subject, named.name.span(), message)
                 .related(group.span(), "the group")
-                .help(format!("name the group {}", shown(group.id()))),
+                .help(format!("name the group {}", quote_value(group.id()))),
         );
     }
 }
@@ -107,7 +110,9 @@ fn check(cx: &mut Context<'_>) {
 fn contradicting<'c>(cx: &Context<'c>) -> HashSet<&'c str> {
     let conflicts = cx.colocation_conflicts().into_iter();
     let conflicts = conflicts.flat_map(|conflict| match conflict {
-        ColocationConflict::Opposite(Apart { pair, .. }) => vec![pair.colocation.id.as_ref()],
+        ColocationConflict::Opposite(AntiColocationConflict { pair, .. }) => {
+            vec![pair.colocation.id.as_ref()]
+        }
         ColocationConflict::NoCommonNode { bans, .. }
         | ColocationConflict::GroupWithoutNode { bans, .. } => {
             bans.into_iter().map(|(_, ban)| ban.id.as_ref()).collect()

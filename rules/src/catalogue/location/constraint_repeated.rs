@@ -2,11 +2,17 @@
 
 use std::collections::hash_map::Entry;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Attr, Colocation, Id, Location, Role, Score, Span, facts};
+use cib_model::cib::{Attr, Colocation, Location};
+use cib_model::text::quote_value;
+use cib_model::value::{Id, Role, Score};
+use cib_model::{Span, facts};
 use foldhash::{HashMap, HashMapExt as _};
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "constraint-repeated",
@@ -20,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
           repeated INFINITY has no effect, but later an administrator may change only one of the two \
           constraints.",
     remedy: "Keep one of the constraints, with the intended score.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "The same location constraint twice",
         r#"<configuration>
@@ -117,8 +123,8 @@ fn finding(
     let first_id = first.map_or("", Attr::as_str);
     let message = format!(
         "the constraint {} repeats {}: {then}",
-        shown(id.as_str()),
-        shown(first_id)
+        quote_value(id.as_str()),
+        quote_value(first_id)
     );
     let at = first.map_or(Span::NONE, Attr::span);
     Some(

@@ -1,10 +1,16 @@
 //! `constraint-role-never-held`: a constraint applies to a role that the resource never has
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Attr, Cluster, IdRef, Role, Scalar as _, Span, Ticket};
+use cib_model::cib::{Attr, Ticket};
+use cib_model::text::quote_value;
+use cib_model::value::{IdRef, Role, Scalar as _};
+use cib_model::{Cluster, Span};
 use foldhash::{HashSet, HashSetExt as _};
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "constraint-role-never-held",
@@ -18,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           a colocation or a ban has no effect, and the resource runs without its ticket unless \
           `loss-policy` is `stop`.",
     remedy: "Remove the role, or make the resource a promotable clone.",
-    references: &[sources::CONSTRAINTS, sources::CLONES],
+    references: &[references::CONSTRAINTS, references::CLONES],
     bad: &[Example::new(
         "`db` is never promoted",
         r#"<configuration>
@@ -111,9 +117,9 @@ fn check_ticket(cx: &mut Context<'_>, ticket: &Ticket<'_>) {
         let message = format!(
             "the ticket constraint {} applies to {} in the role {}, which it never has: the \
              resource runs without the ticket",
-            shown(id),
-            shown(name.as_str()),
-            shown(role.as_str())
+            quote_value(id),
+            quote_value(name.as_str()),
+            quote_value(role.as_str())
         );
         cx.report(
             Finding::new(Subject::new("rsc_ticket", id), role.span(), message)
@@ -140,9 +146,9 @@ fn is_dropped(cluster: &Cluster<'_>, name: &Attr<'_, IdRef>, role: &str, colocat
 fn finding(tag: &'static str, id: &str, name: &Attr<'_, IdRef>, role: &str, at: Span) -> Finding {
     let message = format!(
         "the constraint {} applies to {} in the role {}, which it never has: Pacemaker ignores the constraint",
-        shown(id),
-        shown(name.as_str()),
-        shown(role)
+        quote_value(id),
+        quote_value(name.as_str()),
+        quote_value(role)
     );
     Finding::new(Subject::new(tag, id), at, message)
         .help("remove the role, or make the resource a promotable clone")

@@ -1,11 +1,16 @@
 //! `constraint-with-lifetime`: a constraint uses `<lifetime>`, which was removed in Pacemaker 3.0
 
-use cib_model::{Attr, Id, Lifetime, Version};
+use cib_model::Version;
+use cib_model::cib::{Attr, Lifetime};
+use cib_model::text::quote_value;
+use cib_model::value::Id;
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "constraint-with-lifetime",
@@ -20,7 +25,11 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "In a location constraint, put the date into the rule. Colocation and order constraints cannot \
           expire: remove the `<lifetime>`, or the constraint. `cib-lint --fix --unsafe-fixes` removes the \
           `<lifetime>`; the constraint then always applies.",
-    references: &[sources::CONSTRAINTS, sources::RULES, sources::UPGRADE_TO_4],
+    references: &[
+        references::CONSTRAINTS,
+        references::RULES,
+        references::UPGRADE_TO_4,
+    ],
     bad: &[Example::new(
         "A location constraint with an end date",
         r#"<configuration>
@@ -123,6 +132,9 @@ fn finding(
     then: &str,
 ) -> Finding {
     let id = id.map_or("", Attr::as_str);
-    let message = format!("the constraint {} has a `<lifetime>`: {then}", shown(id));
+    let message = format!(
+        "the constraint {} has a `<lifetime>`: {then}",
+        quote_value(id)
+    );
     Finding::new(Subject::new(kind, id), lifetime.place.tag, message)
 }

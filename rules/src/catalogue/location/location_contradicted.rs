@@ -1,10 +1,15 @@
 //! `location-contradicted`: a constraint bans a resource from the node that another one prefers
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Attr, Location, Role, Score};
+use cib_model::cib::{Attr, Location};
+use cib_model::text::quote_value;
+use cib_model::value::{Role, Score};
 use foldhash::{HashMap, HashMapExt as _};
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "location-contradicted",
@@ -16,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "The scores INFINITY and -INFINITY add up to -INFINITY, so the ban always wins. The constraint \
           that prefers the node has no effect.",
     remedy: "Remove one of the two constraints.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "A preference and a ban for `node1`",
         r#"<configuration>
@@ -67,10 +72,10 @@ fn check(cx: &mut Context<'_>) {
         let (resource, node, _) = key;
         let message = format!(
             "the location constraint {} places {} on {}, but {} bans it there: the ban wins",
-            shown(id),
-            shown(resource),
-            shown(&node),
-            shown(other)
+            quote_value(id),
+            quote_value(resource),
+            quote_value(&node),
+            quote_value(other)
         );
         let at = ban.score.as_ref().map_or(ban.place.tag, Attr::span);
         cx.report(

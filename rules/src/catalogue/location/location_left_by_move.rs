@@ -1,9 +1,15 @@
 //! `location-left-by-move`: a location constraint remains from a manual move or ban
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Attr, Change, DateExpression, Rule as Conditions, facts};
+use cib_model::change::Change;
+use cib_model::cib::{Attr, DateExpression, Rule as Conditions};
+use cib_model::facts;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "location-left-by-move",
@@ -18,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           resource back to the node whatever its stickiness.",
     remedy: "Clear the constraint (`crm_resource --clear --resource NAME`, `pcs resource clear`, `crm \
           resource clear`). To keep it, give it an id of its own.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "A ban",
         r#"<configuration>
@@ -59,8 +65,8 @@ fn check(cx: &mut Context<'_>) {
         let name = location.rsc.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "the location constraint {} remains from {by} of {}, and still applies",
-            shown(id.as_str()),
-            shown(name)
+            quote_value(id.as_str()),
+            quote_value(name)
         );
         let subject = Subject::new("rsc_location", id.as_str());
         cx.report(

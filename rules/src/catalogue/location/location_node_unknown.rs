@@ -1,10 +1,16 @@
 //! `location-node-unknown`: a location constraint names a node that does not exist
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use crate::suggestions::Suggestions;
-use cib_model::{Attr, Change, Expression, Rule as Conditions, facts, nearest};
+use cib_model::change::Change;
+use cib_model::cib::{Attr, Expression, Rule as Conditions};
+use cib_model::facts;
+use cib_model::text::{quote_value, suggest};
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::suggestions::Suggestions;
 
 pub(crate) const RULE: Rule = Rule {
     id: "location-node-unknown",
@@ -17,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           detailed log level. The resource can then run on a node from which it should be banned, or loses \
           its preference. In a rule, the name matches no node.",
     remedy: "Write the name as in `<node uname=\"...\">`, or remove the constraint.",
-    references: &[sources::CONSTRAINTS, sources::RULES],
+    references: &[references::CONSTRAINTS, references::RULES],
     bad: &[Example::new(
         "A misspelt node name",
         r#"<configuration>
@@ -77,20 +83,20 @@ fn check(cx: &mut Context<'_>) {
                 continue;
             }
             let namesake = || nodes.iter().find(|node| node.is_namesake(name.as_str()));
-            let near = || nearest(name.as_str(), nodes.iter().map(|node| node.name.as_ref()));
+            let near = || suggest(name.as_str(), nodes.iter().map(|node| node.name.as_ref()));
             let meant = suggestions.find(|| {
                 let namesake = namesake().map(|node| node.name.as_ref());
                 namesake.or_else(near)
             });
             let help = match meant {
-                Some(meant) => format!("did you mean {}?", shown(meant)),
+                Some(meant) => format!("did you mean {}?", quote_value(meant)),
                 None => "write the name as in `<node uname=\"...\">`, or remove the constraint"
                     .to_owned(),
             };
             let message = format!(
                 "the location constraint {} names {}, which is not a cluster node: {then}",
-                shown(id),
-                shown(name.as_str())
+                quote_value(id),
+                quote_value(name.as_str())
             );
             let subject = Subject::new("rsc_location", id);
             let change = match meant {

@@ -1,9 +1,14 @@
 //! `location-pattern-invalid`: the pattern of a location constraint is not a valid regular expression
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Attr, pattern_refusal};
+use cib_model::cib::Attr;
+use cib_model::cluster::pattern_refusal;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "location-pattern-invalid",
@@ -16,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           Patterns are POSIX extended regular expressions: write a backslash before a literal `(`, `[` or \
           `{`.",
     remedy: "Correct the regular expression.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "A parenthesis is not closed",
         r#"<configuration>
@@ -64,8 +69,8 @@ fn check(cx: &mut Context<'_>) {
         let id = location.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "the pattern {} of the location constraint {} is invalid ({why}): Pacemaker ignores the constraint",
-            shown(pattern.as_str()),
-            shown(id)
+            quote_value(pattern.as_str()),
+            quote_value(id)
         );
         let subject = Subject::new("rsc_location", id);
         cx.report(

@@ -1,9 +1,14 @@
 //! `location-pattern-without-match`: the pattern of a location constraint matches no resource
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Attr, PatternMatch};
+use cib_model::cib::Attr;
+use cib_model::cluster::PatternMatch;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "location-pattern-without-match",
@@ -16,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           with the ids of top-level resources: for a resource in a group, clone or bundle, the pattern has \
           to match the id of the group, clone or bundle.",
     remedy: "Correct the regular expression, or remove the constraint.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "A misspelt pattern",
         r#"<configuration>
@@ -64,8 +69,8 @@ fn check(cx: &mut Context<'_>) {
         let id = location.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "the pattern {} of the location constraint {} matches no resource: it has no effect",
-            shown(pattern.as_str()),
-            shown(id)
+            quote_value(pattern.as_str()),
+            quote_value(id)
         );
         let inner = inner.and_then(|inner| cluster.resource(inner));
         let outermost = inner.map(|inner| cluster.outermost(inner));
@@ -73,8 +78,8 @@ fn check(cx: &mut Context<'_>) {
             (Some(inner), Some(outermost)) => format!(
                 "match the {} {}, which contains {}, or name the resource in `rsc`",
                 outermost.kind(),
-                shown(outermost.id()),
-                shown(inner.id())
+                quote_value(outermost.id()),
+                quote_value(inner.id())
             ),
             _ => "correct the regular expression, or remove the constraint".to_owned(),
         };

@@ -1,9 +1,14 @@
 //! `location-role-ignored`: pacemaker ignores the role of a location constraint that has a rule
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Attr, Role, Rule as Conditions, Scalar as _};
+use cib_model::cib::{Attr, Rule as Conditions};
+use cib_model::text::quote_value;
+use cib_model::value::{Role, Scalar as _};
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "location-role-ignored",
@@ -15,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "If a location constraint has rules, Pacemaker uses the role of the rule and ignores the role of \
           the constraint. A ban that is meant for the promoted instance then applies to all instances.",
     remedy: "Write the role in the rule.",
-    references: &[sources::CONSTRAINTS, sources::RULES],
+    references: &[references::CONSTRAINTS, references::RULES],
     bad: &[Example::new(
         "A ban that is meant for the promoted instance",
         r##"<configuration>
@@ -74,8 +79,8 @@ fn check(cx: &mut Context<'_>) {
         let id = location.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "the location constraint {} has a rule: Pacemaker ignores the role {} of the constraint",
-            shown(id),
-            shown(role.as_str())
+            quote_value(id),
+            quote_value(role.as_str())
         );
         let subject = Subject::new("rsc_location", id);
         cx.report(Finding::new(subject, role.span(), message).help("write the role in the rule"));

@@ -1,9 +1,14 @@
 //! `location-rule-role-invalid`: a rule of a location constraint has an invalid role
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Attr, Role, Scalar as _, nearest};
+use cib_model::cib::Attr;
+use cib_model::text::{quote_value, suggest};
+use cib_model::value::{Role, Scalar as _};
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "location-rule-role-invalid",
@@ -15,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker logs an error and ignores a rule with an unknown role. The schema does not check the \
           role.",
     remedy: "Write `Promoted`, `Unpromoted`, `Started` or `Stopped`, or remove the role.",
-    references: &[sources::RULES],
+    references: &[references::RULES],
     bad: &[Example::new(
         "A misspelt role",
         r##"<configuration>
@@ -71,11 +76,11 @@ fn check(cx: &mut Context<'_>) {
             let id = location.id.as_ref().map_or("", Attr::as_str);
             let message = format!(
                 "the role {} in a rule of the location constraint {} is invalid: Pacemaker ignores the rule",
-                shown(role.as_str()),
-                shown(id)
+                quote_value(role.as_str()),
+                quote_value(id)
             );
             let roles = ["Promoted", "Unpromoted", "Started", "Stopped"];
-            let help = match nearest(role.as_str(), roles.into_iter()) {
+            let help = match suggest(role.as_str(), roles.into_iter()) {
                 Some(meant) => format!("did you mean `{meant}`?"),
                 None => "write `Promoted`, `Unpromoted`, `Started` or `Stopped`".to_owned(),
             };

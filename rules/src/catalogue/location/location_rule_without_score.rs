@@ -1,9 +1,13 @@
 //! `location-rule-without-score`: a rule of a location constraint has no score
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::Attr;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "location-rule-without-score",
@@ -15,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Without a score, the rule does not influence where the resource runs: Pacemaker logs an error and \
           uses 0.",
     remedy: "Give the rule a `score` or a `score-attribute`.",
-    references: &[sources::RULES],
+    references: &[references::RULES],
     bad: &[Example::new(
         "Neither `score` nor `score-attribute`",
         r##"<configuration>
@@ -61,7 +65,7 @@ fn check(cx: &mut Context<'_>) {
             let id = location.id.as_ref().map_or("", Attr::as_str);
             let message = format!(
                 "a rule of the location constraint {} has no score: it has no effect",
-                shown(id)
+                quote_value(id)
             );
             let subject = Subject::new("rsc_location", id);
             cx.report(

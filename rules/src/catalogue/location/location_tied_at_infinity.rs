@@ -1,10 +1,16 @@
 //! `location-tied-at-infinity`: a resource prefers two nodes with INFINITY
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Attr, Location, ResourceElement, Score};
+use cib_model::cib::{Attr, Location};
+use cib_model::cluster::ResourceElement;
+use cib_model::text::quote_value;
+use cib_model::value::Score;
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "location-tied-at-infinity",
@@ -17,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           chooses one of them, and the choice is not predictable. After a node has failed, the resource may \
           stay where it is or move back.",
     remedy: "Give the nodes different scores below INFINITY, and the preferred node the highest.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "Two nodes, both with INFINITY",
         r#"<configuration>
@@ -77,9 +83,9 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "the resource {} prefers both {} and {} with INFINITY: the choice is not predictable",
-            shown(name.as_str()),
-            shown(first.node.as_ref().map_or("", Attr::as_str)),
-            shown(node.as_str())
+            quote_value(name.as_str()),
+            quote_value(first.node.as_ref().map_or("", Attr::as_str)),
+            quote_value(node.as_str())
         );
         let id = location.id.as_ref().map_or("", Attr::as_str);
         let first = first.score.as_ref().map_or(first.place.tag, Attr::span);

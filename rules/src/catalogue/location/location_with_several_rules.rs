@@ -1,11 +1,15 @@
 //! `location-with-several-rules`: a location constraint has several rules
 
-use cib_model::{Attr, Cluster, Location, Version};
+use cib_model::cib::{Attr, Location};
+use cib_model::text::quote_value;
+use cib_model::{Cluster, Version};
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "location-with-several-rules",
@@ -20,9 +24,9 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Write one constraint for each rule. `cib-lint --fix` does that, which is safe, because Pacemaker \
           evaluates each rule on its own.",
     references: &[
-        sources::CONSTRAINTS,
-        sources::CHANGE_LOG,
-        sources::UPGRADE_TO_4,
+        references::CONSTRAINTS,
+        references::CHANGE_LOG,
+        references::UPGRADE_TO_4,
     ],
     bad: &[Example::new(
         "Two rules",
@@ -85,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
         let id = location.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "the location constraint {} has several rules: {then}",
-            shown(id)
+            quote_value(id)
         );
         let finding = Finding::new(Subject::new("rsc_location", id), second.place.tag, message)
             .related(first.place.tag, "the first rule")

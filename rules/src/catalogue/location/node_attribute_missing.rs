@@ -1,13 +1,17 @@
 //! `node-attribute-missing`: a resource runs nowhere, because no node has the attribute that its rule asks for
 
-use cib_model::{
-    Attr, Cluster, ClusterNode, Condition, Expression, Location, NodeKind, Rule as NodeRule, Score,
-};
+use cib_model::Cluster;
+use cib_model::cib::{Attr, Condition, Expression, Location, Rule as NodeRule};
+use cib_model::cluster::{ClusterNode, NodeKind};
+use cib_model::text::quote_value;
+use cib_model::value::Score;
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-attribute-missing",
@@ -22,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
           online when the file was written, and no resource of the cluster sets the attribute.",
     remedy: "Set the attribute on the nodes, or add the resource that sets it. If the attribute marks exceptions only, \
              test for these: `ne true` instead of `eq false`.",
-    references: &[sources::RULES],
+    references: &[references::RULES],
     bad: &[Example::new(
         "A rule needs `pingd`, and no resource sets it",
         r#"<cib>
@@ -129,11 +133,11 @@ fn finding(location: &Location<'_>, attribute: &Attr<'_>) -> Finding {
     let id = location.id.as_ref().map_or("", Attr::as_str);
     let subject = Subject::new("rsc_location", id);
     let resource = location.rsc.as_ref();
-    let what = resource.map_or("its resources".to_owned(), |it| shown(it.as_str()));
+    let what = resource.map_or("its resources".to_owned(), |it| quote_value(it.as_str()));
     let message = format!(
         "the location constraint {} keeps {what} off all nodes: no node has the attribute {}",
-        shown(id),
-        shown(attribute.as_str())
+        quote_value(id),
+        quote_value(attribute.as_str())
     );
     Finding::new(subject, attribute.span(), message)
         .help("set the attribute on the nodes, add the resource that sets it, or correct the rule")

@@ -1,11 +1,14 @@
 //! `probes-off-where-allowed`: pacemaker does not probe a resource on a node that may run it
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-
-use cib_model::{Attr, Location};
+use cib_model::cib::{Attr, Location};
+use cib_model::text::quote_value;
 use foldhash::HashSet;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "probes-off-where-allowed",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           is for nodes that cannot run the resource. On other nodes, an instance can remain undetected, and \
           Pacemaker starts a second one.",
     remedy: "Ban the resource from the node with a score of `-INFINITY`, or remove `resource-discovery`.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "`db` may run on `node1`",
         r#"<configuration>
@@ -90,8 +93,8 @@ fn check(cx: &mut Context<'_>) {
         let id = location.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "the resource {} may run on {}, but is never probed there: it can run twice",
-            shown(name.as_str()),
-            shown(&node.name)
+            quote_value(name.as_str()),
+            quote_value(&node.name)
         );
         let subject = Subject::new("rsc_location", id);
         cx.report(Finding::new(subject, discovery.span(), message).help(

@@ -1,13 +1,18 @@
 //! `profile-location-differs`: a location constraint differs from the recommendation of the profile
 
+use cib_model::cib::{Attr, Location, Rule as Condition};
+use cib_model::cluster::ClusterResource;
 use cib_model::facts::ConstraintKind;
-use cib_model::{Attr, ClusterResource, Integer, Location, Rule as Condition, Scalar as _};
+use cib_model::text::quote_value;
+use cib_model::value::{Integer, Scalar as _};
 use foldhash::HashSet;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::profiles::{Advised, advisors, pages};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::profiles::{Advised, advisors, pages};
 
 pub(crate) const RULE: Rule = Rule {
     id: "profile-location-differs",
@@ -21,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
           find the locks on any node, and the constraint only causes unnecessary moves. The health attribute \
           that the agent of a platform sets has no effect until a constraint uses it.",
     remedy: "Add the constraint that the profile recommends, or remove the one that it advises against.",
-    references: &[sources::TRENTO, sources::AZURE, sources::RULES],
+    references: &[references::TRENTO, references::AZURE, references::RULES],
     bad: &[
         Example::new(
             "No constraint attracts the central services to their replication",
@@ -97,16 +102,16 @@ fn check(cx: &mut Context<'_>) {
             Some((location, _)) if it.unset => {
                 let message = format!(
                     "a location constraint uses {}, which is not recommended ({by})",
-                    shown(&format!("{attribute}…")),
+                    quote_value(&format!("{attribute}…")),
                 );
                 let help = format!("remove the constraint; see {see}");
                 Some(at(location, message).help(help))
             }
             Some((location, rule)) => wrong_score(it.score, rule).map(|(score, span)| {
-                let wanted = shown(it.score.first().unwrap_or(&""));
+                let wanted = quote_value(it.score.first().unwrap_or(&""));
                 let message = format!(
                     "the score of the rule is {} instead of {wanted} ({by})",
-                    shown(score)
+                    quote_value(score)
                 );
                 let mut finding =
                     at(location, message).help(format!("set the score to {wanted}; see {see}"));
@@ -120,7 +125,7 @@ fn check(cx: &mut Context<'_>) {
                     .map_or(section.place.tag, ClusterResource::span);
                 let message = format!(
                     "a location constraint that uses {} is missing ({by})",
-                    shown(&format!("{attribute}…")),
+                    quote_value(&format!("{attribute}…")),
                 );
                 let subject = match whose.first() {
                     Some(resource) => Subject::new("primitive", resource.id()),

@@ -1,9 +1,14 @@
 //! `resource-without-node`: no node is allowed to run a resource
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Change, Cluster};
+use cib_model::Cluster;
+use cib_model::change::Change;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-without-node",
@@ -16,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           or if `symmetric-cluster` is `false` and no constraint allows a node, the resource stays stopped. \
           Pacemaker does not report this.",
     remedy: "Remove a ban, or add a location constraint with a score of 0 or more.",
-    references: &[sources::CONSTRAINTS, sources::CLUSTER_OPTIONS],
+    references: &[references::CONSTRAINTS, references::CLUSTER_OPTIONS],
     bad: &[Example::new(
         "`symmetric-cluster` is `false`, and no constraint allows a node",
         r#"<configuration>
@@ -65,7 +70,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let resource = stranded.resource;
-        let (kind, id) = (resource.kind(), shown(resource.id()));
+        let (kind, id) = (resource.kind(), quote_value(resource.id()));
         let mut finding = Finding::new(
             Subject::new(resource.tag(), resource.id()),
             resource.span(),
@@ -107,7 +112,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn always_holds<'c>(cluster: &Cluster<'c>, rule: &'c cib_model::Rule<'c>) -> bool {
+fn always_holds<'c>(cluster: &Cluster<'c>, rule: &'c cib_model::cib::Rule<'c>) -> bool {
     let decided = cluster.decided(cluster.resolved_rule(rule));
     decided.iter().any(|pair| pair.holds)
 }

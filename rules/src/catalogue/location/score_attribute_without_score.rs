@@ -1,10 +1,17 @@
 //! `score-attribute-without-score`: `score-attribute` has no valid score on some nodes
 
-use crate::finding::{Finding, Subject, shown, shown_of};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Attr, NodeKind, Scalar as _, Score, Setting, Span, Version};
+use cib_model::cib::{Attr, Setting};
+use cib_model::cluster::NodeKind;
+use cib_model::text::quote_value;
+use cib_model::value::{Scalar as _, Score};
+use cib_model::{Span, Version};
 use foldhash::{HashSet, HashSetExt as _};
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject, shown_of};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "score-attribute-without-score",
@@ -17,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           a score, Pacemaker uses 0. If a node does not have the attribute, Pacemaker 2 bans the resource \
           from the node; Pacemaker 3.0 and later do not.",
     remedy: "Set the attribute on every node, to a number, `INFINITY` or `-INFINITY`.",
-    references: &[sources::CONSTRAINTS, sources::RULES],
+    references: &[references::CONSTRAINTS, references::RULES],
     bad: &[Example::new(
         "`weight` is not a score on `node1`",
         r##"<configuration>
@@ -99,9 +106,9 @@ fn check(cx: &mut Context<'_>) {
             if let (Some(node), true) = (lacking, bans) {
                 let message = format!(
                     "the location constraint {} takes its score from {}, which {} does not have: the node is banned",
-                    shown(id),
-                    shown(attribute.as_str()),
-                    shown(&node.name)
+                    quote_value(id),
+                    quote_value(attribute.as_str()),
+                    quote_value(&node.name)
                 );
                 let subject = Subject::new("rsc_location", id);
                 cx.report(
@@ -117,9 +124,9 @@ fn check(cx: &mut Context<'_>) {
 fn no_score(id: &str, node: &str, (setting, attribute): (&Setting<'_>, Span)) -> Finding {
     let message = format!(
         "the score attribute {0} of the node {1} is {3}, which is not a score: {2} uses 0",
-        shown(setting.name),
-        shown(node),
-        shown(id),
+        quote_value(setting.name),
+        quote_value(node),
+        quote_value(id),
         shown_of(setting.name, setting.value.as_str())
     );
     Finding::new(Subject::new("node", node), setting.value.span(), message)

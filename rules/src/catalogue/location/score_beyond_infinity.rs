@@ -1,11 +1,15 @@
 //! `score-beyond-infinity`: a score is outside the range from -INFINITY to INFINITY
 
-use cib_model::{Attr, Integer, Scalar as _, Score};
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
+use cib_model::value::{Integer, Scalar as _, Score};
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "score-beyond-infinity",
@@ -19,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           strong preference then becomes mandatory, and two preferences of different strength become equal.",
     remedy: "Write `INFINITY` or `-INFINITY` for a mandatory constraint, or a smaller number for a preference. \
           `cib-lint --fix` writes the limit, which is safe, because Pacemaker uses it already.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "A location constraint",
         r#"<configuration>
@@ -74,8 +78,8 @@ fn check(cx: &mut Context<'_>) {
         let id = id.map_or("", Attr::as_str);
         let message = format!(
             "the score {} of {} is out of range: Pacemaker uses `{meant}`",
-            shown(score.as_str()),
-            shown(id)
+            quote_value(score.as_str()),
+            quote_value(id)
         );
         let mut edits = cx.cluster.edits();
         edits.set(score, meant);

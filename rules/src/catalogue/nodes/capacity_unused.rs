@@ -1,10 +1,13 @@
 //! `capacity-unused`: a capacity that no resource needs
 
+use cib_model::text::quote_value;
 use foldhash::HashSet;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "capacity-unused",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           the name is misspelt, or the resources do not declare their needs, and Pacemaker places \
           them as if they needed nothing.",
     remedy: "Declare the needs of the resources under the same name, or remove the capacity.",
-    references: &[sources::UTILIZATION],
+    references: &[references::UTILIZATION],
     bad: &[Example::new(
         "No resource needs `memory`",
         r#"<configuration>
@@ -83,11 +86,11 @@ fn check(cx: &mut Context<'_>) {
             }
             let message = format!(
                 "the node {} has the capacity {}, but no resource needs it",
-                shown(&node.name),
-                shown(capacity.name)
+                quote_value(&node.name),
+                quote_value(capacity.name)
             );
             let name = capacity.pair.name.as_ref();
-            let place = name.map_or(capacity.value.span(), cib_model::Attr::span);
+            let place = name.map_or(capacity.value.span(), cib_model::cib::Attr::span);
             let subject = Subject::new("node", node.name.as_ref());
             cx.report(Finding::new(subject, place, message).help(
                 "add the capacity to the `<utilization>` of the resources that need it, or remove \

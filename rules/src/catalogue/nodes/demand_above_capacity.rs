@@ -1,11 +1,17 @@
 //! `demand-above-capacity`: a resource that fits on no node
 
-use cib_model::{Amount, Boolean, Cluster, ClusterResource, ResourceElement, Scalar as _, Setting};
+use cib_model::Cluster;
+use cib_model::cib::Setting;
+use cib_model::cluster::{ClusterResource, ResourceElement};
+use cib_model::text::quote_value;
+use cib_model::value::{Amount, Boolean, Scalar as _};
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
-use crate::finding::{Finding, Subject, shown, shown_of};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject, shown_of};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "demand-above-capacity",
@@ -19,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
           share a node: if they need too much together, the last ones do not run. A capacity that a node does \
           not define is 0.",
     remedy: "Lower the requirements, or correct the capacities of the nodes.",
-    references: &[sources::UTILIZATION],
+    references: &[references::UTILIZATION],
     bad: &[Example::new(
         "A capacity that no node defines",
         r#"<configuration>
@@ -168,13 +174,13 @@ impl<'c> Largest<'c> {
         demand: &Setting<'_>,
         sum: i64,
     ) -> Finding {
-        let who = shown(resource.id());
-        let what = shown(demand.name);
+        let who = quote_value(resource.id());
+        let what = quote_value(demand.name);
         let room = self.rooms.get(demand.name).and_then(|(_, room)| *room);
         let needs = match group {
             Some(group) => format!(
                 "the resource {who} never runs: with it, the group {} needs {sum} of {what}",
-                shown(group.id())
+                quote_value(group.id())
             ),
             None => format!("the resource {who} never runs: it needs {sum} of {what}"),
         };

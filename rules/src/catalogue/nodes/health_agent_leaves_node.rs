@@ -1,11 +1,15 @@
 //! `health-agent-leaves-node`: a health agent that does not stay on an unhealthy node
 
+use cib_model::Version;
 use cib_model::facts::is_health_agent;
-use cib_model::{Boolean, Scalar as _, Version};
+use cib_model::text::quote_value;
+use cib_model::value::{Boolean, Scalar as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 /// The first release that reads the meta-attribute.
 const READ_SINCE: Version = Version::new(2, 1, 3);
@@ -22,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
           the attribute. With `allow-unhealthy-nodes`, the agent stays. Pacemaker reads this \
           meta-attribute from the clone, not from the primitive in it.",
     remedy: "Set the meta-attribute `allow-unhealthy-nodes=true` on the clone.",
-    references: &[sources::NODES],
+    references: &[references::NODES],
     bad: &[Example::new(
         "Without `allow-unhealthy-nodes`",
         r#"<configuration>
@@ -86,7 +90,7 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "the health agent {} does not run on unhealthy nodes: Pacemaker does not notice when a node recovers",
-            shown(primitive.id())
+            quote_value(primitive.id())
         );
         let mut finding = Finding::new(
             Subject::new("primitive", primitive.id()),
@@ -98,7 +102,7 @@ fn check(cx: &mut Context<'_>) {
         }
         let help = format!(
             "set `allow-unhealthy-nodes=true` on {}",
-            shown(outermost.id())
+            quote_value(outermost.id())
         );
         cx.report(finding.help(help));
     }

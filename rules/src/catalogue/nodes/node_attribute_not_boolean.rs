@@ -1,11 +1,14 @@
 //! `node-attribute-not-boolean`: `standby` or `maintenance` with an invalid value
 
 use cib_model::facts::SpecialAttributeKind;
-use cib_model::{Boolean, Scalar as _};
+use cib_model::text::quote_value;
+use cib_model::value::{Boolean, Scalar as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-attribute-not-boolean",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker reads every invalid value as false, without a message: the node still runs \
           resources, and Pacemaker still manages them.",
     remedy: "Write `true` or `false`.",
-    references: &[sources::NODES],
+    references: &[references::NODES],
     bad: &[
         Example::new(
             "A misspelt value",
@@ -69,9 +72,9 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "{} of the node {} is not a boolean: Pacemaker reads {} as false",
-            shown(setting.name),
-            shown(&node.name),
-            shown(setting.value.as_str())
+            quote_value(setting.name),
+            quote_value(&node.name),
+            quote_value(setting.value.as_str())
         );
         let subject = Subject::new("node", node.name.as_ref());
         cx.report(

@@ -1,10 +1,13 @@
 //! `node-attribute-reserved`: a node attribute that only Pacemaker sets
 
 use cib_model::facts::{SpecialAttributeKind, special_attribute};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-attribute-reserved",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           leaves. In `<nodes>` they stay: `shutdown` prevents the node from running anything, and \
           `terminate` gets it fenced whenever it returns, without any other reason in the log.",
     remedy: "Remove the attribute from the configuration.",
-    references: &[sources::NODES],
+    references: &[references::NODES],
     bad: &[
         Example::new(
             "A permanent shutdown",
@@ -72,12 +75,12 @@ fn check(cx: &mut Context<'_>) {
             }
             let message = format!(
                 "the node {} has the reserved attribute {}: {}",
-                shown(name),
-                shown(attribute.as_str()),
+                quote_value(name),
+                quote_value(attribute.as_str()),
                 known.effect
             );
             let finding = Finding::new(Subject::new("node", name), attribute.span(), message);
-            cx.report(finding.help(format!("remove {}", shown(attribute.as_str()))));
+            cx.report(finding.help(format!("remove {}", quote_value(attribute.as_str()))));
         }
     }
 }

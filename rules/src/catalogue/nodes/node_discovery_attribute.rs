@@ -1,10 +1,13 @@
 //! `node-discovery-attribute`: a node attribute that disables probes
 
 use cib_model::Version;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 const DEPRECATED: Version = Version::new(2, 1, 8);
 const ATTRIBUTE: &str = "resource-discovery-enabled";
@@ -20,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           later release ignores it, Pacemaker probes the node for every resource again: a probe \
           can fail because the agent is not installed, or find something running.",
     remedy: "Add location constraints with `resource-discovery=\"never\"` for that node.",
-    references: &[sources::CONSTRAINTS, sources::CHANGE_LOG],
+    references: &[references::CONSTRAINTS, references::CHANGE_LOG],
     bad: &[Example::new(
         "A remote node without probes",
         r#"<nodes>
@@ -62,7 +65,7 @@ fn check(cx: &mut Context<'_>) {
         for attribute in names.filter(|attribute| attribute.as_str() == ATTRIBUTE) {
             let message = format!(
                 "`{ATTRIBUTE}` of the node {} is deprecated since Pacemaker {DEPRECATED}",
-                shown(name)
+                quote_value(name)
             );
             cx.report(
                 Finding::new(Subject::new("node", name), attribute.span(), message)

@@ -1,10 +1,14 @@
 //! `node-discovery-ignored`: a node attribute that cannot disable probes
 
-use cib_model::{Boolean, NodeKind, Scalar as _};
+use cib_model::cluster::NodeKind;
+use cib_model::text::quote_value;
+use cib_model::value::{Boolean, Scalar as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 const ATTRIBUTE: &str = "resource-discovery-enabled";
 
@@ -19,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           Pacemaker ignores it and `crm_verify` reports it. On a remote node, Pacemaker ignores it \
           while fencing is disabled.",
     remedy: "Add location constraints with `resource-discovery=\"never\"` for that node.",
-    references: &[sources::CONSTRAINTS, sources::NODES],
+    references: &[references::CONSTRAINTS, references::NODES],
     bad: &[Example::new(
         "A cluster node",
         r#"<nodes>
@@ -62,8 +66,8 @@ fn check(cx: &mut Context<'_>) {
             _ => continue,
         };
         let name = setting.pair.name.as_ref();
-        let place = name.map_or(setting.value.span(), cib_model::Attr::span);
-        let node_name = shown(&node.name);
+        let place = name.map_or(setting.value.span(), cib_model::cib::Attr::span);
+        let node_name = quote_value(&node.name);
         let message = format!("`{ATTRIBUTE}` of the node {node_name} has no effect: {why}");
         let subject = Subject::new("node", node.name.as_ref());
         cx.report(

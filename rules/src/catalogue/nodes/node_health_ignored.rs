@@ -2,10 +2,13 @@
 
 use cib_model::Cluster;
 use cib_model::facts::{SpecialAttributeKind, is_health_agent, special_attribute};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-health-ignored",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           measure health have no effect.",
     remedy: "Set `node-health-strategy`, for example to `migrate-on-red`, or remove the health \
              agents and attributes.",
-    references: &[sources::NODES, sources::CLUSTER_OPTIONS],
+    references: &[references::NODES, references::CLUSTER_OPTIONS],
     bad: &[Example::new(
         "A health attribute and the strategy `none`",
         r#"<configuration>
@@ -80,7 +83,7 @@ fn measured(cluster: &Cluster<'_>) -> Option<Finding> {
     })?;
     let message = format!(
         "the health agent {} has no effect: `node-health-strategy` is `none`",
-        shown(primitive.id())
+        quote_value(primitive.id())
     );
     let subject = Subject::new("primitive", primitive.id());
     Some(Finding::new(subject, primitive.agent()?.span(), message))
@@ -96,8 +99,8 @@ fn set(cluster: &Cluster<'_>) -> Option<Finding> {
         let name = node.uname.as_ref().map_or("", |name| name.as_str());
         let message = format!(
             "{} of the node {} has no effect: `node-health-strategy` is `none`",
-            shown(attribute.as_str()),
-            shown(name)
+            quote_value(attribute.as_str()),
+            quote_value(name)
         );
         Some(Finding::new(
             Subject::new("node", name),

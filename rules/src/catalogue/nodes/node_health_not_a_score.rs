@@ -1,11 +1,14 @@
 //! `node-health-not-a-score`: a health value that Pacemaker cannot read
 
 use cib_model::facts::SpecialAttributeKind;
-use cib_model::{Scalar as _, Score};
+use cib_model::text::quote_value;
+use cib_model::value::{Scalar as _, Score};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-health-not-a-score",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           score. Pacemaker reads any other value as 0, like `green`, with a warning in the log: \
           the node keeps its resources.",
     remedy: "Write a color or a score.",
-    references: &[sources::NODES],
+    references: &[references::NODES],
     bad: &[Example::new(
         "An unknown color",
         r##"<nodes>
@@ -52,9 +55,9 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "{} of the node {} is neither a color nor a score: Pacemaker reads {} as 0",
-            shown(setting.name),
-            shown(&node.name),
-            shown(setting.value.as_str())
+            quote_value(setting.name),
+            quote_value(&node.name),
+            quote_value(setting.value.as_str())
         );
         let subject = Subject::new("node", node.name.as_ref());
         cx.report(

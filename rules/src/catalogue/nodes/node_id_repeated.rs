@@ -1,11 +1,14 @@
 //! `node-id-repeated`: two nodes with the same id
 
-use cib_model::Attr;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-id-repeated",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker stores the state of a node under its id. It confuses two nodes with one id: it \
           applies the state of one node to the other. No tool reports this.",
     remedy: "Give each node its node id from corosync.",
-    references: &[sources::NODES],
+    references: &[references::NODES],
     bad: &[Example::new(
         "The same id twice",
         r#"<nodes>
@@ -45,16 +48,17 @@ fn check(cx: &mut Context<'_>) {
             known.insert(id.as_str(), node);
             continue;
         };
-        let name =
-            |node: &cib_model::Node<'_>| node.uname.as_ref().map_or("", Attr::as_str).to_owned();
+        let name = |node: &cib_model::cib::Node<'_>| {
+            node.uname.as_ref().map_or("", Attr::as_str).to_owned()
+        };
         if name(first).eq_ignore_ascii_case(&name(node)) {
             continue;
         }
         let message = format!(
             "the node {} has the id {}, which belongs to {}: Pacemaker confuses the two nodes",
-            shown(&name(node)),
-            shown(id.as_str()),
-            shown(&name(first))
+            quote_value(&name(node)),
+            quote_value(id.as_str()),
+            quote_value(&name(first))
         );
         let place = first.id.as_ref().map_or(first.place.tag, Attr::span);
         cx.report(

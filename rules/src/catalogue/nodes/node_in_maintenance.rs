@@ -1,9 +1,12 @@
 //! `node-in-maintenance`: a node in maintenance mode
 
-use crate::finding::shown;
-use crate::node_modes::report_nodes_with;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::node_modes::report_nodes_with;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-in-maintenance",
@@ -16,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           resource that fails there stays down, and does not start on another node.",
     remedy: "End maintenance mode when the work is done: `crm_attribute --node NODE --name \
              maintenance --delete` (`pcs node unmaintenance`, `crm node ready`).",
-    references: &[sources::NODES],
+    references: &[references::NODES],
     bad: &[Example::new(
         "Maintenance mode is on",
         r#"<nodes>
@@ -47,7 +50,7 @@ fn check(cx: &mut Context<'_>) {
     report_nodes_with(cx, "maintenance", help, |name, _| {
         format!(
             "the node {} is in maintenance mode: Pacemaker does not start, stop or monitor its resources",
-            shown(name)
+            quote_value(name)
         )
     });
 }

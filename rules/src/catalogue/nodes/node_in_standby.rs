@@ -1,9 +1,12 @@
 //! `node-in-standby`: a node that runs no resources
 
-use crate::finding::shown;
-use crate::node_modes::{Lifetime, report_nodes_with};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::node_modes::{Lifetime, report_nodes_with};
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-in-standby",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           node fails, the cluster has one node less than it seems to have.",
     remedy: "End standby when the work is done: `crm_standby --node NODE --delete` (`pcs node \
              unstandby`, `crm node online`).",
-    references: &[sources::NODES],
+    references: &[references::NODES],
     bad: &[Example::new(
         "Standby is on",
         r#"<nodes>
@@ -52,7 +55,7 @@ fn check(cx: &mut Context<'_>) {
         };
         format!(
             "the node {} is in standby{how_long}: it runs no resources",
-            shown(name)
+            quote_value(name)
         )
     });
 }

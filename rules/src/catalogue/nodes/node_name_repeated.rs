@@ -2,11 +2,14 @@
 
 use std::borrow::Cow;
 
+use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-name-repeated",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           entries with one name as two nodes: it starts resources on a node that does not exist, \
           or considers that node lost and fences it.",
     remedy: "Remove the entry whose `id` is not the node id from corosync: `crm_node --remove`.",
-    references: &[sources::NODES],
+    references: &[references::NODES],
     bad: &[
         Example::new(
             "The same name twice",
@@ -64,11 +67,11 @@ fn check(cx: &mut Context<'_>) {
         let same = if first.as_str() == name.as_str() {
             String::new()
         } else {
-            format!(", as {}", shown(first.as_str()))
+            format!(", as {}", quote_value(first.as_str()))
         };
         let message = format!(
             "the node name {} is already in use{same}: Pacemaker treats the two entries as two nodes",
-            shown(name.as_str())
+            quote_value(name.as_str())
         );
         cx.report(
             Finding::new(Subject::new("node", name.as_str()), name.span(), message)

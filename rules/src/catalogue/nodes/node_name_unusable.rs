@@ -1,10 +1,13 @@
 //! `node-name-unusable`: a node name that is not a host name
 
-use cib_model::is_host_list_character;
+use cib_model::cluster::is_host_list_character;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-name-unusable",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           agents in their lists. An entry without a name causes a failed assertion in the scheduler and in \
           `crm_verify`.",
     remedy: "Rename the node, or remove the entry.",
-    references: &[sources::NODES, sources::FENCING],
+    references: &[references::NODES, references::FENCING],
     bad: &[
         Example::new(
             "A space",
@@ -65,8 +68,8 @@ fn check(cx: &mut Context<'_>) {
             Some((at, _)) => (
                 format!(
                     "the node name {} does not work in host lists: Pacemaker reads {}",
-                    shown(text),
-                    shown(&text[..at])
+                    quote_value(text),
+                    quote_value(&text[..at])
                 ),
                 Severity::Warning,
             ),

@@ -1,11 +1,15 @@
 //! `node-type-normal`: the old type of a cluster node
 
-use cib_model::{Upgrade, Version};
+use cib_model::Version;
+use cib_model::cluster::Upgrade;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 /// The schema that removed the type, and its release, which does not read the type either.
 const SCHEMA: Version = Version::new(3, 0, 0);
@@ -22,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
           which has the same meaning in all releases. A configuration that names schema 3.0 or later is \
           invalid with `normal`.",
     remedy: "Write `type=\"member\"`, or remove the type. `cib-lint --fix` writes `member`, which is safe.",
-    references: &[sources::UPGRADE_TO_3],
+    references: &[references::UPGRADE_TO_3],
     bad: &[Example::new(
         "The upgrade replaces `normal`",
         r#"<cib validate-with="pacemaker-1.2" epoch="1" num_updates="0" admin_epoch="0">
@@ -82,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
 }
 
 fn message(upgrade: Upgrade, node: &str) -> String {
-    let node = shown(node);
+    let node = quote_value(node);
     if upgrade.transforms(SCHEMA) {
         format!("the node {node} has the type `normal`: the upgrade replaces it with `member`")
     } else {

@@ -1,10 +1,13 @@
 //! `node-type-ping`: a ping node of Heartbeat
 
 use cib_model::Version;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 const DEPRECATED: Version = Version::new(2, 1, 3);
 const REMOVED: Version = Version::new(3, 0, 0);
@@ -21,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           turns it into a cluster node: the cluster then waits for this node, and bans all \
           resources from it. Pacemaker warns about ping nodes since 2.1.3.",
     remedy: "Remove the node, and monitor the address with a clone of `ocf:pacemaker:ping`.",
-    references: &[sources::UPGRADE_TO_4_NODES, sources::CHANGE_LOG],
+    references: &[references::UPGRADE_TO_4_NODES, references::CHANGE_LOG],
     bad: &[
         Example::new(
             "The upgrade turns it into a cluster node",
@@ -63,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let name = node.uname.as_ref().map_or("", |name| name.as_str());
-        let shown = shown(name);
+        let shown = quote_value(name);
         let (severity, message) = if upgrade.transforms(SCHEMA) {
             let message = format!(
                 "the node {shown} has the type `ping`: the upgrade turns it into a cluster node"

@@ -1,10 +1,13 @@
 //! `utilization-ignored`: utilization that Pacemaker ignores
 
-use cib_model::{Change, HeldSet, SetKind, Values};
+use cib_model::change::{Change, ChangeTarget};
+use cib_model::cib::{ScopedSet, SetKind};
 
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "utilization-ignored",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           write utilization themselves.",
     remedy: "Set `placement-strategy` to `balanced`, `utilization` or `minimal`, or remove the \
              utilization.",
-    references: &[sources::UTILIZATION, sources::CLUSTER_OPTIONS],
+    references: &[references::UTILIZATION, references::CLUSTER_OPTIONS],
     bad: &[Example::new(
         "No `placement-strategy`",
         r#"<configuration>
@@ -63,12 +66,12 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
     // Of some files nobody knows whether nodes have amounts: these are hidden.
-    let is_known = |held: &HeldSet<'_>| {
+    let is_known = |held: &ScopedSet<'_>| {
         let mut values = held.set.pairs.iter().map(|pair| &pair.value);
         values.any(|value| value.as_ref().is_none_or(|it| it.as_str() != "****"))
     };
     let held = cx.cluster.held_sets();
-    let all: Vec<HeldSet<'_>> = held
+    let all: Vec<ScopedSet<'_>> = held
         .into_iter()
         .filter(|held| held.kind == SetKind::Utilization && is_known(held))
         .collect();
@@ -83,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
     let mut finding = Finding::of_set(*first, first.set.place.tag, message)
         .help("set `placement-strategy`, for example to `balanced`, or remove the utilization")
         .change(Change::set(
-            Values::ClusterOptions,
+            ChangeTarget::ClusterOptions,
             "placement-strategy",
             "balanced",
         ));

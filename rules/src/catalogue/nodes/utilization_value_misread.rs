@@ -1,10 +1,15 @@
 //! `utilization-value-misread`: a utilization value that Pacemaker misreads
 
-use cib_model::{Amount, HeldSet, Scalar as _, SetKind, Version};
+use cib_model::Version;
+use cib_model::cib::{ScopedSet, SetKind};
+use cib_model::text::quote_value;
+use cib_model::value::{Amount, Scalar as _};
 
-use crate::finding::{Finding, shown, shown_holder, shown_of};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, shown_holder, shown_of};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "utilization-value-misread",
@@ -19,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           every node, and the node has no capacity. Pacemaker ignores text after a number: `4G` is \
           4. A negative value adds capacity instead of using it.",
     remedy: "Write whole numbers, in the same unit for nodes and resources.",
-    references: &[sources::UTILIZATION],
+    references: &[references::UTILIZATION],
     bad: &[
         Example::new(
             "A word instead of a number",
@@ -89,7 +94,7 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "{} of {} is {value_shown}{effect}",
-                shown(name.as_str()),
+                quote_value(name.as_str()),
                 shown_holder(held.holder),
             );
             cx.report(finding(held, value.span(), message).severity(severity));
@@ -117,6 +122,6 @@ fn effect(text: &str, version: Version) -> (String, Severity) {
     }
 }
 
-fn finding(held: HeldSet<'_>, place: cib_model::Span, message: String) -> Finding {
+fn finding(held: ScopedSet<'_>, place: cib_model::Span, message: String) -> Finding {
     Finding::of_set(held, place, message).help("write a whole number without a unit")
 }

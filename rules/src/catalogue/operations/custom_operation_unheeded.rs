@@ -1,10 +1,16 @@
 //! `custom-operation-unheeded`: a custom recurring operation whose failures are ignored
 
-use cib_model::{Cluster, Duration, Operation, ResolvedPrimitive, Version, facts, nearest};
+use cib_model::cib::Operation;
+use cib_model::cluster::ResolvedPrimitive;
+use cib_model::text::{quote_value, suggest};
+use cib_model::value::Duration;
+use cib_model::{Cluster, Version, facts};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "custom-operation-unheeded",
@@ -17,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           3.0 and later ignore their failures: only a failed `monitor` leads to a recovery.",
     remedy: "Use a second `monitor` with another interval, and set `OCF_CHECK_LEVEL` to tell the \
              agent what to check.",
-    references: &[sources::OPERATIONS, sources::CHANGE_LOG],
+    references: &[references::OPERATIONS, references::CHANGE_LOG],
     bad: &[Example::new(
         "A custom check",
         r#"<resources>
@@ -66,14 +72,14 @@ fn finding<'c>(
     // Another rule reports an action that the agent does not have.
     let agent = primitive.known_agent();
     let is_missing = agent.is_some_and(|agent| !agent.can(name.as_str()));
-    if is_missing || operation.period() == Duration::ZERO || nearest(name.as_str(), known).is_some()
+    if is_missing || operation.period() == Duration::ZERO || suggest(name.as_str(), known).is_some()
     {
         return None;
     }
     let message = format!(
         "failures of the operation {} of {} are ignored in Pacemaker 3.0 and later",
-        shown(name.as_str()),
-        shown(primitive.id())
+        quote_value(name.as_str()),
+        quote_value(primitive.id())
     );
     Some(
         Finding::of_operation(operation, name.span(), message)

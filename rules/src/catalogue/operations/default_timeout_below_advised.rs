@@ -1,11 +1,17 @@
 //! `default-timeout-below-advised`: a default timeout that is shorter than the agent recommends
 
-use cib_model::{Change, Cluster, ClusterResource, Duration, ResolvedPrimitive, Values};
+use cib_model::Cluster;
+use cib_model::change::{Change, ChangeTarget};
+use cib_model::cluster::{ClusterResource, ResolvedPrimitive};
+use cib_model::text::quote_value;
+use cib_model::value::Duration;
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "default-timeout-below-advised",
@@ -19,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
           a failed stop, the node is fenced. pcs adds the recommended timeouts when it creates a resource; \
           other tools often do not.",
     remedy: "Add operations with the recommended timeouts, or raise `timeout` in `op_defaults`.",
-    references: &[sources::OPERATIONS, sources::AGENT_API],
+    references: &[references::OPERATIONS, references::AGENT_API],
     bad: &[Example::new(
         "No timeouts for start and stop",
         r#"<resources>
@@ -79,8 +85,8 @@ fn check(cx: &mut Context<'_>) {
         let asked = asked.join(", ");
         let message = format!(
             "the resource {} uses the default timeout of {default}: its agent {} recommends {}",
-            shown(resource.id()),
-            shown(&agent),
+            quote_value(resource.id()),
+            quote_value(&agent),
             asked
         );
         let mut finding = Finding::of_resource(resource, resource.span(), message)
@@ -97,7 +103,11 @@ fn check(cx: &mut Context<'_>) {
     // One default is enough for all.
     for finding in findings {
         let timeout = longest.to_string();
-        cx.report(finding.change(Change::set(Values::OperationDefaults, "timeout", timeout)));
+        cx.report(finding.change(Change::set(
+            ChangeTarget::OperationDefaults,
+            "timeout",
+            timeout,
+        )));
     }
 }
 

@@ -1,10 +1,15 @@
 //! `failure-ignored`: failures without a reaction
 
-use cib_model::{Change, OperationValue, Values, facts};
+use cib_model::change::{Change, ChangeTarget};
+use cib_model::cluster::OperationValue;
+use cib_model::facts;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "failure-ignored",
@@ -20,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Remove `on-fail=ignore`, or write `block` to leave a failed stop to an administrator, \
              or `restart` for a monitor. If a failure is harmless, change the agent: it should \
              report success.",
-    references: &[sources::OPERATIONS],
+    references: &[references::OPERATIONS],
     bad: &[
         Example::new(
             "Failures of a stop",
@@ -80,8 +85,8 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "a failed {} of {} is ignored: {then}",
-            shown(operation.action()),
-            shown(primitive.id())
+            quote_value(operation.action()),
+            quote_value(primitive.id())
         );
         let (help, default) = if is_stop {
             ("write `on-fail=block`, or remove `on-fail`", "block")
@@ -105,7 +110,7 @@ fn check(cx: &mut Context<'_>) {
             Finding::new(Subject::new("op_defaults", "on-fail"), value.span, message)
                 .severity(Severity::Warning)
                 .help("remove `on-fail` from the operation defaults")
-                .change(Change::unset(Values::OperationDefaults, "on-fail")),
+                .change(Change::unset(ChangeTarget::OperationDefaults, "on-fail")),
         );
     }
 }

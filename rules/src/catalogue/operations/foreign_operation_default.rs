@@ -1,10 +1,14 @@
 //! `foreign-operation-default`: a setting in the operation defaults that does not belong there
 
-use cib_model::{Holder, SetKind, facts};
+use cib_model::cib::{Scope, SetKind};
+use cib_model::facts;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "foreign-operation-default",
@@ -19,9 +23,9 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Move the setting: meta-attributes of resources to `rsc_defaults`, cluster options to \
              `crm_config`.",
     references: &[
-        sources::OPERATIONS,
-        sources::RESOURCES,
-        sources::CLUSTER_OPTIONS,
+        references::OPERATIONS,
+        references::RESOURCES,
+        references::CLUSTER_OPTIONS,
     ],
     bad: &[
         Example::new(
@@ -58,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for held in cx.cluster.held_sets() {
-        if !matches!(held.holder, Holder::OpDefaults) || held.kind != SetKind::Meta {
+        if !matches!(held.holder, Scope::OpDefaults) || held.kind != SetKind::Meta {
             continue;
         }
         for pair in &held.set.pairs {
@@ -77,7 +81,7 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "{} has no effect in the operation defaults: it is {kind}",
-                shown(word)
+                quote_value(word)
             );
             cx.report(
                 Finding::of_name(held, pair, message)

@@ -1,10 +1,13 @@
 //! `interval-origin-ignored`: a reference time that Pacemaker ignores
 
-use cib_model::{Date, Duration, Scalar as _};
+use cib_model::text::quote_value;
+use cib_model::value::{Date, Duration, Scalar as _};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "interval-origin-ignored",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           time.",
     remedy: "Write a date such as `2026-01-31T02:00:00Z`, on an operation with an interval and \
              without a `start-delay`.",
-    references: &[sources::OPERATIONS],
+    references: &[references::OPERATIONS],
     bad: &[
         Example::new(
             "An invalid date",
@@ -84,8 +87,8 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "the `interval-origin` {} of the operation {} has no effect: {why}",
-            shown(origin.text),
-            shown(operation.action())
+            quote_value(origin.text),
+            quote_value(operation.action())
         );
         cx.report(Finding::of_operation(operation, origin.span, message).help(help));
     }

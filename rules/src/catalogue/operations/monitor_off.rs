@@ -1,11 +1,14 @@
 //! `monitor-off`: a disabled monitor
 
-use cib_model::Duration;
+use cib_model::text::quote_value;
+use cib_model::value::Duration;
 
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "monitor-off",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           failures late or not at all.",
     remedy: "Remove `enabled`, or the operation if it is not needed. `cib-lint --fix --unsafe-fixes` removes \
           `enabled`.",
-    references: &[sources::OPERATIONS],
+    references: &[references::OPERATIONS],
     bad: &[Example::new(
         "A disabled monitor",
         r#"<resources>
@@ -61,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "a monitor of {} is disabled: Pacemaker notices failures late or not at all",
-            shown(primitive.id())
+            quote_value(primitive.id())
         );
         cx.report(
             Finding::of_operation(operation, enabled.span(), message)

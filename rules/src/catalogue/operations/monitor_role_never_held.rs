@@ -1,11 +1,17 @@
 //! `monitor-role-never-held`: a monitor for a role that the resource never has
 
-use cib_model::{Attr, Cluster, Duration, Operation, ResolvedPrimitive, Role};
+use cib_model::Cluster;
+use cib_model::cib::{Attr, Operation};
+use cib_model::cluster::ResolvedPrimitive;
+use cib_model::text::quote_value;
+use cib_model::value::{Duration, Role};
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "monitor-role-never-held",
@@ -21,7 +27,7 @@ pub(crate) const RULE: Rule = Rule {
           monitor has no `role`: `pcs resource create` writes such sets for agents that support \
           promotion.",
     remedy: "Remove `role`, or write a role that the resource has.",
-    references: &[sources::OPERATIONS, sources::CLONES],
+    references: &[references::OPERATIONS, references::CLONES],
     bad: &[Example::new(
         "A resource that is not promotable",
         r#"<resources>
@@ -114,8 +120,8 @@ fn finding(first: &Place<'_, '_>, others: &[&Place<'_, '_>]) -> Finding {
     };
     let message = format!(
         "the resource {} is never {}: {what}",
-        shown(first.primitive.id()),
-        role.map_or(String::new(), |role| shown(role.as_str()))
+        quote_value(first.primitive.id()),
+        role.map_or(String::new(), |role| quote_value(role.as_str()))
     );
     let span = role.map_or(first.operation.place.tag, Attr::span);
     let mut finding = Finding::of_operation(first.operation, span, message)

@@ -1,10 +1,12 @@
 //! `on-fail-fences-without-fencing`: fencing as the reaction to a failure while fencing is disabled
 
-use cib_model::OperationValue;
+use cib_model::cluster::OperationValue;
 
+use crate::context::Context;
 use crate::finding::{Finding, Subject};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "on-fail-fences-without-fencing",
@@ -17,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           resource until an administrator cleans up the failure. If a stop fails, it blocks the resource on \
           its node. `crm_verify` reports an error.",
     remedy: "Enable fencing with a device for every node, or choose another `on-fail`.",
-    references: &[sources::OPERATIONS, sources::FENCING],
+    references: &[references::OPERATIONS, references::FENCING],
     bad: &[Example::new(
         "Fencing after a failed stop",
         r#"<configuration>

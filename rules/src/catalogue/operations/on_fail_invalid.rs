@@ -1,11 +1,15 @@
 //! `on-fail-invalid`: an invalid reaction to a failure
 
-use cib_model::{SetKind, facts, nearest};
+use cib_model::cib::SetKind;
+use cib_model::facts;
+use cib_model::text::{quote_value, suggest};
 
-use crate::finding::{Finding, shown, shown_holder};
+use crate::context::Context;
+use crate::finding::{Finding, shown_holder};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "on-fail-invalid",
@@ -20,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           blocks the resource, whatever the administrator intended.",
     remedy: "Write `ignore`, `block`, `stop`, `demote`, `restart`, `restart-container`, `standby` or `fence`. \
           `cib-lint --fix --unsafe-fixes` writes the value that was probably meant.",
-    references: &[sources::OPERATIONS],
+    references: &[references::OPERATIONS],
     bad: &[Example::new(
         "A misspelt value",
         r#"<resources>
@@ -72,12 +76,12 @@ fn check(cx: &mut Context<'_>) {
             }
             let message = format!(
                 "the `on-fail` {} of {} is invalid: Pacemaker uses the default",
-                shown(text),
+                quote_value(text),
                 shown_holder(held.holder)
             );
             let mut finding = Finding::of_set(held, value.span(), message);
             let known = facts::on_fail_values().iter().map(|value| value.name);
-            if let Some(meant) = nearest(text, known.clone()) {
+            if let Some(meant) = suggest(text, known.clone()) {
                 let mut edits = cx.cluster.edits();
                 edits.set(value, meant);
                 finding = finding

@@ -1,10 +1,16 @@
 //! `on-fail-refused`: a reaction to a failure that the operation does not support
 
-use cib_model::{Duration, Operation, ResolvedPrimitive, Resource, Role, facts};
+use cib_model::cib::{Operation, Resource};
+use cib_model::cluster::ResolvedPrimitive;
+use cib_model::facts;
+use cib_model::text::quote_value;
+use cib_model::value::{Duration, Role};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "on-fail-refused",
@@ -19,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
           Promoted, and `restart-container` only for resources in a bundle or guest node. Otherwise Pacemaker \
           uses the default; `crm_verify` reports this only when the action is due.",
     remedy: "Remove `on-fail`, or write an allowed value: `block`, `fence` or `ignore` for a stop.",
-    references: &[sources::OPERATIONS],
+    references: &[references::OPERATIONS],
     bad: &[
         Example::new(
             "`stop` for a failed stop",
@@ -66,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
         };
         let action = operation.action();
         let why = if value.is_refused_for(action) {
-            format!("is not allowed for {}", shown(action))
+            format!("is not allowed for {}", quote_value(action))
         } else if value.name == "demote" && !demotes(operation) {
             "is allowed only for `promote` and a recurring monitor of the role Promoted".to_owned()
         } else if value.name == "restart-container" && !may_be_contained(primitive) {
@@ -77,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
         let message = format!(
             "`on-fail={}` of {} {why}: Pacemaker uses the default",
             on_fail.text.to_lowercase(),
-            shown(primitive.id())
+            quote_value(primitive.id())
         );
         cx.report(
             Finding::of_operation(operation, on_fail.span, message)

@@ -1,11 +1,17 @@
 //! `operation-cannot-recur`: an interval for an operation that cannot recur
 
-use cib_model::{Cluster, Duration, Operation, ResolvedPrimitive, facts};
+use cib_model::cib::Operation;
+use cib_model::cluster::ResolvedPrimitive;
+use cib_model::text::quote_value;
+use cib_model::value::Duration;
+use cib_model::{Cluster, facts};
 
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "operation-cannot-recur",
@@ -19,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
           an interval other than 0, Pacemaker ignores it with its timeout and all other settings: \
           the action uses the defaults.",
     remedy: "Write `interval=\"0\"`. `cib-lint --fix --unsafe-fixes` does that.",
-    references: &[sources::OPERATIONS],
+    references: &[references::OPERATIONS],
     bad: &[Example::new(
         "A start every minute",
         r#"<resources>
@@ -62,8 +68,8 @@ fn finding<'c>(
     }
     let message = format!(
         "the operation {} of {} cannot recur: Pacemaker ignores it and its timeout",
-        shown(operation.action()),
-        shown(primitive.id())
+        quote_value(operation.action()),
+        quote_value(primitive.id())
     );
     let mut edits = cluster.edits();
     edits.set(interval, "0");

@@ -1,10 +1,17 @@
 //! `operation-interval-below-advised`: a monitor that runs much more often than its agent recommends
 
-use cib_model::{Change, Cluster, Duration, Operation, ResolvedPrimitive, Span};
+use cib_model::change::Change;
+use cib_model::cib::Operation;
+use cib_model::cluster::ResolvedPrimitive;
+use cib_model::text::quote_value;
+use cib_model::value::Duration;
+use cib_model::{Cluster, Span};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "operation-interval-below-advised",
@@ -19,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
           busy node, or a board may refuse to answer.",
     remedy: "Write the recommended interval, or one that is not much shorter, unless you have \
              tested it under load.",
-    references: &[sources::OPERATIONS, sources::AGENT_API],
+    references: &[references::OPERATIONS, references::AGENT_API],
     bad: &[Example::new(
         "A monitor every 2 seconds",
         r#"<resources>
@@ -103,9 +110,9 @@ impl<'v, 'c> Fast<'v, 'c> {
 fn finding(first: &Fast<'_, '_>, others: &[Fast<'_, '_>]) -> Finding {
     let message = format!(
         "the resource {} is monitored every {}: its agent {} recommends {}",
-        shown(first.primitive.id()),
+        quote_value(first.primitive.id()),
         first.operation.period(),
-        shown(&first.primitive.agent_name()),
+        quote_value(&first.primitive.agent_name()),
         first.advised,
     );
     let help = format!(

@@ -1,11 +1,16 @@
 //! `operation-misspelt`: a misspelt operation
 
-use cib_model::{Cluster, Operation, ResolvedPrimitive, facts, nearest};
+use cib_model::cib::Operation;
+use cib_model::cluster::ResolvedPrimitive;
+use cib_model::text::{quote_value, suggest};
+use cib_model::{Cluster, facts};
 
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "operation-misspelt",
@@ -20,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
           `start`, the start uses the defaults instead of the configured timeout. Names are \
           case-sensitive: `Monitor` is another action.",
     remedy: "Correct the name. `cib-lint --fix --unsafe-fixes` writes the name that was probably meant.",
-    references: &[sources::OPERATIONS],
+    references: &[references::OPERATIONS],
     bad: &[
         Example::new(
             "A missing letter",
@@ -76,12 +81,12 @@ fn finding<'c>(
         return None;
     }
     let known = facts::actions().iter().map(|action| action.name);
-    let meant = nearest(name.as_str(), known)?;
+    let meant = suggest(name.as_str(), known)?;
     let message = format!(
         "{} of {} is not a known operation: it does not configure {}",
-        shown(name.as_str()),
-        shown(primitive.id()),
-        shown(meant)
+        quote_value(name.as_str()),
+        quote_value(primitive.id()),
+        quote_value(meant)
     );
     let mut edits = cluster.edits();
     edits.set(name, meant);

@@ -1,10 +1,16 @@
 //! `operation-not-supported`: an operation that the agent does not support
 
-use cib_model::{Cluster, Duration, Operation, ResolvedPrimitive, Version, facts, nearest};
+use cib_model::cib::Operation;
+use cib_model::cluster::ResolvedPrimitive;
+use cib_model::text::{quote_value, suggest};
+use cib_model::value::Duration;
+use cib_model::{Cluster, Version, facts};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "operation-not-supported",
@@ -20,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
           restarts never end. Pacemaker 3.0 and later ignore the failures, but nothing is checked. \
           Without an interval, the operation only sets a timeout for an action that never runs.",
     remedy: "Remove the operation, or use an agent that supports it.",
-    references: &[sources::OPERATIONS, sources::AGENT_API],
+    references: &[references::OPERATIONS, references::AGENT_API],
     bad: &[Example::new(
         "An unsupported check",
         r#"<resources>
@@ -77,7 +83,7 @@ fn finding<'c>(
     }
     // Another rule reports misspelt names.
     let known = facts::actions().iter().map(|known| known.name);
-    if facts::action(action).is_none() && nearest(action, known).is_some() {
+    if facts::action(action).is_none() && suggest(action, known).is_some() {
         return None;
     }
     let counts = cluster.version < Version::new(3, 0, 0);
@@ -88,9 +94,9 @@ fn finding<'c>(
     };
     let message = format!(
         "the agent {} of {} does not support the action {}: {consequence}",
-        shown(&agent.name),
-        shown(primitive.id()),
-        shown(action),
+        quote_value(&agent.name),
+        quote_value(primitive.id()),
+        quote_value(action),
     );
     Some(
         Finding::of_operation(operation, name.span(), message)

@@ -2,16 +2,18 @@
 
 use std::cell::LazyCell;
 
-use cib_model::{
-    Attr, AttributeSet, Cluster, HeldSet, Holder, NvPair, Operation, SetKind, Upgrade, Version,
-    facts,
-};
+use cib_model::cib::{Attr, AttributeSet, NvPair, Operation, Scope, ScopedSet, SetKind};
+use cib_model::cluster::Upgrade;
+use cib_model::text::quote_value;
+use cib_model::{Cluster, Version, facts};
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::finding::{Finding, shown, shown_holder};
+use crate::context::Context;
+use crate::finding::{Finding, shown_holder};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "operation-option-for-agent",
@@ -26,7 +28,7 @@ pub(crate) const RULE: Rule = Rule {
           meta-attributes of the operation.",
     remedy: "Set the option as an attribute or meta-attribute of the operation. `cib-lint --fix \
           --unsafe-fixes` makes it a meta-attribute.",
-    references: &[sources::OPERATIONS, sources::UPGRADE_TO_3],
+    references: &[references::OPERATIONS, references::UPGRADE_TO_3],
     bad: &[Example::new(
         "The upgrade moves it",
         r#"<cib validate-with="pacemaker-2.10">
@@ -76,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let by_id = LazyCell::new(|| {
         let mut by_id = HashMap::new();
-        for HeldSet { set, .. } in cluster.held_sets() {
+        for ScopedSet { set, .. } in cluster.held_sets() {
             if let Some(id) = &set.id {
                 by_id.entry(id.as_str()).or_insert(set);
             }
@@ -84,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
         by_id
     });
     for held in cluster.held_sets() {
-        let Holder::Operation(operation) = held.holder else {
+        let Scope::Operation(operation) = held.holder else {
             continue;
         };
         if held.kind != SetKind::Instance {
@@ -108,14 +110,14 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "{} of the operation {} is among the parameters for the agent: {then}",
-                shown(name),
+                quote_value(name),
                 shown_holder(held.holder)
             );
             let mut finding = Finding::of_name(held, pair, message)
                 .severity(severity)
                 .help(format!(
                     "set {} as a meta-attribute of the operation",
-                    shown(name)
+                    quote_value(name)
                 ));
             if let Some(fix) = as_meta(cx.cluster, operation, pair, held.set) {
                 finding = finding.fix(fix);
@@ -126,7 +128,7 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// A set with such options that the operation uses by reference.
-fn of_shared(held: HeldSet<'_>, shared: &AttributeSet<'_>, upgrade: Upgrade) -> Option<Finding> {
+fn of_shared(held: ScopedSet<'_>, shared: &AttributeSet<'_>, upgrade: Upgrade) -> Option<Finding> {
     let reference = held.set.id_ref.as_ref()?;
     let mut names = shared.pairs.iter().filter_map(|pair| pair.name.as_ref());
     let option = names.find(|name| facts::was_operation_option(name.as_str()))?;
@@ -143,7 +145,7 @@ fn of_shared(held: HeldSet<'_>, shared: &AttributeSet<'_>, upgrade: Upgrade) -> 
     };
     let message = format!(
         "{} is among the shared parameters that the operation {} uses: {then}",
-        shown(option.as_str()),
+        quote_value(option.as_str()),
         shown_holder(held.holder)
     );
     Some(
@@ -152,7 +154,7 @@ fn of_shared(held: HeldSet<'_>, shared: &AttributeSet<'_>, upgrade: Upgrade) -> 
             .related(option.span(), "the option")
             .help(format!(
                 "set {} as a meta-attribute of the operation",
-                shown(option.as_str())
+                quote_value(option.as_str())
             )),
     )
 }

@@ -1,12 +1,16 @@
 //! `operation-option-unread`: a meta-attribute of an operation that Pacemaker ignores
 
-use cib_model::facts::MetaOf;
-use cib_model::{Cluster, HeldSet, Holder, NvPair, SetKind, facts, nearest};
+use cib_model::Cluster;
+use cib_model::cib::{NvPair, Scope, ScopedSet, SetKind};
+use cib_model::facts::{self, MetaOf};
+use cib_model::text::{quote_value, suggest};
 
-use crate::finding::{Finding, shown, shown_holder};
+use crate::context::Context;
+use crate::finding::{Finding, shown_holder};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "operation-option-unread",
@@ -22,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
           they distinguish one operation from another.",
     remedy: "Correct the name, or set it as an attribute of the operation. `cib-lint --fix --unsafe-fixes` \
           writes the name that was probably meant.",
-    references: &[sources::OPERATIONS],
+    references: &[references::OPERATIONS],
     bad: &[Example::new(
         "An underscore instead of a hyphen",
         r#"<resources>
@@ -80,14 +84,17 @@ fn check(cx: &mut Context<'_>) {
                 };
                 let message = format!(
                     "{} of {whose} has no effect as a meta-attribute: {unset}",
-                    shown(word)
+                    quote_value(word)
                 );
-                cx.report(
-                    Finding::of_name(held, pair, message)
-                        .help(format!("set {} as an attribute of `<op>`", shown(word))),
-                );
+                cx.report(Finding::of_name(held, pair, message).help(format!(
+                    "set {} as an attribute of `<op>`",
+                    quote_value(word)
+                )));
             } else if let Some((meant, unset)) = meant(word) {
-                let message = format!("{} of {whose} is not a valid option: {unset}", shown(word));
+                let message = format!(
+                    "{} of {whose} is not a valid option: {unset}",
+                    quote_value(word)
+                );
                 let mut edits = cluster.edits();
                 edits.set(name, meant);
                 cx.report(
@@ -101,8 +108,8 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// A misspelt option among the parameters for the agent, where crm puts every name that it does not know.
-fn for_agent(cluster: &Cluster<'_>, held: HeldSet<'_>, pair: &NvPair<'_>) -> Option<Finding> {
-    let Holder::Operation(operation) = held.holder else {
+fn for_agent(cluster: &Cluster<'_>, held: ScopedSet<'_>, pair: &NvPair<'_>) -> Option<Finding> {
+    let Scope::Operation(operation) = held.holder else {
         return None;
     };
     let word = pair.name.as_ref()?.as_str();
@@ -119,13 +126,13 @@ fn for_agent(cluster: &Cluster<'_>, held: HeldSet<'_>, pair: &NvPair<'_>) -> Opt
     }
     let message = format!(
         "{} of {} is only passed to the agent: {unset}",
-        shown(word),
+        quote_value(word),
         shown_holder(held.holder)
     );
     let finding = Finding::of_name(held, pair, message);
     Some(finding.help(format!(
         "remove {}, and set `{meant}` on the operation",
-        shown(word)
+        quote_value(word)
     )))
 }
 
@@ -136,6 +143,6 @@ fn meant(word: &str) -> Option<(&'static str, &'static str)> {
     }
     let options = facts::operation_options().iter();
     let readable = options.filter(|option| !option.only_attribute);
-    let meant = nearest(&word.replace('_', "-"), readable.map(|option| option.name))?;
+    let meant = suggest(&word.replace('_', "-"), readable.map(|option| option.name))?;
     Some((meant, facts::operation_option(meant)?.unset?))
 }

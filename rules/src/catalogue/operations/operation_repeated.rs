@@ -2,12 +2,19 @@
 
 use std::collections::BTreeMap;
 
-use cib_model::{Attr, Change, Duration, Operation, ResolvedPrimitive, Span};
+use cib_model::Span;
+use cib_model::change::Change;
+use cib_model::cib::{Attr, Operation};
+use cib_model::cluster::ResolvedPrimitive;
+use cib_model::text::quote_value;
+use cib_model::value::Duration;
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "operation-repeated",
@@ -22,7 +29,7 @@ pub(crate) const RULE: Rule = Rule {
           Therefore, the monitors for the roles of a promotable clone need different intervals. Of operations \
           without an interval, the first one applies.",
     remedy: "Give each operation its own interval, such as `10s` and `11s`, or remove the extra ones.",
-    references: &[sources::OPERATIONS],
+    references: &[references::OPERATIONS],
     bad: &[Example::new(
         "Monitors for two roles with the same interval",
         r#"<resources>
@@ -74,7 +81,10 @@ fn check(cx: &mut Context<'_>) {
                 let finding = finding(primitive, interval, action, first, last);
                 let others = group.iter().filter(|it| !std::ptr::eq(**it, *last));
                 cx.report(others.fold(finding, |finding, other| {
-                    finding.related(place(other), format!("{} is the same", shown(other.id())))
+                    finding.related(
+                        place(other),
+                        format!("{} is the same", quote_value(other.id())),
+                    )
                 }));
             }
         }
@@ -94,12 +104,12 @@ fn finding(
     first: &Operation<'_>,
     last: &Operation<'_>,
 ) -> Finding {
-    let id = shown(primitive.id());
+    let id = quote_value(primitive.id());
     if interval == Duration::ZERO {
         let message = format!(
             "the resource {id} has two operations {} without an interval: only {} applies",
-            shown(action),
-            shown(first.id())
+            quote_value(action),
+            quote_value(first.id())
         );
         return Finding::of_operation(last, place(last), message)
             .severity(Severity::Info)
@@ -107,7 +117,7 @@ fn finding(
     }
     let message = format!(
         "the resource {id} has two operations {} every {interval}: Pacemaker ignores both",
-        shown(action)
+        quote_value(action)
     );
     let longer = interval.plus(Duration::from_seconds(1)).to_string();
     Finding::of_operation(last, place(last), message)

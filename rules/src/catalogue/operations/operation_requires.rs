@@ -1,13 +1,16 @@
 //! `operation-requires`: an operation that needs quorum or fencing
 
-use cib_model::{
-    Attr, AttributeSet, Cluster, Edits, Holder, NvPair, Operation, Span, Upgrade, Version,
-};
+use cib_model::cib::{Attr, AttributeSet, Edits, NvPair, Operation, Scope};
+use cib_model::cluster::Upgrade;
+use cib_model::text::quote_value;
+use cib_model::{Cluster, Span, Version};
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "operation-requires",
@@ -23,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
           removes it.",
     remedy: "Set the meta-attribute `requires` of the resource. `cib-lint --fix --unsafe-fixes` makes the same \
           change as the upgrade.",
-    references: &[sources::OPERATIONS, sources::UPGRADE_TO_3],
+    references: &[references::OPERATIONS, references::UPGRADE_TO_3],
     bad: &[Example::new(
         "A start without quorum",
         r#"<cib validate-with="pacemaker-2.10">
@@ -111,7 +114,7 @@ enum Fate {
     Unread,
 }
 
-fn fate(holder: Holder<'_>, operation: &Operation<'_>, upgrade: Upgrade) -> Fate {
+fn fate(holder: Scope<'_>, operation: &Operation<'_>, upgrade: Upgrade) -> Fate {
     let name = operation.name.as_ref();
     let sets = holder.meta_attributes();
     if !upgrade.transforms(Version::new(3, 0, 0)) {
@@ -127,7 +130,7 @@ fn fate(holder: Holder<'_>, operation: &Operation<'_>, upgrade: Upgrade) -> Fate
 
 /// An operation that has it.
 struct Place<'c> {
-    holder: Holder<'c>,
+    holder: Scope<'c>,
     operation: &'c Operation<'c>,
     fate: Fate,
 }
@@ -155,7 +158,7 @@ impl Place<'_> {
         };
         let message = format!(
             "the operation {} has its own `requires`: {then}",
-            shown(self.id())
+            quote_value(self.id())
         );
         Finding::new(Subject::new("op", self.id()), span, message)
             .severity(severity)

@@ -1,11 +1,16 @@
 //! `operation-role-ignored`: a role on an operation that is not a recurring monitor
 
-use cib_model::{Cluster, Operation, ResolvedPrimitive, facts};
+use cib_model::cib::Operation;
+use cib_model::cluster::ResolvedPrimitive;
+use cib_model::text::quote_value;
+use cib_model::{Cluster, facts};
 
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "operation-role-ignored",
@@ -18,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           other operations in any role: if there are two for different roles, only the first one \
           applies.",
     remedy: "Remove `role`. `cib-lint --fix --unsafe-fixes` does that.",
-    references: &[sources::OPERATIONS],
+    references: &[references::OPERATIONS],
     bad: &[Example::new(
         "A start with a role",
         r#"<resources>
@@ -60,8 +65,8 @@ fn finding<'c>(
     }
     let message = format!(
         "the `role` of the operation {} of {} has no effect: it applies only to recurring monitors",
-        shown(operation.action()),
-        shown(primitive.id())
+        quote_value(operation.action()),
+        quote_value(primitive.id())
     );
     Some(
         Finding::of_operation(operation, role.name_span(), message)

@@ -1,10 +1,16 @@
 //! `operation-time-invalid`: a time that Pacemaker cannot parse
 
-use cib_model::{Cluster, Duration, Operation, OperationValue, Scalar as _, Span, Timeout};
+use cib_model::cib::Operation;
+use cib_model::cluster::OperationValue;
+use cib_model::text::quote_value;
+use cib_model::value::{Duration, Scalar as _, Timeout};
+use cib_model::{Cluster, Span};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "operation-time-invalid",
@@ -20,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
           becomes the default of 20s; and there is no delay. A timeout of 0 means no limit or the \
           default, depending on the release.",
     remedy: "Write a number with a unit, such as `30s` or `5min`.",
-    references: &[sources::OPERATIONS],
+    references: &[references::OPERATIONS],
     bad: &[
         Example::new(
             "An interval in days",
@@ -86,8 +92,8 @@ fn findings<'c>(cluster: &Cluster<'c>, operation: &'c Operation<'c>) -> Vec<Find
         };
         let message = format!(
             "the interval {} of {} is invalid: {then}",
-            shown(interval.as_str()),
-            shown(operation.id())
+            quote_value(interval.as_str()),
+            quote_value(operation.id())
         );
         found.push(
             Finding::of_operation(operation, interval.span(), message)
@@ -96,7 +102,7 @@ fn findings<'c>(cluster: &Cluster<'c>, operation: &'c Operation<'c>) -> Vec<Find
     }
     for name in TIMES {
         let value = cluster.operation_value(operation, name);
-        let of = || shown(operation.id());
+        let of = || quote_value(operation.id());
         if let Some((span, message)) = value.and_then(|value| complaint(name, value, of)) {
             found.push(Finding::of_operation(operation, span, message).help(HELP));
         }
@@ -123,7 +129,7 @@ fn complaint(
         "timeout" => "the default of 20s applies",
         _ => "there is no delay",
     };
-    let (text, of) = (shown(value.text), of());
+    let (text, of) = (quote_value(value.text), of());
     Some((
         value.span,
         format!("the {name} {text} of {of} is invalid: {then}"),

@@ -1,10 +1,17 @@
 //! `operation-timeout-below-advised`: a timeout that is shorter than the agent recommends
 
-use cib_model::{Change, Cluster, Operation, ResolvedPrimitive, Scalar as _, Timeout};
+use cib_model::Cluster;
+use cib_model::change::Change;
+use cib_model::cib::Operation;
+use cib_model::cluster::ResolvedPrimitive;
+use cib_model::text::quote_value;
+use cib_model::value::{Scalar as _, Timeout};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "operation-timeout-below-advised",
@@ -20,7 +27,7 @@ pub(crate) const RULE: Rule = Rule {
           an empty disk and an idle machine.",
     remedy: "Set at least the recommended timeout, and more if the resource has more to do than \
              usual. `crm_resource --show-metadata AGENT` shows the recommendation.",
-    references: &[sources::OPERATIONS, sources::AGENT_API],
+    references: &[references::OPERATIONS, references::AGENT_API],
     bad: &[Example::new(
         "A short timeout for the start",
         r#"<resources>
@@ -76,12 +83,12 @@ fn finding<'c>(
     }
     let message = format!(
         "the {} of {} has a timeout of {given}: its agent {} recommends at least {advised}",
-        shown(action),
-        shown(primitive.id()),
-        shown(&agent.name),
+        quote_value(action),
+        quote_value(primitive.id()),
+        quote_value(&agent.name),
     );
     let finding = Finding::of_operation(operation, written.span, message)
-        .label(format!("at least {advised} for {}", shown(action)))
+        .label(format!("at least {advised} for {}", quote_value(action)))
         .help(format!("write {advised} or more"))
         .change(Change::operation(operation, "timeout", advised.to_string()));
     Some(finding)

@@ -1,12 +1,16 @@
 //! `profile-operation-differs`: an operation that differs from the recommendation
 
+use cib_model::cib::{Attr, Operation};
 use cib_model::facts::{OperationField, Topic};
-use cib_model::{Attr, Cluster, Operation, Span};
+use cib_model::text::quote_value;
+use cib_model::{Cluster, Span};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::profiles::{Advised, advisors, pages};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::profiles::{Advised, advisors, pages};
 
 /// The timeout of an operation without its own (`lib/pengine/pe_actions.c`).
 const DEFAULT_TIMEOUT: &str = "20s";
@@ -22,7 +26,11 @@ pub(crate) const RULE: Rule = Rule {
           a database that needs 50 minutes to load is stopped after 10, again and again. \
           Operations that query the platform must not run too often.",
     remedy: "Set the timeout or interval to the recommended value.",
-    references: &[sources::TRENTO, sources::AZURE, sources::OPERATIONS],
+    references: &[
+        references::TRENTO,
+        references::AZURE,
+        references::OPERATIONS,
+    ],
     bad: &[
         Example::new(
             "Ten minutes for the start of a database",
@@ -82,11 +90,15 @@ fn check(cx: &mut Context<'_>) {
                     continue;
                 }
                 let subject = Subject::new("op", operation.id.as_ref().map_or("", Attr::as_str));
-                let of = format!("{} of {}", shown(name.as_str()), shown(resource.id()));
+                let of = format!(
+                    "{} of {}",
+                    quote_value(name.as_str()),
+                    quote_value(resource.id())
+                );
                 let Some(field) = advice.it.field else {
                     let message = format!(
                         "the resource {} has a recurring monitor: the profile `{}` recommends none ({})",
-                        shown(resource.id()),
+                        quote_value(resource.id()),
                         advice.profile,
                         advisors(&advice.it.given),
                     );
@@ -110,7 +122,7 @@ fn check(cx: &mut Context<'_>) {
 /// override the attributes.
 fn is_other(operation: &Operation<'_>, field: Option<OperationField>) -> bool {
     let interval = operation.interval.as_ref().and_then(|it| it.get().ok());
-    let is_probe = interval.is_none_or(|interval| interval == cib_model::Duration::ZERO);
+    let is_probe = interval.is_none_or(|interval| interval == cib_model::value::Duration::ZERO);
     let is_monitor = operation
         .name
         .as_ref()

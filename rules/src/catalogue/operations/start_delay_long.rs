@@ -1,10 +1,13 @@
 //! `start-delay-long`: an operation with a long delay
 
-use cib_model::{Duration, Scalar as _, Timeout};
+use cib_model::text::quote_value;
+use cib_model::value::{Duration, Scalar as _, Timeout};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "start-delay-long",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           Usually the delay should give a slow service more time. This is the task of the agent: a \
           start is complete when the service works.",
     remedy: "Remove `start-delay`. Let the agent wait for the service, with a sufficient timeout.",
-    references: &[sources::OPERATIONS],
+    references: &[references::OPERATIONS],
     bad: &[Example::new(
         "A delay of ten minutes",
         r#"<resources>
@@ -53,9 +56,9 @@ fn check(cx: &mut Context<'_>) {
         if Timeout::read(delay.text).is_ok_and(|delay| delay > LONGEST) {
             let message = format!(
                 "the operation {} of {} is delayed by {}: until then Pacemaker treats it as successful",
-                shown(operation.action()),
-                shown(primitive.id()),
-                shown(delay.text)
+                quote_value(operation.action()),
+                quote_value(primitive.id()),
+                quote_value(delay.text)
             );
             cx.report(
                 Finding::of_operation(operation, delay.span, message)

@@ -1,10 +1,15 @@
 //! `stopped-monitor-on-clone`: a monitor for stopped instances, which Pacemaker does not run
 
-use cib_model::{Cluster, Duration, ResolvedPrimitive, Role};
+use cib_model::Cluster;
+use cib_model::cluster::ResolvedPrimitive;
+use cib_model::text::quote_value;
+use cib_model::value::{Duration, Role};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "stopped-monitor-on-clone",
@@ -17,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           Pacemaker does not run it for an anonymous clone, whose instances are all identical, and \
           only logs a notice.",
     remedy: "Remove the operation, and look for unexpected instances in another way.",
-    references: &[sources::OPERATIONS, sources::CLONES],
+    references: &[references::OPERATIONS, references::CLONES],
     bad: &[Example::new(
         "An anonymous clone",
         r#"<resources>
@@ -63,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "the resource {} is in an anonymous clone: its monitor for the role Stopped never runs",
-            shown(primitive.id())
+            quote_value(primitive.id())
         );
         cx.report(
             Finding::of_operation(operation, role.span(), message).help("remove the operation"),

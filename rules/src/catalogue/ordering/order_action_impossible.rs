@@ -1,10 +1,14 @@
 //! `order-action-impossible`: an order constraint needs the promotion of a resource that is not promotable
 
-use cib_model::{Attr, Order, OrderAction, OrderKind, OrderedAction};
+use cib_model::cib::{Attr, Order};
+use cib_model::cluster::{OrderAction, OrderKind, OrderedAction};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "order-action-impossible",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           with such an action have no effect. Neither the schema nor `crm_verify` reports this.",
     remedy: "Make the resource a promotable clone, name the clone instead of a resource in it, or order the \
           start.",
-    references: &[sources::CONSTRAINTS, sources::CLONES],
+    references: &[references::CONSTRAINTS, references::CLONES],
     bad: &[Example::new(
         "`web` waits for a promotion that never happens",
         r#"<configuration>
@@ -91,14 +95,14 @@ fn finding(
 ) -> Finding {
     let id = order.id.as_ref().map_or("", Attr::as_str);
     let verb = never.action.verb();
-    let name = shown(never.resource.id());
+    let name = quote_value(never.resource.id());
     let effect = match blocked {
         Some(then) => {
             let never = match then.action {
                 OrderAction::Promote => "is never promoted",
                 _ => "never starts",
             };
-            format!("{} {never}", shown(then.resource.id()))
+            format!("{} {never}", quote_value(then.resource.id()))
         }
         None => "it has no effect".to_owned(),
     };
@@ -109,7 +113,7 @@ fn finding(
     };
     let message = format!(
         "the order constraint {} {what} {name} {verb}, but {name} is not promotable: {effect}",
-        shown(id)
+        quote_value(id)
     );
     Finding::new(Subject::new("rsc_order", id), never.said, message)
         .related(never.resource.span(), "not promotable")

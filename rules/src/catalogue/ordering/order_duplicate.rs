@@ -1,11 +1,16 @@
 //! `order-duplicate`: two order constraints order the same actions
 
-use cib_model::{Attr, Change, OrderKind, Ordering};
+use cib_model::change::Change;
+use cib_model::cib::Attr;
+use cib_model::cluster::{OrderKind, Ordering};
+use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "order-duplicate",
@@ -17,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Only one of the constraints has an effect, so a change to the other one does nothing. If their \
           kinds differ, the one with `kind=\"Mandatory\"` wins. pcs refuses to create such a constraint.",
     remedy: "Remove one of the constraints.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "The same order twice",
         r#"<configuration>
@@ -86,7 +91,7 @@ fn weaker(one: &Ordering<'_, '_>, other: &Ordering<'_, '_>) -> bool {
 }
 
 fn finding(idle: &Ordering<'_, '_>, decides: &Ordering<'_, '_>) -> Finding {
-    let name = |it: &Ordering<'_, '_>| shown(it.order.id.as_ref().map_or("", Attr::as_str));
+    let name = |it: &Ordering<'_, '_>| quote_value(it.order.id.as_ref().map_or("", Attr::as_str));
     let place = |it: &Ordering<'_, '_>| {
         let id = it.order.id.as_ref();
         id.map_or(it.order.place.tag, Attr::span)

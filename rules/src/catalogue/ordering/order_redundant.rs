@@ -1,10 +1,16 @@
 //! `order-redundant`: an order constraint is redundant
 
-use cib_model::{Attr, Change, Cluster, OrderAction, OrderedAction, Ordering};
+use cib_model::Cluster;
+use cib_model::change::Change;
+use cib_model::cib::Attr;
+use cib_model::cluster::{OrderAction, OrderedAction, Ordering};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "order-redundant",
@@ -18,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           repeats this has no effect. If an administrator later rearranges the group, it causes a loop \
           (`ordering-loop`). pcs refuses order constraints between members of a group.",
     remedy: "Remove the order constraint.",
-    references: &[sources::CONSTRAINTS, sources::CLONES],
+    references: &[references::CONSTRAINTS, references::CLONES],
     bad: &[Example::new(
         "Two members of a group",
         r#"<configuration>
@@ -66,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
         let name = id.map_or("", Attr::as_str);
         let message = format!(
             "the order constraint {} is redundant: {reason}",
-            shown(name)
+            quote_value(name)
         );
         let span = id.map_or(order.place.tag, Attr::span);
         cx.report(
@@ -84,7 +90,7 @@ fn check(cx: &mut Context<'_>) {
 fn reason(cluster: &Cluster<'_>, ordering: &Ordering<'_, '_>) -> Option<(String, cib_model::Span)> {
     use OrderAction::{Demote, Promote, Start, Stop};
     let (first, then) = ordering.pair()?;
-    let name = |it: OrderedAction<'_, '_>| shown(it.resource.id());
+    let name = |it: OrderedAction<'_, '_>| quote_value(it.resource.id());
     if first.resource.is(then.resource) {
         let natural = matches!(
             (first.action, then.action),
@@ -98,7 +104,7 @@ fn reason(cluster: &Cluster<'_>, ordering: &Ordering<'_, '_>) -> Option<(String,
     let follows = matches!((first.action, then.action), (Start, Start));
     let reason = format!(
         "the group {} already starts {} before {}",
-        shown(group.id()),
+        quote_value(group.id()),
         name(first),
         name(then)
     );

@@ -1,10 +1,14 @@
 //! `order-require-all-ignored`: `require-all` of an order constraint has no effect, or an unexpected one
 
-use cib_model::{Attr, Order, ResourceElement, ResourceSet};
+use cib_model::cib::{Attr, Order, ResourceSet};
+use cib_model::cluster::ResourceElement;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "order-require-all-ignored",
@@ -20,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           clone.",
     remedy: "Set `require-all` on the set that the next set waits for, together with `sequential=\"false\"`, \
           or remove it.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "`db` is not a clone",
         r#"<configuration>
@@ -86,8 +90,8 @@ fn of_order(cx: &Context<'_>, order: &Order<'_>) -> Option<Finding> {
     let id = order.id.as_ref().map_or("", Attr::as_str);
     let message = format!(
         "`require-all` of the order constraint {} has no effect: {} is not a clone",
-        shown(id),
-        shown(first.as_str())
+        quote_value(id),
+        quote_value(first.as_str())
     );
     let subject = Subject::new("rsc_order", id);
     Some(Finding::new(subject, require_all.name_span(), message).help("remove `require-all`"))
@@ -117,7 +121,10 @@ fn of_set(order: &Order<'_>, set: &ResourceSet<'_>, is_last: bool) -> Option<Fin
     };
     let id = order.id.as_ref().map_or("", Attr::as_str);
     let name = set.id.as_ref().map_or("", Attr::as_str);
-    let message = format!("`require-all` of the resource set {} {why}", shown(name));
+    let message = format!(
+        "`require-all` of the resource set {} {why}",
+        quote_value(name)
+    );
     let subject = Subject::new("rsc_order", id);
     Some(Finding::new(subject, require_all.name_span(), message).help(help))
 }

@@ -1,11 +1,15 @@
 //! `order-symmetrical-ignored`: `symmetrical` has no effect with `kind="Serialize"`
 
-use cib_model::{Attr, OrderKind};
+use cib_model::cib::Attr;
+use cib_model::cluster::OrderKind;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "order-symmetrical-ignored",
@@ -20,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Remove `symmetrical`. If the resources have to stop in the opposite order, use \
           `kind=\"Mandatory\"` or `kind=\"Optional\"`. `cib-lint --fix` removes `symmetrical`, which is safe, \
           because it has no effect.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "`symmetrical` with `Serialize`",
         r#"<configuration>
@@ -62,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
         let id = order.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "`symmetrical` of the order constraint {} has no effect with `kind=\"Serialize\"`",
-            shown(id)
+            quote_value(id)
         );
         let subject = Subject::new("rsc_order", id);
         cx.report(

@@ -1,10 +1,15 @@
 //! `order-with-itself`: an order constraint puts a resource before itself
 
-use cib_model::{Attr, Ordering, Span};
+use cib_model::Span;
+use cib_model::cib::Attr;
+use cib_model::cluster::Ordering;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "order-with-itself",
@@ -18,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           longer recovers, moves or fences anything. `crm_verify` does not report this while no node is \
           online.",
     remedy: "Name each resource only once, or remove the order constraint.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "`first` and `then` name the same resource",
         r#"<configuration>
@@ -57,10 +62,10 @@ fn check(cx: &mut Context<'_>) {
         let Some((first, then)) = ordering.with_itself() else {
             continue;
         };
-        let name = shown(then.resource.id());
+        let name = quote_value(then.resource.id());
         let message = format!(
             "the order constraint {} puts {name} before itself: the scheduler crashes",
-            shown(id(ordering))
+            quote_value(id(ordering))
         );
         if told.last() == Some(&then.named) {
             continue;

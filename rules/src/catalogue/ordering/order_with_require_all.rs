@@ -1,11 +1,16 @@
 //! `order-with-require-all`: `require-all` of an order constraint is deprecated
 
-use cib_model::{Attr, ClusterResource, ResourceElement, Version};
+use cib_model::Version;
+use cib_model::cib::Attr;
+use cib_model::cluster::{ClusterResource, ResourceElement};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "order-with-require-all",
@@ -18,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           meta-attribute `clone-min` of the clone replaces it.",
     remedy: "Set `clone-min` on the clone that starts first, and remove `require-all`. `cib-lint --fix` \
           removes only `require-all=\"true\"`, which is safe, because it is the default.",
-    references: &[sources::CONSTRAINTS, sources::CHANGE_LOG],
+    references: &[references::CONSTRAINTS, references::CHANGE_LOG],
     bad: &[Example::new(
         "One instance is enough",
         r#"<configuration>
@@ -83,7 +88,7 @@ fn check(cx: &mut Context<'_>) {
         let id = order.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "`require-all` of the order constraint {} is deprecated since Pacemaker 2.0",
-            shown(id)
+            quote_value(id)
         );
         let finding = Finding::new(
             Subject::new("rsc_order", id),

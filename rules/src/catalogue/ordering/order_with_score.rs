@@ -1,11 +1,16 @@
 //! `order-with-score`: an order constraint has a `score` instead of a `kind`
 
-use cib_model::{Attr, Score, Version};
+use cib_model::Version;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
+use cib_model::value::Score;
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "order-with-score",
@@ -17,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "The `score` of an order constraint is deprecated since Pacemaker 2.0.1, and still works: 0 means \
           `kind=\"Optional\"`, any other score means `kind=\"Mandatory\"`.",
     remedy: "Write the `kind` instead. `cib-lint --fix` does that, which is safe, because both mean the same.",
-    references: &[sources::CONSTRAINTS, sources::CHANGE_LOG],
+    references: &[references::CONSTRAINTS, references::CHANGE_LOG],
     bad: &[Example::new(
         "A score that means `Optional`",
         r#"<configuration>
@@ -68,8 +73,8 @@ fn check(cx: &mut Context<'_>) {
         let id = order.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "the score {} of the order constraint {} is deprecated: it means `kind=\"{kind}\"`",
-            shown(score.as_str()),
-            shown(id)
+            quote_value(score.as_str()),
+            quote_value(id)
         );
         let mut finding = Finding::new(Subject::new("rsc_order", id), score.name_span(), message)
             .help(format!("write `kind=\"{kind}\"` instead"));

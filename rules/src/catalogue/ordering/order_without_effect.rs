@@ -1,10 +1,14 @@
 //! `order-without-effect`: an order constraint with a single set has no effect
 
-use cib_model::{Attr, Meant};
+use cib_model::cib::Attr;
+use cib_model::cluster::ConstraintTarget;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "order-without-effect",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           set or after the previous one. If there is no other set, or if the only set has a single member, \
           the order constraint has no effect, and all resources start at the same time.",
     remedy: "Add another set, remove `sequential=\"false\"`, or remove the order constraint.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "The only set has `sequential=\"false\"`",
         r#"<configuration>
@@ -72,7 +76,7 @@ fn check(cx: &mut Context<'_>) {
         let known: Vec<_> = names
             .map(|name| cluster.meaning_of(name.as_str()))
             .collect();
-        let is_single = matches!(known[..], [Some(Meant::Resource(_))]);
+        let is_single = matches!(known[..], [Some(ConstraintTarget::Resource(_))]);
         let (why, help) = if is_single {
             (
                 "its only set has one member",
@@ -88,7 +92,10 @@ fn check(cx: &mut Context<'_>) {
         };
         let id = order.id.as_ref();
         let name = id.map_or("", Attr::as_str);
-        let message = format!("the order constraint {} has no effect: {why}", shown(name));
+        let message = format!(
+            "the order constraint {} has no effect: {why}",
+            quote_value(name)
+        );
         let span = id.map_or(order.place.tag, Attr::span);
         let mut finding = Finding::new(Subject::new("rsc_order", name), span, message).help(help);
         if let Some(sequential) = set.sequential.as_ref().filter(|_| !is_single) {

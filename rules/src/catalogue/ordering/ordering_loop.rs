@@ -2,11 +2,16 @@
 
 use std::fmt::Write as _;
 
-use cib_model::{Attr, ClusterResource, OrderAction, OrderingLoop, OrderingStep, Span, StepBy};
+use cib_model::Span;
+use cib_model::cib::Attr;
+use cib_model::cluster::{ClusterResource, OrderAction, OrderingCause, OrderingLoop, OrderingStep};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 /// How many steps a message shows at most.
 const TOLD: usize = 4;
@@ -24,7 +29,7 @@ pub(crate) const RULE: Rule = Rule {
           `kind=\"Serialize\"` take part if all actions are due at the same time, for example when the \
           cluster starts. So does the order in which a group starts its members.",
     remedy: "Remove or reverse the order constraint that is wrong.",
-    references: &[sources::CONSTRAINTS, sources::CLONES],
+    references: &[references::CONSTRAINTS, references::CLONES],
     bad: &[Example::new(
         "Two opposite order constraints",
         r#"<configuration>
@@ -70,7 +75,7 @@ fn finding(found: &OrderingLoop<'_, '_>) -> Finding {
     let name = id.map_or("", Attr::as_str);
     let message = format!(
         "the order constraint {} closes a loop: {}",
-        shown(name),
+        quote_value(name),
         way(&found.steps)
     );
     let place = id.map_or(order.place.tag, Attr::span);
@@ -121,18 +126,18 @@ fn done_by(resource: &ClusterResource<'_>, action: OrderAction) -> String {
 }
 
 fn name(resource: &ClusterResource<'_>) -> String {
-    shown(resource.id())
+    quote_value(resource.id())
 }
 
 /// The place that causes a step, and the reason if the place does not show it.
 fn place_of(step: &OrderingStep<'_, '_>) -> (Span, String) {
     match step.by {
-        StepBy::Order(_, place) => (place, String::new()),
-        StepBy::Group(group) => (group.span(), format!(", in the group {}", name(group))),
-        StepBy::Member => (
+        OrderingCause::Order(_, place) => (place, String::new()),
+        OrderingCause::Group(group) => (group.span(), format!(", in the group {}", name(group))),
+        OrderingCause::Member => (
             step.then.0.span(),
             ", because one contains the other".to_owned(),
         ),
-        StepBy::Itself => (step.first.0.span(), String::new()),
+        OrderingCause::Itself => (step.first.0.span(), String::new()),
     }
 }

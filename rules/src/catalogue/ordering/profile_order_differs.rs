@@ -1,13 +1,18 @@
 //! `profile-order-differs`: an order constraint is missing, or not as the profile recommends
 
+use cib_model::cib::{Attr, Order};
+use cib_model::cluster::ClusterResource;
 use cib_model::facts::ConstraintKind;
-use cib_model::{Attr, Boolean, ClusterResource, Order, Scalar as _};
+use cib_model::text::quote_value;
+use cib_model::value::{Boolean, Scalar as _};
 use foldhash::HashSet;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::profiles::{Advised, advisors, pages};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::profiles::{Advised, advisors, pages};
 
 pub(crate) const RULE: Rule = Rule {
     id: "profile-order-differs",
@@ -20,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
           replication must therefore stop there only after the central services have started. This needs an \
           optional order constraint between that start and that stop, without the opposite order.",
     remedy: "Add the order constraint that the profile recommends.",
-    references: &[sources::TRENTO, sources::AZURE, sources::CONSTRAINTS],
+    references: &[references::TRENTO, references::AZURE, references::CONSTRAINTS],
     bad: &[
         Example::new(
             "No order constraint",
@@ -88,7 +93,7 @@ fn check(cx: &mut Context<'_>) {
         };
         let is_of = |attr: &Option<Attr<'_, _>>, ids: &HashSet<String>| {
             attr.as_ref()
-                .is_some_and(|id: &Attr<'_, cib_model::IdRef>| ids.contains(id.as_str()))
+                .is_some_and(|id: &Attr<'_, cib_model::value::IdRef>| ids.contains(id.as_str()))
         };
         let mut orders = cluster.cib.orders();
         let found = orders.find(|order| is_of(&order.first, &firsts) && is_of(&order.then, &thens));
@@ -102,7 +107,7 @@ fn check(cx: &mut Context<'_>) {
         let asks = format!(
             "the profile `{}` recommends kind {}, from its start to the stop of the other, not symmetrical ({})",
             advice.profile,
-            shown(advice.it.score.first().unwrap_or(&"")),
+            quote_value(advice.it.score.first().unwrap_or(&"")),
             advisors(given),
         );
         let help = format!(
@@ -124,7 +129,7 @@ fn check(cx: &mut Context<'_>) {
                 let subject = Subject::new("primitive", first.id());
                 let message = format!(
                     "an order constraint after {} is missing: {asks}",
-                    shown(first.id())
+                    quote_value(first.id())
                 );
                 cx.report(Finding::new(subject, first.span(), message).help(help));
             }

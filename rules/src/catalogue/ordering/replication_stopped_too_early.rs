@@ -1,11 +1,16 @@
 //! `replication-stopped-too-early`: SAP enqueue replication stops before the central services have read its locks
 
-use cib_model::{Attr, Cluster, ClusterResource, OrderAction, OrderedAction, Ordering, SapRole};
+use cib_model::Cluster;
+use cib_model::cib::Attr;
+use cib_model::cluster::{ClusterResource, OrderAction, OrderedAction, Ordering, SapRole};
+use cib_model::text::quote_value;
 use foldhash::HashSet;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "replication-stopped-too-early",
@@ -19,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           With the start of the ERS, it has no effect on the failover: Pacemaker can stop the ERS first, all locks \
           are lost, and the users lose their transactions.",
     remedy: "Set `then-action=\"stop\"`, with `symmetrical=\"false\"` and `kind=\"Optional\"`.",
-    references: &[sources::SAP_ENQUEUE, sources::CONSTRAINTS],
+    references: &[references::SAP_ENQUEUE, references::CONSTRAINTS],
     bad: &[Example::new(
         "The constraint orders two starts",
         r#"<configuration>
@@ -92,9 +97,9 @@ fn check(cx: &mut Context<'_>) {
         let id = ordering.order.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "{} can stop before {} has read its locks: the order constraint {} must name the stop, not the start",
-            shown(ers.resource.id()),
-            shown(ascs.resource.id()),
-            shown(id)
+            quote_value(ers.resource.id()),
+            quote_value(ascs.resource.id()),
+            quote_value(id)
         );
         let help =
             "set `then-action=\"stop\"`, with `symmetrical=\"false\"` and `kind=\"Optional\"`";

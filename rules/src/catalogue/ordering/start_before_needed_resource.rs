@@ -1,11 +1,15 @@
 //! `start-before-needed-resource`: a resource can start before what it needs
 
-use cib_model::{Cluster, ClusterResource, Need, NeedOrder};
+use cib_model::Cluster;
+use cib_model::cluster::{ClusterResource, Need, NeedOrder};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::needs::{self, Unmet};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::dependencies::{self, Unmet};
 
 pub(crate) const RULE: Rule = Rule {
     id: "start-before-needed-resource",
@@ -21,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
           cib-lint knows from the parameters of the agents which resource provides what; \
           `cib-lint needs` lists it.",
     remedy: "Add an order constraint, or put both resources into one group in this order.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[
         Example::new(
             "The database does not wait for its file system",
@@ -96,22 +100,22 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for need in needs::unmet(cx, Unmet::Order) {
+    for need in dependencies::unmet(cx, Unmet::Order) {
         cx.report(finding(cluster, &need));
     }
 }
 
 fn finding(cluster: &Cluster<'_>, need: &Need<'_, '_>) -> Finding {
-    if let Some(finding) = needs::never_promoted(cluster, need) {
+    if let Some(finding) = dependencies::never_promoted(cluster, need) {
         return finding;
     }
-    let [taker, giver] = needs::ends(cluster, need).map(|it| shown(it.id()));
+    let [taker, giver] = dependencies::ends(cluster, need).map(|it| quote_value(it.id()));
     let action = if need.is_promoted { "promote" } else { "start" };
     let add = format!("add an order constraint: {action} {giver}, then start {taker}");
     match need.order {
         NeedOrder::BeforePromotion(said) => {
             let mut finding =
-                needs::finding(need, &format!("can start before {giver} is promoted"));
+                dependencies::finding(need, &format!("can start before {giver} is promoted"));
             let Some(said) = said else {
                 return finding.help(add);
             };
@@ -123,16 +127,16 @@ fn finding(cluster: &Cluster<'_>, need: &Need<'_, '_>) -> Finding {
             let help = format!(
                 "add an order constraint: stop {taker}, then stop {giver}, with `symmetrical=\"false\"`"
             );
-            needs::finding(need, but).help(help)
+            dependencies::finding(need, but).help(help)
         }
         NeedOrder::Reversed => {
-            let finding = needs::finding(need, "starts before it");
+            let finding = dependencies::finding(need, "starts before it");
             match common_group(cluster, need) {
                 Some(group) => finding.help(format!(
                     "move {} before {} in the group {}",
-                    shown(need.giver.id()),
-                    shown(need.taker.id()),
-                    shown(group.id())
+                    quote_value(need.giver.id()),
+                    quote_value(need.taker.id()),
+                    quote_value(group.id())
                 )),
                 None => finding.help(format!(
                     "reverse the order: {action} {giver}, then start {taker}"
@@ -140,7 +144,7 @@ fn finding(cluster: &Cluster<'_>, need: &Need<'_, '_>) -> Finding {
             }
         }
         NeedOrder::Missing | NeedOrder::Ensured => {
-            needs::finding(need, "can start before it").help(add)
+            dependencies::finding(need, "can start before it").help(add)
         }
     }
 }

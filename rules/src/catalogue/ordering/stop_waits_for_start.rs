@@ -1,10 +1,14 @@
 //! `stop-waits-for-start`: an order constraint makes a stop or demotion wait for a start
 
-use cib_model::{Attr, OrderKind, OrderedAction, Ordering};
+use cib_model::cib::Attr;
+use cib_model::cluster::{OrderKind, OrderedAction, Ordering};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "stop-waits-for-start",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           `crm_simulate`). With `symmetrical`, the opposite applies too: a stop waits for the other start. \
           With `kind=\"Optional\"`, the constraint applies only if both actions are due.",
     remedy: "Use `kind=\"Optional\"` with `symmetrical=\"false\"`, or order the starts.",
-    references: &[sources::CONSTRAINTS],
+    references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "Start, then stop",
         r#"<configuration>
@@ -55,11 +59,12 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let id = order.id.as_ref().map_or("", Attr::as_str);
-        let does =
-            |it: OrderedAction<'_, '_>| format!("{} {}", shown(it.resource.id()), it.action.verb());
+        let does = |it: OrderedAction<'_, '_>| {
+            format!("{} {}", quote_value(it.resource.id()), it.action.verb())
+        };
         let message = format!(
             "the order constraint {} can block a shutdown: {} only after {}",
-            shown(id),
+            quote_value(id),
             does(then),
             does(first)
         );

@@ -1,11 +1,16 @@
 //! `agent-class-dropped`: an agent class that is no longer supported
 
-use cib_model::facts::Platform;
-use cib_model::{Attr, Fate, Upgrade, Version, facts};
+use cib_model::Version;
+use cib_model::cib::Attr;
+use cib_model::cluster::{Upgrade, UpgradeEffect};
+use cib_model::facts::{self, Platform};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "agent-class-dropped",
@@ -22,9 +27,9 @@ pub(crate) const RULE: Rule = Rule {
           `service`.",
     remedy: "Before the upgrade, replace the resource with one of the class `systemd` or `ocf`.",
     references: &[
-        sources::UPGRADE_TO_4_RESOURCES,
-        sources::CHANGE_LOG,
-        sources::SLES_16,
+        references::UPGRADE_TO_4_RESOURCES,
+        references::CHANGE_LOG,
+        references::SLES_16,
     ],
     bad: &[
         Example::new(
@@ -71,7 +76,7 @@ fn check(cx: &mut Context<'_>) {
 }
 
 fn finding(upgrade: Upgrade, subject: Subject, class: &Attr<'_>) -> Option<Finding> {
-    let (id, name) = (shown(&subject.id), shown(class.as_str()));
+    let (id, name) = (quote_value(&subject.id), quote_value(class.as_str()));
     if let Some(platform) = upgrade.platform.filter(|it| lacks(it, class)) {
         let title = platform.title;
         let message = format!("the agent class {name} of {id} is not supported on {title}");
@@ -80,17 +85,17 @@ fn finding(upgrade: Upgrade, subject: Subject, class: &Attr<'_>) -> Option<Findi
     }
     let retired = facts::retired_agent_class(class.as_str())?;
     let (severity, message) = match upgrade.fate(retired)? {
-        Fate::Rewritten(_) => (
+        UpgradeEffect::Rewritten(_) => (
             Severity::Error,
             format!("the upgrade removes {id}: its agent class {name} is no longer supported"),
         ),
-        Fate::Unread(release) => (
+        UpgradeEffect::Unread(release) => (
             Severity::Error,
             format!(
                 "{id} cannot run: Pacemaker {release} and later do not support its agent class {name}"
             ),
         ),
-        Fate::Deprecated(release) => (
+        UpgradeEffect::Deprecated(release) => (
             Severity::Info,
             format!("the agent class {name} of {id} is deprecated since Pacemaker {release}"),
         ),

@@ -1,14 +1,20 @@
 //! `agent-misspelt`: an unknown agent whose name is similar to a known one
 
-use cib_model::{AgentMeant, Attr, ResolvedPrimitive};
+use cib_model::cib::Attr;
+use cib_model::cluster::ResolvedPrimitive;
+use cib_model::facts::AgentSuggestion;
+use cib_model::text::quote_value;
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::agents::{self, Used};
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::context::cache::Used;
+use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::schema::listed;
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::agents;
+use crate::shared::schema::listed;
 
 pub(crate) const RULE: Rule = Rule {
     id: "agent-misspelt",
@@ -23,7 +29,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Correct the name. `crm_resource --list-agents ocf:heartbeat` and `crm_resource \
              --list-agents stonith` list the installed agents. If the name is correct and the \
              agent is your own, pass its metadata with `cib-lint --agents`.",
-    references: &[sources::RESOURCES],
+    references: &[references::RESOURCES],
     bad: &[
         Example::new(
             "A missing letter",
@@ -63,9 +69,9 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     for Used { primitive, meant } in cx.agents_meant().iter() {
         let finding = match meant {
-            AgentMeant::Misspelt(name) => misspelt(cx, primitive, name),
-            AgentMeant::Incomplete(names) => incomplete(primitive, names),
-            AgentMeant::Elsewhere(_) => None,
+            AgentSuggestion::Misspelt(name) => misspelt(cx, primitive, name),
+            AgentSuggestion::Incomplete(names) => incomplete(primitive, names),
+            AgentSuggestion::Elsewhere(_) => None,
         };
         cx.report_if(finding);
     }
@@ -92,10 +98,10 @@ fn padded(cx: &Context<'_>, primitive: &ResolvedPrimitive<'_>, class: &Attr<'_>)
     let mut edits = cx.cluster.edits();
     edits.set(class, to);
     Finding::new(agents::subject(primitive), class.span(), message)
-        .help(format!("write {}", shown(to)))
+        .help(format!("write {}", quote_value(to)))
         .fix(Fix::new(
             Safety::Unsafe,
-            format!("write {}", shown(to)),
+            format!("write {}", quote_value(to)),
             edits,
         ))
 }
@@ -115,7 +121,7 @@ fn misspelt(
     };
     let mut edits = cx.cluster.edits();
     edits.set(attr, to);
-    let fix = Fix::new(Safety::Unsafe, format!("write {}", shown(to)), edits);
+    let fix = Fix::new(Safety::Unsafe, format!("write {}", quote_value(to)), edits);
     Some(finding(primitive, attr, &[meant]).fix(fix))
 }
 

@@ -1,10 +1,15 @@
 //! `agent-node-list-unmatched`: an agent is told its nodes by names that no node has
 
-use cib_model::{Cluster, NodeKind, ResolvedPrimitive, Resource, Setting, facts};
+use cib_model::cib::{Resource, Setting};
+use cib_model::cluster::{NodeKind, ResolvedPrimitive};
+use cib_model::text::quote_value;
+use cib_model::{Cluster, facts};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "agent-node-list-unmatched",
@@ -17,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           addresses, for example those of the replication network, the agent refuses to start on every node.",
     remedy: "List the names of the cluster nodes. Or add `cluster_host_map`, which maps each node name to its name in the \
              list: `node1:10.0.0.1;node2:10.0.0.2`.",
-    references: &[sources::RESOURCE_AGENTS],
+    references: &[references::RESOURCE_AGENTS],
     bad: &[Example::new(
         "Addresses instead of node names",
         r#"<configuration>
@@ -70,9 +75,9 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "{} starts on no node: {} lists {}, and no cluster node has such a name",
-            shown(primitive.id()),
-            shown(nodes.name),
-            shown(nodes.value.as_str())
+            quote_value(primitive.id()),
+            quote_value(nodes.name),
+            quote_value(nodes.value.as_str())
         );
         let help = list.map.map_or("list the names of the cluster nodes".to_owned(), |map| {
             format!("list the names of the cluster nodes, or map each node name to its name there in `{map}`")

@@ -1,13 +1,18 @@
 //! `agent-provider-wrong`: an agent with a provider or class that does not have it
 
-use cib_model::{AgentMeant, ResolvedPrimitive};
+use cib_model::cluster::ResolvedPrimitive;
+use cib_model::facts::AgentSuggestion;
+use cib_model::text::quote_value;
 
-use crate::agents::{self, Used};
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::context::cache::Used;
+use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::schema::listed;
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::agents;
+use crate::shared::schema::listed;
 
 pub(crate) const RULE: Rule = Rule {
     id: "agent-provider-wrong",
@@ -23,7 +28,7 @@ pub(crate) const RULE: Rule = Rule {
              resource-agents, `pacemaker` for Pacemaker, `linbit` for DRBD. Fence agents have the \
              class `stonith` and no provider. If the provider is correct and the agent is your \
              own, pass its metadata with `cib-lint --agents`.",
-    references: &[sources::RESOURCES],
+    references: &[references::RESOURCES],
     bad: &[
         Example::new(
             "An agent of Pacemaker itself",
@@ -55,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for Used { primitive, meant } in cx.agents_meant().iter() {
-        if let AgentMeant::Elsewhere(names) = meant {
+        if let AgentSuggestion::Elsewhere(names) = meant {
             cx.report_if(finding(cx, primitive, names));
         }
     }
@@ -84,6 +89,6 @@ fn finding(
     };
     let mut edits = cx.cluster.edits();
     edits.set(provider, to);
-    let title = format!("write {}", shown(to));
+    let title = format!("write {}", quote_value(to));
     Some(finding.fix(Fix::new(Safety::Manual, title, edits)))
 }

@@ -1,12 +1,16 @@
 //! `agent-removed`: an agent that is no longer shipped after the upgrade
 
-use cib_model::facts::{FormerAgent, Platform};
-use cib_model::{ResolvedPrimitive, Upgrade, Version, facts};
+use cib_model::Version;
+use cib_model::cluster::{ResolvedPrimitive, Upgrade};
+use cib_model::facts::{self, FormerAgent, Platform};
+use cib_model::text::quote_value;
 
-use crate::agents;
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::agents;
 
 pub(crate) const RULE: Rule = Rule {
     id: "agent-removed",
@@ -23,7 +27,11 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Before the upgrade, switch to the agent that cib-lint suggests, or to another agent for the same \
           purpose. For OCFS2, use `ocf:pacemaker:controld` alone, or move the data to another cluster file \
           system.",
-    references: &[sources::CHANGE_LOG, sources::SLES_16_AGENTS, sources::EL_10],
+    references: &[
+        references::CHANGE_LOG,
+        references::SLES_16_AGENTS,
+        references::EL_10,
+    ],
     bad: &[
         Example::new(
             "The agent was removed",
@@ -70,7 +78,7 @@ fn finding(upgrade: Upgrade, primitive: &ResolvedPrimitive<'_>) -> Option<Findin
     };
     let reaches = |release: Option<Version>| release.filter(|it| upgrade.reaches(*it));
     let removed = reaches(former.and_then(|it| it.removed));
-    let (id, agent) = (agents::named(primitive), shown(&name));
+    let (id, agent) = (agents::named(primitive), quote_value(&name));
     let (severity, message) = if let Some(release) = removed {
         let message = format!(
             "{id} cannot start after the upgrade: Pacemaker {release} removed its agent {agent}"

@@ -1,11 +1,16 @@
 //! `agent-replaced`: an agent that has a successor
 
-use cib_model::facts::FormerAgent;
-use cib_model::{Change, Cluster, ResolvedPrimitive, Upgrade, facts};
+use cib_model::Cluster;
+use cib_model::change::Change;
+use cib_model::cluster::{ResolvedPrimitive, Upgrade};
+use cib_model::facts::{self, FormerAgent};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "agent-replaced",
@@ -19,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           With `--target`, cib-lint reports whether a platform still ships it.",
     remedy: "Use the successor. Its parameters may have other names: compare them with \
              `crm_resource --show-metadata`.",
-    references: &[sources::RESOURCE_AGENTS, sources::SLES_16_AGENTS],
+    references: &[references::RESOURCE_AGENTS, references::SLES_16_AGENTS],
     bad: &[
         Example::new(
             "The old agent for IP addresses",
@@ -69,7 +74,7 @@ fn finding(
     let former = facts::former_agent(&name).filter(|it| it.is_replaced);
     let former = former.filter(stays)?;
     let instead = former.instead_on(platform).next()?;
-    let (id, agent) = (shown(primitive.id()), shown(&name));
+    let (id, agent) = (quote_value(primitive.id()), quote_value(&name));
     let subject = Subject::new("primitive", primitive.id());
     let message = format!("the agent {agent} of {id} was replaced by `{instead}`");
     let finding = Finding::new(subject, primitive.agent()?.span(), message);

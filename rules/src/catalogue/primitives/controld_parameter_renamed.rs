@@ -1,11 +1,15 @@
 //! `controld-parameter-renamed`: a parameter of the DLM agent that was renamed
 
-use cib_model::{Attr, AttributeSet, Cluster, Version};
+use cib_model::cib::{Attr, AttributeSet};
+use cib_model::text::quote_value;
+use cib_model::{Cluster, Version};
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 const RENAMED: Version = Version::new(3, 0, 2);
 const OLD: &str = "allow_stonith_disabled";
@@ -23,7 +27,7 @@ pub(crate) const RULE: Rule = Rule {
           fencing is disabled.",
     remedy: "Rename the parameter once every node runs Pacemaker 3.0.2 or later. `cib-lint --fix \
           --unsafe-fixes` does that; the cluster then restarts the resource and everything that depends on it.",
-    references: &[sources::CHANGE_LOG],
+    references: &[references::CHANGE_LOG],
     bad: &[Example::new(
         "The old name",
         r#"<resources>
@@ -74,7 +78,7 @@ fn old_names<'s>(set: &'s AttributeSet<'s>) -> impl Iterator<Item = &'s Attr<'s>
 fn finding(cluster: &Cluster<'_>, id: &str, name: &Attr<'_>) -> Finding {
     let message = format!(
         "`{OLD}` of {} was renamed to `{NEW}` in Pacemaker {RENAMED}",
-        shown(id)
+        quote_value(id)
     );
     let mut edits = cluster.edits();
     edits.set(name, NEW);

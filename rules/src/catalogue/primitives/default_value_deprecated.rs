@@ -1,12 +1,16 @@
 //! `default-value-deprecated`: a deprecated value that means "not set"
 
-use cib_model::{SetKind, Version, facts};
+use cib_model::cib::SetKind;
+use cib_model::text::quote_value;
+use cib_model::{Version, facts};
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::finding::{Finding, shown, shown_holder};
+use crate::context::Context;
+use crate::finding::{Finding, shown_holder};
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "default-value-deprecated",
@@ -21,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
           four settings if their value is `default`.",
     remedy: "Remove the setting: its default then applies. `cib-lint --fix` does that for `#default` if the \
           name is set nowhere else, and otherwise with `--unsafe-fixes`.",
-    references: &[sources::RESOURCES, sources::CHANGE_LOG],
+    references: &[references::RESOURCES, references::CHANGE_LOG],
     bad: &[
         Example::new(
             "`default` as the target role",
@@ -86,9 +90,9 @@ fn check(cx: &mut Context<'_>) {
             }
             let message = format!(
                 "{} of {} is {}, which is deprecated since Pacemaker 2.1.8",
-                shown(name.as_str()),
+                quote_value(name.as_str()),
                 shown_holder(held.holder),
-                shown(value.as_str())
+                quote_value(value.as_str())
             );
             // It also overrides other sets, so a safe fix requires that no other pair has this name.
             let alone = *is_only.entry(name.as_str()).or_insert_with(|| {
@@ -104,7 +108,7 @@ fn check(cx: &mut Context<'_>) {
             };
             cx.report(
                 Finding::of_set(held, value.span(), message)
-                    .help(format!("remove {}", shown(name.as_str())))
+                    .help(format!("remove {}", quote_value(name.as_str())))
                     .fix_by_removing(cx.cluster, pair, safety),
             );
         }

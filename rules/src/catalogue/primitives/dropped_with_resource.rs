@@ -1,10 +1,15 @@
 //! `dropped-with-resource`: constraints, groups and sets that the upgrade removes with a resource
 
-use cib_model::{Attr, DroppedWith, Reason, Version};
+use cib_model::Version;
+use cib_model::cib::Attr;
+use cib_model::cluster::{DropReason, DroppedWith};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "dropped-with-resource",
@@ -19,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           sets. The other members of a set may then start in another order or on another node.",
     remedy: "Replace the resource before the upgrade and keep its id: everything that refers to it \
              then stays valid.",
-    references: &[sources::UPGRADE_TO_4_RESOURCES],
+    references: &[references::UPGRADE_TO_4_RESOURCES],
     bad: &[Example::new(
         "A constraint for a removed resource",
         r#"<configuration>
@@ -61,23 +66,23 @@ fn check(cx: &mut Context<'_>) {
 }
 
 fn finding(dropped: &DroppedWith<'_>) -> Finding {
-    let id = shown(dropped.id);
+    let id = quote_value(dropped.id);
     let (span, message) = match dropped.reason {
-        Reason::Empty(place) => (
+        DropReason::Empty(place) => (
             place.tag,
             format!(
                 "the upgrade removes the `{}` {id}: Pacemaker no longer supports any of its members",
                 dropped.tag
             ),
         ),
-        Reason::Refers(member) if dropped.tag == "resource_ref" => {
+        DropReason::Refers(member) if dropped.tag == "resource_ref" => {
             let message = format!(
                 "the upgrade removes {} from the resource set {id}",
                 text(member)
             );
             (member.span(), message)
         }
-        Reason::Refers(to) => (
+        DropReason::Refers(to) => (
             to.span(),
             format!(
                 "the upgrade removes {id}: it refers to {}, which is removed",
@@ -91,5 +96,5 @@ fn finding(dropped: &DroppedWith<'_>) -> Finding {
 }
 
 fn text<T>(reference: &Attr<'_, T>) -> String {
-    shown(reference.as_str())
+    quote_value(reference.as_str())
 }

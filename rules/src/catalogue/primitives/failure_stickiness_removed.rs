@@ -1,11 +1,15 @@
 //! `failure-stickiness-removed`: a meta-attribute that Pacemaker 2.0 replaced with `migration-threshold`
 
-use cib_model::{Holder, SetKind, Version, facts};
+use cib_model::cib::{Scope, SetKind};
+use cib_model::text::quote_value;
+use cib_model::{Version, facts};
 
-use crate::finding::{Finding, shown, shown_holder};
+use crate::context::Context;
+use crate::finding::{Finding, shown_holder};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "failure-stickiness-removed",
@@ -21,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Set `migration-threshold` to the number of failures after which the resource moves to another \
           node. `cib-lint --fix --unsafe-fixes` turns `-INFINITY` into `migration-threshold=\"1\"` and removes \
           other values.",
-    references: &[sources::RESOURCES, sources::UPGRADE_TO_3],
+    references: &[references::RESOURCES, references::UPGRADE_TO_3],
     bad: &[Example::new(
         "The first failure moves the resource",
         r#"<cib validate-with="pacemaker-2.10">
@@ -82,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "{} of {} was removed in Pacemaker 2.0: {then}",
-                shown(name.as_str()),
+                quote_value(name.as_str()),
                 shown_holder(held.holder)
             );
             let mut finding = Finding::of_set(held, name.span(), message).help(
@@ -106,6 +110,6 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// The upgrade rewrites only primitives and templates.
-fn is_primitive(holder: Holder<'_>) -> bool {
+fn is_primitive(holder: Scope<'_>) -> bool {
     matches!(holder.tag(), "primitive" | "template")
 }

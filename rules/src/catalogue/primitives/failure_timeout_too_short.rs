@@ -2,12 +2,17 @@
 
 use std::cell::LazyCell;
 
-use cib_model::{Attr, Change, Duration, Scalar as _, Values};
+use cib_model::change::{Change, ChangeTarget};
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
+use cib_model::value::{Duration, Scalar as _};
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "failure-timeout-too-short",
@@ -21,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
           `migration-threshold` is never reached, and the resource fails on the same node again \
           and again.",
     remedy: "Set `failure-timeout` to more than the longest operation timeout in the cluster.",
-    references: &[sources::RESOURCES],
+    references: &[references::RESOURCES],
     bad: &[Example::new(
         "Shorter than the timeout of a start",
         r#"<configuration>
@@ -79,18 +84,18 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let whose = match operation.and_then(|operation| operation.id.as_ref()) {
-            Some(id) => format!("{} may take {longest}", shown(id.as_str())),
+            Some(id) => format!("{} may take {longest}", quote_value(id.as_str())),
             None => format!("an operation may take {longest}"),
         };
         let message = format!(
             "failures of {} can expire before Pacemaker reacts to them: they expire after {timeout}, and {whose}",
-            shown(resource.id())
+            quote_value(resource.id())
         );
         let subject = Subject::new("primitive", resource.id());
         let mut finding = Finding::new(subject, setting.value.span(), message)
             .help(format!("set `failure-timeout` to more than {longest}"))
             .change(Change::set(
-                Values::MetaAttributes(resource.id().to_owned()),
+                ChangeTarget::MetaAttributes(resource.id().to_owned()),
                 "failure-timeout",
                 longest.plus(longest).to_string(),
             ));

@@ -1,11 +1,15 @@
 //! `failure-timeout-with-block`: a failure timeout without effect, because failures block the resource
 
-use cib_model::{Attr, Duration, Scalar as _};
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
+use cib_model::value::{Duration, Scalar as _};
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "failure-timeout-with-block",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           of the resource. The failure never expires, and Pacemaker neither stops nor starts the \
           resource until an administrator cleans up the failure.",
     remedy: "Remove `failure-timeout`, or choose another `on-fail`.",
-    references: &[sources::OPERATIONS, sources::RESOURCES],
+    references: &[references::OPERATIONS, references::RESOURCES],
     bad: &[Example::new(
         "A failed monitor blocks the resource",
         r#"<resources>
@@ -70,8 +74,8 @@ fn check(cx: &mut Context<'_>) {
         let name = blocking.name.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "`failure-timeout` of {} has no effect: a failed {} blocks the resource",
-            shown(resource.id()),
-            shown(name)
+            quote_value(resource.id()),
+            quote_value(name)
         );
         let subject = Subject::new("primitive", resource.id());
         let mut finding = Finding::new(subject, setting.value.span(), message)

@@ -1,8 +1,12 @@
 //! `filesystem-type-removed`: a file system that the target of the upgrade does not support
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "filesystem-type-removed",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           everything that needs its data stay stopped after the upgrade.",
     remedy: "Before the upgrade, move the data to a file system that the platform supports. `xfs` \
              is sufficient if only one node at a time uses the data.",
-    references: &[sources::SLES_16, sources::EL_10],
+    references: &[references::SLES_16, references::EL_10],
     bad: &[
         Example::new(
             "OCFS2",
@@ -71,7 +75,10 @@ fn check(cx: &mut Context<'_>) {
             if !platform.without_filesystems.contains(&kind.value.as_str()) {
                 continue;
             }
-            let (id, name) = (shown(primitive.id()), shown(kind.value.as_str()));
+            let (id, name) = (
+                quote_value(primitive.id()),
+                quote_value(kind.value.as_str()),
+            );
             let title = platform.title;
             let message = format!(
                 "the resource {id} cannot start: {title} does not support the file system {name}"

@@ -2,13 +2,17 @@
 
 use std::cell::LazyCell;
 
-use cib_model::{Attr, SetKind, Version, facts};
+use cib_model::cib::{Attr, SetKind};
+use cib_model::text::quote_value;
+use cib_model::{Version, facts};
 use foldhash::HashSet;
 
-use crate::finding::{Finding, shown, shown_holder};
+use crate::context::Context;
+use crate::finding::{Finding, shown_holder};
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "isolation-removed",
@@ -25,7 +29,7 @@ pub(crate) const RULE: Rule = Rule {
           without a container.",
     remedy: "Replace the resource with a bundle, or remove the isolation. `cib-lint --fix --unsafe-fixes` \
           removes the isolation.",
-    references: &[sources::RESOURCES, sources::UPGRADE_TO_3],
+    references: &[references::RESOURCES, references::UPGRADE_TO_3],
     bad: &[Example::new(
         "The upgrade stops the resource",
         r#"<cib validate-with="pacemaker-2.10">
@@ -100,7 +104,7 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "{} of {} was removed in Pacemaker 2.0: {then}",
-                shown(name),
+                quote_value(name),
                 shown_holder(held.holder)
             );
             cx.report(

@@ -1,10 +1,15 @@
 //! `lock-manager-not-in-cluster`: storage for several nodes, and no resource runs its lock manager
 
-use cib_model::{Attr, Cluster, ResolvedPrimitive, Setting};
+use cib_model::Cluster;
+use cib_model::cib::{Attr, Setting};
+use cib_model::cluster::ResolvedPrimitive;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "lock-manager-not-in-cluster",
@@ -18,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           it nor notices when it ends, and systemd can stop it while the storage is still in use.",
     remedy: "Add a clone of `ocf:pacemaker:controld` (DLM), and one of `ocf:heartbeat:lvmlockd` for volume groups. Let the \
              storage start after them.",
-    references: &[sources::RESOURCE_AGENTS],
+    references: &[references::RESOURCE_AGENTS],
     bad: &[Example::new(
         "GFS2 without DLM",
         r#"<resources>
@@ -106,7 +111,7 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "{} needs {}, and no resource runs that",
-            shown(first.id()),
+            quote_value(first.id()),
             manager.name
         );
         let mut finding = Finding::of_resource(first, reason.value.span(), message);

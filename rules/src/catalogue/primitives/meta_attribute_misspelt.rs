@@ -1,12 +1,16 @@
 //! `meta-attribute-misspelt`: a misspelt meta-attribute, which Pacemaker ignores
 
+use cib_model::Cluster;
+use cib_model::cib::{Scope, ScopedMeta, Setting};
 use cib_model::facts::MetaAttribute;
-use cib_model::{Cluster, HeldMeta, Holder, Setting};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown, shown_holder};
+use crate::context::Context;
+use crate::finding::{Finding, shown_holder};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "meta-attribute-misspelt",
@@ -20,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           resource keeps the default. Names with underscores come from Pacemaker 0.6.",
     remedy: "Correct the name. `cib-lint --fix --unsafe-fixes` does that if the correct name is not set in the \
           same place; the corrected setting then takes effect.",
-    references: &[sources::RESOURCES, sources::CLONES],
+    references: &[references::RESOURCES, references::CLONES],
     bad: &[Example::new(
         "Underscores instead of hyphens",
         r#"<resources>
@@ -56,15 +60,15 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn finding(cluster: &Cluster<'_>, meta: &HeldMeta<'_>, meant: &MetaAttribute) -> Finding {
+fn finding(cluster: &Cluster<'_>, meta: &ScopedMeta<'_>, meant: &MetaAttribute) -> Finding {
     let message = format!(
         "the meta-attribute {} of {} is ignored: {}",
-        shown(meta.setting.name),
+        quote_value(meta.setting.name),
         shown_holder(meta.held.holder),
         effect(cluster, meta, meant)
     );
     let finding = Finding::of_name(meta.held, meta.setting.pair, message)
-        .help(format!("did you mean {}?", shown(meant.name)));
+        .help(format!("did you mean {}?", quote_value(meant.name)));
     let Some(name) = &meta.setting.pair.name else {
         return finding;
     };
@@ -73,16 +77,20 @@ fn finding(cluster: &Cluster<'_>, meta: &HeldMeta<'_>, meant: &MetaAttribute) ->
     }
     let mut edits = cluster.edits();
     edits.set(name, meant.name);
-    let title = format!("rename {} to {}", shown(name.as_str()), shown(meant.name));
+    let title = format!(
+        "rename {} to {}",
+        quote_value(name.as_str()),
+        quote_value(meant.name)
+    );
     finding.fix(Fix::new(Safety::Unsafe, title, edits))
 }
 
 /// The value that applies instead of the ignored one.
-fn effect(cluster: &Cluster<'_>, meta: &HeldMeta<'_>, meant: &MetaAttribute) -> String {
-    let name = shown(meant.name);
+fn effect(cluster: &Cluster<'_>, meta: &ScopedMeta<'_>, meant: &MetaAttribute) -> String {
+    let name = quote_value(meant.name);
     let in_force = match meta.held.holder {
-        Holder::Template(_) => None,
-        Holder::RscDefaults => cluster.default_meta(meant.name),
+        Scope::Template(_) => None,
+        Scope::RscDefaults => cluster.default_meta(meant.name),
         holder => {
             let resource = cluster.resource(holder.id());
             resource.and_then(|resource| cluster.meta_of(resource, meant.name))
@@ -91,9 +99,9 @@ fn effect(cluster: &Cluster<'_>, meta: &HeldMeta<'_>, meant: &MetaAttribute) -> 
     let is_known = |setting: &Setting<'_>| !setting.conditional && !setting.is_hidden();
     match (in_force, meant.default_of(meta.kind)) {
         (Some(setting), _) if is_known(&setting) => {
-            format!("{name} is {}", shown(setting.value.as_str()))
+            format!("{name} is {}", quote_value(setting.value.as_str()))
         }
-        (None, Some(default)) => format!("{name} stays {}", shown(default)),
+        (None, Some(default)) => format!("{name} stays {}", quote_value(default)),
         _ => format!("{name} is not set"),
     }
 }

@@ -1,12 +1,17 @@
 //! `meta-attribute-retired`: a meta-attribute that is deprecated or removed
 
+use cib_model::Version;
+use cib_model::cib::{Attr, Scope, SetKind};
+use cib_model::cluster::Upgrade;
 use cib_model::facts::{self, MetaOf, OldMeta};
-use cib_model::{Attr, Holder, SetKind, Upgrade, Version};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown, shown_holder};
+use crate::context::Context;
+use crate::finding::{Finding, Subject, shown_holder};
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "meta-attribute-retired",
@@ -21,10 +26,10 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Configure the replacement that cib-lint suggests, then remove the meta-attribute. `cib-lint --fix \
           --unsafe-fixes` removes it.",
     references: &[
-        sources::RESOURCES,
-        sources::OPERATIONS,
-        sources::UPGRADE_TO_4_RESOURCES,
-        sources::CHANGE_LOG,
+        references::RESOURCES,
+        references::OPERATIONS,
+        references::UPGRADE_TO_4_RESOURCES,
+        references::CHANGE_LOG,
     ],
     bad: &[
         Example::new(
@@ -82,7 +87,7 @@ fn check(cx: &mut Context<'_>) {
             else {
                 continue;
             };
-            let of = format!("{} of {}", shown(old.name), shown_holder(held.holder));
+            let of = format!("{} of {}", quote_value(old.name), shown_holder(held.holder));
             let (severity, message) = verdict(old, &of, upgrade);
             let finding = Finding::of_name(held, pair, message)
                 .severity(severity)
@@ -103,7 +108,7 @@ fn check(cx: &mut Context<'_>) {
         let id = operation.id.as_ref().map_or("", Attr::as_str);
         let (severity, message) = verdict(
             old,
-            &format!("{} of {}", shown(old.name), shown(id)),
+            &format!("{} of {}", quote_value(old.name), quote_value(id)),
             upgrade,
         );
         cx.report(
@@ -116,7 +121,7 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// The old meta-attribute of that name, if it was not simply renamed.
-fn retired(holder: Holder<'_>, name: &str) -> Option<&'static OldMeta> {
+fn retired(holder: Scope<'_>, name: &str) -> Option<&'static OldMeta> {
     let of = match holder {
         _ if holder.is_resource() => MetaOf::Resource,
         _ if holder.is_operation() => MetaOf::Operation,

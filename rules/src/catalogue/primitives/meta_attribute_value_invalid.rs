@@ -1,12 +1,18 @@
 //! `meta-attribute-value-invalid`: an invalid value, for which Pacemaker uses another
 
+use cib_model::Version;
+use cib_model::cib::ScopedMeta;
+use cib_model::cluster::Upgrade;
 use cib_model::facts::{self, MetaAttribute, OptionKind};
-use cib_model::{Boolean, Duration, HeldMeta, Scalar as _, Score, Upgrade, Version, nearest};
+use cib_model::text::{quote_value, suggest};
+use cib_model::value::{Boolean, Duration, Scalar as _, Score};
 
-use crate::finding::{Finding, shown, shown_holder};
+use crate::context::Context;
+use crate::finding::{Finding, shown_holder};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "meta-attribute-value-invalid",
@@ -22,7 +28,7 @@ pub(crate) const RULE: Rule = Rule {
           mistakes.",
     remedy: "Correct the value. `cib-lint --fix` writes the value that was probably meant, if there is one, \
           with `--unsafe-fixes` if the cluster now uses another value.",
-    references: &[sources::RESOURCES, sources::CLONES],
+    references: &[references::RESOURCES, references::CLONES],
     bad: &[Example::new(
         "An invalid boolean",
         r#"<resources>
@@ -86,9 +92,9 @@ fn check(cx: &mut Context<'_>) {
         let Some(misread) = misread else { continue };
         let message = format!(
             "{} of {} is {}, which {}",
-            shown(known.name),
+            quote_value(known.name),
             shown_holder(meta.held.holder),
-            shown(value),
+            quote_value(value),
             misread.how
         );
         let mut finding = Finding::of_set(meta.held, meta.setting.value.span(), message)
@@ -124,13 +130,13 @@ fn help(known: &MetaAttribute, version: Version) -> String {
     }
 }
 
-fn boolean(value: &str, meta: &HeldMeta<'_>, known: &MetaAttribute) -> Option<Misread> {
+fn boolean(value: &str, meta: &ScopedMeta<'_>, known: &MetaAttribute) -> Option<Misread> {
     if Boolean::read(value).is_ok() {
         return None;
     }
     let reading = known.otherwise(meta.kind)?;
     let words = ["true", "false", "yes", "no", "on", "off"];
-    let meant = nearest(value, words.into_iter());
+    let meant = suggest(value, words.into_iter());
     let as_meant = meant.is_some_and(|meant| Boolean::read(meant) == Boolean::read(reading));
     Some(Misread {
         how: format!("is not a boolean: Pacemaker uses `{reading}`"),
@@ -146,7 +152,7 @@ fn boolean(value: &str, meta: &HeldMeta<'_>, known: &MetaAttribute) -> Option<Mi
 
 fn score(
     value: &str,
-    meta: &HeldMeta<'_>,
+    meta: &ScopedMeta<'_>,
     known: &MetaAttribute,
     upgrade: Option<Upgrade>,
     version: Version,
@@ -173,7 +179,7 @@ fn score(
         Ok(_) => return None,
     };
     let infinity = [("infinity", "INFINITY"), ("-infinity", "-INFINITY")];
-    let meant = nearest(value, infinity.iter().map(|(lower, _)| *lower));
+    let meant = suggest(value, infinity.iter().map(|(lower, _)| *lower));
     let meant = infinity.iter().find(|(lower, _)| meant == Some(lower));
     Some(Misread {
         how,
@@ -203,7 +209,7 @@ fn duration(value: &str) -> Option<Misread> {
 
 fn word(
     value: &str,
-    meta: &HeldMeta<'_>,
+    meta: &ScopedMeta<'_>,
     known: &MetaAttribute,
     version: Version,
 ) -> Option<Misread> {
@@ -226,7 +232,7 @@ fn word(
         .collect();
     let meant = match known_since {
         Some(_) => None,
-        None => nearest(value.trim(), lower.iter().map(|(lower, _)| lower.as_str())),
+        None => suggest(value.trim(), lower.iter().map(|(lower, _)| lower.as_str())),
     };
     let meant = lower.iter().find(|(lower, _)| meant == Some(lower));
     Some(Misread {

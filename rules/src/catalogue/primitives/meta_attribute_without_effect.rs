@@ -1,18 +1,21 @@
 //! `meta-attribute-without-effect`: a meta-attribute on a resource that does not support it
 
+use cib_model::cib::{Attr, Scope, ScopedMeta};
+use cib_model::cluster::{ClusterResource, ResourceElement, Upgrade};
 use cib_model::facts::{self, MetaAttribute, MetaKind};
-use cib_model::{
-    Attr, Boolean, Cluster, ClusterResource, HeldMeta, Holder, Integer, ResourceElement,
-    Scalar as _, Span, Upgrade, Version, prose_list,
-};
+use cib_model::text::{prose_list, quote_value};
+use cib_model::value::{Boolean, Integer, Scalar as _};
+use cib_model::{Cluster, Span, Version};
 
-use crate::belongs::{may_move, move_to};
-use crate::finding::{Finding, shown, shown_holder};
+use crate::context::Context;
+use crate::finding::{Finding, shown_holder};
 use crate::fix::Safety;
-use crate::incapable::{cannot_notify, cannot_promote};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::schema::listed;
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::clone_support::{cannot_notify, cannot_promote};
+use crate::shared::move_meta::{may_move, move_to};
+use crate::shared::schema::listed;
 
 pub(crate) const RULE: Rule = Rule {
     id: "meta-attribute-without-effect",
@@ -30,7 +33,11 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Set the meta-attribute on the resource for which it is meant, or remove it. `cib-lint --fix \
           --unsafe-fixes` moves it from a member to the clone, group or bundle for which it is meant, where it \
           then takes effect.",
-    references: &[sources::RESOURCES, sources::CLONES, sources::OPERATIONS],
+    references: &[
+        references::RESOURCES,
+        references::CLONES,
+        references::OPERATIONS,
+    ],
     bad: &[Example::new(
         "A limit for the clone, set on its member",
         r#"<resources>
@@ -63,7 +70,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let mut misplaced: Vec<(ClusterResource<'_>, Cause<'_>, Vec<HeldMeta<'_>>)> = Vec::new();
+    let mut misplaced: Vec<(ClusterResource<'_>, Cause<'_>, Vec<ScopedMeta<'_>>)> = Vec::new();
     for meta in cluster.held_metas() {
         let Some(known) = facts::meta_attribute(meta.setting.name) else {
             continue;
@@ -73,7 +80,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let resource = match meta.held.holder {
-            Holder::Template(_) | Holder::RscDefaults => None,
+            Scope::Template(_) | Scope::RscDefaults => None,
             holder => cluster.resource(holder.id()),
         };
         let Some(cause) = too_early(cluster, cx.upgrade, known)
@@ -113,18 +120,18 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn is_beside(one: &HeldMeta<'_>, other: &HeldMeta<'_>) -> bool {
+fn is_beside(one: &ScopedMeta<'_>, other: &ScopedMeta<'_>) -> bool {
     std::ptr::eq(one.held.set, other.held.set)
 }
 
 /// Whether one fix moves both. A fix that reveals another mistake is refused, and must not hold back the other
 /// meta-attributes.
-fn is_about_the_same(one: &HeldMeta<'_>, other: &HeldMeta<'_>) -> bool {
+fn is_about_the_same(one: &ScopedMeta<'_>, other: &ScopedMeta<'_>) -> bool {
     decided_by(one) == decided_by(other)
 }
 
 /// The meta-attribute that decides whether a clone can do what this one asks for.
-fn decided_by(meta: &HeldMeta<'_>) -> Option<&'static str> {
+fn decided_by(meta: &ScopedMeta<'_>) -> Option<&'static str> {
     match meta.setting.name {
         "promotable" | "promoted-max" | "promoted-node-max" => Some("promotable"),
         "globally-unique" => Some("globally-unique"),
@@ -138,7 +145,7 @@ fn decided_by(meta: &HeldMeta<'_>) -> Option<&'static str> {
 }
 
 /// About meta-attributes of one set that have no effect for the same reason, at the first.
-fn finding(cause: &Cause<'_>, first: &HeldMeta<'_>, others: &[HeldMeta<'_>]) -> Finding {
+fn finding(cause: &Cause<'_>, first: &ScopedMeta<'_>, others: &[ScopedMeta<'_>]) -> Finding {
     let metas = std::iter::once(first).chain(others);
     let names: Vec<_> = metas.map(|meta| meta.setting.name).collect();
     let (names, holder) = (listed(&names, "and"), shown_holder(first.held.holder));
@@ -146,7 +153,7 @@ fn finding(cause: &Cause<'_>, first: &HeldMeta<'_>, others: &[HeldMeta<'_>]) -> 
         ([_, ..], Some(to)) => format!(
             "{names} of {holder} have no effect: they belong to the {} {}",
             to.kind(),
-            shown(to.id())
+            quote_value(to.id())
         ),
         _ => format!("{names} of {holder} has no effect: {}", cause.why),
     };
@@ -185,7 +192,7 @@ impl<'c> Cause<'c> {
         let help = format!(
             "set the meta-attribute on the {} {}",
             on.kind(),
-            shown(on.id())
+            quote_value(on.id())
         );
         Self {
             belongs_to: Some(on),
@@ -194,7 +201,7 @@ impl<'c> Cause<'c> {
     }
 
     /// The same, after a look at the resource for which it is meant: that may have its own value, or not support it.
-    fn where_it_belongs(self, cluster: &Cluster<'c>, meta: &HeldMeta<'_>) -> Self {
+    fn where_it_belongs(self, cluster: &Cluster<'c>, meta: &ScopedMeta<'_>) -> Self {
         let Some(to) = self.belongs_to else {
             return self;
         };
@@ -204,7 +211,7 @@ impl<'c> Cause<'c> {
             let why = format!(
                 "Pacemaker uses that of the {} {}",
                 to.kind(),
-                shown(to.id())
+                quote_value(to.id())
             );
             return Self {
                 counts: Some(own.value.span()),
@@ -219,7 +226,10 @@ impl<'c> Cause<'c> {
         };
         match agent {
             Some(agent) => {
-                let help = format!("{remove}: its agent {} has no {lacks}", shown(&agent.name));
+                let help = format!(
+                    "{remove}: its agent {} has no {lacks}",
+                    quote_value(&agent.name)
+                );
                 Self::new(self.why, help)
             }
             None => self,
@@ -228,7 +238,7 @@ impl<'c> Cause<'c> {
 }
 
 /// Whether another resource may use this setting by a reference.
-fn is_used_elsewhere(cluster: &Cluster<'_>, meta: &HeldMeta<'_>) -> bool {
+fn is_used_elsewhere(cluster: &Cluster<'_>, meta: &ScopedMeta<'_>) -> bool {
     let ids = [&meta.held.set.id, &meta.setting.pair.id];
     let mut ids = ids.into_iter().flatten();
     ids.any(|id| cluster.refers_to(id.as_str()))
@@ -261,7 +271,7 @@ fn too_early<'c>(
 
 fn wrong_kind<'c>(
     cluster: &Cluster<'c>,
-    meta: &HeldMeta<'_>,
+    meta: &ScopedMeta<'_>,
     known: &MetaAttribute,
     resource: Option<&ClusterResource<'c>>,
 ) -> Option<Cause<'c>> {
@@ -288,7 +298,7 @@ fn wrong_kind<'c>(
 /// If such a resource can have it, but not as a member of its container, or not with its agent.
 fn wrong_member<'c>(
     cluster: &Cluster<'c>,
-    meta: &HeldMeta<'_>,
+    meta: &ScopedMeta<'_>,
     resource: &ClusterResource<'c>,
 ) -> Option<Cause<'c>> {
     let is_on = Boolean::read(meta.setting.value.as_str()) == Ok(true);
@@ -297,18 +307,21 @@ fn wrong_member<'c>(
         "allow-unhealthy-nodes" if is_on => {
             container?;
             let outermost = cluster.outermost(resource);
-            let (kind, id) = (outermost.kind(), shown(outermost.id()));
+            let (kind, id) = (outermost.kind(), quote_value(outermost.id()));
             let why = format!("Pacemaker uses that of the {kind} {id}");
             Some(Cause::elsewhere(why, outermost))
         }
         "priority" => {
             let bundle = container.filter(|container| is_bundle(container))?;
-            let why = format!("Pacemaker uses that of the bundle {}", shown(bundle.id()));
+            let why = format!(
+                "Pacemaker uses that of the bundle {}",
+                quote_value(bundle.id())
+            );
             Some(Cause::elsewhere(why, *bundle))
         }
         "allow-migrate" if is_on => {
             let class = cluster.resolved(resource)?.class();
-            let why = format!("agents of the class {} cannot migrate", shown(class));
+            let why = format!("agents of the class {} cannot migrate", quote_value(class));
             (!class.is_empty() && class != "ocf").then(|| Cause::new(why, "remove `allow-migrate`"))
         }
         _ => None,
@@ -324,7 +337,7 @@ fn missing<'c>(
     let needed = known.needs?;
     let is_missing = cluster.own_meta_of(resource, needed).is_none();
     (is_missing && !cluster.misspells_meta(resource, needed)).then(|| {
-        let needed = shown(needed);
+        let needed = quote_value(needed);
         let why = format!("{needed} is not set");
         Cause::new(why, format!("set {needed}, or remove `{}`", known.name))
     })
@@ -334,13 +347,13 @@ fn is_bundle(resource: &ClusterResource<'_>) -> bool {
     matches!(resource.element, ResourceElement::Bundle(_))
 }
 
-fn is_fence_device(cluster: &Cluster<'_>, meta: &HeldMeta<'_>) -> bool {
+fn is_fence_device(cluster: &Cluster<'_>, meta: &ScopedMeta<'_>) -> bool {
     let class = match meta.held.holder {
-        Holder::Template(template) => template.class.as_ref().map(Attr::as_str),
+        Scope::Template(template) => template.class.as_ref().map(Attr::as_str),
         holder => {
             let resource = cluster.resource(holder.id());
             let resolved = resource.and_then(|resource| cluster.resolved(resource));
-            resolved.map(cib_model::ResolvedPrimitive::class)
+            resolved.map(cib_model::cluster::ResolvedPrimitive::class)
         }
     };
     class.is_none_or(|class| class == "stonith" || class.is_empty())

@@ -1,11 +1,14 @@
 //! `migration-not-supported`: live migration with an agent that does not support it
 
-use cib_model::{Change, Values};
+use cib_model::change::{Change, ChangeTarget};
+use cib_model::text::quote_value;
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "migration-not-supported",
@@ -21,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           the new node fails too, the resource stays stopped.",
     remedy: "Remove `allow-migrate`, or use an agent with the actions `migrate_to` and \
              `migrate_from`.",
-    references: &[sources::RESOURCES, sources::AGENT_API],
+    references: &[references::RESOURCES, references::AGENT_API],
     bad: &[Example::new(
         "An IP address",
         r#"<resources>
@@ -74,8 +77,8 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "live migration of {} fails: its agent {} does not support it",
-            shown(resource.id()),
-            shown(&agent.name),
+            quote_value(resource.id()),
+            quote_value(&agent.name),
         );
         cx.report(
             Finding::of_resource(resource, setting.value.span(), message)
@@ -83,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
                     "remove `allow-migrate`, or set it only on resources whose agents can migrate",
                 )
                 .change(Change::unset(
-                    Values::MetaAttributes(resource.id().to_owned()),
+                    ChangeTarget::MetaAttributes(resource.id().to_owned()),
                     "allow-migrate",
                 )),
         );

@@ -1,11 +1,16 @@
 //! `migration-threshold-negative`: a negative number of failures, which changes its meaning
 
-use cib_model::{Scalar as _, Score, SetKind, Version};
+use cib_model::Version;
+use cib_model::cib::SetKind;
+use cib_model::text::quote_value;
+use cib_model::value::{Scalar as _, Score};
 
-use crate::finding::{Finding, shown, shown_holder};
+use crate::context::Context;
+use crate::finding::{Finding, shown_holder};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "migration-threshold-negative",
@@ -20,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Write 1 if the first failure should move the resource, or `INFINITY` if no failure should. \
           `cib-lint --fix` writes 1 as long as the cluster runs a release before 3.0, and otherwise with \
           `--unsafe-fixes`.",
-    references: &[sources::RESOURCES, sources::CHANGE_LOG],
+    references: &[references::RESOURCES, references::CHANGE_LOG],
     bad: &[
         Example::new(
             "A negative number",
@@ -93,7 +98,7 @@ fn check(cx: &mut Context<'_>) {
             let message = format!(
                 "`migration-threshold` of {} is {}: this means 1 before Pacemaker 3.0, and `INFINITY` in later releases",
                 shown_holder(held.holder),
-                shown(value.as_str())
+                quote_value(value.as_str())
             );
             let mut edits = cx.cluster.edits();
             edits.set(value, "1");

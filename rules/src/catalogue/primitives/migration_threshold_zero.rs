@@ -1,11 +1,13 @@
 //! `migration-threshold-zero`: a failure threshold that is disabled
 
 use cib_model::facts::MetaKind;
-use cib_model::{Scalar as _, Score};
+use cib_model::value::{Scalar as _, Score};
 
+use crate::context::Context;
 use crate::finding::{Finding, shown_holder};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "migration-threshold-zero",
@@ -18,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           `INFINITY`. Pacemaker restarts the resource on the same node again and again, however \
           often it fails.",
     remedy: "Write 1 if the first failure should move the resource, or remove the setting.",
-    references: &[sources::RESOURCES],
+    references: &[references::RESOURCES],
     bad: &[Example::new(
         "Zero",
         r#"<resources>

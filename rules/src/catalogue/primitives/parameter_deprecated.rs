@@ -1,14 +1,18 @@
 //! `parameter-deprecated`: a parameter with an old name
 
-use cib_model::{
-    AgentParameter, Attr, Cluster, KnownParameter, ResolvedPrimitive, Setting, Version, facts,
-};
+use cib_model::cib::{Attr, Setting};
+use cib_model::cluster::{KnownParameter, ResolvedPrimitive};
+use cib_model::facts::{self, AgentParameter};
+use cib_model::text::quote_value;
+use cib_model::{Cluster, Version};
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "parameter-deprecated",
@@ -23,7 +27,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Write the new name once every node has a release of the agent that knows it (fence-agents 4.2, \
           from 2018, and later). `cib-lint --fix --unsafe-fixes` does that. The resource then restarts, as \
           always when its parameters change.",
-    references: &[sources::FENCING_LIBRARY, sources::AGENT_API],
+    references: &[references::FENCING_LIBRARY, references::AGENT_API],
     bad: &[Example::new(
         "Old names in a fence device",
         r#"<resources>
@@ -106,12 +110,12 @@ fn finding(
     old: &[Old<'_, '_>],
 ) -> Option<Finding> {
     let ((setting, written), others) = old.split_first()?;
-    let (id, name) = (shown(primitive.id()), shown(setting.name));
-    let agent = shown(&primitive.agent_name());
+    let (id, name) = (quote_value(primitive.id()), quote_value(setting.name));
+    let agent = quote_value(&primitive.agent_name());
     let what = match written.replaced_by.first() {
         Some(new) => format!(
             "{name} of {id} is an old name: {agent} now calls it {}",
-            shown(new)
+            quote_value(new)
         ),
         None => format!("{name} of {id} is deprecated in {agent}"),
     };
@@ -124,7 +128,7 @@ fn finding(
     let mut finding = Finding::new(subject, place(setting), what + &more);
     for (other, written) in others {
         let text = match written.replaced_by.first() {
-            Some(new) => format!("now {}", shown(new)),
+            Some(new) => format!("now {}", quote_value(new)),
             None => "deprecated".to_owned(),
         };
         finding = finding.related(place(other), text);
@@ -134,7 +138,7 @@ fn finding(
     for (setting, written) in old {
         if let (Some(name), [new]) = (&setting.pair.name, &written.replaced_by[..]) {
             edits.set(name, new);
-            renamed.push(shown(new));
+            renamed.push(quote_value(new));
         }
     }
     Some(if renamed.is_empty() {

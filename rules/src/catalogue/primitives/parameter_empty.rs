@@ -1,12 +1,16 @@
 //! `parameter-empty`: a parameter with an empty value
 
-use cib_model::{Attr, Cluster, NvPair, SetKind, Setting};
+use cib_model::Cluster;
+use cib_model::cib::{Attr, NvPair, SetKind, Setting};
+use cib_model::text::quote_value;
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::finding::{Finding, shown, shown_holder};
+use crate::context::Context;
+use crate::finding::{Finding, shown_holder};
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "parameter-empty",
@@ -20,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           requires the parameter refuses to start. Often the administrator wanted to remove the \
           parameter.",
     remedy: "Remove the parameter, or give it a value.",
-    references: &[sources::RESOURCES],
+    references: &[references::RESOURCES],
     bad: &[
         Example::new(
             "An empty value",
@@ -87,7 +91,7 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "the parameter {} of {} is empty{effect}",
-                shown(name),
+                quote_value(name),
                 shown_holder(held.holder)
             );
             let finding = Finding::of_name(held, pair, message)

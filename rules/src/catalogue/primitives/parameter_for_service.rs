@@ -1,10 +1,13 @@
 //! `parameter-for-service`: parameters of a service, which it never receives
 
 use cib_model::facts;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "parameter-for-service",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           unit.",
     remedy: "Configure the service itself, for example with a drop-in file for the unit, or use an \
              OCF agent. Name the instance of a unit in `type`: `nginx@shop`.",
-    references: &[sources::RESOURCES],
+    references: &[references::RESOURCES],
     bad: &[
         Example::new(
             "A systemd unit",
@@ -83,9 +86,9 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "the resource {} never receives the parameter {}{others}: its class is {}",
-            shown(resource.id()),
-            shown(first.as_str()),
-            shown(class)
+            quote_value(resource.id()),
+            quote_value(first.as_str()),
+            quote_value(class)
         );
         let subject = Subject::new("primitive", resource.id());
         cx.report(

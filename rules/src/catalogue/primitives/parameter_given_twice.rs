@@ -1,12 +1,16 @@
 //! `parameter-given-twice`: one parameter under two names
 
-use cib_model::{Attr, KnownParameter, Setting};
+use cib_model::cib::{Attr, Setting};
+use cib_model::cluster::KnownParameter;
+use cib_model::text::quote_value;
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "parameter-given-twice",
@@ -21,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Keep the new name with the intended value, and remove the old one. `cib-lint --fix \
           --unsafe-fixes` does that if both have the same value. The resource then restarts, as always when \
           its parameters change.",
-    references: &[sources::FENCING_LIBRARY],
+    references: &[references::FENCING_LIBRARY],
     bad: &[Example::new(
         "Two addresses",
         r#"<resources>
@@ -72,14 +76,14 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "{} and {} of {} are the same parameter, {values}",
-                shown(old.name),
-                shown(other.name),
-                shown(primitive.id())
+                quote_value(old.name),
+                quote_value(other.name),
+                quote_value(primitive.id())
             );
             let subject = Subject::new("primitive", primitive.id());
             let mut finding = Finding::new(subject, place(&old), message)
                 .related(place(&other), "the other name")
-                .help(format!("keep only {}", shown(&known.parameter.name)));
+                .help(format!("keep only {}", quote_value(&known.parameter.name)));
             if is_same {
                 finding = finding.severity(Severity::Info).fix_by_removing(
                     cluster,

@@ -1,12 +1,14 @@
 //! `parameter-missing`: a required parameter that is missing
 
-use crate::agents;
-use cib_model::{Change, Values};
+use cib_model::change::{Change, ChangeTarget};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::parameters;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::{agents, parameters};
 
 pub(crate) const RULE: Rule = Rule {
     id: "parameter-missing",
@@ -19,7 +21,11 @@ pub(crate) const RULE: Rule = Rule {
           resource does not start on any node, and a fence device cannot fence.",
     remedy: "Add the parameter. `crm_resource --show-metadata AGENT` describes it. If your agent \
              works without it, pass its metadata with `--agents`.",
-    references: &[sources::RESOURCES, sources::FENCING, sources::AGENT_API],
+    references: &[
+        references::RESOURCES,
+        references::FENCING,
+        references::AGENT_API,
+    ],
     bad: &[Example::new(
         "No IP address",
         r#"<resources>
@@ -70,12 +76,12 @@ fn check(cx: &mut Context<'_>) {
         if absent.is_empty() || parameters::in_its_place(cx, primitive).is_some() {
             continue;
         }
-        let id = shown(primitive.id());
+        let id = quote_value(primitive.id());
         let message = format!(
             "{} has {}: its agent {} cannot work",
             agents::named(primitive),
             shown_absent(&absent),
-            shown(&agent.name)
+            quote_value(&agent.name)
         );
         let subject = Subject::new("primitive", primitive.id());
         let help = format!("add {} to the parameters of {id}", shown_wanted(&absent));
@@ -88,7 +94,7 @@ fn check(cx: &mut Context<'_>) {
                 .collect(),
         };
         cx.report(needed.into_iter().fold(finding, |finding, name| {
-            let parameters = Values::Parameters(primitive.id().to_owned());
+            let parameters = ChangeTarget::Parameters(primitive.id().to_owned());
             finding.change(Change::fill(parameters, name))
         }));
     }
@@ -114,7 +120,11 @@ fn shown_absent(groups: &[&Vec<&str>]) -> String {
             .iter()
             .map(|group| shown_names(group, " or "))
             .collect();
-        return format!("no {}, and no {} instead", shown(common), listed(&rest));
+        return format!(
+            "no {}, and no {} instead",
+            quote_value(common),
+            listed(&rest)
+        );
     }
     let groups: Vec<_> = groups.iter().map(|group| shown_group(group)).collect();
     listed(&groups)
@@ -126,7 +136,7 @@ fn shown_wanted(groups: &[&Vec<&str>]) -> String {
             .iter()
             .map(|group| shown_names(group, " or "))
             .collect();
-        return format!("{}, or {},", shown(common), listed(&rest));
+        return format!("{}, or {},", quote_value(common), listed(&rest));
     }
     let groups: Vec<_> = groups
         .iter()
@@ -147,12 +157,12 @@ fn listed(parts: &[String]) -> String {
 /// A group of missing parameters, one of which is required.
 fn shown_group(names: &[&str]) -> String {
     match names {
-        [only] => format!("no {}", shown(only)),
+        [only] => format!("no {}", quote_value(only)),
         several => format!("none of {}", shown_names(several, ", ")),
     }
 }
 
 fn shown_names(names: &[&str], between: &str) -> String {
-    let names: Vec<_> = names.iter().map(|name| shown(name)).collect();
+    let names: Vec<_> = names.iter().map(|name| quote_value(name)).collect();
     names.join(between)
 }

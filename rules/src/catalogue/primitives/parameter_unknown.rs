@@ -3,16 +3,21 @@
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
-use cib_model::{
-    Agent, Attr, Change, Cluster, GivenParameter, ResolvedPrimitive, Setting, Values, facts,
-};
+use cib_model::Cluster;
+use cib_model::change::{Change, ChangeTarget};
+use cib_model::cib::{Attr, Setting};
+use cib_model::cluster::{GivenParameter, ResolvedPrimitive};
+use cib_model::facts::{self, Agent};
+use cib_model::text::quote_value;
 use foldhash::HashSet;
 
-use crate::finding::{Finding, Subject, in_command, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject, in_command};
 use crate::fix::{Fix, Safety};
-use crate::parameters;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::parameters;
 
 pub(crate) const RULE: Rule = Rule {
     id: "parameter-unknown",
@@ -28,7 +33,7 @@ pub(crate) const RULE: Rule = Rule {
           `cib-lint --fix --unsafe-fixes` renames a misspelt parameter if the correct one is not set; the \
           corrected setting then takes effect. If your agent is newer or accepts more than its metadata lists, \
           pass its metadata with `--agents`.",
-    references: &[sources::RESOURCES, sources::AGENT_API],
+    references: &[references::RESOURCES, references::AGENT_API],
     bad: &[Example::new(
         "A required parameter is misspelt",
         r#"<resources>
@@ -172,11 +177,11 @@ fn finding(
     needed: Option<&str>,
 ) -> Finding {
     let (effect, what, severity) = match needed {
-        Some(needed) => (", which requires ", shown(needed), Severity::Error),
+        Some(needed) => (", which requires ", quote_value(needed), Severity::Error),
         None => (": it has no effect", String::new(), Severity::Warning),
     };
     let setting = given.setting;
-    let message = [&shown(setting.name), words, effect, &what].concat();
+    let message = [&quote_value(setting.name), words, effect, &what].concat();
     let place = setting.pair.name.as_ref();
     let span = place.map_or(setting.pair.place.tag, Attr::span);
     Finding::new(Subject::new("primitive", first.id()), span, message).severity(severity)
@@ -191,7 +196,7 @@ fn advised<'v, 'c>(
     let (given, meant) = (unknown.given, unknown.meant());
     let setting = given.setting;
     let is_set = |name: &str| given.to.iter().any(|to| is_set(cluster, to, name));
-    let it = shown(setting.name);
+    let it = quote_value(setting.name);
     let help = correction(setting.name, &it, meant, meant.is_some_and(is_set));
     let help =
         help.unwrap_or_else(|| ["remove ", &it, ": ", valid_names.of(unknown.agent)].concat());
@@ -202,7 +207,7 @@ fn advised<'v, 'c>(
     };
     let mut edits = cluster.edits();
     edits.set(place, meant);
-    let title = format!("rename {it} to {}", shown(meant));
+    let title = format!("rename {it} to {}", quote_value(meant));
     finding.fix(Fix::new(Safety::Unsafe, title, edits))
 }
 
@@ -212,10 +217,10 @@ fn changes(primitive: &str, setting: &Setting<'_>) -> Vec<Change> {
     if facts::is_option_of_operations(name) || facts::former_meta_attribute(name).is_some() {
         return Vec::new();
     }
-    let mut changes = vec![Change::unset(Values::Parameters(id.clone()), name)];
+    let mut changes = vec![Change::unset(ChangeTarget::Parameters(id.clone()), name)];
     if facts::meta_attribute(name).is_some() {
         let value = setting.value.as_str();
-        changes.push(Change::set(Values::MetaAttributes(id), name, value));
+        changes.push(Change::set(ChangeTarget::MetaAttributes(id), name, value));
     }
     changes
 }
@@ -233,9 +238,9 @@ fn is_set(cluster: &Cluster<'_>, primitive: &ResolvedPrimitive<'_>, name: &str) 
 fn shown_users(users: &[&ResolvedPrimitive<'_>]) -> String {
     let first = users.first().map_or("", |first| first.id());
     match users.len() {
-        0 | 1 => shown(first),
-        2 => format!("{} and another", shown(first)),
-        more => format!("{} and {} others", shown(first), more - 1),
+        0 | 1 => quote_value(first),
+        2 => format!("{} and another", quote_value(first)),
+        more => format!("{} and {} others", quote_value(first), more - 1),
     }
 }
 
@@ -244,8 +249,8 @@ fn shown_agents(users: &[&ResolvedPrimitive<'_>]) -> String {
     let first = names.next().unwrap_or_default();
     let others: HashSet<_> = names.filter(|name| *name != first).collect();
     match others.len() {
-        0 => shown(&first),
-        more => format!("{} or {more} more agents", shown(&first)),
+        0 => quote_value(&first),
+        more => format!("{} or {more} more agents", quote_value(&first)),
     }
 }
 
@@ -257,7 +262,7 @@ fn correction(name: &str, it: &str, meant: Option<&str>, is_set: bool) -> Option
     if let Some(new) = facts::former_meta_attribute(name) {
         return Some(format!(
             "set the meta-attribute {} instead, in `<meta_attributes>`",
-            shown(new)
+            quote_value(new)
         ));
     }
     if facts::is_option_of_operations(name) {
@@ -269,12 +274,12 @@ fn correction(name: &str, it: &str, meant: Option<&str>, is_set: bool) -> Option
     Some(if is_set {
         format!(
             "remove {it}, or correct the name: {} is already set",
-            shown(meant)
+            quote_value(meant)
         )
     } else if meant.eq_ignore_ascii_case(name) {
-        format!("write {}: names are case-sensitive", shown(meant))
+        format!("write {}: names are case-sensitive", quote_value(meant))
     } else {
-        format!("did you mean {}?", shown(meant))
+        format!("did you mean {}?", quote_value(meant))
     })
 }
 
@@ -288,7 +293,9 @@ impl<'a> ValidNames<'a> {
         const FEW: usize = 6;
         self.0.entry(&agent.name).or_insert_with(|| {
             let current = agent.parameters.iter().filter(|it| !it.deprecated);
-            let names: Vec<_> = current.map(|parameter| shown(&parameter.name)).collect();
+            let names: Vec<_> = current
+                .map(|parameter| quote_value(&parameter.name))
+                .collect();
             if (1..=FEW).contains(&names.len()) {
                 return format!("the agent knows only {}", names.join(", "));
             }

@@ -2,16 +2,21 @@
 
 use std::borrow::Cow;
 
-use cib_model::{
-    Agent, AgentParameter, Cluster, ParameterKind, ReadBoolean, ResolvedPrimitive, Setting, Unfit,
-    facts, nearest,
+use cib_model::Cluster;
+use cib_model::cib::Setting;
+use cib_model::cluster::ResolvedPrimitive;
+use cib_model::facts::{
+    self, Agent, AgentParameter, ParameterKind, ParameterValueError, ReadBoolean,
 };
+use cib_model::text::{quote_value, suggest};
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::finding::{Finding, Subject, shown, shown_of};
+use crate::context::Context;
+use crate::finding::{Finding, Subject, shown_of};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "parameter-value-invalid",
@@ -30,10 +35,10 @@ pub(crate) const RULE: Rule = Rule {
           there is one; the corrected setting then takes effect. If your agent accepts more than its metadata \
           lists, pass its metadata with `--agents`.",
     references: &[
-        sources::RESOURCES,
-        sources::EXTERNAL_LIBVIRT,
-        sources::FENCING_LIBRARY,
-        sources::SHELL_LIBRARY,
+        references::RESOURCES,
+        references::EXTERNAL_LIBVIRT,
+        references::FENCING_LIBRARY,
+        references::SHELL_LIBRARY,
     ],
     bad: &[Example::new(
         "A unit after a number of seconds",
@@ -74,7 +79,7 @@ struct Misfit<'v, 'c> {
     setting: Setting<'c>,
     agent: &'v Agent,
     parameter: Cow<'v, AgentParameter>,
-    unfit: Unfit,
+    unfit: ParameterValueError,
 }
 
 fn check(cx: &mut Context<'_>) {
@@ -159,8 +164,8 @@ fn finding(cluster: &Cluster<'_>, misfit: &Misfit<'_, '_>) -> Finding {
     let value = setting.value.as_str();
     let message = format!(
         "{} of {} is {}, {}",
-        shown(setting.name),
-        shown(id),
+        quote_value(setting.name),
+        quote_value(id),
         shown_of(setting.name, value),
         effect(misfit)
     );
@@ -174,7 +179,7 @@ fn finding(cluster: &Cluster<'_>, misfit: &Misfit<'_, '_>) -> Finding {
     if is_switch(&misfit.parameter) {
         let finding = finding.help(format!(
             "remove {}: the parameter is off if it is not set",
-            shown(setting.name)
+            quote_value(setting.name)
         ));
         return finding.fix_by_removing(cluster, setting.pair, Safety::Unsafe);
     }
@@ -183,9 +188,9 @@ fn finding(cluster: &Cluster<'_>, misfit: &Misfit<'_, '_>) -> Finding {
     };
     let mut edits = cluster.edits();
     edits.set(setting.value, &meant);
-    let title = format!("write {}", shown(&meant));
+    let title = format!("write {}", quote_value(&meant));
     finding
-        .help(format!("did you mean {}?", shown(&meant)))
+        .help(format!("did you mean {}?", quote_value(&meant)))
         .fix(Fix::new(Safety::Unsafe, title, edits))
 }
 
@@ -200,17 +205,19 @@ fn is_fence_agent(agent: &Agent) -> bool {
 /// The end of the message, after the value: why it is invalid, and what the agent does.
 fn effect(misfit: &Misfit<'_, '_>) -> String {
     let wrong = match misfit.unfit {
-        Unfit::Word if is_switch(&misfit.parameter) => "which does not turn it off",
-        Unfit::Word => "which its agent does not know",
-        Unfit::Number => "which is not a whole number",
-        Unfit::Seconds => "which is not a number of seconds",
-        Unfit::Boolean(ReadBoolean::Unset) => "which means neither yes nor no to its agent",
-        Unfit::Boolean(_) => "which does not mean yes to its agent",
+        ParameterValueError::Word if is_switch(&misfit.parameter) => "which does not turn it off",
+        ParameterValueError::Word => "which its agent does not know",
+        ParameterValueError::Number => "which is not a whole number",
+        ParameterValueError::Seconds => "which is not a number of seconds",
+        ParameterValueError::Boolean(ReadBoolean::Unset) => {
+            "which means neither yes nor no to its agent"
+        }
+        ParameterValueError::Boolean(_) => "which does not mean yes to its agent",
     };
     let then = match (misfit.parameter.otherwise.as_deref(), misfit.unfit) {
         (Some(otherwise), _) => otherwise,
-        (None, Unfit::Boolean(ReadBoolean::Unset)) => "the agent ignores it",
-        (None, Unfit::Boolean(_)) => "it means no",
+        (None, ParameterValueError::Boolean(ReadBoolean::Unset)) => "the agent ignores it",
+        (None, ParameterValueError::Boolean(_)) => "it means no",
         (None, _) if refuses(misfit) => "the agent refuses to work",
         (None, _) => return wrong.to_owned(),
     };
@@ -232,19 +239,21 @@ fn meant(misfit: &Misfit<'_, '_>) -> Option<String> {
     const TOO_SHORT: usize = 2;
     let value = misfit.setting.value.as_str().trim();
     let words: Vec<&str> = match (misfit.unfit, &misfit.parameter.kind) {
-        (Unfit::Number | Unfit::Seconds, _) => {
+        (ParameterValueError::Number | ParameterValueError::Seconds, _) => {
             return seconds(value).filter(|_| is_fence_agent(misfit.agent));
         }
-        (Unfit::Word, ParameterKind::Values(words)) => words.iter().map(AsRef::as_ref).collect(),
-        (Unfit::Boolean(_), _) => vec!["true", "false", "yes", "no", "on", "off"],
-        (Unfit::Word, _) => return None,
+        (ParameterValueError::Word, ParameterKind::Values(words)) => {
+            words.iter().map(AsRef::as_ref).collect()
+        }
+        (ParameterValueError::Boolean(_), _) => vec!["true", "false", "yes", "no", "on", "off"],
+        (ParameterValueError::Word, _) => return None,
     };
     if value.chars().count() <= TOO_SHORT && !words.iter().any(|it| it.eq_ignore_ascii_case(value))
     {
         return None;
     }
     let lower: Vec<_> = words.iter().map(|word| word.to_lowercase()).collect();
-    let near = nearest(value, lower.iter().map(String::as_str))?;
+    let near = suggest(value, lower.iter().map(String::as_str))?;
     let word = words.into_iter().find(|word| word.to_lowercase() == near);
     word.map(str::to_owned)
 }
@@ -259,26 +268,32 @@ fn seconds(value: &str) -> Option<String> {
 }
 
 /// The valid values.
-fn help(unfit: Unfit, parameter: &AgentParameter) -> String {
+fn help(unfit: ParameterValueError, parameter: &AgentParameter) -> String {
     /// A longer list is easier to look up than to read in a message.
     const FEW: usize = 8;
     let words = match (unfit, &parameter.kind) {
-        (Unfit::Number, _) => return "write a whole number".to_owned(),
-        (Unfit::Seconds, _) => return "write a number of seconds, without a unit".to_owned(),
-        (Unfit::Boolean(_), _) => return "write `yes` or `no`".to_owned(),
-        (Unfit::Word, ParameterKind::Values(words)) => words,
-        (Unfit::Word, _) => return "write a value that the agent knows".to_owned(),
+        (ParameterValueError::Number, _) => return "write a whole number".to_owned(),
+        (ParameterValueError::Seconds, _) => {
+            return "write a number of seconds, without a unit".to_owned();
+        }
+        (ParameterValueError::Boolean(_), _) => return "write `yes` or `no`".to_owned(),
+        (ParameterValueError::Word, ParameterKind::Values(words)) => words,
+        (ParameterValueError::Word, _) => return "write a value that the agent knows".to_owned(),
     };
     let has = |word: &str| words.iter().any(|known| known == word);
     if has("yes") && has("no") {
         return "write `yes` or `no`".to_owned();
     }
-    let names: Vec<_> = words.iter().take(FEW).map(|word| shown(word)).collect();
+    let names: Vec<_> = words
+        .iter()
+        .take(FEW)
+        .map(|word| quote_value(word))
+        .collect();
     let names = names.join(", ");
     match parameter.default.as_deref() {
         Some(default) => format!(
             "write one of {names}, or remove the parameter: the default is {}",
-            shown(default)
+            quote_value(default)
         ),
         None => format!("write one of {names}"),
     }

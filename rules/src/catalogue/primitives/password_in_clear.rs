@@ -1,11 +1,15 @@
 //! `password-in-clear`: a password in clear text
 
-use cib_model::{Cluster, Holder, NvPair, Resource, SetKind, facts};
+use cib_model::cib::{NvPair, Resource, Scope, SetKind};
+use cib_model::text::quote_value;
+use cib_model::{Cluster, facts};
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::finding::{Finding, Subject, shown, shown_holder};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject, shown_holder};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "password-in-clear",
@@ -22,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
              accept `password_script`, a command that prints the password (`cat \
              /root/fence-password`), or a key (`identity_file`).",
     references: &[
-        sources::FENCING,
+        references::FENCING,
         "https://github.com/ClusterLabs/pacemaker/blob/main/tools/cibsecret.in",
     ],
     bad: &[Example::new(
@@ -58,7 +62,7 @@ fn check(cx: &mut Context<'_>) {
     let mut asked = HashMap::new();
     let mut is_secret = |name| *asked.entry(name).or_insert_with(|| facts::is_secret(name));
     for held in cluster.held_sets() {
-        let is_node = matches!(held.holder, Holder::Node(_) | Holder::Cluster);
+        let is_node = matches!(held.holder, Scope::Node(_) | Scope::Cluster);
         if held.kind != SetKind::Instance || is_node {
             continue;
         }
@@ -69,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
             }
             let message = format!(
                 "the secret {} of {} is stored in clear text: everyone who can read the configuration can read it",
-                shown(name.as_str()),
+                quote_value(name.as_str()),
                 shown_holder(held.holder),
             );
             let subject = Subject::new(held.holder.tag(), held.holder.id());
@@ -82,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// Whether the value of a pair is no switch, and not only the path of a secret.
-fn may_be_secret(pair: &NvPair<'_>, holder: Holder<'_>) -> bool {
+fn may_be_secret(pair: &NvPair<'_>, holder: Scope<'_>) -> bool {
     let (Some(name), Some(value)) = (&pair.name, &pair.value) else {
         return false;
     };
@@ -97,10 +101,10 @@ fn may_be_secret(pair: &NvPair<'_>, holder: Holder<'_>) -> bool {
 }
 
 /// Whether a fence device keeps nodes from their disks.
-fn locks_disks(holder: Holder<'_>) -> bool {
+fn locks_disks(holder: Scope<'_>) -> bool {
     let agent = match holder {
-        Holder::Template(template) => &template.kind,
-        Holder::Primitive(primitive) | Holder::Resource(Resource::Primitive(primitive)) => {
+        Scope::Template(template) => &template.kind,
+        Scope::Primitive(primitive) | Scope::Resource(Resource::Primitive(primitive)) => {
             &primitive.kind
         }
         _ => &None,

@@ -1,12 +1,15 @@
 //! `profile-agent-missing`: too few or too many resources with an agent
 
-use cib_model::Attr;
+use cib_model::cib::Attr;
 use cib_model::facts::Topic;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::profiles::{Advised, advisors, pages};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::profiles::{Advised, advisors, pages};
 
 pub(crate) const RULE: Rule = Rule {
     id: "profile-agent-missing",
@@ -20,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           platform, Pacemaker does not move the services away before the platform reboots the \
           node.",
     remedy: "Add the missing resource, or remove the extra one.",
-    references: &[sources::TRENTO, sources::AZURE],
+    references: &[references::TRENTO, references::AZURE],
     bad: &[
         Example::new(
             "No agent listens for events of the platform",
@@ -95,7 +98,7 @@ fn check(cx: &mut Context<'_>) {
             let too_few =
                 wanted.is_some_and(|least| least.parse().is_ok_and(|least| users.len() < least));
             let last = users.last().filter(|_| !too_few);
-            let inside = group.map_or_else(String::new, |id| format!(" in {}", shown(id)));
+            let inside = group.map_or_else(String::new, |id| format!(" in {}", quote_value(id)));
             let count = match users.len() {
                 0 => "no resource uses".to_owned(),
                 1 => "1 resource uses".to_owned(),
@@ -103,7 +106,7 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "{count} the agent {}{inside}: the profile `{}` recommends {} ({})",
-                shown(agent),
+                quote_value(agent),
                 advice.profile,
                 advice.wanted(),
                 advisors(&advice.it.given),

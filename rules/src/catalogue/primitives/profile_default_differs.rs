@@ -1,12 +1,15 @@
 //! `profile-default-differs`: a default for resources or operations that differs from the recommendation
 
-use cib_model::Attr;
+use cib_model::cib::Attr;
 use cib_model::facts::Topic;
+use cib_model::text::quote_value;
 
-use crate::finding::{Subject, shown};
-use crate::profiles::Advised;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Subject;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::profiles::Advised;
 
 pub(crate) const RULE: Rule = Rule {
     id: "profile-default-differs",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           prefers to stay on its node. With other values, a takeover may happen too early or not \
           at all. Agents for SAP rely on particular values.",
     remedy: "Set the default to the recommended value.",
-    references: &[sources::TRENTO, sources::AZURE],
+    references: &[references::TRENTO, references::AZURE],
     bad: &[
         Example::new(
             "Resources move after three failures instead of 5000",
@@ -74,7 +77,7 @@ fn check(cx: &mut Context<'_>) {
         for advice in advised.about(topic) {
             let name = advice.it.name;
             let subject = Subject::new(kind, "");
-            let said = format!("the default of {} in `{kind}`", shown(name));
+            let said = format!("the default of {} in `{kind}`", quote_value(name));
             let setting = match topic {
                 Topic::ResourceDefault => cluster.default_meta(name),
                 _ => cluster.default_operation_meta(name),

@@ -1,12 +1,16 @@
 //! `profile-meta-attribute-differs`: a meta-attribute that differs from the recommendation
 
+use cib_model::cib::NvPair;
+use cib_model::cluster::ClusterResource;
 use cib_model::facts::Topic;
-use cib_model::{ClusterResource, NvPair};
+use cib_model::text::quote_value;
 
-use crate::finding::{Subject, shown};
-use crate::profiles::Advised;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Subject;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::profiles::Advised;
 
 pub(crate) const RULE: Rule = Rule {
     id: "profile-meta-attribute-differs",
@@ -20,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           values. Without `interleave`, for example, all instances of a database wait for all \
           instances of the resource that monitors its topology.",
     remedy: "Set the meta-attribute to the recommended value.",
-    references: &[sources::TRENTO, sources::AZURE],
+    references: &[references::TRENTO, references::AZURE],
     bad: &[
         Example::new(
             "A clone without `interleave`",
@@ -72,7 +76,7 @@ fn check(cx: &mut Context<'_>) {
         let name = advice.it.name;
         for resource in advised.resources(advice.of) {
             let subject = Subject::of_resource(&resource);
-            let said = format!("{} of {}", shown(name), shown(resource.id()));
+            let said = format!("{} of {}", quote_value(name), quote_value(resource.id()));
             match cluster.own_meta_of(&resource, name) {
                 Some(setting) if advice.objects_to(&setting) => {
                     let value = setting.value;

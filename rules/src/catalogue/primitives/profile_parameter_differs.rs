@@ -1,11 +1,14 @@
 //! `profile-parameter-differs`: a parameter that differs from the recommendation
 
 use cib_model::facts::{Topic, is_secret};
+use cib_model::text::quote_value;
 
-use crate::finding::{Subject, shown};
-use crate::profiles::Advised;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Subject;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::profiles::Advised;
 
 pub(crate) const RULE: Rule = Rule {
     id: "profile-parameter-differs",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           this agent. With other values, a takeover may take too long or go to the wrong site, or \
           a failed node may not come back without an administrator.",
     remedy: "Set the parameter to the recommended value.",
-    references: &[sources::TRENTO, sources::AZURE],
+    references: &[references::TRENTO, references::AZURE],
     bad: &[Example::new(
         "A failed database restarts on the same node",
         r#"<resources>
@@ -69,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
                 continue;
             };
             let subject = Subject::new("primitive", resource.id());
-            let said = format!("{} of {}", shown(name), shown(resource.id()));
+            let said = format!("{} of {}", quote_value(name), quote_value(resource.id()));
             match cluster.parameter(primitive, name) {
                 Some(setting) if advice.objects_to(&setting) && !is_secret(name) => {
                     let value = setting.value;

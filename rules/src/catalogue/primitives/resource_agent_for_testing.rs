@@ -1,10 +1,16 @@
 //! `resource-agent-for-testing`: beside real resources, one with an agent that only pretends to run a service
 
-use cib_model::{Attr, Cluster, ColocatedPair, ResolvedPrimitive, Role, Span};
+use cib_model::cib::Attr;
+use cib_model::cluster::{ColocatedPair, ResolvedPrimitive};
+use cib_model::text::quote_value;
+use cib_model::value::Role;
+use cib_model::{Cluster, Span};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-agent-for-testing",
@@ -17,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           that this file exists. The cluster shows the resource as running, but no service is started, \
           monitored or recovered. A cluster with more such resources than services is a test as a whole.",
     remedy: "Use the agent of the service that should run. If the resource remains from a test, remove it.",
-    references: &[sources::DUMMY_AGENT, sources::PACEMAKER_DUMMY_AGENT],
+    references: &[references::DUMMY_AGENT, references::PACEMAKER_DUMMY_AGENT],
     bad: &[Example::new(
         "A test agent beside a database",
         r#"<resources>
@@ -53,7 +59,7 @@ fn check(cx: &mut Context<'_>) {
     if pretending.len() > real || others.is_empty() && elects(cx.cluster, first) {
         return;
     }
-    let (id, agent) = (shown(first.id()), shown(&first.agent_name()));
+    let (id, agent) = (quote_value(first.id()), quote_value(&first.agent_name()));
     let message = match others.len() {
         0 => format!("the resource {id} runs no service: its agent {agent} is for tests"),
         1 => format!("{id} and another resource run no service: their agents are for tests"),

@@ -2,9 +2,11 @@
 
 use cib_model::Version;
 
+use crate::context::Context;
 use crate::finding::{Finding, Subject};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-defaults-for-agents",
@@ -18,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           Pacemaker 3.0 ignores them.",
     remedy: "Set the parameters on the resources that need them, or on a template if there are \
              many.",
-    references: &[sources::RESOURCES, sources::CHANGE_LOG],
+    references: &[references::RESOURCES, references::CHANGE_LOG],
     bad: &[Example::new(
         "A parameter for every agent",
         r#"<cib validate-with="none">

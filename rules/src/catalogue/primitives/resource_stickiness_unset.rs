@@ -1,11 +1,18 @@
 //! `resource-stickiness-unset`: a resource that moves back as soon as its preferred node returns
 
-use cib_model::{Change, Cluster, ClusterResource, Location, ResourceElement, Score, Values};
+use cib_model::Cluster;
+use cib_model::change::{Change, ChangeTarget};
+use cib_model::cib::Location;
+use cib_model::cluster::{ClusterResource, ResourceElement};
+use cib_model::text::quote_value;
+use cib_model::value::Score;
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-stickiness-unset",
@@ -19,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
           there: a second, unnecessary outage at an unplanned time.",
     remedy: "Set `resource-stickiness` in `<rsc_defaults>` to more than the score of the \
              preference. If the resource should move back, set a stickiness of 0.",
-    references: &[sources::RESOURCES, sources::CONSTRAINTS],
+    references: &[references::RESOURCES, references::CONSTRAINTS],
     bad: &[Example::new(
         "A preference without a stickiness",
         r#"<configuration>
@@ -91,8 +98,8 @@ fn check(cx: &mut Context<'_>) {
     let message = format!(
         "the {} {} moves back as soon as {} returns: it has no `resource-stickiness`{others}",
         resource.kind(),
-        shown(resource.id()),
-        shown(node.as_str())
+        quote_value(resource.id()),
+        quote_value(node.as_str())
     );
     let more = strength.plus(Score::new(1)).number().to_string();
     let subject = Subject::new(
@@ -102,7 +109,11 @@ fn check(cx: &mut Context<'_>) {
     cx.report(
         Finding::new(subject, score.span(), message)
             .help("set `resource-stickiness` in the resource defaults to more than this score")
-            .change(Change::set(Values::ResourceDefaults, STICKINESS, more)),
+            .change(Change::set(
+                ChangeTarget::ResourceDefaults,
+                STICKINESS,
+                more,
+            )),
     );
 }
 

@@ -1,11 +1,15 @@
 //! `resource-stopped`: a resource that is set to stay stopped
 
-use cib_model::{ClusterResource, Holder, Role, Scalar as _};
+use cib_model::cib::Scope;
+use cib_model::cluster::ClusterResource;
+use cib_model::value::{Role, Scalar as _};
 
+use crate::context::Context;
 use crate::finding::{Finding, Subject, shown_holder};
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-stopped",
@@ -20,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Start the resource (`crm_resource --meta --resource ID --delete-parameter \
              target-role`, `pcs resource enable`, `crm resource start`), or remove it if it is not \
              needed.",
-    references: &[sources::RESOURCES],
+    references: &[references::RESOURCES],
     bad: &[
         Example::new(
             "A stopped resource",
@@ -65,7 +69,7 @@ fn check(cx: &mut Context<'_>) {
     };
     for (holder, setting) in cluster.metas_that_hold("target-role", holds) {
         let message = match holder {
-            Holder::RscDefaults => {
+            Scope::RscDefaults => {
                 "resources stay stopped by default: `target-role` is `Stopped` in the resource defaults".to_owned()
             }
             _ => format!("{} stays stopped: its `target-role` is `Stopped`", shown_holder(holder)),

@@ -1,11 +1,14 @@
 //! `resource-unmanaged`: a resource that Pacemaker does not manage
 
-use cib_model::{Boolean, Scalar as _};
+use cib_model::text::quote_value;
+use cib_model::value::{Boolean, Scalar as _};
 
-use crate::finding::{Finding, Subject, shown, shown_holder};
+use crate::context::Context;
+use crate::finding::{Finding, Subject, shown_holder};
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-unmanaged",
@@ -20,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           settings are meant for maintenance work, and stay until an administrator removes them.",
     remedy: "Remove the meta-attribute when the work is done (`pcs resource manage`, `crm resource \
              manage`).",
-    references: &[sources::RESOURCES],
+    references: &[references::RESOURCES],
     bad: &[
         Example::new(
             "An unmanaged resource",
@@ -73,7 +76,7 @@ fn check(cx: &mut Context<'_>) {
             let message = format!(
                 "`{name}` of {} is {}: {effect}",
                 shown_holder(holder),
-                shown(setting.value.as_str())
+                quote_value(setting.value.as_str())
             );
             let subject = Subject::new(holder.tag(), holder.id());
             cx.report(

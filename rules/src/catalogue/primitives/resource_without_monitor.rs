@@ -1,10 +1,17 @@
 //! `resource-without-monitor`: a resource without a recurring monitor
 
-use cib_model::{Attr, Change, Cluster, Duration, Operation, ResolvedPrimitive, nearest};
+use cib_model::Cluster;
+use cib_model::change::Change;
+use cib_model::cib::{Attr, Operation};
+use cib_model::cluster::ResolvedPrimitive;
+use cib_model::text::{quote_value, suggest};
+use cib_model::value::Duration;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-without-monitor",
@@ -18,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
           restarts nor moves the resource.",
     remedy: "Add a monitor operation with an interval. If the only monitor is disabled for \
              maintenance, enable it again.",
-    references: &[sources::OPERATIONS],
+    references: &[references::OPERATIONS],
     bad: &[
         Example::new(
             "No operations",
@@ -75,7 +82,7 @@ fn check(cx: &mut Context<'_>) {
             .map_or(primitive.place.tag, Attr::span);
         let message = format!(
             "the resource {} has no recurring monitor: Pacemaker does not notice when it stops working",
-            shown(resource.id())
+            quote_value(resource.id())
         );
         let subject = Subject::new("primitive", resource.id());
         let finding = Finding::new(subject, place, message);
@@ -113,7 +120,7 @@ fn is_slip(operation: &Operation<'_>) -> bool {
     let name = operation.name.as_ref().map_or("", Attr::as_str);
     let interval = operation.interval.as_ref();
     let is_unreadable = interval.is_some_and(|interval| interval.get().is_err());
-    nearest(name, ["monitor"].into_iter()).is_some() && (name != "monitor" || is_unreadable)
+    suggest(name, ["monitor"].into_iter()).is_some() && (name != "monitor" || is_unreadable)
 }
 
 fn is_monitor(operation: &Operation<'_>) -> bool {

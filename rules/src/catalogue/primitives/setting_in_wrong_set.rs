@@ -1,10 +1,15 @@
 //! `setting-in-wrong-set`: a setting in the wrong kind of set
 
-use cib_model::{Change, HeldSet, NvPair, SetKind, Values, facts};
+use cib_model::change::{Change, ChangeTarget};
+use cib_model::cib::{NvPair, ScopedSet, SetKind};
+use cib_model::facts;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown, shown_holder};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, shown_holder};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "setting-in-wrong-set",
@@ -20,9 +25,9 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Move the setting: meta-attributes to `<meta_attributes>`, options of operations to \
              the `<op>`, cluster options to `<crm_config>`.",
     references: &[
-        sources::RESOURCES,
-        sources::OPERATIONS,
-        sources::CLUSTER_OPTIONS,
+        references::RESOURCES,
+        references::OPERATIONS,
+        references::CLUSTER_OPTIONS,
     ],
     bad: &[Example::new(
         "A meta-attribute among the parameters",
@@ -63,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn finding(held: HeldSet<'_>, pair: &NvPair<'_>) -> Option<Finding> {
+fn finding(held: ScopedSet<'_>, pair: &NvPair<'_>) -> Option<Finding> {
     let name = pair.name.as_ref()?.as_str();
     let (kind, place, target) = match held.kind {
         SetKind::Instance if facts::is_meta_attribute_alone(name) => (
@@ -86,15 +91,16 @@ fn finding(held: HeldSet<'_>, pair: &NvPair<'_>) -> Option<Finding> {
     };
     let message = format!(
         "{} has no effect {place} of {}: it is {kind}",
-        shown(name),
+        quote_value(name),
         shown_holder(held.holder)
     );
     let finding =
-        Finding::of_name(held, pair, message).help(format!("move {} {target}", shown(name)));
-    let (Some(Values::Parameters(id)), Some(value)) = (Values::of(held), &pair.value) else {
+        Finding::of_name(held, pair, message).help(format!("move {} {target}", quote_value(name)));
+    let (Some(ChangeTarget::Parameters(id)), Some(value)) = (ChangeTarget::of(held), &pair.value)
+    else {
         return Some(finding);
     };
-    let goes = Change::unset(Values::Parameters(id.clone()), name);
-    let comes = Change::set(Values::MetaAttributes(id), name, value.as_str());
+    let goes = Change::unset(ChangeTarget::Parameters(id.clone()), name);
+    let comes = Change::set(ChangeTarget::MetaAttributes(id), name, value.as_str());
     Some(finding.change(goes).change(comes))
 }

@@ -1,11 +1,15 @@
 //! `target-role-not-promotable`: a target role that the resource cannot have
 
-use cib_model::{ResourceElement, Role, Scalar as _};
+use cib_model::cluster::ResourceElement;
+use cib_model::text::quote_value;
+use cib_model::value::{Role, Scalar as _};
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "target-role-not-promotable",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           resources, Pacemaker reports an error and ignores `target-role`: the resource simply \
           starts.",
     remedy: "Write `Started` or `Stopped`, or make the resource a promotable clone.",
-    references: &[sources::RESOURCES, sources::CLONES],
+    references: &[references::RESOURCES, references::CLONES],
     bad: &[Example::new(
         "A resource without a clone",
         r#"<resources>
@@ -70,8 +74,8 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "the `target-role` {} of {} is ignored: the resource is not in a promotable clone",
-            shown(setting.value.as_str()),
-            shown(resource.id())
+            quote_value(setting.value.as_str()),
+            quote_value(resource.id())
         );
         cx.report(
             Finding::new(

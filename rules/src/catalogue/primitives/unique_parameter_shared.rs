@@ -3,12 +3,18 @@
 use std::borrow::Cow;
 use std::collections::hash_map::Entry;
 
-use cib_model::{Agent, Cluster, ResolvedPrimitive, Setting, Span};
+use cib_model::cib::Setting;
+use cib_model::cluster::ResolvedPrimitive;
+use cib_model::facts::Agent;
+use cib_model::text::quote_value;
+use cib_model::{Cluster, Span};
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::finding::{Finding, Subject, shown, shown_of};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject, shown_of};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "unique-parameter-shared",
@@ -21,7 +27,7 @@ pub(crate) const RULE: Rule = Rule {
           two, both nodes use it at the same time, or the probe of one resource finds what the \
           other has started. Stopping one resource then stops the other.",
     remedy: "Give each resource its own value, or remove one of them.",
-    references: &[sources::RESOURCES],
+    references: &[references::RESOURCES],
     bad: &[Example::new(
         "The same IP address",
         r#"<configuration>
@@ -123,18 +129,18 @@ fn finding(
     setting: Setting<'_>,
     first: &Holder<'_>,
 ) -> Finding {
-    let (id, place) = (shown(resource.id()), setting.value.span());
+    let (id, place) = (quote_value(resource.id()), setting.value.span());
     let value = shown_of(setting.name, setting.value.as_str());
     let others = group.iter().filter(|name| *name != setting.name);
-    let others: Vec<_> = others.map(|name| shown(name)).collect();
+    let others: Vec<_> = others.map(|name| quote_value(name)).collect();
     let others = match &others[..] {
         [] => String::new(),
         others => format!(" (and the same {})", others.join(", ")),
     };
     let message = format!(
         "the resources {} and {id} have the same {} {value}{others}: only one of them can use it",
-        shown(first.id),
-        shown(setting.name),
+        quote_value(first.id),
+        quote_value(setting.name),
     );
     let subject = Subject::new("primitive", resource.id());
     let finding = Finding::new(subject, place, message)

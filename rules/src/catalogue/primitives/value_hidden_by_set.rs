@@ -1,11 +1,17 @@
 //! `value-hidden-by-set`: a value that another one overrides
 
-use cib_model::{HeldSet, Holder, NvPair, Score, SetKind, Upgrade, Version};
+use cib_model::Version;
+use cib_model::cib::{NvPair, Scope, ScopedSet, SetKind};
+use cib_model::cluster::Upgrade;
+use cib_model::text::quote_value;
+use cib_model::value::Score;
 use foldhash::HashSet;
 
-use crate::finding::{Finding, shown, shown_holder};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, shown_holder};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "value-hidden-by-set",
@@ -20,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
           set, the first value applies.",
     remedy: "Keep one of the values. If a rule should decide, give the set with the rule the \
              higher score.",
-    references: &[sources::RULES, sources::RESOURCES],
+    references: &[references::RULES, references::RESOURCES],
     bad: &[Example::new(
         "Two sets of resource defaults",
         r#"<configuration>
@@ -81,7 +87,7 @@ fn check(cx: &mut Context<'_>) {
             }
             let message = format!(
                 "this {} of {} never applies: another set overrides it",
-                shown(setting.name),
+                quote_value(setting.name),
                 shown_holder(first.holder)
             );
             cx.report(
@@ -94,7 +100,7 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// A repeated name in one set. If an upgrade removes one of the two, another rule reports that.
-fn within_set(cx: &mut Context<'_>, held: HeldSet<'_>) {
+fn within_set(cx: &mut Context<'_>, held: ScopedSet<'_>) {
     let is_dropped = |upgrade: Upgrade| upgrade.transforms(Version::new(4, 0, 0));
     if !is_judged(held) || cx.upgrade.is_some_and(is_dropped) {
         return;
@@ -110,7 +116,7 @@ fn within_set(cx: &mut Context<'_>, held: HeldSet<'_>) {
         }
         let message = format!(
             "this {} of {} never applies: its set contains the name twice",
-            shown(name.as_str()),
+            quote_value(name.as_str()),
             shown_holder(held.holder)
         );
         cx.report(
@@ -122,13 +128,13 @@ fn within_set(cx: &mut Context<'_>, held: HeldSet<'_>) {
 }
 
 /// Whether Pacemaker reads the set in the same way as those of resources.
-fn is_judged(held: HeldSet<'_>) -> bool {
+fn is_judged(held: ScopedSet<'_>) -> bool {
     held.holder.meta_kind().is_some() || is_op_defaults(held)
 }
 
 /// The pairs in sets that deliberately override all others.
-fn meant_to_win<'c>(sets: &[HeldSet<'c>]) -> HashSet<*const NvPair<'c>> {
-    let score = |held: &&HeldSet<'_>| held.set.score.as_ref()?.get().ok();
+fn meant_to_win<'c>(sets: &[ScopedSet<'c>]) -> HashSet<*const NvPair<'c>> {
+    let score = |held: &&ScopedSet<'_>| held.set.score.as_ref()?.get().ok();
     let highest = sets
         .iter()
         .filter(|held| score(held) == Some(Score::INFINITY));
@@ -136,12 +142,12 @@ fn meant_to_win<'c>(sets: &[HeldSet<'c>]) -> HashSet<*const NvPair<'c>> {
     pairs.map(std::ptr::from_ref).collect()
 }
 
-fn are_together(one: &HeldSet<'_>, other: &HeldSet<'_>) -> bool {
+fn are_together(one: &ScopedSet<'_>, other: &ScopedSet<'_>) -> bool {
     one.kind == other.kind
         && one.holder.tag() == other.holder.tag()
         && one.holder.id() == other.holder.id()
 }
 
-fn is_op_defaults(held: HeldSet<'_>) -> bool {
-    matches!(held.holder, Holder::OpDefaults) && held.kind == SetKind::Meta
+fn is_op_defaults(held: ScopedSet<'_>) -> bool {
+    matches!(held.holder, Scope::OpDefaults) && held.kind == SetKind::Meta
 }

@@ -2,10 +2,12 @@
 
 use std::cmp::Ordering;
 
-use crate::corosync::confs;
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "expected-votes-differ",
@@ -21,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           never has it.",
     remedy: "Remove `expected_votes`: corosync counts the nodes in the list and the votes of a \
           quorum device.",
-    references: &[sources::VOTEQUORUM],
+    references: &[references::VOTEQUORUM],
     bad: &[Example::with_files(
         "Five expected votes, three nodes",
         "",

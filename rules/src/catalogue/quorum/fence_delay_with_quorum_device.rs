@@ -1,9 +1,13 @@
 //! `fence-delay-with-quorum-device`: a delay that is not needed
 
-use crate::corosync::has_quorum_device;
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::has_quorum_device;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-delay-with-quorum-device",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           quorum device, only one of them has quorum and can fence. The delay then only prolongs \
           the outage after a node failure.",
     remedy: "Remove the delay, unless the quorum device is often unreachable.",
-    references: &[sources::FENCING, sources::QDEVICE],
+    references: &[references::FENCING, references::QDEVICE],
     bad: &[Example::with_files(
         "A delay with a quorum device",
         r#"<configuration>
@@ -76,9 +80,13 @@ fn check(cx: &mut Context<'_>) {
         let message = format!(
             "the fence device {} waits up to {delay}, but the quorum device already decides which \
              node can fence",
-            shown(device.id())
+            quote_value(device.id())
         );
-        let help = format!("remove `{}` from {}", setting.name, shown(device.id()));
+        let help = format!(
+            "remove `{}` from {}",
+            setting.name,
+            quote_value(device.id())
+        );
         cx.report(Finding::of_device(device, setting.value.span(), message).help(help));
     }
 }

@@ -1,9 +1,13 @@
 //! `heuristics-command-relative`: a command without an absolute path
 
-use crate::corosync::{confs, name};
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::{confs, name};
 
 pub(crate) const RULE: Rule = Rule {
     id: "heuristics-command-relative",
@@ -15,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "`corosync-qdevice` does not search `PATH` for commands. A command without an absolute \
           path always fails, and the node loses every tie because its heuristics have failed.",
     remedy: "Write the absolute path: `/bin/ping` instead of `ping`.",
-    references: &[sources::QDEVICE],
+    references: &[references::QDEVICE],
     bad: &[Example::with_files(
         "`ping` without a path",
         "",
@@ -71,8 +75,8 @@ fn check(cx: &mut Context<'_>) {
             }
             let message = format!(
                 "the command {} of {} has no absolute path: `corosync-qdevice` cannot find it",
-                shown(command),
-                shown(&name(conf, entry))
+                quote_value(command),
+                quote_value(&name(conf, entry))
             );
             let mut finding = Finding::of_value(conf, entry, message);
             finding.primary.span = entry.value_span.part(&(0..command.len()));

@@ -1,9 +1,11 @@
 //! `heuristics-without-command`: heuristics without a command
 
-use crate::corosync::confs;
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "heuristics-without-command",
@@ -17,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           decides between the partitions.",
     remedy: "Add a command, for example `exec_ping: /bin/ping -q -c 1 192.0.2.1`, or remove the \
           section.",
-    references: &[sources::QDEVICE],
+    references: &[references::QDEVICE],
     bad: &[Example::with_files(
         "Heuristics without a command",
         "",

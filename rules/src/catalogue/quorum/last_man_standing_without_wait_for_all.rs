@@ -1,9 +1,11 @@
 //! `last-man-standing-without-wait-for-all`: `last_man_standing` without its safeguard
 
-use crate::corosync::confs;
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "last-man-standing-without-wait-for-all",
@@ -17,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           they can have quorum, too. The manual page calls `wait_for_all` essential for this \
           setting.",
     remedy: "Set `wait_for_all: 1`, too.",
-    references: &[sources::VOTEQUORUM],
+    references: &[references::VOTEQUORUM],
     bad: &[Example::with_files(
         "`last_man_standing` alone",
         "",

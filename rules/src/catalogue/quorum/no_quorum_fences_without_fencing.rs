@@ -1,9 +1,13 @@
 //! `no-quorum-fences-without-fencing`: a policy that needs fencing, while fencing is disabled
 
-use crate::finding::{Finding, shown};
-use crate::no_quorum::{QuorumRisk, quorum_risk};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::no_quorum::{QuorumRisk, quorum_risk};
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-quorum-fences-without-fencing",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           own nodes. If fencing is disabled, Pacemaker uses `stop` instead, and reports this only \
           in its log.",
     remedy: "Enable fencing, or set `no-quorum-policy` to `stop`.",
-    references: &[sources::CLUSTER_OPTIONS, sources::VOTEQUORUM],
+    references: &[references::CLUSTER_OPTIONS, references::VOTEQUORUM],
     bad: &[
         Example::new(
             "`suicide` while fencing is disabled",
@@ -64,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
     };
     let message = format!(
         "the policy {} needs fencing, which is disabled: Pacemaker uses `stop`",
-        shown(setting.value.as_str())
+        quote_value(setting.value.as_str())
     );
     let mut finding = Finding::of_option(&setting, message)
         .help("enable fencing, or set `no-quorum-policy` to `stop`");

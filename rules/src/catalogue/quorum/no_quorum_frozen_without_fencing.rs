@@ -1,9 +1,11 @@
 //! `no-quorum-frozen-without-fencing`: a partition that keeps running and is not fenced
 
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::no_quorum::{QuorumRisk, quorum_risk};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::no_quorum::{QuorumRisk, quorum_risk};
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-quorum-frozen-without-fencing",
@@ -17,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           the lost nodes are dead, and starts their resources a second time. With the default, \
           `stop`, the partition without quorum at least stops them.",
     remedy: "Enable fencing with a device for every node, or set `no-quorum-policy` to `stop`.",
-    references: &[sources::CLUSTER_OPTIONS, sources::VOTEQUORUM],
+    references: &[references::CLUSTER_OPTIONS, references::VOTEQUORUM],
     bad: &[Example::new(
         "`freeze` while fencing is disabled",
         r#"<crm_config>

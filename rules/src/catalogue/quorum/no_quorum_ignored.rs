@@ -1,13 +1,15 @@
 //! `no-quorum-ignored`: a cluster that continues without quorum
 
+use cib_model::change::{Change, ChangeTarget};
 use cib_model::corosync::EvenSplit;
-use cib_model::{Change, Values};
 
-use crate::corosync::confs;
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::no_quorum::{QuorumRisk, quorum_risk};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
+use crate::shared::no_quorum::{QuorumRisk, quorum_risk};
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-quorum-ignored",
@@ -23,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Remove the option, and set `two_node: 1` in the section `quorum` of corosync.conf: \
           one of two nodes then keeps quorum when the other is lost. With a quorum device, only \
           remove the option.",
-    references: &[sources::CLUSTER_OPTIONS, sources::VOTEQUORUM],
+    references: &[references::CLUSTER_OPTIONS, references::VOTEQUORUM],
     bad: &[Example::new(
         "A cluster that ignores quorum loss",
         r#"<crm_config>
@@ -66,12 +68,12 @@ fn check(cx: &mut Context<'_>) {
             .help("remove `no-quorum-policy`: with `two_node`, one of two nodes keeps quorum")
             .related_in(file, place, "this replaces `no-quorum-policy=ignore`")
             // Without `two_node`, the command alone would stop everything when a node fails.
-            .change(Change::unset(Values::ClusterOptions, setting.name)),
+            .change(Change::unset(ChangeTarget::ClusterOptions, setting.name)),
         None if has_tie_breaker(cx) => finding
             .help(
                 "remove `no-quorum-policy`: corosync already decides which partition keeps quorum",
             )
-            .change(Change::unset(Values::ClusterOptions, setting.name)),
+            .change(Change::unset(ChangeTarget::ClusterOptions, setting.name)),
         None => finding.help(
             "remove `no-quorum-policy`; if the cluster has two nodes, also set `two_node: 1` in \
              corosync.conf",

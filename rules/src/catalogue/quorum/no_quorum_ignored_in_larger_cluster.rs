@@ -1,11 +1,13 @@
 //! `no-quorum-ignored-in-larger-cluster`: three or more nodes that continue without quorum
 
-use cib_model::{Change, Values};
+use cib_model::change::{Change, ChangeTarget};
 
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::no_quorum::{QuorumRisk, quorum_risk};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::no_quorum::{QuorumRisk, quorum_risk};
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-quorum-ignored-in-larger-cluster",
@@ -19,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           single node that lost its network fences all others, or runs all resources beside them.",
     remedy: "Remove the option. With the default, `stop`, the partition with the majority \
           continues.",
-    references: &[sources::CLUSTER_OPTIONS, sources::VOTEQUORUM],
+    references: &[references::CLUSTER_OPTIONS, references::VOTEQUORUM],
     bad: &[Example::new(
         "Three nodes that ignore quorum loss",
         r#"<configuration>
@@ -66,6 +68,6 @@ fn check(cx: &mut Context<'_>) {
     cx.report(
         Finding::of_option(&setting, message)
             .help("remove `no-quorum-policy`: with the default, `stop`, the majority continues")
-            .change(Change::unset(Values::ClusterOptions, setting.name)),
+            .change(Change::unset(ChangeTarget::ClusterOptions, setting.name)),
     );
 }

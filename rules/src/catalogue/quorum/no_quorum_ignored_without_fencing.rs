@@ -1,11 +1,13 @@
 //! `no-quorum-ignored-without-fencing`: neither quorum nor fencing protects the data
 
-use cib_model::{Change, Values};
+use cib_model::change::{Change, ChangeTarget};
 
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::no_quorum::{QuorumRisk, quorum_risk};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::no_quorum::{QuorumRisk, quorum_risk};
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-quorum-ignored-without-fencing",
@@ -18,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           the other. Both start the same resources and write to the same data. This is a split \
           brain.",
     remedy: "Enable fencing with a device for every node, and remove the option.",
-    references: &[sources::CLUSTER_OPTIONS, sources::VOTEQUORUM],
+    references: &[references::CLUSTER_OPTIONS, references::VOTEQUORUM],
     bad: &[Example::new(
         "Quorum loss is ignored and fencing is disabled",
         r#"<crm_config>
@@ -64,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
     // Two nodes need `two_node` first: without it, everything stops when a node fails.
     let is_larger = cluster.members().is_some_and(|members| members.len() > 2);
     if is_larger && !cluster.is_before_corosync_2() {
-        finding = finding.change(Change::unset(Values::ClusterOptions, setting.name));
+        finding = finding.change(Change::unset(ChangeTarget::ClusterOptions, setting.name));
     }
     if let Some(fencing) = cluster.option("fencing-enabled") {
         finding = finding.related(fencing.value.span(), "fencing is disabled");

@@ -1,11 +1,15 @@
 //! `no-quorum-not-frozen-with-dlm`: DLM needs `freeze`
 
-use cib_model::{Change, NoQuorumPolicy, Values};
+use cib_model::change::{Change, ChangeTarget};
+use cib_model::cluster::NoQuorumPolicy;
+use cib_model::text::quote_value;
 
-use crate::alone::has_one_vote;
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::single_node::has_one_vote;
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-quorum-not-frozen-with-dlm",
@@ -19,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           fenced.",
     remedy: "Set `no-quorum-policy` to `freeze`.",
     references: &[
-        sources::CLUSTER_OPTIONS,
+        references::CLUSTER_OPTIONS,
         "https://manpages.debian.org/dlm_controld.8",
     ],
     bad: &[Example::new(
@@ -68,8 +72,8 @@ fn check(cx: &mut Context<'_>) {
         .primitive
         .id
         .as_ref()
-        .map_or(dlm.primitive.place.tag, cib_model::Attr::span);
-    let id = shown(dlm.id());
+        .map_or(dlm.primitive.place.tag, cib_model::cib::Attr::span);
+    let id = quote_value(dlm.id());
     let policy = cluster.option("no-quorum-policy");
     let stops = cluster
         .no_quorum_policy_at(cx.now)
@@ -89,7 +93,7 @@ fn check(cx: &mut Context<'_>) {
     let mut finding = Finding::new(Subject::new("option", "no-quorum-policy"), place, message)
         .help("set `no-quorum-policy` to `freeze`")
         .change(Change::set(
-            Values::ClusterOptions,
+            ChangeTarget::ClusterOptions,
             "no-quorum-policy",
             "freeze",
         ));

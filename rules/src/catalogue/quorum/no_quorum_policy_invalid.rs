@@ -1,11 +1,14 @@
 //! `no-quorum-policy-invalid`: an invalid policy
 
-use cib_model::{Version, facts, nearest};
+use cib_model::text::{quote_value, suggest};
+use cib_model::{Version, facts};
 
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-quorum-policy-invalid",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Write a value that the release supports, or remove the option. `cib-lint --fix --unsafe-fixes` \
           writes the value that was probably meant; the cluster then follows that policy instead of stopping \
           all resources.",
-    references: &[sources::CLUSTER_OPTIONS, sources::VOTEQUORUM],
+    references: &[references::CLUSTER_OPTIONS, references::VOTEQUORUM],
     bad: &[
         Example::new(
             "A misspelt value",
@@ -77,16 +80,16 @@ fn check(cx: &mut Context<'_>) {
         Some(named) if named.since <= cluster.version => return,
         Some(named) => format!(
             "the policy {} is not supported in Pacemaker {} (new in {}), which uses `stop`",
-            shown(value),
+            quote_value(value),
             cluster.version,
             named.since
         ),
         None => format!(
             "`no-quorum-policy` cannot be {}: Pacemaker uses the default, `stop`",
-            shown(value)
+            quote_value(value)
         ),
     };
-    let meant = nearest(value, known());
+    let meant = suggest(value, known());
     let help = match meant {
         Some(meant) => format!("did you mean `{meant}`?"),
         None => format!("write one of {}", known().collect::<Vec<_>>().join(", ")),

@@ -1,13 +1,15 @@
 //! `qdevice-setting-refused`: a setting that corosync-qdevice rejects
 
-use cib_model::CorosyncConf;
-use cib_model::corosync::{Entry, Member, QuorumDevice};
+use cib_model::corosync::{CorosyncConf, Entry, Member, QuorumDevice};
 use cib_model::facts::CorosyncValue;
+use cib_model::text::quote_value;
 
-use crate::corosync::{ConfFile, confs, name, takes};
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::{ConfFile, confs, name, takes};
 
 pub(crate) const RULE: Rule = Rule {
     id: "qdevice-setting-refused",
@@ -21,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           device are missing, and the cluster may not survive the loss of a node.",
     remedy: "Correct the setting, then check the quorum device with `corosync-qdevice-tool -s` on \
           every node.",
-    references: &[sources::QDEVICE],
+    references: &[references::QDEVICE],
     bad: &[Example::with_files(
         "An unknown model",
         "",
@@ -89,8 +91,8 @@ fn refused(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
     }
     let message = format!(
         "{} cannot be {}: `corosync-qdevice` refuses to start",
-        shown(&name(conf, entry)),
-        shown(entry.value)
+        quote_value(&name(conf, entry)),
+        quote_value(entry.value)
     );
     Some(Finding::of_value(conf, entry, message).help(takes(&key.kind)))
 }
@@ -151,7 +153,7 @@ fn out_of_range<'a, 'c>(
     (!is_node).then(|| {
         let message = format!(
             "the tie breaker {} is not the id of a node",
-            shown(entry.value)
+            quote_value(entry.value)
         );
         (
             entry,

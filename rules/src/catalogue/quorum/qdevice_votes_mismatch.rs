@@ -1,9 +1,11 @@
 //! `qdevice-votes-mismatch`: votes that do not fit the algorithm
 
-use crate::corosync::confs;
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "qdevice-votes-mismatch",
@@ -17,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           device then outvotes all others. `lms` needs this default, and does not work with one \
           vote in a cluster of more than two nodes.",
     remedy: "With `ffsplit`, set `votes: 1` for the device. With `lms`, remove `votes`.",
-    references: &[sources::QDEVICE],
+    references: &[references::QDEVICE],
     bad: &[Example::with_files(
         "`ffsplit` with two votes",
         "",

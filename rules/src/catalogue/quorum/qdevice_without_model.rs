@@ -1,9 +1,11 @@
 //! `qdevice-without-model`: a quorum device that corosync ignores
 
-use crate::corosync::confs;
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "qdevice-without-model",
@@ -16,7 +18,7 @@ pub(crate) const RULE: Rule = Rule {
           `device` has no effect, including its votes and its host, and corosync counts only the \
           nodes.",
     remedy: "Set `model: net`, or remove the section.",
-    references: &[sources::QDEVICE, sources::VOTEQUORUM],
+    references: &[references::QDEVICE, references::VOTEQUORUM],
     bad: &[Example::with_files(
         "A quorum device without a model",
         "",

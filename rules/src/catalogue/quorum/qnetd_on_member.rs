@@ -1,11 +1,14 @@
 //! `qnetd-on-member`: a quorum device on a cluster node
 
-use cib_model::is_loopback;
+use cib_model::libvirt::is_loopback;
+use cib_model::text::quote_value;
 
-use crate::corosync::confs;
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "qnetd-on-member",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           node, it fails together with that node, and its vote is lost: the other node has no \
           quorum, in exactly the case for which the device was set up.",
     remedy: "Run `corosync-qnetd` on a separate host, at a third site if possible.",
-    references: &[sources::QDEVICE],
+    references: &[references::QDEVICE],
     bad: &[Example::with_files(
         "The host is `node1`",
         "",
@@ -92,7 +95,7 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "the host {} of the quorum device is a cluster node: both fail together",
-            shown(host.value)
+            quote_value(host.value)
         );
         let mut finding = Finding::of_value(conf, host, message)
             .help("run `corosync-qnetd` on a host outside the cluster");

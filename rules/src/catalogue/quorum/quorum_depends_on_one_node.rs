@@ -1,12 +1,15 @@
 //! `quorum-depends-on-one-node`: the cluster loses quorum when one particular node fails
 
-use cib_model::NoQuorumPolicy;
+use cib_model::cluster::NoQuorumPolicy;
 use cib_model::corosync::Member;
+use cib_model::text::quote_value;
 
-use crate::corosync::{ConfFile, confs};
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::{ConfFile, confs};
 
 pub(crate) const RULE: Rule = Rule {
     id: "quorum-depends-on-one-node",
@@ -21,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           partition wins a tie.",
     remedy: "Give each node one vote. For two nodes with fence devices, use `two_node: 1` instead of \
           `auto_tie_breaker`. With watchdog fencing alone, use a quorum device.",
-    references: &[sources::VOTEQUORUM],
+    references: &[references::VOTEQUORUM],
     bad: &[Example::with_files(
         "Two nodes with `auto_tie_breaker`",
         "",
@@ -31,10 +34,12 @@ pub(crate) const RULE: Rule = Rule {
   node {
     name: node1
     nodeid: 1
+    ring0_addr: 10.0.0.1
   }
   node {
     name: node2
     nodeid: 2
+    ring0_addr: 10.0.0.2
   }
 }
 quorum {
@@ -53,10 +58,12 @@ quorum {
   node {
     name: node1
     nodeid: 1
+    ring0_addr: 10.0.0.1
   }
   node {
     name: node2
     nodeid: 2
+    ring0_addr: 10.0.0.2
   }
 }
 quorum {
@@ -103,7 +110,7 @@ fn by_votes(conf: &ConfFile<'_>, member: &Member<'_, '_>) -> Option<Finding> {
         .filter(|_| member.votes() > 1)?;
     let message = format!(
         "the node {} has {} of {} votes: if it fails, the other nodes lose quorum",
-        shown(member.label()),
+        quote_value(member.label()),
         member.votes(),
         conf.it.node_votes()?
     );
@@ -124,7 +131,7 @@ fn by_tie_breaker(
     let entry = entry.filter(|_| conf.it.is_on("quorum.auto_tie_breaker"))?;
     let message = format!(
         "`auto_tie_breaker` gives quorum only to {}: if this node fails, the other one stops all resources",
-        shown(member.label())
+        quote_value(member.label())
     );
     let finding = Finding::of_value(conf, entry, message);
     Some(if is_needed {

@@ -1,12 +1,14 @@
 //! `quorum-provider-missing`: a cluster that does not count votes
 
 use cib_model::corosync::Generation;
-use cib_model::nearest;
+use cib_model::text::{quote_value, suggest};
 
-use crate::corosync::{ConfFile, confs};
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::{ConfFile, confs};
 
 pub(crate) const RULE: Rule = Rule {
     id: "quorum-provider-missing",
@@ -21,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           The only provider is `corosync_votequorum`.",
     remedy: "Add `quorum { provider: corosync_votequorum }` on all nodes, with one statement per \
           line.",
-    references: &[sources::VOTEQUORUM, sources::COROSYNC_CONF],
+    references: &[references::VOTEQUORUM, references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "No section `quorum`",
         "",
@@ -71,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
             Some((entry, _)) => {
                 let message = format!(
                     "{} is not a quorum provider: corosync refuses to start",
-                    shown(entry.value)
+                    quote_value(entry.value)
                 );
                 Finding::of_value(conf, entry, message)
             }
@@ -101,6 +103,6 @@ fn is_misspelt(conf: &ConfFile<'_>) -> bool {
     conf.it.entries().iter().any(|entry| {
         let section = conf.it.known_section(entry);
         section.is_some_and(|section| section.path == "quorum")
-            && nearest(entry.key, std::iter::once("provider")).is_some()
+            && suggest(entry.key, std::iter::once("provider")).is_some()
     })
 }

@@ -1,12 +1,13 @@
 //! `quorum-setting-ignored`: a quorum setting without effect
 
-use cib_model::CorosyncConf;
-use cib_model::corosync::Member;
+use cib_model::corosync::{CorosyncConf, Member};
 
-use crate::corosync::confs;
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "quorum-setting-ignored",
@@ -21,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           logs this only once, when it starts. `auto_tie_breaker_node` and \
           `last_man_standing_window` need the setting to which they belong.",
     remedy: "Decide on one of the settings, and remove the other.",
-    references: &[sources::VOTEQUORUM],
+    references: &[references::VOTEQUORUM],
     bad: &[Example::with_files(
         "`auto_tie_breaker` turns off `two_node`",
         "",

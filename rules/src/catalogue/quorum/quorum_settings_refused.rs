@@ -1,12 +1,14 @@
 //! `quorum-settings-refused`: quorum settings that exclude each other
 
-use cib_model::CorosyncConf;
-use cib_model::corosync::Entry;
+use cib_model::corosync::{CorosyncConf, Entry};
+use cib_model::text::quote_value;
 
-use crate::corosync::{confs, name};
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::{confs, name};
 
 pub(crate) const RULE: Rule = Rule {
     id: "quorum-settings-refused",
@@ -21,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           device: set them if `expected_votes` is set, or if a node does not have exactly one \
           vote. At least two of the expected votes must belong to the nodes.",
     remedy: "Remove the setting on all nodes: the quorum device replaces it.",
-    references: &[sources::VOTEQUORUM, sources::QDEVICE],
+    references: &[references::VOTEQUORUM, references::QDEVICE],
     bad: &[Example::with_files(
         "`two_node` with a quorum device",
         "",
@@ -69,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
                 };
                 let message = format!(
                     "{} and a quorum device exclude each other: corosync refuses to start",
-                    shown(&name(conf, entry))
+                    quote_value(&name(conf, entry))
                 );
                 cx.report(
                     Finding::of_value(conf, entry, message)

@@ -1,9 +1,11 @@
 //! `two-node-in-other-cluster`: `two_node` for more than two
 
-use crate::corosync::confs;
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "two-node-in-other-cluster",
@@ -18,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           quorum. The usual cause is a third node that was added by hand.",
     remedy: "Remove `two_node` from corosync.conf on all nodes, and reload it with \
           `corosync-cfgtool -R`.",
-    references: &[sources::VOTEQUORUM],
+    references: &[references::VOTEQUORUM],
     bad: &[Example::with_files(
         "`two_node` with three votes",
         "",

@@ -1,11 +1,13 @@
 //! `two-node-missing`: two nodes that cannot run alone
 
-use cib_model::NoQuorumPolicy;
+use cib_model::cluster::NoQuorumPolicy;
 
-use crate::corosync::confs;
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "two-node-missing",
@@ -20,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           node continues.",
     remedy: "Set `two_node: 1` in the section `quorum` on all nodes, with fencing that works. A \
           quorum device is even better.",
-    references: &[sources::VOTEQUORUM],
+    references: &[references::VOTEQUORUM],
     bad: &[Example::with_files(
         "Two expected votes without `two_node`",
         "",
@@ -98,7 +100,7 @@ fn check(cx: &mut Context<'_>) {
         if let Some(setting) = &ignored {
             let span = setting.value.span();
             finding = finding.related_in(
-                cib_model::FileId::Cib,
+                cib_model::input::FileId::Cib,
                 span,
                 "a single node continues because of this",
             );

@@ -1,9 +1,11 @@
 //! `wait-for-all-off`: a node that starts alone and fences the other
 
-use crate::corosync::confs;
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "wait-for-all-off",
@@ -18,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           after every boot.",
     remedy: "Remove `wait_for_all: 0`. To start only one node on purpose, run `corosync-quorumtool -e 1` or \
           `pcs quorum unblock` on it.",
-    references: &[sources::VOTEQUORUM],
+    references: &[references::VOTEQUORUM],
     bad: &[Example::with_files(
         "`wait_for_all` is off",
         "",

@@ -1,12 +1,14 @@
 //! `watchdog-fencing-without-tie-breaker`: halves that reset together, or not at all
 
-use cib_model::FileId;
 use cib_model::facts::{FenceAgent, Through};
+use cib_model::input::FileId;
 
-use crate::corosync::confs;
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "watchdog-fencing-without-tie-breaker",
@@ -20,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           nodes splits into two halves, neither has quorum, and all nodes reset. With `two_node`, \
           both halves keep quorum: no node resets, and each half assumes that the other is dead.",
     remedy: "Use a quorum device, or set `auto_tie_breaker: 1` instead of `two_node`.",
-    references: &[sources::VOTEQUORUM, sources::FENCING],
+    references: &[references::VOTEQUORUM, references::FENCING],
     bad: &[Example::with_files(
         "Two nodes",
         r#"<crm_config>

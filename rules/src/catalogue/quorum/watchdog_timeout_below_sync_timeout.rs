@@ -1,12 +1,15 @@
 //! `watchdog-timeout-below-sync-timeout`: a watchdog resets nodes while they wait for the quorum device
 
+use cib_model::cluster::WatchdogTimeout;
 use cib_model::corosync::Entry;
-use cib_model::{Duration, WatchdogTimeout};
+use cib_model::value::Duration;
 
-use crate::corosync::confs;
+use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::corosync::confs;
 
 /// How long corosync waits for the quorum device where nothing is set (corosync.conf(5)).
 const DEFAULT_SYNC_TIMEOUT: u64 = 30_000;
@@ -23,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
           node stops the cluster. crmsh therefore sets a longer watchdog timeout when it adds a quorum device.",
     remedy: "Set `SBD_WATCHDOG_TIMEOUT` on all nodes to more than `sync_timeout`, for example 35, and \
              `stonith-watchdog-timeout` to twice that value. Or make `sync_timeout` shorter.",
-    references: &[sources::QDEVICE, sources::SBD_TIMEOUTS],
+    references: &[references::QDEVICE, references::SBD_TIMEOUTS],
     bad: &[Example::with_files(
         "10 seconds, and a quorum device with the default timeout",
         r#"<crm_config>

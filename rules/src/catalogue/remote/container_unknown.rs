@@ -1,8 +1,12 @@
 //! `container-unknown`: a container that does not exist
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "container-unknown",
@@ -15,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           Pacemaker sets it for guest nodes. If no resource has that name, `crm_verify` reports an \
           error, and the setting has no effect.",
     remedy: "Remove `container`, and set `remote-node` on the resource that is the container.",
-    references: &[sources::REMOTE],
+    references: &[references::REMOTE],
     bad: &[Example::new(
         "A container that does not exist",
         r#"<resources>
@@ -51,8 +55,8 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "`container` of the resource {} is {}, which does not exist: the setting has no effect",
-            shown(primitive.id()),
-            shown(name)
+            quote_value(primitive.id()),
+            quote_value(name)
         );
         cx.report(
             Finding::new(

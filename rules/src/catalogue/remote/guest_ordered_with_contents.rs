@@ -1,11 +1,16 @@
 //! `guest-ordered-with-contents`: a guest node that is ordered with a resource that may run on it
 
-use cib_model::{Attr, Cluster, Meant, Order, Setting};
+use cib_model::Cluster;
+use cib_model::cib::{Attr, Order, Setting};
+use cib_model::cluster::ConstraintTarget;
+use cib_model::text::quote_value;
 use foldhash::HashMap;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "guest-ordered-with-contents",
@@ -21,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
           opposite constraint, Pacemaker ignores only the order of the stops.",
     remedy: "Ban the resource from the guest node, or remove the order constraint if the resource \
              should run there.",
-    references: &[sources::REMOTE, sources::CONSTRAINTS],
+    references: &[references::REMOTE, references::CONSTRAINTS],
     bad: &[Example::new(
         "The guest waits for a resource that may run on it",
         r#"<configuration>
@@ -80,7 +85,11 @@ fn check(cx: &mut Context<'_>) {
         if !may_run_in(cluster, inner.as_str(), node) {
             continue;
         }
-        let (inner_id, vm_id, node) = (shown(inner.as_str()), shown(vm.as_str()), shown(node));
+        let (inner_id, vm_id, node) = (
+            quote_value(inner.as_str()),
+            quote_value(vm.as_str()),
+            quote_value(node),
+        );
         let finding = if behind.is_some() {
             let resource = cluster.resource(inner.as_str());
             let is_primitive = resource.and_then(|it| cluster.resolved(it)).is_some();
@@ -117,7 +126,7 @@ fn may_run_in(cluster: &Cluster<'_>, meant: &str, node: &str) -> bool {
         return false;
     };
     let meant = cluster.meaning_of(meant);
-    let resources = meant.iter().flat_map(Meant::resources);
+    let resources = meant.iter().flat_map(ConstraintTarget::resources);
     let mut primitives = resources.flat_map(|resource| cluster.primitives_within(resource));
     primitives.any(|member| {
         // A guest node cannot run fence devices, remote nodes or other guest nodes.

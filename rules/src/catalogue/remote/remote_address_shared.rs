@@ -1,11 +1,15 @@
 //! `remote-address-shared`: two remote nodes on one host
 
-use cib_model::{NodeKind, Span};
+use cib_model::Span;
+use cib_model::cluster::NodeKind;
+use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "remote-address-shared",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           address are one host with two names: resources on both nodes run twice on that host, and \
           if one node is fenced, so is the other.",
     remedy: "Give each node its own address, or remove one.",
-    references: &[sources::REMOTE],
+    references: &[references::REMOTE],
     bad: &[Example::new(
         "Two remote nodes with the same address",
         r#"<resources>
@@ -68,18 +72,18 @@ fn check(cx: &mut Context<'_>) {
             (Some(member), _) => {
                 let message = format!(
                     "the node {} has the address of a cluster node: both are the same host",
-                    shown(host.name)
+                    quote_value(host.name)
                 );
                 (member.span, message)
             }
             // Another rule reports two nodes with the same name.
             (None, Some(other)) if is_named => {
-                let address = shown(host.address);
+                let address = quote_value(host.address);
                 (
                     *other,
                     format!(
                         "the node {} has the address {address} of another node: both are the same host",
-                        shown(host.name)
+                        quote_value(host.name)
                     ),
                 )
             }

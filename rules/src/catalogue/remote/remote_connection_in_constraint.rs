@@ -1,11 +1,14 @@
 //! `remote-connection-in-constraint`: the connection to a remote node depends on another resource
 
-use cib_model::ClusterResource;
+use cib_model::cluster::ClusterResource;
+use cib_model::text::quote_value;
 use foldhash::HashSet;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "remote-connection-in-constraint",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           moves with it. A colocation or order constraint that ties the connection to another \
           resource causes this whenever that resource fails. crmsh rejects such a configuration.",
     remedy: "Remove the constraint, and tie the resources on the node to each other instead.",
-    references: &[sources::REMOTE],
+    references: &[references::REMOTE],
     bad: &[
         Example::new(
             "A colocation constraint",
@@ -86,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(id) = remotes.get(dependent.as_str()) else {
             continue;
         };
-        let (node, other) = (shown(id), shown(other.as_str()));
+        let (node, other) = (quote_value(id), quote_value(other.as_str()));
         let message = format!(
             "the connection to the remote node {node} {how} {other}: if {other} fails, everything on the node stops"
         );

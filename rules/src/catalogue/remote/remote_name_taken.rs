@@ -2,12 +2,17 @@
 
 use std::cell::LazyCell;
 
-use cib_model::{ClusterResource, Node, Span};
+use cib_model::Span;
+use cib_model::cib::Node;
+use cib_model::cluster::ClusterResource;
+use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "remote-name-taken",
@@ -22,7 +27,7 @@ pub(crate) const RULE: Rule = Rule {
           guest runs beside the resource that contains it. `crm_verify` reports nothing, or an \
           invalid order of a resource with itself.",
     remedy: "Give the node a unique name.",
-    references: &[sources::REMOTE, sources::RESOURCES],
+    references: &[references::REMOTE, references::RESOURCES],
     bad: &[Example::new(
         "The name of a cluster node",
         r#"<configuration>
@@ -116,7 +121,7 @@ fn finding(
 ) -> Finding {
     let message = format!(
         "the remote or guest node {} has the name of {what}: Pacemaker confuses them",
-        shown(name)
+        quote_value(name)
     );
     Finding::of_resource(resource, span, message)
         .related(other, "has the same name")

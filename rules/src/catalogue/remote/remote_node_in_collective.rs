@@ -1,10 +1,13 @@
 //! `remote-node-in-collective`: a remote node inside a group, clone or bundle
 
-use cib_model::ResourceElement;
+use cib_model::cluster::ResourceElement;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "remote-node-in-collective",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           its resource is in a clone or bundle.",
     remedy: "Move the resource out of the group, clone or bundle. To let other resources follow it, write \
           constraints with the resources that run on the node.",
-    references: &[sources::REMOTE],
+    references: &[references::REMOTE],
     bad: &[
         Example::new(
             "In a group",
@@ -64,16 +67,16 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "the remote node {} is in the {} {}: Pacemaker does not create the node",
-            shown(resource.id()),
+            quote_value(resource.id()),
             container.kind(),
-            shown(container.id())
+            quote_value(container.id())
         );
         cx.report(
             Finding::of_resource(resource, resource.span(), message)
                 .related(container.span(), "contains it")
                 .help(format!(
                     "move {} out of the {}",
-                    shown(resource.id()),
+                    quote_value(resource.id()),
                     container.kind()
                 )),
         );
@@ -88,17 +91,17 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "the resource {} is in the {} {}: Pacemaker does not create its guest node {}",
-            shown(resource.id()),
+            quote_value(resource.id()),
             outermost.kind(),
-            shown(outermost.id()),
-            shown(name.value.as_str())
+            quote_value(outermost.id()),
+            quote_value(name.value.as_str())
         );
         cx.report(
             Finding::of_resource(resource, name.value.span(), message)
                 .related(outermost.span(), "contains it")
                 .help(format!(
                     "move {} out of the {}",
-                    shown(resource.id()),
+                    quote_value(resource.id()),
                     outermost.kind()
                 )),
         );

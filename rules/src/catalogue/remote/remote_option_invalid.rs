@@ -1,10 +1,15 @@
 //! `remote-option-invalid`: a port or time that Pacemaker cannot read
 
-use cib_model::{ClusterResource, Duration, Scalar as _, Setting, Timeout};
+use cib_model::cib::Setting;
+use cib_model::cluster::ClusterResource;
+use cib_model::text::quote_value;
+use cib_model::value::{Duration, Scalar as _, Timeout};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "remote-option-invalid",
@@ -17,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           with 3121, or does not start the node. It replaces an invalid time with the default, or \
           with 0.",
     remedy: "Write a port from 1 to 65535, and times with a unit, such as `60s`.",
-    references: &[sources::REMOTE],
+    references: &[references::REMOTE],
     bad: &[
         Example::new(
             "An invalid port of a remote node",
@@ -113,14 +118,14 @@ fn complaint(resource: &ClusterResource<'_>, setting: Setting<'_>, kind: Kind) -
     if is_right || setting.is_hidden() {
         return None;
     }
-    let id = shown(resource.id());
+    let id = quote_value(resource.id());
     let message = if text.is_empty() {
         format!("`{}` of {id} is empty", setting.name)
     } else {
         format!(
             "`{}` of {id} is {}, which is {what}",
             setting.name,
-            shown(text)
+            quote_value(text)
         )
     };
     let help = match kind {

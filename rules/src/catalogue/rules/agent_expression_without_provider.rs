@@ -1,10 +1,14 @@
 //! `agent-expression-without-provider`: an agent expression without a provider matches no OCF agent
 
-use cib_model::{Attr, Condition, HeldRule, Version};
+use cib_model::Version;
+use cib_model::cib::{Attr, Condition, ScopedRule};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "agent-expression-without-provider",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           provider, as documented.",
     remedy: "Set the `provider`, which has the same meaning in every release.",
     references: &[
-        sources::RULES,
+        references::RULES,
         "https://github.com/ClusterLabs/pacemaker/pull/3401",
     ],
     bad: &[Example::new(
@@ -65,7 +69,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
     for held in cx.cluster.held_rules() {
-        let HeldRule::Set(rule, set) = held else {
+        let ScopedRule::Set(rule, set) = held else {
             continue;
         };
         for condition in rule.all_conditions() {
@@ -85,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
             let id = expression.id.as_ref().map_or("", Attr::as_str);
             let message = format!(
                 "the `rsc_expression` {} has no `provider`: it matches no OCF agent",
-                shown(id)
+                quote_value(id)
             );
             cx.report(
                 Finding::of_set(set, expression.place.tag, message)

@@ -1,10 +1,12 @@
 //! `condition-out-of-place`: a rule has a condition that Pacemaker never evaluates there
 
-use cib_model::{Attr, Condition, HeldRule, SetKind};
+use cib_model::cib::{Attr, Condition, ScopedRule, SetKind};
 
+use crate::context::Context;
 use crate::finding::{Finding, Subject, shown_holder};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "condition-out-of-place",
@@ -19,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           Elsewhere the condition is never true. The schema allows it; only pcs refuses to write such a \
           rule.",
     remedy: "Use a condition that works there, or set the value on the resources themselves.",
-    references: &[sources::RULES],
+    references: &[references::RULES],
     bad: &[Example::new(
         "A node attribute in a rule for meta-attributes",
         r##"<configuration>
@@ -59,7 +61,7 @@ fn check(cx: &mut Context<'_>) {
     for held in cx.cluster.held_rules() {
         // Another rule reports what an upgrade changes for operations.
         let by_upgrade = cx.upgrade.is_some()
-            && matches!(held, HeldRule::Set(_, set) if set.holder.is_operation());
+            && matches!(held, ScopedRule::Set(_, set) if set.holder.is_operation());
         if by_upgrade {
             continue;
         }
@@ -102,9 +104,9 @@ fn kind(condition: &Condition<'_>) -> &'static str {
 }
 
 /// What the rule is for.
-fn place(held: HeldRule<'_>) -> String {
+fn place(held: ScopedRule<'_>) -> String {
     match held {
-        HeldRule::Set(_, set) => {
+        ScopedRule::Set(_, set) => {
             let kind = match set.kind {
                 SetKind::Property => "options",
                 SetKind::Meta => "meta-attributes",
@@ -113,7 +115,7 @@ fn place(held: HeldRule<'_>) -> String {
             };
             format!("for {kind} of {}", shown_holder(set.holder))
         }
-        HeldRule::Location(..) => "in a location constraint".to_owned(),
-        HeldRule::Lifetime(_) => "in a lifetime".to_owned(),
+        ScopedRule::Location(..) => "in a location constraint".to_owned(),
+        ScopedRule::Lifetime(_) => "in a lifetime".to_owned(),
     }
 }

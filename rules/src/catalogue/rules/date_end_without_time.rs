@@ -1,10 +1,13 @@
 //! `date-end-without-time`: a date range ends at the start of its last day
 
-use cib_model::Attr;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "date-end-without-time",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           includes only this one second of the day.",
     remedy: "Write the last second, for example `2026-12-31T23:59:59`. Keep the date if the day before is \
           meant to be the last.",
-    references: &[sources::RULES],
+    references: &[references::RULES],
     bad: &[Example::new(
         "The range does not include December 31",
         r#"<configuration>
@@ -74,13 +77,13 @@ fn check(cx: &mut Context<'_>) {
             let (severity, message) = if first == Some(last) {
                 let message = format!(
                     "the range from {0} to {0} is only one second long",
-                    shown(end.as_str())
+                    quote_value(end.as_str())
                 );
                 (Severity::Warning, message)
             } else {
                 let message = format!(
                     "the range ends at the first second of {}: it does not include the rest of that day",
-                    shown(end.as_str())
+                    quote_value(end.as_str())
                 );
                 (Severity::Info, message)
             };

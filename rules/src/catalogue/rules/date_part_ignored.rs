@@ -1,11 +1,14 @@
 //! `date-part-ignored`: a date has a part that Pacemaker ignores
 
-use cib_model::{Attr, DateParts};
+use cib_model::cib::{Attr, DateParts};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "date-part-ignored",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           `monthdays`, `weekdays`, `yearsdays`, `weekyears` and `moon`.",
     remedy: "Write `yeardays`, which schema 3.9 and later allow. In a `duration`, write `days` or `weeks`. \
           `cib-lint --fix` removes ignored parts of a `duration`, which is safe, because they have no effect.",
-    references: &[sources::RULES],
+    references: &[references::RULES],
     bad: &[Example::new(
         "`yearsdays` instead of `yeardays`",
         r#"<configuration>
@@ -74,7 +77,7 @@ fn check(cx: &mut Context<'_>) {
             }
             for duration in &expression.durations {
                 for (name, attr) in unread_in_duration(duration) {
-                    let message = format!("{} has no effect in a duration", shown(name));
+                    let message = format!("{} has no effect in a duration", quote_value(name));
                     cx.report(
                         Finding::new(subject("duration", duration), attr.name_span(), message)
                             .help("write `days` or `weeks`")

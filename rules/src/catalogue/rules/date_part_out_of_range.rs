@@ -1,10 +1,14 @@
 //! `date-part-out-of-range`: a part of a date has a value that never occurs
 
-use cib_model::{Attr, DateParts, SpecPart};
+use cib_model::cib::{Attr, DateParts};
+use cib_model::cluster::SpecPart;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "date-part-out-of-range",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           range, only the valid part applies: `weekdays=\"0-4\"` means Monday to Thursday, without Sunday. \
           Only pcs checks this, when it writes the rule.",
     remedy: "Write values that exist. Sunday is 7, and midnight is hour 0.",
-    references: &[sources::RULES],
+    references: &[references::RULES],
     bad: &[Example::new(
         "There is no hour 24",
         r#"<configuration>
@@ -74,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
 
 fn beyond(spec: &DateParts<'_>, part: &SpecPart<'_, '_>) -> Option<Finding> {
     let range = part.range.filter(|range| !range.is_reversed())?;
-    let (name, value) = (shown(part.fact.name), shown(part.attr.as_str()));
+    let (name, value) = (quote_value(part.fact.name), quote_value(part.attr.as_str()));
     let below = range.low.is_some_and(|low| low < part.fact.low);
     let above = part
         .fact

@@ -1,10 +1,15 @@
 //! `date-part-unreadable`: a part of a date is not a number or a range
 
-use cib_model::{Attr, DateParts, Integer, Scalar as _, Version};
+use cib_model::Version;
+use cib_model::cib::{Attr, DateParts};
+use cib_model::text::quote_value;
+use cib_model::value::{Integer, Scalar as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "date-part-unreadable",
@@ -19,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           Pacemaker 3.0, any other value counts as 0. No schema checks these values.",
     remedy: "Write one number or range. For several, use one comparison for each, in a rule with \
           `boolean-op=\"or\"`.",
-    references: &[sources::RULES],
+    references: &[references::RULES],
     bad: &[Example::new(
         "A list of hours",
         r#"<configuration>
@@ -107,8 +112,8 @@ fn unread(
     let id = of.id.as_ref().map_or("", Attr::as_str);
     let message = format!(
         "{} is not a valid value of {}: {then}",
-        shown(attr.as_str()),
-        shown(name)
+        quote_value(attr.as_str()),
+        quote_value(name)
     );
     Finding::new(Subject::new(kind, id), attr.span(), message)
 }

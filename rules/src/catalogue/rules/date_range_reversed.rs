@@ -1,10 +1,15 @@
 //! `date-range-reversed`: a time range ends before it starts
 
-use cib_model::{Attr, Cluster, DateExpression, NumberRange};
+use cib_model::Cluster;
+use cib_model::cib::{Attr, DateExpression};
+use cib_model::text::quote_value;
+use cib_model::value::NumberRange;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "date-range-reversed",
@@ -18,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           does not report it.",
     remedy: "Swap the ends. For a range across midnight or the end of the year, write two comparisons, such \
           as `22-` and `-6`, in a rule with `boolean-op=\"or\"`.",
-    references: &[sources::RULES],
+    references: &[references::RULES],
     bad: &[Example::new(
         "Across midnight",
         r#"<configuration>
@@ -63,7 +68,8 @@ fn check(cx: &mut Context<'_>) {
                 let id = spec.id.as_ref().map_or("", Attr::as_str);
                 for part in spec.spec_parts() {
                     if part.range.is_some_and(NumberRange::is_reversed) {
-                        let (value, name) = (shown(part.attr.as_str()), shown(part.fact.name));
+                        let (value, name) =
+                            (quote_value(part.attr.as_str()), quote_value(part.fact.name));
                         let message = format!(
                             "the range {value} of {name} ends before it starts: the comparison is never true"
                         );
@@ -92,7 +98,7 @@ fn backwards(cluster: &Cluster<'_>, expression: &DateExpression<'_>) -> Option<F
         let id = duration.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "the duration {} ends before it starts: the comparison is never true",
-            shown(id)
+            quote_value(id)
         );
         let finding = Finding::new(Subject::new("duration", id), duration.place.tag, message)
             .help("write numbers greater than 0");
@@ -101,8 +107,8 @@ fn backwards(cluster: &Cluster<'_>, expression: &DateExpression<'_>) -> Option<F
     let id = expression.id.as_ref().map_or("", Attr::as_str);
     let message = format!(
         "the end {} is before the start {}: the comparison is never true",
-        shown(end.as_str()),
-        shown(start.as_str())
+        quote_value(end.as_str()),
+        quote_value(start.as_str())
     );
     let finding = Finding::new(Subject::new("date_expression", id), end.span(), message)
         .related(start.span(), "the start")

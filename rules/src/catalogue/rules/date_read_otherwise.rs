@@ -1,11 +1,16 @@
 //! `date-read-otherwise`: pacemaker reads a date differently than intended
 
-use cib_model::{Attr, Cluster, Date, Scalar as _, Span, Version, WrittenDate};
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
+use cib_model::value::{Date, Scalar as _, WrittenDate};
+use cib_model::{Cluster, Span, Version};
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "date-read-otherwise",
@@ -22,7 +27,7 @@ pub(crate) const RULE: Rule = Rule {
           20:00:00 +02:00`. Every release reads these in the same way. `cib-lint --fix --unsafe-fixes` writes \
           the missing space, which changes the time.",
     references: &[
-        sources::RULES,
+        references::RULES,
         "https://github.com/ClusterLabs/pacemaker/pull/3957",
     ],
     bad: &[Example::new(
@@ -91,7 +96,7 @@ fn glued(cluster: &Cluster<'_>, subject: &Subject, attr: &Attr<'_>) -> Option<Fi
     let place = attr.part(&(sign..text.len()));
     let message = format!(
         "the offset of {} has no effect without a space before it: the time is local time",
-        shown(text)
+        quote_value(text)
     );
     let mut edits = cluster.edits();
     edits.replace(Span::new(place.start(), place.start()), " ".to_owned());
@@ -109,7 +114,7 @@ fn glued(cluster: &Cluster<'_>, subject: &Subject, attr: &Attr<'_>) -> Option<Fi
 }
 
 fn other(subject: Subject, attr: &Attr<'_>, date: WrittenDate) -> Option<Finding> {
-    let value = shown(attr.as_str());
+    let value = quote_value(attr.as_str());
     let message = if !date.has_day() {
         format!("{value} has no date: it means this time on the current day")
     } else if !date.is_plain() {

@@ -1,10 +1,14 @@
 //! `date-spec-between-rechecks`: a time window can pass before the cluster checks the clock
 
-use cib_model::{Attr, Duration};
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
+use cib_model::value::Duration;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "date-spec-between-rechecks",
@@ -19,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           not check the clock at all while nothing happens.",
     remedy: "Set `cluster-recheck-interval` to less than the length of the window, or write a range with \
           `start` and `end`, for which Pacemaker sets a timer.",
-    references: &[sources::RULES, sources::CLUSTER_OPTIONS],
+    references: &[references::RULES, references::CLUSTER_OPTIONS],
     bad: &[Example::new(
         "A window of two minutes, with the default interval",
         r#"<configuration>
@@ -84,13 +88,13 @@ fn check(cx: &mut Context<'_>) {
             let message = if interval == Duration::ZERO {
                 format!(
                     "the cluster does not check the clock for {} while nothing else happens",
-                    shown(id)
+                    quote_value(id)
                 )
             } else if length < interval {
                 format!(
                     "the time window {} lasts {length}, but the cluster checks the clock only \
                      every {interval}: it can miss the window",
-                    shown(id)
+                    quote_value(id)
                 )
             } else {
                 continue;

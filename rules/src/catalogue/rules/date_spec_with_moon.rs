@@ -1,11 +1,15 @@
 //! `date-spec-with-moon`: a `date_spec` uses `moon`, which was removed in Pacemaker 3.0
 
-use cib_model::{Attr, Version};
+use cib_model::Version;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "date-spec-with-moon",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           the upgrade removes it. A rule for a few days is then true on all days.",
     remedy: "Remove `moon`, and choose the days in another way. `cib-lint --fix --unsafe-fixes` removes \
           `moon`; the rule is then true on more days.",
-    references: &[sources::RULES, sources::CHANGE_LOG],
+    references: &[references::RULES, references::CHANGE_LOG],
     bad: &[Example::new(
         "A rule for the full moon",
         r#"<configuration>
@@ -73,7 +77,7 @@ fn check(cx: &mut Context<'_>) {
                 let Some(moon) = &spec.moon else {
                     continue;
                 };
-                let id = shown(spec.id.as_ref().map_or("", Attr::as_str));
+                let id = quote_value(spec.id.as_ref().map_or("", Attr::as_str));
                 let (severity, message) = if upgrade.reaches(Version::new(3, 0, 0)) {
                     let message = format!(
                         "the `moon` of {id} has no effect in Pacemaker 3.0: the rule is true on more days"

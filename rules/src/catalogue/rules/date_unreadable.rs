@@ -1,10 +1,14 @@
 //! `date-unreadable`: pacemaker cannot parse a date
 
-use cib_model::{Attr, Version};
+use cib_model::Version;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "date-unreadable",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           `gt` and `lt` comparisons are never true. In Pacemaker 3.0 and later, no comparison with such a date \
           is ever true. No schema checks dates.",
     remedy: "Write the date as `2026-01-31`, or with a time as `2026-01-31T20:00:00Z`.",
-    references: &[sources::RULES],
+    references: &[references::RULES],
     bad: &[Example::new(
         "A range that never ends",
         r#"<configuration>
@@ -68,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
                 };
                 let other = other.and_then(|other| cx.cluster.date(other.as_str()));
                 let is_dropped = other.is_some() && !cx.cluster.is_strict_with_rules();
-                let value = shown(attr.as_str());
+                let value = quote_value(attr.as_str());
                 let message = if is_dropped {
                     format!("the date {value} is invalid: the comparison has no {bound}")
                 } else {

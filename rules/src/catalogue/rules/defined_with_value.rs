@@ -1,11 +1,15 @@
 //! `defined-with-value`: an expression with `defined` or `not_defined` has a value
 
-use cib_model::{Attr, Version};
+use cib_model::Version;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "defined-with-value",
@@ -19,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Remove the `value`, or compare with `eq` or `ne`. `cib-lint --fix` removes the `value`, which is \
           safe before Pacemaker 3.0, because it has no effect there; later releases need `--unsafe-fixes`, \
           too.",
-    references: &[sources::RULES, sources::CHANGE_LOG],
+    references: &[references::RULES, references::CHANGE_LOG],
     bad: &[Example::new(
         "`defined` with a value",
         r#"<configuration>
@@ -82,8 +86,8 @@ fn check(cx: &mut Context<'_>) {
             let id = expression.id.as_ref().map_or("", Attr::as_str);
             let message = format!(
                 "the expression {} has a value for {}: it is never true in Pacemaker 3.0 and later",
-                shown(id),
-                shown(operation.as_str())
+                quote_value(id),
+                quote_value(operation.as_str())
             );
             cx.report(
                 Finding::new(Subject::new("expression", id), value.name_span(), message)

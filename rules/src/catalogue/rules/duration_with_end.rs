@@ -1,11 +1,14 @@
 //! `duration-with-end`: pacemaker ignores a duration if the range has an end
 
-use cib_model::Attr;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "duration-with-end",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           `end`. If they differ, the `duration` has no effect.",
     remedy: "Remove the `duration`, or the `end` that it should replace. `cib-lint --fix` removes the \
           `duration`, which is safe, because it has no effect.",
-    references: &[sources::RULES],
+    references: &[references::RULES],
     bad: &[Example::new(
         "An end and a duration",
         r#"<configuration>
@@ -74,7 +77,7 @@ fn check(cx: &mut Context<'_>) {
             let id = duration.id.as_ref().map_or("", Attr::as_str);
             let message = format!(
                 "the duration {} has no effect, because the range has an `end`",
-                shown(id)
+                quote_value(id)
             );
             let mut edits = cx.cluster.edits();
             edits.remove(duration.place);

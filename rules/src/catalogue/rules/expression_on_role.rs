@@ -1,10 +1,14 @@
 //! `expression-on-role`: a rule compares the node attribute `#role`, which does not exist
 
-use cib_model::{Attr, Version};
+use cib_model::Version;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "expression-on-role",
@@ -16,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker 2.1.8 removed `#role` from the built-in node attributes, because it never was the role \
           of the resource. The expression compares an attribute that no node has.",
     remedy: "Set the `role` of the rule or of the constraint instead.",
-    references: &[sources::RULES, sources::CHANGE_LOG],
+    references: &[references::RULES, references::CHANGE_LOG],
     bad: &[Example::new(
         "A comparison with the promoted role",
         r#"<configuration>
@@ -73,7 +77,7 @@ fn check(cx: &mut Context<'_>) {
             let id = expression.id.as_ref().map_or("", Attr::as_str);
             let message = format!(
                 "the expression {} compares `#role`, which was removed in Pacemaker 2.1.8",
-                shown(id)
+                quote_value(id)
             );
             cx.report(
                 Finding::new(Subject::new("expression", id), attribute.span(), message)

@@ -1,10 +1,12 @@
 //! `expression-value-mistyped`: a value does not have the type of its comparison
 
-use cib_model::{Attr, Expression};
+use cib_model::cib::{Attr, Expression};
 
+use crate::context::Context;
 use crate::finding::{Finding, Subject, shown_of};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "expression-value-mistyped",
@@ -17,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           Pacemaker compares text, and `10` comes before `9`. Pacemaker ignores what follows a number: \
           `10G` is `10`, the version `2.10.1` is `2.1`, and with `type=\"integer\"`, `1.5` is `1`.",
     remedy: "Write a number, or set `type=\"version\"` or `type=\"string\"`.",
-    references: &[sources::RULES],
+    references: &[references::RULES],
     bad: &[Example::new(
         "A number with a unit",
         r#"<configuration>

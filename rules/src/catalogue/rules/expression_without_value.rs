@@ -1,10 +1,13 @@
 //! `expression-without-value`: a comparison has no value
 
-use cib_model::{Attr, Expression};
+use cib_model::cib::{Attr, Expression};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "expression-without-value",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           `value` is never true, and an empty `value` is compared like any other. No schema requires the \
           value.",
     remedy: "Write the value, or use `defined` or `not_defined` to check whether the attribute is set.",
-    references: &[sources::RULES],
+    references: &[references::RULES],
     bad: &[Example::new(
         "`eq` without a value",
         r#"<configuration>
@@ -73,7 +76,7 @@ fn check(cx: &mut Context<'_>) {
             let id = expression.id.as_ref().map_or("", Attr::as_str);
             let message = format!(
                 "the expression {} has no value to compare with {}: {then}",
-                shown(id),
+                quote_value(id),
                 attribute(expression)
             );
             let place = value.map_or(expression.place.tag, Attr::span);
@@ -86,5 +89,5 @@ fn check(cx: &mut Context<'_>) {
 }
 
 fn attribute(expression: &Expression<'_>) -> String {
-    shown(expression.attribute.as_ref().map_or("", Attr::as_str))
+    quote_value(expression.attribute.as_ref().map_or("", Attr::as_str))
 }

@@ -1,12 +1,16 @@
 //! `node-attribute-misspelt`: a rule misspells a built-in node attribute
 
-use cib_model::{Attr, facts, nearest};
+use cib_model::cib::Attr;
+use cib_model::facts;
+use cib_model::text::{quote_value, suggest};
 use foldhash::HashSet;
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-attribute-misspelt",
@@ -19,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           upper-case or lower-case letters, or without the `#`, is a different attribute, which usually does \
           not exist. The comparison then has nothing to compare.",
     remedy: "Correct the name. `cib-lint --fix --unsafe-fixes` does that; the rule then takes effect.",
-    references: &[sources::RULES],
+    references: &[references::RULES],
     bad: &[Example::new(
         "A missing letter",
         r#"<configuration>
@@ -74,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
             let id = expression.id.as_ref().map_or("", Attr::as_str);
             let message = format!(
                 "no node has the attribute {}: the comparison is the same on every node",
-                shown(name.as_str())
+                quote_value(name.as_str())
             );
             let mut edits = cx.cluster.edits();
             edits.replace(name.span(), meant.to_owned());
@@ -97,7 +101,7 @@ fn meant(name: &str) -> Option<&'static str> {
     let lasting = own.iter().filter(|own| own.removed.is_none());
     let near = || {
         let names = lasting.map(|own| own.name);
-        nearest(name, names).filter(|_| name.starts_with('#'))
+        suggest(name, names).filter(|_| name.starts_with('#'))
     };
     mistaken.map(|own| own.name).or_else(near)
 }

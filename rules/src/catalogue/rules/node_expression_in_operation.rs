@@ -1,10 +1,14 @@
 //! `node-expression-in-operation`: a rule for operations compares a node attribute
 
-use cib_model::{Attr, HeldRule, SetKind, Version};
+use cib_model::Version;
+use cib_model::cib::{Attr, ScopedRule, SetKind};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown, shown_holder};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, shown_holder};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-expression-in-operation",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           In Pacemaker 3.0 and later, such a comparison is never true for meta-attributes: the options do \
           not apply, for example a longer timeout on slow nodes. For instance attributes it still works.",
     remedy: "Set the option without a rule, or compare the operation, the agent or the date instead.",
-    references: &[sources::RULES, sources::CHANGE_LOG],
+    references: &[references::RULES, references::CHANGE_LOG],
     bad: &[Example::new(
         "A longer timeout on slow nodes",
         r#"<op_defaults>
@@ -55,7 +59,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
     for held in cx.cluster.held_rules() {
-        let HeldRule::Set(rule, set) = held else {
+        let ScopedRule::Set(rule, set) = held else {
             continue;
         };
         if !set.holder.is_operation() {
@@ -75,7 +79,7 @@ fn check(cx: &mut Context<'_>) {
             let message = format!(
                 "a rule for {} compares the node attribute {}: {then}",
                 shown_holder(set.holder),
-                shown(attribute)
+                quote_value(attribute)
             );
             cx.report(
                 Finding::of_set(set, expression.place.tag, message)

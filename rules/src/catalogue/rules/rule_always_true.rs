@@ -1,10 +1,13 @@
 //! `rule-always-true`: a rule is always true
 
-use cib_model::Attr;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "rule-always-true",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           `#uname ne node2` is true on every node. A `date_spec` without any part is true at any time. The \
           rule makes no difference: a ban applies to all nodes, and a set always applies.",
     remedy: "Remove `boolean-op=\"or\"` if both conditions must be true, or correct the wrong one.",
-    references: &[sources::RULES],
+    references: &[references::RULES],
     bad: &[Example::new(
         "Not `node1` or not `node2`",
         r##"<configuration>
@@ -62,7 +65,7 @@ fn check(cx: &mut Context<'_>) {
             let id = pair.rule.id.as_ref().map_or("", Attr::as_str);
             let message = format!(
                 "the rule {} is always true: one of two conditions always applies",
-                shown(id)
+                quote_value(id)
             );
             cx.report(
                 Finding::new(Subject::new("rule", id), pair.second.place().tag, message)
@@ -81,7 +84,7 @@ fn check(cx: &mut Context<'_>) {
             let id = spec.id.as_ref().map_or("", Attr::as_str);
             let message = format!(
                 "the `date_spec` {} has no parts: the comparison is always true",
-                shown(id)
+                quote_value(id)
             );
             cx.report(
                 Finding::new(Subject::new("date_spec", id), spec.place.tag, message)

@@ -1,10 +1,15 @@
 //! `rule-expired`: a rule has expired
 
-use cib_model::{Attr, Change, DateTime, HeldRule};
+use cib_model::change::Change;
+use cib_model::cib::{Attr, ScopedRule};
+use cib_model::text::quote_value;
+use cib_model::value::DateTime;
 
-use crate::finding::{Finding, Subject, shown, shown_holder};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject, shown_holder};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "rule-expired",
@@ -19,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
           this machine, or `--now`.",
     remedy: "Remove expired constraints: `crm_resource --clear --resource ID --expired`, `pcs resource \
           clear --expired`, or `crm resource clear`. If the rule is still needed, give it a new end.",
-    references: &[sources::RULES],
+    references: &[references::RULES],
     bad: &[Example::new(
         "An expired ban",
         r##"<configuration>
@@ -70,27 +75,27 @@ fn check(cx: &mut Context<'_>) {
         }
         let id = rule.id.as_ref().map_or("", Attr::as_str);
         let (subject, what) = match held {
-            HeldRule::Location(_, location) => {
+            ScopedRule::Location(_, location) => {
                 let id = location.id.as_ref().map_or("", Attr::as_str);
                 (
                     Subject::new("rsc_location", id),
-                    format!("the constraint {}", shown(id)),
+                    format!("the constraint {}", quote_value(id)),
                 )
             }
-            HeldRule::Set(_, set) => {
+            ScopedRule::Set(_, set) => {
                 let holder = Subject::new(set.holder.tag(), set.holder.id());
                 (holder, format!("a set of {}", shown_holder(set.holder)))
             }
-            HeldRule::Lifetime(_) => (Subject::new("rule", id), "a constraint".to_owned()),
+            ScopedRule::Lifetime(_) => (Subject::new("rule", id), "a constraint".to_owned()),
         };
         let message = format!(
             "the rule {} of {what} has expired: it has no effect",
-            shown(id)
+            quote_value(id)
         );
         let finding = Finding::new(subject, rule.place.tag, message)
             .help("remove the expired constraint or set, or give the rule a new end");
         cx.report(match held {
-            HeldRule::Location(_, location) if location.rules.len() == 1 => {
+            ScopedRule::Location(_, location) if location.rules.len() == 1 => {
                 finding.change(Change::RemoveConstraint {
                     id: location.id.as_ref().map_or("", Attr::as_str).to_owned(),
                 })

@@ -1,14 +1,16 @@
 //! `rule-matches-nothing`: a rule names an agent or operation that the cluster does not have
 
-use cib_model::{
-    Attr, Cluster, Condition, Duration, HeldRule, OpExpression, RscExpression, Scalar as _, Span,
-    facts, nearest,
-};
+use cib_model::cib::{Attr, Condition, OpExpression, RscExpression, ScopedRule};
+use cib_model::text::{quote_value, suggest};
+use cib_model::value::{Duration, Scalar as _};
+use cib_model::{Cluster, Span, facts};
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "rule-matches-nothing",
@@ -21,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           nothing matches, the options of the set apply to no resource. Often the agent was renamed or \
           replaced, or the name is misspelt.",
     remedy: "Correct the name, or remove the set if it is no longer needed.",
-    references: &[sources::RULES],
+    references: &[references::RULES],
     bad: &[Example::new(
         "No resource uses the agent",
         r#"<configuration>
@@ -73,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
     }
     let mut there = None;
     for held in cx.cluster.held_rules() {
-        let HeldRule::Set(rule, set) = held else {
+        let ScopedRule::Set(rule, set) = held else {
             continue;
         };
         let there = there.get_or_insert_with(|| There::new(cx.cluster));
@@ -153,7 +155,7 @@ impl<'c> There<'c> {
         let named: Vec<_> = wanted.into_iter().flatten().collect();
         let message = format!(
             "no resource uses the agent {}: the comparison is never true",
-            shown(&named.join(":"))
+            quote_value(&named.join(":"))
         );
         let help = "correct the name, or remove the set if it is no longer needed";
         Some((
@@ -168,10 +170,10 @@ impl<'c> There<'c> {
         let name = expression.name.as_ref()?;
         if !self.names.contains(name.as_str()) {
             let actions = facts::actions().iter().map(|action| action.name);
-            let meant = nearest(name.as_str(), actions);
+            let meant = suggest(name.as_str(), actions);
             let message = format!(
                 "no resource has the operation {}: the comparison is never true",
-                shown(name.as_str())
+                quote_value(name.as_str())
             );
             let removed = "correct the name, or remove the set if it is no longer needed";
             let (severity, help) = match meant {
@@ -181,7 +183,7 @@ impl<'c> There<'c> {
             return Some((severity, name.span(), message, help));
         }
         let interval = expression.interval.as_ref()?;
-        let shown_interval = shown(interval.as_str());
+        let shown_interval = quote_value(interval.as_str());
         let Ok(wanted) = Duration::read(interval.as_str()) else {
             let message = format!(
                 "{shown_interval} is not an interval: the comparison matches no recurring operation"
@@ -200,7 +202,7 @@ impl<'c> There<'c> {
         }
         let message = format!(
             "no operation {} has the interval {shown_interval}: the comparison is never true",
-            shown(name.as_str())
+            quote_value(name.as_str())
         );
         let help = "write the interval of an operation, or remove `interval` to match all";
         Some((Severity::Info, interval.span(), message, help.to_owned()))

@@ -1,10 +1,15 @@
 //! `rule-never-true`: a rule is never true
 
-use cib_model::{Attr, NumberRange, SpecPart};
+use cib_model::cib::Attr;
+use cib_model::cluster::SpecPart;
+use cib_model::text::quote_value;
+use cib_model::value::NumberRange;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "rule-never-true",
@@ -17,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           number lies between two limits, or two time ranges do not overlap. A `date_spec` can also name a \
           day that does not exist. The constraint or set has no effect, and Pacemaker does not report it.",
     remedy: "Use `boolean-op=\"or\"` if one of the conditions is enough, or correct the wrong one.",
-    references: &[sources::RULES],
+    references: &[references::RULES],
     bad: &[Example::new(
         "No node has two names",
         r##"<configuration>
@@ -62,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
             let id = pair.rule.id.as_ref().map_or("", Attr::as_str);
             let message = format!(
                 "the rule {} is never true: two of its conditions exclude each other",
-                shown(id)
+                quote_value(id)
             );
             let help = "use `boolean-op=\"or\"` if one of the conditions is enough, or correct the wrong one";
             cx.report(
@@ -86,7 +91,7 @@ fn check(cx: &mut Context<'_>) {
             let id = spec.id.as_ref().map_or("", Attr::as_str);
             let message = format!(
                 "the `date_spec` {} matches no day: the comparison is never true",
-                shown(id)
+                quote_value(id)
             );
             cx.report(
                 Finding::new(Subject::new("date_spec", id), spec.place.tag, message)

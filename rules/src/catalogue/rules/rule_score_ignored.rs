@@ -1,11 +1,15 @@
 //! `rule-score-ignored`: a rule outside a location constraint has a score
 
-use cib_model::{Attr, HeldRule, Version};
+use cib_model::Version;
+use cib_model::cib::{Attr, ScopedRule};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
+use crate::context::Context;
+use crate::finding::Finding;
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "rule-score-ignored",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           score in every rule. Schema 3.9, new in Pacemaker 2.1.5, does not.",
     remedy: "Remove the score of the rule. `cib-lint --fix` does that, which is safe, because the score has no \
           effect.",
-    references: &[sources::RULES],
+    references: &[references::RULES],
     bad: &[Example::new(
         "`score-attribute` in a rule for parameters",
         r##"<cib validate-with="pacemaker-3.9">
@@ -69,10 +73,10 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
     for held in cx.cluster.held_rules() {
-        let HeldRule::Set(rule, set) = held else {
+        let ScopedRule::Set(rule, set) = held else {
             continue;
         };
-        let id = shown(rule.id.as_ref().map_or("", Attr::as_str));
+        let id = quote_value(rule.id.as_ref().map_or("", Attr::as_str));
         let message =
             format!("the score of the rule {id} has no effect outside a location constraint");
         if let Some(score) = &rule.score {

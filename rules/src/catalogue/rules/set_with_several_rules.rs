@@ -1,11 +1,15 @@
 //! `set-with-several-rules`: a set has several rules, but Pacemaker 3.0 uses only the first
 
-use cib_model::{Attr, Cluster, HeldSet, NvPair, Span, Upgrade, Version};
+use cib_model::cib::{Attr, NvPair, ScopedSet};
+use cib_model::cluster::Upgrade;
+use cib_model::{Cluster, Span, Version};
 
+use crate::context::Context;
 use crate::finding::{Finding, shown_holder};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "set-with-several-rules",
@@ -20,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Combine the rules into one with `boolean-op=\"or\"`, or write one set for each rule. `cib-lint \
           --fix` combines them, which is safe before Pacemaker 3.0, because the meaning stays the same; later \
           releases need `--unsafe-fixes`, too.",
-    references: &[sources::RULES, sources::CHANGE_LOG],
+    references: &[references::RULES, references::CHANGE_LOG],
     bad: &[Example::new(
         "The second rule is ignored",
         r##"<cib validate-with="none">
@@ -97,7 +101,7 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// One rule around all rules of the set, unless other elements are between them.
-fn alternatives(cluster: &Cluster<'_>, held: &HeldSet<'_>, upgrade: Upgrade) -> Option<Fix> {
+fn alternatives(cluster: &Cluster<'_>, held: &ScopedSet<'_>, upgrade: Upgrade) -> Option<Fix> {
     let (first, last) = (held.set.rules.first()?, held.set.rules.last()?);
     let (start, end) = (first.place.whole.start(), last.place.whole.end());
     let within = |pair: &NvPair<'_>| (start..end).contains(&pair.place.whole.start());

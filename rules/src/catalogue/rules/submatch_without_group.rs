@@ -1,10 +1,14 @@
 //! `submatch-without-group`: a rule uses a capture group that does not exist
 
-use cib_model::{Attr, HeldRule, pattern_groups};
+use cib_model::cib::{Attr, ScopedRule};
+use cib_model::cluster::pattern_groups;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "submatch-without-group",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           not exist gives an empty text. Without a pattern, Pacemaker does not replace them. The rule then \
           compares an attribute that no node has.",
     remedy: "Put the part of the pattern in parentheses, or write the name of the attribute itself.",
-    references: &[sources::RULES],
+    references: &[references::RULES],
     bad: &[Example::new(
         "The pattern has no second group",
         r#"<configuration>
@@ -57,8 +61,8 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     for held in cx.cluster.held_rules() {
         let pattern = match held {
-            HeldRule::Location(_, location) => location.rsc_pattern.as_ref(),
-            HeldRule::Set(..) | HeldRule::Lifetime(_) => None,
+            ScopedRule::Location(_, location) => location.rsc_pattern.as_ref(),
+            ScopedRule::Set(..) | ScopedRule::Lifetime(_) => None,
         };
         let groups = pattern.map(|pattern| pattern_groups(pattern.as_str()));
         // The pattern has an unknown number of groups.
@@ -70,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
         let expressions = rule.node_expressions();
         let names = expressions.filter_map(|expression| expression.attribute.as_ref());
         let scored =
-            matches!(held, HeldRule::Location(..)).then_some(rule.score_attribute.as_ref());
+            matches!(held, ScopedRule::Location(..)).then_some(rule.score_attribute.as_ref());
         for name in names.chain(scored.flatten()) {
             let Some(part) = missing(name.as_str(), groups) else {
                 continue;
@@ -78,13 +82,13 @@ fn check(cx: &mut Context<'_>) {
             let message = match groups {
                 None => format!(
                     "the `%` in {} is not replaced: the constraint has no `rsc-pattern`",
-                    shown(name.as_str())
+                    quote_value(name.as_str())
                 ),
                 Some(groups) => {
                     let plural = if groups == 1 { "group" } else { "groups" };
                     format!(
                         "`%{part}` in {} stays empty: the `rsc-pattern` of the constraint has only {groups} capture {plural}",
-                        shown(name.as_str())
+                        quote_value(name.as_str())
                     )
                 }
             };

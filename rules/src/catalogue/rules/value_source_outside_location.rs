@@ -1,10 +1,13 @@
 //! `value-source-outside-location`: `value-source` works only in location rules
 
-use cib_model::{Attr, Condition, HeldRule};
+use cib_model::cib::{Attr, Condition, ScopedRule};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "value-source-outside-location",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           a location constraint. In a rule for options there is no such resource, so Pacemaker compares the \
           attribute with nothing: `eq` is true only if the attribute is not set.",
     remedy: "Write the value itself.",
-    references: &[sources::RULES],
+    references: &[references::RULES],
     bad: &[Example::new(
         "`value-source` in a rule for parameters",
         r#"<configuration>
@@ -55,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for held in cx.cluster.held_rules() {
-        let HeldRule::Set(rule, set) = held else {
+        let ScopedRule::Set(rule, set) = held else {
             continue;
         };
         for condition in rule.all_conditions() {
@@ -74,7 +77,7 @@ fn check(cx: &mut Context<'_>) {
             let id = expression.id.as_ref().map_or("", Attr::as_str);
             let message = format!(
                 "the expression {} uses `value-source`, which works only in location constraints",
-                shown(id)
+                quote_value(id)
             );
             cx.report(Finding::of_set(set, source.span(), message).help("write the value itself"));
         }

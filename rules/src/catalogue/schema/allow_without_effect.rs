@@ -1,6 +1,7 @@
 //! `allow-without-effect`: a comment or setting accepts a finding that is not there.
 
-use crate::rule::{Area, Category, Example, Rule, Severity};
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 /// Reported by whoever sorts the findings: a rule does not see what others find.
 pub(crate) static RULE: Rule = Rule {

@@ -1,11 +1,13 @@
 //! `conflicting-attributes`: two attributes of an element that exclude each other
 
 use cib_model::schema::Problem;
+use cib_model::text::quote_value;
 
-use crate::finding::shown;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::schema;
-use crate::sources;
+use crate::context::Context;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::schema;
 
 pub(crate) const RULE: Rule = Rule {
     id: "conflicting-attributes",
@@ -16,7 +18,7 @@ pub(crate) const RULE: Rule = Rule {
     summary: "Two attributes of an element exclude each other",
     why: schema::REJECTED,
     remedy: "Remove one of the two attributes.",
-    references: &[sources::SCHEMA],
+    references: &[references::SCHEMA],
     bad: &[
         Example::new(
             "A reference with its own score",
@@ -57,8 +59,8 @@ fn check(cx: &mut Context<'_>) {
             others,
             missing,
         } => {
-            let name = shown(name);
-            let element = shown(element);
+            let name = quote_value(name);
+            let element = quote_value(element);
             let message = match others.as_slice() {
                 [] => format!("{name} is not allowed in this {element}"),
                 others => {

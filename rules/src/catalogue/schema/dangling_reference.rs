@@ -1,13 +1,15 @@
 //! `dangling-reference`: a reference to an id that does not exist
 
+use cib_model::cib::{Attr, Resource};
 use cib_model::schema::Problem;
-use cib_model::{Attr, Resource, nearest};
+use cib_model::text::{quote_value, suggest};
 
-use crate::finding::shown;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::schema;
-use crate::sources;
-use crate::suggestions::Suggestions;
+use crate::context::Context;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::schema;
+use crate::shared::suggestions::Suggestions;
 
 pub(crate) const RULE: Rule = Rule {
     id: "dangling-reference",
@@ -18,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A reference names an id that does not exist",
     why: schema::REJECTED,
     remedy: "Correct the id, or remove the reference.",
-    references: &[sources::SCHEMA],
+    references: &[references::SCHEMA],
     bad: &[Example::new(
         "A misspelt ACL role",
         r#"<configuration>
@@ -70,9 +72,9 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "{} of {} refers to {}, which does not exist in this configuration",
-            shown(name),
-            shown(violation.owner.name),
-            shown(id)
+            quote_value(name),
+            quote_value(violation.owner.name),
+            quote_value(id)
         );
         let ids = match (violation.owner.name, *name) {
             ("role" | "role_ref", _) => roles.as_slice(),
@@ -80,9 +82,9 @@ fn check(cx: &mut Context<'_>) {
             (_, "id-ref") => &[],
             _ => resources.as_slice(),
         };
-        let meant = suggestions.find(|| nearest(id, ids.iter().copied()));
+        let meant = suggestions.find(|| suggest(id, ids.iter().copied()));
         let help = match meant {
-            Some(meant) => format!("did you mean {}?", shown(meant)),
+            Some(meant) => format!("did you mean {}?", quote_value(meant)),
             None => "correct the id, or remove the reference".to_owned(),
         };
         cx.report(schema::finding(violation, message).help(help));

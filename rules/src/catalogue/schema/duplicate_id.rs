@@ -1,11 +1,13 @@
 //! `duplicate-id`: two elements with the same id
 
 use cib_model::schema::{Problem, RelatedRole};
+use cib_model::text::quote_value;
 
-use crate::finding::shown;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::schema;
-use crate::sources;
+use crate::context::Context;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::schema;
 
 pub(crate) const RULE: Rule = Rule {
     id: "duplicate-id",
@@ -17,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
     why: schema::REJECTED,
     remedy: "Change one of the two ids, and correct the references to it. Ids must be unique in the \
              whole configuration, not only among resources.",
-    references: &[sources::SCHEMA],
+    references: &[references::SCHEMA],
     bad: &[
         Example::new(
             "A copied resource",
@@ -59,10 +61,10 @@ fn check(cx: &mut Context<'_>) {
             .iter()
             .filter(|related| related.role == RelatedRole::Copy);
         let message = match copies.count() {
-            0 => format!("the id {} is already in use", shown(id)),
+            0 => format!("the id {} is already in use", quote_value(id)),
             copies => format!(
                 "the id {} is already in use, and so are {copies} more ids in this element",
-                shown(id)
+                quote_value(id)
             ),
         };
         let help = "change one of the two ids, and correct the references to it";

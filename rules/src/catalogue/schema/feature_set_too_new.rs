@@ -1,10 +1,13 @@
 //! `feature-set-too-new`: a document from a later release of Pacemaker
 
+use cib_model::text::quote_value;
 use cib_model::{Version, facts};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "feature-set-too-new",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           feature set cannot join the cluster, and interpret parts of the configuration differently.",
     remedy: "Upgrade every node to the release that wrote the configuration, or write the configuration with \
           the older release.",
-    references: &[sources::SCHEMA],
+    references: &[references::SCHEMA],
     bad: &[
         Example::new(
             "Pacemaker 3.0 wrote it, but the cluster runs 2.1.5",
@@ -62,7 +65,7 @@ fn check(cx: &mut Context<'_>) {
     }
     let message = format!(
         "a newer release than Pacemaker {release} wrote the configuration: its feature set is {}, not {known}",
-        shown(written.as_str())
+        quote_value(written.as_str())
     );
     let help = "use this configuration only if all nodes run a release with its feature set";
     cx.report(Finding::new(Subject::new("document", ""), written.span(), message).help(help));

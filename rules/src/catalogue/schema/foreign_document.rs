@@ -1,6 +1,7 @@
 //! `foreign-document`: a file that is not a cluster configuration
 
-use crate::rule::{Area, Category, Example, Rule, Severity};
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 /// The reader of the document reports it: rules see only configurations.
 pub(crate) static RULE: Rule = Rule {
@@ -14,7 +15,7 @@ pub(crate) static RULE: Rule = Rule {
           Pacemaker rejects anything else, such as the output of `crm_mon`. cib-lint also \
           reads the output of `crm configure show` and `pcs config`.",
     remedy: "Save the configuration with `cibadmin --query > cib.xml`.",
-    references: &[crate::sources::CLUSTER_OPTIONS],
+    references: &[crate::references::CLUSTER_OPTIONS],
     bad: &[
         Example::new(
             "A libvirt network",

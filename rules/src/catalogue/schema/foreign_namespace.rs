@@ -1,11 +1,13 @@
 //! `foreign-namespace`: an element in an XML namespace
 
 use cib_model::schema::Problem;
+use cib_model::text::quote_value;
 
-use crate::finding::shown;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::schema;
-use crate::sources;
+use crate::context::Context;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::schema;
 
 pub(crate) const RULE: Rule = Rule {
     id: "foreign-namespace",
@@ -16,7 +18,7 @@ pub(crate) const RULE: Rule = Rule {
     summary: "An element is in an XML namespace",
     why: schema::REJECTED,
     remedy: "Remove `xmlns`, and the prefix of the element.",
-    references: &[sources::SCHEMA],
+    references: &[references::SCHEMA],
     bad: &[Example::new(
         "A default namespace",
         r#"<«resources» xmlns="http://example.com/">
@@ -39,7 +41,7 @@ fn check(cx: &mut Context<'_>) {
         Problem::ForeignNamespace { name } => {
             let message = format!(
                 "{} is in an XML namespace: a cluster configuration has none",
-                shown(name)
+                quote_value(name)
             );
             Some((
                 message,

@@ -1,13 +1,15 @@
 //! `invalid-value`: a value that no version of the schema allows
 
 use cib_model::schema::{Datatype, Problem};
-use cib_model::{Boolean, Scalar as _, nearest};
+use cib_model::text::{quote_value, suggest};
+use cib_model::value::{Boolean, Scalar as _};
 
-use crate::finding::shown;
+use crate::context::Context;
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::schema;
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::schema;
 
 pub(crate) const RULE: Rule = Rule {
     id: "invalid-value",
@@ -18,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     summary: "An attribute has a value that no version of the schema allows",
     why: schema::REJECTED,
     remedy: "Write an allowed value.",
-    references: &[sources::SCHEMA],
+    references: &[references::SCHEMA],
     bad: &[
         Example::new(
             "An unknown value",
@@ -65,11 +67,16 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
-        let message = format!("{} of {} is {}", shown(name), shown(element), shown(value));
+        let message = format!(
+            "{} of {} is {}",
+            quote_value(name),
+            quote_value(element),
+            quote_value(value)
+        );
         let message = format!("{message}, which is {}", wrong(*expected, value));
         let meant = match expected {
-            Datatype::OneOf(values) => nearest(value, values.iter().copied()),
-            Datatype::Score => nearest(value, ["INFINITY", "-INFINITY"].into_iter()),
+            Datatype::OneOf(values) => suggest(value, values.iter().copied()),
+            Datatype::Score => suggest(value, ["INFINITY", "-INFINITY"].into_iter()),
             Datatype::Boolean => boolean(value),
             _ => None,
         };
@@ -131,7 +138,7 @@ fn help(expected: Datatype) -> String {
 /// The boolean that a value means. The schema allows only `true` and `false`, although Pacemaker's options allow more.
 fn boolean(value: &str) -> Option<&'static str> {
     let read = Boolean::read(value).ok();
-    let slip = || nearest(value, ["true", "false"].into_iter());
+    let slip = || suggest(value, ["true", "false"].into_iter());
     read.map(|read| if read { "true" } else { "false" })
         .or_else(slip)
 }

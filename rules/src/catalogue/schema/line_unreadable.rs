@@ -1,6 +1,7 @@
 //! `line-unreadable`: a line of a configuration that is not XML cannot be read
 
-use crate::rule::{Area, Category, Example, Rule, Severity};
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 /// The reader of the text reports it: rules see only what could be read.
 pub(crate) static RULE: Rule = Rule {

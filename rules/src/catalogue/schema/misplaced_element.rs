@@ -1,11 +1,13 @@
 //! `misplaced-element`: an element in the wrong place
 
 use cib_model::schema::{Problem, RelatedRole};
+use cib_model::text::quote_value;
 
-use crate::finding::shown;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::schema;
-use crate::sources;
+use crate::context::Context;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::schema;
 
 pub(crate) const RULE: Rule = Rule {
     id: "misplaced-element",
@@ -16,7 +18,7 @@ pub(crate) const RULE: Rule = Rule {
     summary: "An element is in a place where the schema does not allow it",
     why: schema::REJECTED,
     remedy: "Move the element to its correct place.",
-    references: &[sources::SCHEMA],
+    references: &[references::SCHEMA],
     bad: &[
         Example::new(
             "An operation outside `operations`",
@@ -67,8 +69,8 @@ fn check(cx: &mut Context<'_>) {
                 1 => ", nor is the element after it".to_owned(),
                 more => format!(", nor are the {more} elements after it"),
             };
-            let name = shown(name);
-            let message = format!("{name} is not allowed in {}{others}", shown(parent));
+            let name = quote_value(name);
+            let message = format!("{name} is not allowed in {}{others}", quote_value(parent));
             Some((message, format!("move {name} into {places}")))
         }
         Problem::ElementConflict {
@@ -76,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
             parent,
             other: "",
         } => {
-            let (name, parent) = (shown(name), shown(parent));
+            let (name, parent) = (quote_value(name), quote_value(parent));
             let message = format!("{name} is not allowed in this {parent}");
             Some((message, format!("complete {parent}, or move {name}")))
         }
@@ -85,10 +87,10 @@ fn check(cx: &mut Context<'_>) {
             parent,
             other,
         } => {
-            let (name, other) = (shown(name), shown(other));
+            let (name, other) = (quote_value(name), quote_value(other));
             let message = format!(
                 "{name} is not allowed in a {} that has {other}",
-                shown(parent)
+                quote_value(parent)
             );
             Some((message, format!("remove {name} or {other}")))
         }
@@ -97,8 +99,11 @@ fn check(cx: &mut Context<'_>) {
             parent,
             before,
         } => {
-            let (name, before) = (shown(name), shown(before));
-            let message = format!("in {}, {name} must come before {before}", shown(parent));
+            let (name, before) = (quote_value(name), quote_value(before));
+            let message = format!(
+                "in {}, {name} must come before {before}",
+                quote_value(parent)
+            );
             Some((message, format!("move every {name} before {before}")))
         }
         _ => None,

@@ -1,11 +1,13 @@
 //! `missing-attribute`: an element without a required attribute
 
 use cib_model::schema::Problem;
+use cib_model::text::quote_value;
 
-use crate::finding::shown;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::schema;
-use crate::sources;
+use crate::context::Context;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::schema;
 
 pub(crate) const RULE: Rule = Rule {
     id: "missing-attribute",
@@ -16,7 +18,7 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A required attribute is missing",
     why: schema::REJECTED,
     remedy: "Add the attribute.",
-    references: &[sources::SCHEMA],
+    references: &[references::SCHEMA],
     bad: &[
         Example::new(
             "An operation without an interval",
@@ -60,7 +62,7 @@ fn check(cx: &mut Context<'_>) {
         } => {
             let names = alternatives(names, instead);
             Some((
-                format!("{} must have the attribute {names}", shown(element)),
+                format!("{} must have the attribute {names}", quote_value(element)),
                 format!("add {names}"),
             ))
         }

@@ -1,11 +1,13 @@
 //! `missing-element`: an element without a required child element
 
 use cib_model::schema::Problem;
+use cib_model::text::quote_value;
 
-use crate::finding::shown;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::schema;
-use crate::sources;
+use crate::context::Context;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::schema;
 
 pub(crate) const RULE: Rule = Rule {
     id: "missing-element",
@@ -16,7 +18,7 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A required child element is missing",
     why: schema::REJECTED,
     remedy: "Add the child element, or remove its parent.",
-    references: &[sources::SCHEMA],
+    references: &[references::SCHEMA],
     bad: &[
         Example::new(
             "An empty group",
@@ -49,11 +51,11 @@ fn check(cx: &mut Context<'_>) {
     schema::report(cx, |problem| match problem {
         Problem::MissingElement { parent, names } => {
             let names = schema::listed(names, "or");
-            let message = format!("{} must contain the element {names}", shown(parent));
+            let message = format!("{} must contain the element {names}", quote_value(parent));
             // These two cannot be removed.
             let help = match *parent {
                 "cib" | "configuration" => format!("add {names}"),
-                _ => format!("add {names}, or remove {}", shown(parent)),
+                _ => format!("add {names}, or remove {}", quote_value(parent)),
             };
             Some((message, help))
         }

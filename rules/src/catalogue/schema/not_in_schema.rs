@@ -2,11 +2,13 @@
 
 use cib_model::facts;
 use cib_model::schema::{Problem, SchemaRange};
+use cib_model::text::quote_value;
 
-use crate::finding::shown;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::schema;
-use crate::sources;
+use crate::context::Context;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::schema;
 
 pub(crate) const RULE: Rule = Rule {
     id: "not-in-schema",
@@ -19,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Set `validate-with` to a version that has the setting (`cibadmin --upgrade` does \
              that), or write the configuration as this version requires. `validate-with` decides \
              which version applies, not the Pacemaker release.",
-    references: &[sources::SCHEMA],
+    references: &[references::SCHEMA],
     bad: &[Example::new(
         "A bundle in a schema without bundles",
         r#"<cib validate-with="pacemaker-1.3" epoch="1" num_updates="0" admin_epoch="0">
@@ -74,7 +76,7 @@ fn check(cx: &mut Context<'_>) {
                 message,
                 format!(
                     "set `validate-with` to `{first}`, or remove {}",
-                    shown(name)
+                    quote_value(name)
                 ),
             ));
         }
@@ -85,7 +87,7 @@ fn check(cx: &mut Context<'_>) {
         );
         let help = match instead {
             Some(instead) => format!("use {instead}"),
-            None => format!("remove {}", shown(name)),
+            None => format!("remove {}", quote_value(name)),
         };
         Some((message, help))
     });
@@ -101,16 +103,16 @@ fn subject<'p>(problem: &'p Problem<'_>) -> Option<(String, &'p str, SchemaRange
         } => {
             let within = match *parent {
                 "" => String::new(),
-                parent => format!(" in {}", shown(parent)),
+                parent => format!(" in {}", quote_value(parent)),
             };
-            (format!("{}{within}", shown(name)), *name, *versions)
+            (format!("{}{within}", quote_value(name)), *name, *versions)
         }
         Problem::AttributeOfOtherVersion {
             name,
             element,
             versions,
         } => {
-            let what = format!("{} of {}", shown(name), shown(element));
+            let what = format!("{} of {}", quote_value(name), quote_value(element));
             (what, *name, *versions)
         }
         Problem::InvalidValue {
@@ -120,8 +122,8 @@ fn subject<'p>(problem: &'p Problem<'_>) -> Option<(String, &'p str, SchemaRange
             versions: Some(versions),
             ..
         } => {
-            let (name, element) = (shown(name), shown(element));
-            let what = format!("{} as {name} of {element}", shown(value));
+            let (name, element) = (quote_value(name), quote_value(element));
+            let what = format!("{} as {name} of {element}", quote_value(value));
             (what, value.as_ref(), *versions)
         }
         _ => return None,

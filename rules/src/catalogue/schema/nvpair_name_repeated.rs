@@ -1,11 +1,15 @@
 //! `nvpair-name-repeated`: a set that contains a name twice
 
-use cib_model::{Attr, HeldSet, Holder, NvPair, SetKind, Version};
+use cib_model::Version;
+use cib_model::cib::{Attr, NvPair, Scope, ScopedSet, SetKind};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown, shown_holder};
+use crate::context::Context;
+use crate::finding::{Finding, shown_holder};
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "nvpair-name-repeated",
@@ -21,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
           timeout.",
     remedy: "Keep the intended value, and remove the others. `cib-lint --fix` removes values that have no \
           effect, which is safe.",
-    references: &[sources::UPGRADE_TO_4],
+    references: &[references::UPGRADE_TO_4],
     bad: &[
         Example::new(
             "Two values for one name",
@@ -85,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
             }
             let message = format!(
                 "{} of {} is set twice: this value has no effect, and the upgrade removes it",
-                shown(name),
+                quote_value(name),
                 shown_holder(held.holder)
             );
             cx.report(
@@ -99,14 +103,19 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// Source: `unpack_operation()` in Pacemaker's `lib/pengine/pe_actions.c` lets later values overwrite earlier ones.
-fn takes_last(held: HeldSet<'_>) -> bool {
-    held.kind == SetKind::Meta && matches!(held.holder, Holder::Operation(_))
+fn takes_last(held: ScopedSet<'_>) -> bool {
+    held.kind == SetKind::Meta && matches!(held.holder, Scope::Operation(_))
 }
 
-fn of_operation(held: HeldSet<'_>, dropped: &NvPair<'_>, kept: &NvPair<'_>, name: &str) -> Finding {
+fn of_operation(
+    held: ScopedSet<'_>,
+    dropped: &NvPair<'_>,
+    kept: &NvPair<'_>,
+    name: &str,
+) -> Finding {
     let message = format!(
         "{} of {} is set twice: Pacemaker uses the last value, but the upgrade removes this one and keeps another",
-        shown(name),
+        quote_value(name),
         shown_holder(held.holder)
     );
     Finding::of_name(held, dropped, message)

@@ -2,13 +2,18 @@
 
 use std::cell::LazyCell;
 
-use cib_model::{Attr, NvPair, Version, facts, is_ncname};
+use cib_model::cib::{Attr, NvPair};
+use cib_model::text::quote_value;
+use cib_model::value::is_ncname;
+use cib_model::{Version, facts};
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::finding::{Finding, shown, shown_holder};
+use crate::context::Context;
+use crate::finding::{Finding, shown_holder};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "nvpair-reference-with-name",
@@ -22,7 +27,7 @@ pub(crate) const RULE: Rule = Rule {
           the value: later changes of the original no longer apply to the copy.",
     remedy: "Write an `<nvpair>` with its own id, name and value. `cib-lint --fix` does that if the value is \
           not secret.",
-    references: &[sources::UPGRADE_TO_4],
+    references: &[references::UPGRADE_TO_4],
     bad: &[Example::new(
         "A password under another name",
         r#"<resources>
@@ -84,9 +89,9 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "{} of {} uses the value of {}: the upgrade replaces the reference with a copy",
-                shown(name.as_str()),
+                quote_value(name.as_str()),
                 shown_holder(held.holder),
-                shown(reference.as_str())
+                quote_value(reference.as_str())
             );
             let mut finding = Finding::of_set(held, reference.name_span(), message)
                 .help("write an `nvpair` with its own id, name and value");

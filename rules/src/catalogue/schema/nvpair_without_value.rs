@@ -1,11 +1,15 @@
 //! `nvpair-without-value`: an `<nvpair>` without a value
 
-use cib_model::{Attr, NvPair, Version};
+use cib_model::Version;
+use cib_model::cib::{Attr, NvPair};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, shown, shown_holder};
+use crate::context::Context;
+use crate::finding::{Finding, shown_holder};
 use crate::fix::Safety;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "nvpair-without-value",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "An `<nvpair>` without a value sets nothing. The schema of Pacemaker 3.0 no longer allows \
           it, and the upgrade removes it.",
     remedy: "Remove the `<nvpair>`, or add the intended value. `cib-lint --fix` removes it.",
-    references: &[sources::UPGRADE_TO_4, sources::CHANGE_LOG],
+    references: &[references::UPGRADE_TO_4, references::CHANGE_LOG],
     bad: &[Example::new(
         "A parameter without a value",
         r#"<resources>
@@ -58,7 +62,7 @@ fn check(cx: &mut Context<'_>) {
             let name = pair.name.as_ref().map_or("", Attr::as_str);
             let message = format!(
                 "{} of {} has no value: the upgrade removes it",
-                shown(name),
+                quote_value(name),
                 shown_holder(held.holder)
             );
             cx.report(

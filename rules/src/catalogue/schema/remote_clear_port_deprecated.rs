@@ -2,9 +2,11 @@
 
 use cib_model::Version;
 
+use crate::context::Context;
 use crate::finding::{Finding, Subject};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 const DEPRECATED: Version = Version::new(3, 0, 2);
 
@@ -18,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "`remote-clear-port` is deprecated since Pacemaker 3.0.2. When a later release ignores it, \
           clients that use this port can no longer administer the cluster.",
     remedy: "Move the clients to `remote-tls-port`, then remove `remote-clear-port`.",
-    references: &[sources::CHANGE_LOG],
+    references: &[references::CHANGE_LOG],
     bad: &[Example::new(
         "An unencrypted port",
         r#"<cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0" «remote-clear-port»="9898"/>

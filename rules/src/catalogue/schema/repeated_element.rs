@@ -1,11 +1,13 @@
 //! `repeated-element`: an element that occurs too often
 
 use cib_model::schema::Problem;
+use cib_model::text::quote_value;
 
-use crate::finding::shown;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::schema;
-use crate::sources;
+use crate::context::Context;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::schema;
 
 pub(crate) const RULE: Rule = Rule {
     id: "repeated-element",
@@ -16,7 +18,7 @@ pub(crate) const RULE: Rule = Rule {
     summary: "An element occurs twice where only one is allowed",
     why: schema::REJECTED,
     remedy: "Merge the two elements, or remove one.",
-    references: &[sources::SCHEMA],
+    references: &[references::SCHEMA],
     bad: &[Example::new(
         "Two `operations` elements",
         r#"<resources>
@@ -49,7 +51,8 @@ fn check(cx: &mut Context<'_>) {
             first,
         } => {
             let is_same = name == first;
-            let (name, parent, first) = (shown(name), shown(parent), shown(first));
+            let (name, parent, first) =
+                (quote_value(name), quote_value(parent), quote_value(first));
             Some(if is_same {
                 (
                     format!("{parent} has a second {first}: only one is allowed"),

@@ -1,12 +1,15 @@
 //! `schema-disabled`: a document that disables schema validation
 
 use cib_model::Version;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::schema;
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::schema;
 
 pub(crate) const RULE: Rule = Rule {
     id: "schema-disabled",
@@ -21,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Set `validate-with` to the newest schema that every node knows and that accepts the \
           configuration. `cib-lint --fix --unsafe-fixes` sets the newest one that this release knows; older \
           nodes may not know it.",
-    references: &[sources::SCHEMA],
+    references: &[references::SCHEMA],
     bad: &[
         Example::new(
             "Pacemaker 2.1.5",
@@ -75,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
     }
     let message = format!(
         "`validate-with` is {}: Pacemaker does not check the configuration",
-        shown(named.as_str())
+        quote_value(named.as_str())
     );
     let is_late = cx.cluster.version >= schema::REQUIRED_SINCE;
     let finding =

@@ -1,12 +1,15 @@
 //! `schema-missing`: a document that names no schema
 
-use cib_model::{Version, nearest};
+use cib_model::Version;
+use cib_model::text::{quote_value, suggest};
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::schema;
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::schema;
 
 const NAME: &str = "validate-with";
 
@@ -22,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Set `validate-with` to the newest schema that every node knows and that accepts the \
           configuration. `cib-lint --fix --unsafe-fixes` sets the newest one that this release knows; older \
           nodes may not know it.",
-    references: &[sources::SCHEMA],
+    references: &[references::SCHEMA],
     bad: &[
         Example::new(
             "Pacemaker 2.1.5 does not check the configuration",
@@ -83,19 +86,19 @@ fn check(cx: &mut Context<'_>) {
         Finding::new(Subject::new("document", ""), span, message).severity(severity)
     };
     let mut strangers = cib.extra.attributes.iter();
-    let slip = strangers.find(|it| nearest(&it.name, [NAME].into_iter()).is_some());
+    let slip = strangers.find(|it| suggest(&it.name, [NAME].into_iter()).is_some());
     if let Some(slip) = slip {
         let span = slip.value.name_span();
         let mut edits = cx.cluster.edits();
         edits.rename_attribute(&slip.value, NAME);
         let fix = Fix::new(
             Safety::Unsafe,
-            format!("rename {} to `{NAME}`", shown(&slip.name)),
+            format!("rename {} to `{NAME}`", quote_value(&slip.name)),
             edits,
         );
         let message = format!(
             "{} is not an attribute of `cib`, and `{NAME}` is missing",
-            shown(&slip.name)
+            quote_value(&slip.name)
         );
         return cx.report(
             finding(span, message)

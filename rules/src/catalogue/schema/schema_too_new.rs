@@ -1,10 +1,13 @@
 //! `schema-too-new`: a schema that the release does not know
 
+use cib_model::text::quote_value;
 use cib_model::{Version, facts};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "schema-too-new",
@@ -16,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker rejects a configuration with an unknown schema: a node with this release cannot load the \
           configuration.",
     remedy: "Name a schema that the release knows, or upgrade every node first.",
-    references: &[sources::SCHEMA],
+    references: &[references::SCHEMA],
     bad: &[Example::new(
         "A schema of Pacemaker 3.0 for 2.1.5",
         r#"<cib validate-with="«pacemaker-4.0»" epoch="1" num_updates="0" admin_epoch="0">
@@ -57,7 +60,7 @@ fn check(cx: &mut Context<'_>) {
     };
     let message = format!(
         "the schema {} is new in Pacemaker {}: Pacemaker {release} rejects the configuration",
-        shown(named.as_str()),
+        quote_value(named.as_str()),
         schema.release
     );
     let help = match facts::newest_schema(release) {

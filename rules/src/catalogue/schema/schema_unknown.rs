@@ -1,12 +1,15 @@
 //! `schema-unknown`: a schema that Pacemaker does not know
 
-use cib_model::{facts, nearest};
+use cib_model::facts;
+use cib_model::text::{quote_value, suggest};
 
-use crate::finding::{Finding, Subject, shown};
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::schema;
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::schema;
 
 pub(crate) const RULE: Rule = Rule {
     id: "schema-unknown",
@@ -19,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           and spaces matter.",
     remedy: "Name a schema that every node knows; `cibadmin --upgrade` names the newest one. `cib-lint --fix \
           --unsafe-fixes` corrects a misspelt name; check whether this schema was meant.",
-    references: &[sources::SCHEMA],
+    references: &[references::SCHEMA],
     bad: &[
         Example::new(
             "A misspelt name",
@@ -77,15 +80,15 @@ fn check(cx: &mut Context<'_>) {
     let message = match former {
         Some(_) if is_read => format!(
             "the schema {} is not meant for clusters: it can change with every release",
-            shown(value)
+            quote_value(value)
         ),
         Some(_) => format!(
             "the schema {} is too old: Pacemaker {version} no longer knows it",
-            shown(value)
+            quote_value(value)
         ),
         None => format!(
             "the schema {} does not exist: Pacemaker rejects the configuration",
-            shown(value)
+            quote_value(value)
         ),
     };
     let finding =
@@ -94,7 +97,7 @@ fn check(cx: &mut Context<'_>) {
         } else {
             Severity::Error
         });
-    let near = nearest(
+    let near = suggest(
         value,
         facts::schemas().iter().map(|schema| schema.validate_with),
     );

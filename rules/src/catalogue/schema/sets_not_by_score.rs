@@ -1,10 +1,14 @@
 //! `sets-not-by-score`: sets that the upgrade sorts by score
 
-use cib_model::{HeldSet, Score, Version};
+use cib_model::Version;
+use cib_model::cib::ScopedSet;
+use cib_model::value::Score;
 
+use crate::context::Context;
 use crate::finding::{Finding, shown_holder};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "sets-not-by-score",
@@ -18,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           later comparison of the configurations shows moved elements.",
     remedy: "No change is necessary. To avoid the difference, write the set with the highest score \
              first.",
-    references: &[sources::UPGRADE_TO_4],
+    references: &[references::UPGRADE_TO_4],
     bad: &[Example::new(
         "The set with the higher score comes second",
         r#"<resources>
@@ -82,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn score(held: &HeldSet<'_>) -> Score {
+fn score(held: &ScopedSet<'_>) -> Score {
     let score = held.set.score.as_ref().and_then(|score| score.get().ok());
     score.unwrap_or(Score::ZERO)
 }

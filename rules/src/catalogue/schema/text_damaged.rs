@@ -1,6 +1,7 @@
 //! `text-damaged`: a configuration that is not XML was damaged when somebody copied it
 
-use crate::rule::{Area, Category, Example, Rule, Severity};
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 /// The reader of the text reports it, once for a file.
 pub(crate) static RULE: Rule = Rule {

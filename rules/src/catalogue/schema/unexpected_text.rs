@@ -1,11 +1,13 @@
 //! `unexpected-text`: text between elements
 
 use cib_model::schema::Problem;
+use cib_model::text::quote_value;
 
-use crate::finding::shown;
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::schema;
-use crate::sources;
+use crate::context::Context;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::schema;
 
 pub(crate) const RULE: Rule = Rule {
     id: "unexpected-text",
@@ -16,7 +18,7 @@ pub(crate) const RULE: Rule = Rule {
     summary: "Text between elements is not allowed",
     why: schema::REJECTED,
     remedy: "Remove the text, or write it as a comment: `<!-- ... -->`.",
-    references: &[sources::SCHEMA],
+    references: &[references::SCHEMA],
     bad: &[Example::new(
         "A note outside a comment",
         r#"<resources>
@@ -43,7 +45,7 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "{} contains text: only elements are allowed there",
-            shown(parent)
+            quote_value(parent)
         );
         let help = "remove the text, or write it as a comment: `<!-- ... -->`";
         cx.report(schema::finding(violation, message).help(help));

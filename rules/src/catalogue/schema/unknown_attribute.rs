@@ -1,13 +1,15 @@
 //! `unknown-attribute`: an attribute that no version of the schema has
 
-use cib_model::Resource;
+use cib_model::cib::Resource;
 use cib_model::schema::Problem;
+use cib_model::text::quote_value;
 
-use crate::finding::shown;
+use crate::context::Context;
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::schema;
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::schema;
 
 pub(crate) const RULE: Rule = Rule {
     id: "unknown-attribute",
@@ -19,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
     why: schema::REJECTED,
     remedy: "Correct the name, or remove the attribute. Options of a resource or operation, such as \
              `target-role`, belong in an `nvpair`.",
-    references: &[sources::SCHEMA],
+    references: &[references::SCHEMA],
     bad: &[
         Example::new(
             "A misspelt name",
@@ -66,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let has_options = Resource::TAGS.contains(element) || ["template", "op"].contains(element);
-        let (name, element) = (shown(name), shown(element));
+        let (name, element) = (quote_value(name), quote_value(element));
         let lacks = match missing.as_slice() {
             [] => String::new(),
             missing => format!(", which must have {}", schema::listed(missing, "and")),

@@ -1,13 +1,15 @@
 //! `unknown-element`: an element that no version of the schema has
 
-use cib_model::Place;
+use cib_model::cib::ElementSpans;
 use cib_model::schema::Problem;
+use cib_model::text::quote_value;
 
-use crate::finding::shown;
+use crate::context::Context;
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::schema;
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::schema;
 
 pub(crate) const RULE: Rule = Rule {
     id: "unknown-element",
@@ -18,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     summary: "An element does not exist in any schema version",
     why: schema::REJECTED,
     remedy: "Correct the name, or remove the element.",
-    references: &[sources::SCHEMA],
+    references: &[references::SCHEMA],
     bad: &[
         Example::new(
             "A misspelt name",
@@ -61,14 +63,14 @@ fn check(cx: &mut Context<'_>) {
                 parent,
                 meant,
             } => {
-                let (name, parent) = (shown(name), shown(parent));
+                let (name, parent) = (quote_value(name), quote_value(parent));
                 let message = format!("{name} in {parent} is not an element of any schema version");
                 (message, *meant)
             }
             Problem::MistakenElement { name, meant } => {
                 let message = format!(
                     "{} has the attributes and elements of `{meant}`",
-                    shown(name)
+                    quote_value(name)
                 );
                 (message, Some(*meant))
             }
@@ -81,10 +83,10 @@ fn check(cx: &mut Context<'_>) {
         };
         let mut edits = cx.cluster.edits();
         edits.rename_element(
-            Place {
+            ElementSpans {
                 tag: violation.span,
                 whole: violation.element,
-                ..Place::default()
+                ..ElementSpans::default()
             },
             meant,
         );

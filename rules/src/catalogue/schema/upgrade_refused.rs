@@ -1,11 +1,16 @@
 //! `upgrade-refused`: a document that the release of the upgrade cannot use
 
-use cib_model::{Attr, Cluster, Fate, NvPair, Span, Upgrade, Version, facts};
+use cib_model::cib::{Attr, NvPair};
+use cib_model::cluster::{Upgrade, UpgradeEffect};
+use cib_model::text::quote_value;
+use cib_model::{Cluster, Span, Version, facts};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::schema;
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::schema;
 
 /// The results of the transformations that fail on a dangling reference.
 const ACLS: Version = Version::new(2, 0, 0);
@@ -34,9 +39,9 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Correct the configuration while the old release still runs, and try `cibadmin --upgrade` on a \
           copy.",
     references: &[
-        sources::SCHEMA,
-        sources::UPGRADE_TO_2,
-        sources::UPGRADE_TO_3,
+        references::SCHEMA,
+        references::UPGRADE_TO_2,
+        references::UPGRADE_TO_3,
     ],
     bad: &[Example::new(
         "No schema accepts the configuration",
@@ -77,7 +82,7 @@ fn check(cx: &mut Context<'_>) {
         cx.report(finding);
     }
     for (reference, span, what) in references(cx.cluster, upgrade) {
-        let id = shown(reference);
+        let id = quote_value(reference);
         let message = format!(
             "the upgrade to Pacemaker {} fails: {id} is referenced here, but {what}",
             upgrade.target
@@ -102,7 +107,7 @@ fn of_name(cx: &Context<'_>, upgrade: Upgrade) -> Option<Finding> {
         return newer.then(|| {
             let message = format!(
                 "the schema {} is new in Pacemaker {}: Pacemaker {target} does not know it",
-                shown(from.validate_with),
+                quote_value(from.validate_with),
                 from.release
             );
             finding(message).help(format!("name `{}` or an older schema", to.validate_with))
@@ -143,7 +148,7 @@ fn of_name(cx: &Context<'_>, upgrade: Upgrade) -> Option<Finding> {
     (!is_read).then(|| {
         finding(format!(
             "the schema {} is unknown to Pacemaker {target}",
-            shown(value)
+            quote_value(value)
         ))
         .help(NAME_SCHEMA)
     })
@@ -186,7 +191,7 @@ fn references<'c>(cluster: &Cluster<'c>, upgrade: Upgrade) -> Vec<(&'c str, Span
         }));
     }
     for option in cluster.retired_options(Some(upgrade)) {
-        if option.fate == Fate::Rewritten(OPTIONS) && option.retired.to.is_none() {
+        if option.fate == UpgradeEffect::Rewritten(OPTIONS) && option.retired.to.is_none() {
             let id = option.pair.id.as_ref().map(Attr::as_str);
             gone.extend(id.map(|id| (id, "the upgrade removes it")));
         }
@@ -229,6 +234,6 @@ fn is_dropped_parameter(pair: &NvPair<'_>, upgrade: Upgrade) -> bool {
     retired.is_some_and(|retired| {
         let prefix = retired.value_prefix;
         let is_kept = prefix.is_none_or(|prefix| value.as_str().starts_with(prefix));
-        !is_kept && upgrade.fate(retired) == Some(Fate::Rewritten(OPTIONS))
+        !is_kept && upgrade.fate(retired) == Some(UpgradeEffect::Rewritten(OPTIONS))
     })
 }

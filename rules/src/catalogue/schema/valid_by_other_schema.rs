@@ -1,11 +1,13 @@
 //! `valid-by-other-schema`: a document that another version of the schema accepts
 
-use cib_model::Attr;
+use cib_model::cib::Attr;
 
+use crate::context::Context;
 use crate::finding::{Finding, Subject};
 use crate::fix::{Fix, Safety};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "valid-by-other-schema",
@@ -19,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           that were removed, name the older version and convert the configuration with `cibadmin --upgrade`.",
     remedy: "Set `validate-with` to the version that accepts the configuration, if every node knows it. \
           `cib-lint --fix --unsafe-fixes` does that; older nodes may not know the version.",
-    references: &[sources::SCHEMA],
+    references: &[references::SCHEMA],
     bad: &[Example::new(
         "A bundle in a schema without bundles",
         r#"<cib validate-with="«pacemaker-2.5»" epoch="1" num_updates="0" admin_epoch="0">

@@ -1,6 +1,7 @@
 //! `xml-syntax`: the file is not well-formed XML
 
-use crate::rule::{Area, Category, Example, Rule, Severity};
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 /// The reader of the document reports it: rules see only documents that can be read.
 pub(crate) static RULE: Rule = Rule {

@@ -1,10 +1,13 @@
 //! `fail-count-unreadable`: a fail count that is not a number
 
-use cib_model::{Scalar as _, Score};
+use cib_model::text::quote_value;
+use cib_model::value::{Scalar as _, Score};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fail-count-unreadable",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           whatever its `migration-threshold`. Pacemaker writes only numbers, so the value was set \
           by hand.",
     remedy: "Clear the fail count: `crm_resource --cleanup --resource ID --node NODE`.",
-    references: &[sources::RESOURCES],
+    references: &[references::RESOURCES],
     bad: &[Example::new(
         "A word instead of a number",
         r#"<cib crm_feature_set="3.16.2">
@@ -66,9 +69,9 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "{} of the node {} is {}, which is not a number: Pacemaker counts no failures",
-            shown(name.as_str()),
-            shown(node.name),
-            shown(value.as_str())
+            quote_value(name.as_str()),
+            quote_value(node.name),
+            quote_value(value.as_str())
         );
         cx.report(
             Finding::new(Subject::new("node_state", node.name), value.span(), message)

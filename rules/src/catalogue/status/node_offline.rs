@@ -1,10 +1,13 @@
 //! `node-offline`: a node that was stopped
 
-use cib_model::Membership;
+use cib_model::cluster::Membership;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-offline",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           the cluster has one node less that can take over resources, and loses quorum sooner.",
     remedy: "Start the cluster on the node again, or remove the node from the configuration if it \
              will not return.",
-    references: &[sources::NODES],
+    references: &[references::NODES],
     bad: &[Example::new(
         "A node that was stopped",
         r#"<cib>
@@ -58,8 +61,8 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let name = status.state.uname.as_ref();
-        let place = name.map_or(status.state.place.tag, cib_model::Attr::span);
-        let message = format!("the node {} is offline", shown(status.name));
+        let place = name.map_or(status.state.place.tag, cib_model::cib::Attr::span);
+        let message = format!("the node {} is offline", quote_value(status.name));
         cx.report(
             Finding::new(Subject::new("node_state", status.name), place, message).help(
                 "start the cluster on the node again, or remove the node if it will not return",

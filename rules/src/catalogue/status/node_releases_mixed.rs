@@ -1,10 +1,14 @@
 //! `node-releases-mixed`: nodes with different releases of Pacemaker
 
-use cib_model::{Scalar as _, Version};
+use cib_model::Version;
+use cib_model::text::quote_value;
+use cib_model::value::Scalar as _;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-releases-mixed",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           other nodes are newer, an older node that leaves the cluster cannot join it again. Mixed \
           releases are meant only for the duration of a rolling upgrade.",
     remedy: "Upgrade all nodes to the same release.",
-    references: &[sources::NODES],
+    references: &[references::NODES],
     bad: &[Example::new(
         "An unfinished upgrade",
         r##"<status>
@@ -73,9 +77,9 @@ fn check(cx: &mut Context<'_>) {
     }
     let message = format!(
         "the node {} runs an older release of Pacemaker (feature set {}) than {} ({})",
-        shown(oldest.0.name),
+        quote_value(oldest.0.name),
         oldest.2,
-        shown(newest.0.name),
+        quote_value(newest.0.name),
         newest.2
     );
     cx.report(
@@ -85,6 +89,9 @@ fn check(cx: &mut Context<'_>) {
             message,
         )
         .related(newest.1.value.span(), "the newest feature set")
-        .help(format!("upgrade Pacemaker on {}", shown(oldest.0.name))),
+        .help(format!(
+            "upgrade Pacemaker on {}",
+            quote_value(oldest.0.name)
+        )),
     );
 }

@@ -1,8 +1,12 @@
 //! `node-shutting-down`: a node that is shutting down
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-shutting-down",
@@ -15,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           there. If this lasts, a resource does not stop, or a reply was lost.",
     remedy: "Check with `crm_mon` which resources still run there. The attribute disappears when \
              the node has left the cluster.",
-    references: &[sources::NODES],
+    references: &[references::NODES],
     bad: &[Example::new(
         "A shutdown request",
         r#"<cib>
@@ -64,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "the node {} is shutting down: no resource starts there",
-            shown(status.name)
+            quote_value(status.name)
         );
         cx.report(
             Finding::new(

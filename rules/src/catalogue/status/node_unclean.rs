@@ -1,10 +1,14 @@
 //! `node-unclean`: a node that must be fenced
 
-use cib_model::{Lost, Membership, Span};
+use cib_model::Span;
+use cib_model::cluster::{Membership, UncleanReason};
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-unclean",
@@ -19,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Find out why the node was not fenced: `stonith_admin --history NODE` shows the \
              attempts, `cib-lint fencing` the devices that can fence it. Run `stonith_admin \
              --confirm NODE` only if you are sure that the node is off.",
-    references: &[sources::FENCING, sources::NODES],
+    references: &[references::FENCING, references::NODES],
     bad: &[Example::new(
         "A node that never joined",
         r#"<cib>
@@ -59,18 +63,18 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let name = status.state.uname.as_ref();
-        let place = name.map_or(status.state.place.tag, cib_model::Attr::span);
+        let place = name.map_or(status.state.place.tag, cib_model::cib::Attr::span);
         report(cx, status.name, place, words(lost));
     }
     if cluster.fencing_enabled() == Some(true) && cluster.fences_unseen() {
         for node in cluster.unseen_members() {
-            report(cx, &node.name, node.span, words(Lost::Unseen));
+            report(cx, &node.name, node.span, words(UncleanReason::Unseen));
         }
     }
 }
 
 fn report(cx: &mut Context<'_>, name: &str, place: Span, words: &str) {
-    let message = format!("the node {} must be fenced: {words}", shown(name));
+    let message = format!("the node {} must be fenced: {words}", quote_value(name));
     cx.report(
         Finding::new(Subject::new("node_state", name), place, message).help(
             "find out why it was not fenced: until then, its resources do not start on other nodes",
@@ -78,14 +82,14 @@ fn report(cx: &mut Context<'_>, name: &str, place: Span, words: &str) {
     );
 }
 
-fn words(lost: Lost) -> &'static str {
+fn words(lost: UncleanReason) -> &'static str {
     match lost {
-        Lost::Unseen => "it has not joined since the cluster started",
-        Lost::Refused => "the other nodes refused to let it join",
-        Lost::Gone => "it left the cluster unexpectedly",
-        Lost::ControllerGone => "its controller does not run",
-        Lost::NotJoined => "it does not join the cluster",
-        Lost::Requested => "its fencing was requested",
-        Lost::LeftRunning => "it is offline, but may not have stopped its resources",
+        UncleanReason::Unseen => "it has not joined since the cluster started",
+        UncleanReason::Refused => "the other nodes refused to let it join",
+        UncleanReason::Gone => "it left the cluster unexpectedly",
+        UncleanReason::ControllerGone => "its controller does not run",
+        UncleanReason::NotJoined => "it does not join the cluster",
+        UncleanReason::Requested => "its fencing was requested",
+        UncleanReason::LeftRunning => "it is offline, but may not have stopped its resources",
     }
 }

@@ -1,10 +1,12 @@
 //! `quorum-lost`: a partition without quorum
 
-use cib_model::NoQuorumPolicy;
+use cib_model::cluster::NoQuorumPolicy;
 
+use crate::context::Context;
 use crate::finding::{Finding, Subject};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "quorum-lost",
@@ -16,7 +18,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Without quorum, Pacemaker fences no node and, unless `no-quorum-policy` is set otherwise, \
           stops all resources. This is expected if the other nodes were shut down.",
     remedy: "Start the other nodes, or find out why they cannot be reached (`corosync-quorumtool -s`).",
-    references: &[sources::CLUSTER_OPTIONS],
+    references: &[references::CLUSTER_OPTIONS],
     bad: &[Example::new(
         "No quorum",
         r#"<cib have-quorum="«0»">

@@ -1,8 +1,12 @@
 //! `removed-resource-active`: an active resource that is no longer configured
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "removed-resource-active",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           limits, and can run beside its replacement.",
     remedy: "End maintenance mode, or stop the resource by hand and clear its history: \
              `crm_resource --refresh --resource ID --node NODE`.",
-    references: &[sources::CLUSTER_OPTIONS],
+    references: &[references::CLUSTER_OPTIONS],
     bad: &[Example::new(
         "A resource that was removed while it ran",
         r#"<cib>
@@ -69,11 +73,11 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let id = history.resource.id.as_ref();
-        let place = id.map_or(history.resource.place.tag, cib_model::Attr::span);
+        let place = id.map_or(history.resource.place.tag, cib_model::cib::Attr::span);
         let message = format!(
             "the resource {} is active on {}, but no longer configured",
-            shown(history.id),
-            shown(history.node.name)
+            quote_value(history.id),
+            quote_value(history.node.name)
         );
         cx.report(
             Finding::new(Subject::new("lrm_resource", history.id), place, message)

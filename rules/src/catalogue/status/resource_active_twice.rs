@@ -1,11 +1,14 @@
 //! `resource-active-twice`: a resource that is active on several nodes
 
-use cib_model::{History, Membership};
+use cib_model::cluster::{History, Membership};
+use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-active-twice",
@@ -20,7 +23,7 @@ pub(crate) const RULE: Rule = Rule {
           that was wrongly considered dead.",
     remedy: "Make sure that only the cluster starts the service (`systemctl disable`), and that \
              fencing works.",
-    references: &[sources::RESOURCES],
+    references: &[references::RESOURCES],
     bad: &[Example::new(
         "Active on both nodes",
         r#"<cib>
@@ -112,21 +115,24 @@ fn report(cx: &mut Context<'_>, active: &[&History<'_, '_>]) {
     let [others @ .., last] = active else { return };
     let nodes: Vec<_> = active
         .iter()
-        .map(|history| shown(history.node.name))
+        .map(|history| quote_value(history.node.name))
         .collect();
     let message = format!(
         "the resource {} is active, or may be active, on {}: this can destroy its data",
-        shown(last.id),
+        quote_value(last.id),
         nodes.join(" and ")
     );
     let place = |history: &History<'_, '_>| {
         let id = history.resource.id.as_ref();
-        id.map_or(history.resource.place.tag, cib_model::Attr::span)
+        id.map_or(history.resource.place.tag, cib_model::cib::Attr::span)
     };
     let finding = Finding::new(Subject::new("primitive", last.id), place(last), message)
         .help("make sure that only the cluster starts the service");
     let finding = others.iter().fold(finding, |finding, history| {
-        finding.related(place(history), format!("on {}", shown(history.node.name)))
+        finding.related(
+            place(history),
+            format!("on {}", quote_value(history.node.name)),
+        )
     });
     cx.report(finding);
 }

@@ -1,8 +1,12 @@
 //! `resource-banned-by-failures`: a resource that failed too often on a node
 
-use crate::finding::{Finding, Subject, in_command, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject, in_command};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-banned-by-failures",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           `failure-timeout`, failures never expire.",
     remedy: "Find out why the resource failed, then clear the failures: `crm_resource --cleanup \
              --resource ID --node NODE`. Set `failure-timeout` to let failures expire.",
-    references: &[sources::RESOURCES],
+    references: &[references::RESOURCES],
     bad: &[Example::new(
         "A failed start",
         r#"<cib crm_feature_set="3.16.2">
@@ -67,8 +71,8 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "the resource {} cannot run on {}: its fail count there is {}, and the limit is {threshold}",
-            shown(count.resource),
-            shown(count.node.name),
+            quote_value(count.resource),
+            quote_value(count.node.name),
             count.total
         );
         let mut finding = Finding::new(

@@ -1,8 +1,12 @@
 //! `resource-blocked`: a resource that waits for an administrator
 
-use crate::finding::{Finding, Subject, in_command, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject, in_command};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-blocked",
@@ -17,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
     remedy: "Bring the resource into a known state by hand, then run `crm_resource --cleanup \
              --resource ID`. Enable fencing: Pacemaker then recovers from failed stops \
              automatically.",
-    references: &[sources::OPERATIONS],
+    references: &[references::OPERATIONS],
     bad: &[Example::new(
         "A failed monitor with `on-fail=\"block\"`",
         r#"<cib>
@@ -73,14 +77,14 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!(
             "the resource {} is blocked on {}: {} failed ({}), and Pacemaker waits for an administrator",
-            shown(history.id),
-            shown(history.node.name),
-            shown(failure.task),
+            quote_value(history.id),
+            quote_value(history.node.name),
+            quote_value(failure.task),
             failure.words()
         );
         let operation = failure.operation;
         let code = operation.rc_code.as_ref();
-        let place = code.map_or(operation.place.tag, cib_model::Attr::span);
+        let place = code.map_or(operation.place.tag, cib_model::cib::Attr::span);
         let mut finding = Finding::new(Subject::new("lrm_resource", history.id), place, message)
             .help(format!(
                 "repair the resource, then run `crm_resource --cleanup --resource {}`",

@@ -1,10 +1,13 @@
 //! `resource-failed`: a resource that failed
 
-use cib_model::LrmOperation;
+use cib_model::cib::LrmOperation;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, in_command, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject, in_command};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-failed",
@@ -18,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           one.",
     remedy: "Find the cause in the log of the node and in the message of the agent, then run \
              `crm_resource --cleanup --resource ID --node NODE`.",
-    references: &[sources::RESOURCES],
+    references: &[references::RESOURCES],
     bad: &[Example::new(
         "A failed start",
         r#"<cib>
@@ -72,14 +75,14 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "{} of the resource {} failed on {}: {}",
-            shown(last.task),
-            shown(history.id),
-            shown(history.node.name),
+            quote_value(last.task),
+            quote_value(history.id),
+            quote_value(history.node.name),
             last.words()
         );
         let place = |operation: &LrmOperation<'_>| {
             let code = operation.rc_code.as_ref();
-            code.map_or(operation.place.tag, cib_model::Attr::span)
+            code.map_or(operation.place.tag, cib_model::cib::Attr::span)
         };
         let mut finding = Finding::new(
             Subject::new("lrm_resource", history.id),
@@ -97,7 +100,7 @@ fn check(cx: &mut Context<'_>) {
         for earlier in failures.iter().rev().skip(1) {
             let words = format!(
                 "{} failed earlier: {}",
-                shown(earlier.task),
+                quote_value(earlier.task),
                 earlier.words()
             );
             finding = finding.related(place(earlier.operation), words);

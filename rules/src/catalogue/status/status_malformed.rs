@@ -1,11 +1,16 @@
 //! `status-malformed`: a status that Pacemaker cannot read
 
-use cib_model::{LrmOperation, LrmResource, NodeStatus, Span, facts};
+use cib_model::cib::{LrmOperation, LrmResource};
+use cib_model::cluster::NodeStatus;
+use cib_model::text::quote_value;
+use cib_model::{Span, facts};
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "status-malformed",
@@ -20,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
           hand or by another tool.",
     remedy: "Let the cluster rewrite the status: run `crm_resource --refresh` for resources, and \
              restart Pacemaker on the node for the state of the node.",
-    references: &[sources::RESOURCES],
+    references: &[references::RESOURCES],
     bad: &[Example::new(
         "A node state without an id",
         r#"<cib>
@@ -82,8 +87,8 @@ fn check_node(cx: &mut Context<'_>, status: &NodeStatus<'_>) {
         if let (Some(attr), None) = (attr, known) {
             let message = format!(
                 "the state {} of the node {} is invalid: Pacemaker treats the node as offline",
-                shown(attr.as_str()),
-                shown(status.name)
+                quote_value(attr.as_str()),
+                quote_value(status.name)
             );
             report(cx, status, attr.span(), message);
         }
@@ -108,8 +113,8 @@ fn check_history(cx: &mut Context<'_>, status: &NodeStatus<'_>, resource: &LrmRe
         if let Some((place, words)) = wrong {
             let message = format!(
                 "a result of the resource {} on {} {words}",
-                shown(id.as_str()),
-                shown(status.name)
+                quote_value(id.as_str()),
+                quote_value(status.name)
             );
             report(cx, status, place, message);
         }

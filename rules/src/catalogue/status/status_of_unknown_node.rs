@@ -1,8 +1,12 @@
 //! `status-of-unknown-node`: the state of a node that is not configured
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "status-of-unknown-node",
@@ -15,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           Pacemaker does not check whether the resources in its history still run there.",
     remedy: "Remove the entry: `crm_node --remove NODE`. If the node belongs to the cluster, find \
              out why it is missing from `<nodes>`.",
-    references: &[sources::NODES],
+    references: &[references::NODES],
     bad: &[Example::new(
         "A node that was renamed",
         r#"<cib>
@@ -60,10 +64,10 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let name = status.state.uname.as_ref();
-        let place = name.map_or(status.state.place.tag, cib_model::Attr::span);
+        let place = name.map_or(status.state.place.tag, cib_model::cib::Attr::span);
         let message = format!(
             "the status contains the node {}, which is not configured: Pacemaker ignores it",
-            shown(status.name)
+            quote_value(status.name)
         );
         cx.report(
             Finding::new(Subject::new("node_state", status.name), place, message)

@@ -1,10 +1,13 @@
 //! `tag-member-not-resource`: a tag in a constraint contains something that is not a resource
 
-use cib_model::Attr;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "tag-member-not-resource",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           templates inside a tag, and reports an error for everything that is not a resource. The \
           constraint then does not apply as intended.",
     remedy: "List the resources themselves, or use another tag for the constraint.",
-    references: &[sources::TEMPLATES, sources::CONSTRAINTS],
+    references: &[references::TEMPLATES, references::CONSTRAINTS],
     bad: &[Example::new(
         "A node in the tag",
         r#"<configuration>
@@ -84,8 +87,8 @@ fn check(cx: &mut Context<'_>) {
             }
             let message = format!(
                 "the tag {} is used in a constraint, but {} is not a resource: Pacemaker reports an error",
-                shown(id),
-                shown(name)
+                quote_value(id),
+                quote_value(name)
             );
             cx.report(
                 Finding::new(Subject::new("tag", id), member.span(), message)

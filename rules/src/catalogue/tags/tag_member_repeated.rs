@@ -1,11 +1,14 @@
 //! `tag-member-repeated`: a tag lists the same id twice, or its own id
 
-use cib_model::Attr;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "tag-member-repeated",
@@ -17,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "The second entry has no effect, and neither has a tag inside itself. Most often, another name was \
           meant.",
     remedy: "Correct the name, or remove the entry.",
-    references: &[sources::TEMPLATES],
+    references: &[references::TEMPLATES],
     bad: &[Example::new(
         "The same id twice",
         r#"<tags>
@@ -54,13 +57,17 @@ fn check(cx: &mut Context<'_>) {
             let subject = Subject::new("tag", id);
             // The name means a resource with the same id.
             if name == id && cx.cluster.resource(id).is_none() {
-                let message = format!("the tag {} lists itself", shown(id));
+                let message = format!("the tag {} lists itself", quote_value(id));
                 cx.report(
                     Finding::new(subject, member.span(), message)
                         .help("correct the name, or remove the entry"),
                 );
             } else if let Some(earlier) = first.insert(name, member.span()) {
-                let message = format!("the tag {} lists {} twice", shown(id), shown(name));
+                let message = format!(
+                    "the tag {} lists {} twice",
+                    quote_value(id),
+                    quote_value(name)
+                );
                 cx.report(
                     Finding::new(subject, member.span(), message)
                         .related(earlier, "first listed here")

@@ -2,14 +2,18 @@
 
 use std::cell::LazyCell;
 
+use cib_model::Cluster;
+use cib_model::cib::Attr;
 use cib_model::schema::Problem;
-use cib_model::{Attr, Cluster, nearest};
+use cib_model::text::{quote_value, suggest};
 use foldhash::{HashMap, HashSet};
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use crate::suggestions::Suggestions;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::suggestions::Suggestions;
 
 pub(crate) const RULE: Rule = Rule {
     id: "tag-member-unknown",
@@ -22,7 +26,7 @@ pub(crate) const RULE: Rule = Rule {
           uses the tag. The constraint then may not apply as intended. A tag lists a node by its id, not by \
           its name.",
     remedy: "Correct the name, or remove it from the tag.",
-    references: &[sources::TEMPLATES],
+    references: &[references::TEMPLATES],
     bad: &[Example::new(
         "A misspelt name",
         r#"<configuration>
@@ -93,19 +97,19 @@ fn check(cx: &mut Context<'_>) {
         }
         let mut message = format!(
             "the tag {} lists {}, which does not exist",
-            shown(tag),
-            shown(name)
+            quote_value(tag),
+            quote_value(name)
         );
         let mut help = "correct the name, or remove it from the tag".to_owned();
         if let Some(id) = ids_by_name.get(name) {
             message = format!(
                 "the tag {} lists the node {} by its name instead of its id",
-                shown(tag),
-                shown(name)
+                quote_value(tag),
+                quote_value(name)
             );
-            help = format!("write {}", shown(id.as_str()));
+            help = format!("write {}", quote_value(id.as_str()));
         } else if let Some(meant) = suggestions.find(|| slip(cluster, name)) {
-            help = format!("did you mean {}?", shown(meant));
+            help = format!("did you mean {}?", quote_value(meant));
         }
         let finding = Finding::new(Subject::new("tag", tag), member.span(), message).help(help);
         findings.push(if named_in_constraints.contains(tag) {
@@ -132,6 +136,6 @@ fn slip<'c>(cluster: &Cluster<'c>, name: &str) -> Option<&'c str> {
     let resources = cluster
         .resources()
         .iter()
-        .map(cib_model::ClusterResource::id);
-    nearest(name, resources)
+        .map(cib_model::cluster::ClusterResource::id);
+    suggest(name, resources)
 }

@@ -1,8 +1,12 @@
 //! `template-reference-invalid`: the `template` of a resource is not a template
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "template-reference-invalid",
@@ -14,7 +18,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker logs an error and ignores a resource whose `template` is not a template: the resource \
           never runs. The schema does not report this if another element has that id.",
     remedy: "Name a template, or write `class` and `type` on the resource itself.",
-    references: &[sources::TEMPLATES],
+    references: &[references::TEMPLATES],
     bad: &[
         Example::new(
             "The resource itself",
@@ -62,13 +66,13 @@ fn check(cx: &mut Context<'_>) {
         let message = if name.as_str() == resource.id() {
             format!(
                 "the resource {} uses itself as a template: Pacemaker ignores the resource",
-                shown(resource.id())
+                quote_value(resource.id())
             )
         } else {
             format!(
                 "the resource {} uses {}, which is not a template: Pacemaker ignores the resource",
-                shown(resource.id()),
-                shown(name.as_str())
+                quote_value(resource.id()),
+                quote_value(name.as_str())
             )
         };
         let subject = Subject::new("primitive", resource.id());

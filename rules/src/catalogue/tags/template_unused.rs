@@ -2,12 +2,17 @@
 
 use std::cell::LazyCell;
 
-use cib_model::{Attr, Cluster, Id, Template};
+use cib_model::Cluster;
+use cib_model::cib::{Attr, Template};
+use cib_model::text::quote_value;
+use cib_model::value::Id;
 use foldhash::HashSet;
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "template-unused",
@@ -20,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
           uses another name by mistake. Administrators may expect its settings to apply, and a constraint \
           that names it causes an error.",
     remedy: "Remove the template, or use it in a resource.",
-    references: &[sources::TEMPLATES],
+    references: &[references::TEMPLATES],
     bad: &[Example::new(
         "An unused template",
         r#"<configuration>
@@ -59,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
         if is_used {
             continue;
         }
-        let message = format!("no resource uses the template {}", shown(id.as_str()));
+        let message = format!("no resource uses the template {}", quote_value(id.as_str()));
         cx.report(
             Finding::new(Subject::new("template", id.as_str()), id.span(), message)
                 .help("remove the template, or use it in a resource"),

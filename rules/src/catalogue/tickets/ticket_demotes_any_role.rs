@@ -1,9 +1,15 @@
 //! `ticket-demotes-any-role`: `loss-policy="demote"` without the promoted role stops all instances
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Attr, Change, ResourceSet, Role, Scalar as _};
+use cib_model::change::Change;
+use cib_model::cib::{Attr, ResourceSet};
+use cib_model::text::quote_value;
+use cib_model::value::{Role, Scalar as _};
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "ticket-demotes-any-role",
@@ -16,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
           that role, the resource needs the ticket to run at all. If the ticket is lost, Pacemaker stops \
           every instance, including the unpromoted ones.",
     remedy: "Set `rsc-role=\"Promoted\"`, or `loss-policy=\"stop\"` if all instances should stop.",
-    references: &[sources::MULTI_SITE],
+    references: &[references::MULTI_SITE],
     bad: &[Example::new(
         "A ticket for every role",
         r#"<configuration>
@@ -73,7 +79,7 @@ fn check(cx: &mut Context<'_>) {
         let id = ticket.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "the ticket constraint {} applies to every role: `loss-policy=\"demote\"` stops all instances",
-            shown(id)
+            quote_value(id)
         );
         let stop = Change::Attributes {
             tag: "rsc_ticket",

@@ -1,9 +1,14 @@
 //! `ticket-fence-without-fencing`: a ticket has `loss-policy="fence"`, but fencing is disabled
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Attr, Span};
+use cib_model::Span;
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "ticket-fence-without-fencing",
@@ -16,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           Without fencing, Pacemaker logs an error and uses `stop` instead. A resource that fails to stop \
           is still running when the other site starts it.",
     remedy: "Enable fencing, or set `loss-policy=\"stop\"`.",
-    references: &[sources::MULTI_SITE, sources::FENCING],
+    references: &[references::MULTI_SITE, references::FENCING],
     bad: &[Example::new(
         "Fencing is disabled",
         r#"<configuration>
@@ -70,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
         let id = ticket.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "the ticket constraint {} needs fencing, which is disabled: Pacemaker only stops the resource",
-            shown(id)
+            quote_value(id)
         );
         let off = off.map_or(Span::NONE, |setting| setting.value.span());
         cx.report(

@@ -1,9 +1,14 @@
 //! `ticket-time-invalid`: the time at which a ticket was granted is not a number
 
-use crate::finding::{Finding, Subject, shown};
-use crate::rule::{Area, Category, Context, Example, Rule, Severity};
-use crate::sources;
-use cib_model::{Attr, Integer, Scalar as _};
+use cib_model::cib::Attr;
+use cib_model::text::quote_value;
+use cib_model::value::{Integer, Scalar as _};
+
+use crate::context::Context;
+use crate::finding::{Finding, Subject};
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
 
 pub(crate) const RULE: Rule = Rule {
     id: "ticket-time-invalid",
@@ -15,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker writes `last-granted` as seconds since 1970. It reads any other text, which only a \
           manual change can cause, as 0.",
     remedy: "Grant the ticket again.",
-    references: &[sources::MULTI_SITE],
+    references: &[references::MULTI_SITE],
     bad: &[Example::new(
         "A text instead of seconds",
         r#"<cib>
@@ -70,8 +75,8 @@ fn check(cx: &mut Context<'_>) {
         let id = state.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "`last-granted` of the ticket {} is {}, which is not a number: Pacemaker uses 0",
-            shown(id),
-            shown(granted.as_str())
+            quote_value(id),
+            quote_value(granted.as_str())
         );
         let subject = Subject::new("ticket_state", id);
         cx.report(

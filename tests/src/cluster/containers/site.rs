@@ -1,8 +1,7 @@
 //! Which nodes live on which hypervisors, and the files that say so.
 
 use std::fmt::Write as _;
-use std::fs;
-use std::io;
+use std::{fs, io};
 
 use tempfile::TempDir;
 

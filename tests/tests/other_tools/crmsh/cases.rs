@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use cib_model::{Agent, AgentAction, AgentParameter, ParameterKind};
+use cib_model::facts::{Agent, AgentAction, AgentParameter, ParameterKind};
 
 use crate::crmsh::mistakes::MISTAKES;
 use crate::crmsh::primitive::Primitive;

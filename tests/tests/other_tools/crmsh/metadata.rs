@@ -3,7 +3,8 @@
 use std::thread;
 
 use agents_importer::collect::{Installed, installed, metadata};
-use cib_model::{Agent, SourceFile};
+use cib_model::SourceFile;
+use cib_model::facts::Agent;
 
 /// The agent whose metadata crmsh cannot read: it names its encoding.
 const UNREADABLE: &str = "ocf:heartbeat:AoEtarget";

@@ -2,7 +2,8 @@
 
 use std::fmt::Write as _;
 
-use cib_model::{Agent, AgentAction, AgentParameter, Duration, ParameterKind};
+use cib_model::facts::{Agent, AgentAction, AgentParameter, ParameterKind};
+use cib_model::value::Duration;
 
 /// What Pacemaker itself tells an agent of fence-agents.
 const SUPPLIED: [&str; 3] = ["action", "plug", "port"];

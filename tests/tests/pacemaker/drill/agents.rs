@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use cib_model::drill::InstanceRole;
-use cib_model::{Scalar as _, Score};
+use cib_model::value::{Scalar as _, Score};
 use roxmltree::{Document, Node};
 
 use super::simulation::Entry;

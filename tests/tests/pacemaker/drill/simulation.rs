@@ -9,11 +9,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::PathBuf;
 
-use super::agents::Agents;
 use cib_model::drill::{Event, InstanceRole};
 use cib_tests::run::Invocation;
 use roxmltree::{Document, Node};
 use tempfile::TempDir;
+
+use super::agents::Agents;
 
 /// Transitions that the slowest cluster needs, with room.
 const MOST_TRANSITIONS: usize = 25;

@@ -55,7 +55,7 @@ fn without_constraints(text: &str) -> String {
     let source = SourceFile::new("example.xml", text);
     let mut cib = parse(&source).unwrap().cib;
     let configuration = cib.configuration.get_or_insert_default();
-    configuration.constraints = Some(cib_model::Constraints::default());
+    configuration.constraints = Some(cib_model::cib::Constraints::default());
     cib.to_xml("cib")
 }
 

@@ -6,8 +6,7 @@ use cib_model::facts::Schema;
 use cib_model::{SourceFile, parse};
 use cib_tests::corpus;
 
-use crate::schema_differential::shipped;
-use crate::schema_differential::verdict;
+use crate::schema_differential::{shipped, verdict};
 
 #[test]
 fn every_real_configuration_gets_its_verdict() {

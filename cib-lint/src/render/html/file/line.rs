@@ -5,8 +5,8 @@ use std::ops::Range;
 use cib_rules::Severity;
 use maud::{Markup, html};
 
-use crate::ReportedFinding;
-use crate::render::shown_line::{ShownLine, is_long};
+use crate::render::common::source_line::{ShownLine, is_long};
+use crate::report::ReportedFinding;
 
 pub(super) struct Line<'f> {
     /// The number of the file.

@@ -2,7 +2,7 @@
 
 #![expect(clippy::unnecessary_wraps, reason = "one signature for all mistakes")]
 
-use cib_model::AgentAction;
+use cib_model::facts::AgentAction;
 
 use crate::crmsh::primitive::{Operation, Primitive, operation};
 use crate::crmsh::said::{Kind, Said};

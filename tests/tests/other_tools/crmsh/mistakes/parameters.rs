@@ -2,7 +2,7 @@
 
 #![expect(clippy::unnecessary_wraps, reason = "one signature for all mistakes")]
 
-use cib_model::{Agent, AgentParameter, ParameterKind};
+use cib_model::facts::{Agent, AgentParameter, ParameterKind};
 
 use crate::crmsh::primitive::{Frame, Primitive};
 use crate::crmsh::said::{Kind, Said};

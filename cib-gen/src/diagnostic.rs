@@ -1,0 +1,5 @@
+//! Errors and notes, and the text helpers that keep secrets out of them.
+
+pub(crate) mod error;
+pub(crate) mod note;
+pub(crate) mod text;

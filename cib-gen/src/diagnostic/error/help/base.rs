@@ -1,0 +1,66 @@
+//! What to do about files that cannot be used, and what cannot be expressed in another form.
+
+use crate::diagnostic::error::problem::Problem;
+use crate::diagnostic::text::listed;
+
+pub(super) fn help(problem: &Problem) -> Option<String> {
+    let help = match problem {
+        Problem::OtherFile { help, .. } => help,
+        Problem::Xml(_) | Problem::Corosync(_) => {
+            "correct the file first: `cib-lint FILE` shows all mistakes"
+        }
+        Problem::NotWhole(_) => {
+            "save the complete configuration: `cibadmin --query > FILE`, without `--scope`"
+        }
+        Problem::Masked => {
+            "save the configuration on a node as root: `cibadmin --query > FILE`; reports hide secrets"
+        }
+        Problem::Namespace => "remove `xmlns` from `cib`",
+        Problem::SectionTwice(_) => "keep one such section, inside `configuration`",
+        Problem::Text => "remove the text: `cibadmin` can crash on it, and Pacemaker ignores it",
+        Problem::Version { name, value, .. } => saved_again(name, value),
+        Problem::NotCorosync => {
+            "name the file that corosync reads, usually /etc/corosync/corosync.conf"
+        }
+        Problem::GuestNode(_) => "remove the guest node from the specification",
+        Problem::NoWords { .. } => {
+            "use the format `patch`, `xml` or `configuration`: they can express every change"
+        }
+        Problem::NoDevices => {
+            "write a specification of the guests in libvirt with `cib-gen spec --discover URI`"
+        }
+        other => return help_with_names(other),
+    };
+    Some(help.to_owned())
+}
+
+fn help_with_names(problem: &Problem) -> Option<String> {
+    Some(match problem {
+        Problem::Unread { help, .. } => help.clone(),
+        Problem::Invalid { others, .. } => {
+            let others = match others {
+                0 => String::new(),
+                others => format!(" ({others} more)"),
+            };
+            format!(
+                "correct the base first, the cluster would reject the result: `cib-lint FILE` shows the mistake{others}"
+            )
+        }
+        Problem::NoSuchNode { known, .. } | Problem::NotInNodelist { known, .. } => {
+            format!("use one of its nodes: {}", listed(known))
+        }
+        Problem::NotSaid { id, .. } => format!(
+            "correct `{id}` in the configuration, or write the specification by hand: docs/cib-gen.md shows one"
+        ),
+        _ => return None,
+    })
+}
+
+/// Only a change of the configuration makes the cluster count its updates from 0 again.
+fn saved_again(name: &str, value: &str) -> &'static str {
+    if name == "num_updates" && value.parse::<u64>().is_ok() {
+        "change the configuration of the cluster, which resets `num_updates` to 0, and save it again with `cibadmin --query`"
+    } else {
+        "save the configuration of the cluster again with `cibadmin --query`"
+    }
+}

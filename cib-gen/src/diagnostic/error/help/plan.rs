@@ -1,0 +1,74 @@
+//! What to do where a specification does not fit the cluster that it meets.
+
+use super::spec::policies;
+use crate::diagnostic::error::problem::Problem;
+
+pub(super) fn help(problem: &Problem) -> Option<String> {
+    let help = match problem {
+        Problem::DelayOfShared { .. } => {
+            "use `layout = \"guest\"`, `delay-max`, or Pacemaker 2.1.2 or later"
+        }
+        Problem::NobodyOutside { .. } => {
+            "remove `second-level`, or distribute the guests over several hypervisors"
+        }
+        Problem::NoWatchdog => {
+            "set up SBD on every node and restart the cluster, then run cib-gen again"
+        }
+        Problem::NoLevelLeft { .. } => "remove a fencing level of this node from the base",
+        Problem::HypervisorIsNode { .. } => "write the machine that runs the guest into the URI",
+        Problem::Overridden(_) => {
+            "set the parameters in the fence device itself, without rule, template or `id-ref`"
+        }
+        Problem::NobodyMayRun {
+            constraint: None, ..
+        } => {
+            "allow the fence devices on each node first: `<rsc_location id=\"ID\" rsc-pattern=\"^fence-\" node=\"NODE\" score=\"0\"/>`"
+        }
+        other => return help_with_names(other),
+    };
+    Some(help.to_owned())
+}
+
+fn help_with_names(problem: &Problem) -> Option<String> {
+    Some(match problem {
+        Problem::PolicyTooNew { known, .. } => policies(known),
+        Problem::NoSuchOption { name, .. } => format!("remove `{name}`"),
+        Problem::FencingTimeout { needed, .. } => {
+            format!("write {needed} or more, or remove `fencing-timeout`")
+        }
+        Problem::LevelForMany { level, .. } => {
+            format!(
+                "replace `{level}` with one level for each node, with `target`, and run cib-gen again"
+            )
+        }
+        Problem::Foreign { id, adoptable, .. } if !adoptable.is_empty() => format!(
+            "add `--adopt` to set {} in `{id}` (`--adopt --diff` shows the changes), or remove the guest from the specification",
+            adoptable.join(", ")
+        ),
+        Problem::Foreign { id, .. } => format!(
+            "keep `{id}` and remove the guest from the specification, or remove `{id}` and its constraints first"
+        ),
+        Problem::OtherLayout { id, layout, .. } => format!(
+            "write `layout = \"{}\"` for this hypervisor, or remove `{id}` and its constraints first",
+            layout.name()
+        ),
+        Problem::StillNamed { by, .. } => format!(
+            "remove the reference from `{}` first: cib-gen changes only what it created",
+            by.owner
+        ),
+        Problem::NobodyMayRun {
+            node,
+            constraint: Some(id),
+            ..
+        } => {
+            format!("remove or limit `{id}`: a node other than `{node}` must run the fence device")
+        }
+        Problem::ConditionalOptions(set) => {
+            format!("remove the rule from `{set}`, or move its options to another set")
+        }
+        Problem::OptionOverridden { name, value } => {
+            format!("set `{name}` to {value} in the base, without rule or `id-ref`")
+        }
+        _ => return None,
+    })
+}

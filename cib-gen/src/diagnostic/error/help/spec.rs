@@ -1,0 +1,74 @@
+//! What to do about a specification that is wrong whatever it meets.
+
+use crate::agent::Agent;
+use crate::diagnostic::error::problem::Problem;
+use crate::diagnostic::text::listed;
+
+pub(super) fn help(problem: &Problem) -> Option<String> {
+    let help = match problem {
+        Problem::Uri { help, .. }
+        | Problem::Parameter { help, .. }
+        | Problem::Connection { help, .. }
+        | Problem::Unfenceable { help, .. }
+        | Problem::SecondLevelAgent { help, .. } => return Some(help.clone()),
+        Problem::Inventory(problem) => return Some(problem.help()),
+        Problem::SameDaemon { agent, .. } => return Some(same_daemon(*agent)),
+        Problem::Policy { known, .. } => return Some(policies(known)),
+        Problem::MonitorOfGuest { key, .. } => {
+            return Some(format!(
+                "set `{key}` for the hypervisor, or write `layout = \"guest\"`"
+            ));
+        }
+        Problem::ParameterMissing { agent, .. } => {
+            return Some(format!(
+                "add the parameter to `parameters`; `{agent} -o metadata` describes it"
+            ));
+        }
+        Problem::Name { help, .. } => help,
+        Problem::NoGuests => "name the nodes to fence; docs/cib-gen.md shows a specification",
+        Problem::GuestTwice(_) => "name each node once; upper and lower case are the same",
+        Problem::DomainTwice { .. } => "give each node its own domain: `node:domain`",
+        Problem::DelayTwice { .. } => "keep `delay` only for the guest that must survive",
+        Problem::DelayAndRandom => "remove `delay` or `delay-max`",
+        Problem::NoLogin { .. } => {
+            "add `?keyfile=/root/.ssh/id_ed25519` to the URI: a private key without passphrase that every node has at this path"
+        }
+        Problem::HypervisorTwice(_) => {
+            "list all guests of the hypervisor in one place, or write `layout = \"guest\"`"
+        }
+        Problem::Plug(_) => "write the outlet without spaces, colons and semicolons",
+        Problem::SecondLevels { .. } => {
+            "give each machine one `second-level`: the device that switches this machine"
+        }
+        Problem::Sbd(_) => {
+            "write `devices = [\"/dev/disk/by-id/...\"]` or `watchdog-timeout = \"10s\"`"
+        }
+        Problem::Disk(_) => {
+            "write a path that is the same in every guest, such as `/dev/disk/by-id/...`"
+        }
+        Problem::SbdInContainer(_) => {
+            "use the `second-level` of the hypervisor, or replace the container with a virtual machine"
+        }
+        Problem::SbdBesideSecondLevel(_) => "remove `sbd` or `second-level`",
+        _ => return None,
+    };
+    Some(help.to_owned())
+}
+
+/// Which values an option may have.
+pub(super) fn policies(known: &[String]) -> String {
+    format!(
+        "write one of {}, or remove the option: the default is `stop`",
+        listed(known)
+    )
+}
+
+fn same_daemon(agent: Agent) -> String {
+    let apart = match agent {
+        Agent::Xvm => "a different `key_file` or `multicast_address`",
+        _ => "a different `ipport`",
+    };
+    format!(
+        "give each hypervisor {apart} in `parameters`; if `fence_virtd` uses the backend `cpg`, list all guests in one place"
+    )
+}

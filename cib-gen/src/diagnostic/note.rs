@@ -1,0 +1,439 @@
+//! Notes and warnings about a successful result.
+
+use std::fmt;
+
+use cib_model::secrets::Secrets;
+
+use crate::diagnostic::text::{disarmed, either, listed, some};
+
+/// A note or a warning about the result.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Note {
+    /// The connection to the hypervisor is not encrypted.
+    NotEncrypted {
+        /// The URI.
+        uri: String,
+    },
+    /// libvirt uses TLS, because the URI names no transport.
+    ImplicitTls {
+        /// The URI.
+        uri: String,
+    },
+    /// libvirt reads the login for the host from a file on the node.
+    LoginInAuthConf {
+        /// The host.
+        host: String,
+        /// The name of the service in this file.
+        service: &'static str,
+    },
+    /// `fence_virtd` cannot run on the hypervisor.
+    DaemonElsewhere {
+        /// The hypervisor.
+        host: String,
+        /// The URI that the daemon needs.
+        uri: String,
+    },
+    /// The password for the host is sent without encryption.
+    PasswordInClear {
+        /// The URI.
+        uri: String,
+    },
+    /// A parameter of the URI that does not reach the agent.
+    UriParameterLost {
+        /// The agent.
+        agent: &'static str,
+        /// The parameter.
+        name: String,
+    },
+    /// An unknown parameter.
+    ParameterUnknown {
+        /// The agent.
+        agent: String,
+        /// The parameter.
+        name: String,
+    },
+    /// `virsh` on the hypervisor needs a default driver.
+    DriverNotTold {
+        /// The hypervisor.
+        host: String,
+        /// The URI that it must use there.
+        uri: String,
+    },
+    /// A node reaches only its own hypervisor, and there are several.
+    OwnHostOnly {
+        /// The hypervisor.
+        host: String,
+        /// The parameter that causes this.
+        name: &'static str,
+    },
+    /// A guest that is no longer in the specification, in a device that fences others.
+    TargetStays {
+        /// The node.
+        node: String,
+        /// The device.
+        device: String,
+    },
+    /// Older releases of libvirt reject the path.
+    LatePath {
+        /// The URI.
+        uri: String,
+        /// The path that works with all releases.
+        right: &'static str,
+    },
+    /// Domains of a hypervisor that are not cluster nodes.
+    DomainsLeftOut {
+        /// Their names.
+        domains: Vec<String>,
+    },
+    /// Transient domains, which cannot be started again after a stop.
+    TransientLeftOut {
+        /// Their names.
+        domains: Vec<String>,
+    },
+    /// A hypervisor that may be a cluster node.
+    HypervisorMayBeNode {
+        /// The hypervisor's host.
+        host: String,
+        /// The node.
+        node: String,
+    },
+    /// Fencing was disabled and is now enabled.
+    FencingWasOff {
+        /// The option.
+        name: String,
+        /// Its value.
+        value: String,
+        /// The set that contains it.
+        set: String,
+    },
+    /// A rule controlled whether fencing is enabled. It is now always enabled.
+    FencingWasConditional {
+        /// The option.
+        name: String,
+        /// The set that contains it.
+        set: String,
+    },
+    /// Nodes of the base that no device can fence.
+    Uncovered {
+        /// Their names.
+        nodes: Vec<String>,
+    },
+    /// A member that is fenced as soon as fencing is enabled.
+    FencedAtOnce {
+        /// The member.
+        node: String,
+    },
+    /// Another device can also fence the guest.
+    AlsoFencedBy {
+        /// The guest.
+        node: String,
+        /// The device.
+        device: String,
+    },
+    /// A fence device that cib-gen did not create is used unchanged.
+    Recognised {
+        /// The device.
+        device: String,
+    },
+    /// A fence device that cib-gen did not create was completed.
+    Adopted {
+        /// The device.
+        device: String,
+    },
+    /// A device of cib-gen that is no longer needed.
+    LeftBehind {
+        /// The device, or the level.
+        id: String,
+    },
+    /// Such a device was removed.
+    Pruned {
+        /// The device, or the level.
+        id: String,
+    },
+    /// The cluster still relies on watchdogs, which the specification no longer has.
+    WatchdogsStay {
+        /// The option, with its name in the base.
+        name: String,
+    },
+    /// Why a specification cannot express a device.
+    NotSaid(String),
+    /// A secret that the specification does not contain.
+    SecretNotSaid {
+        /// The device.
+        device: String,
+        /// The parameter.
+        parameter: String,
+    },
+    /// The specification differs from the configuration that it was made from.
+    WouldChange {
+        /// How many places would change.
+        places: usize,
+    },
+    /// The specification cannot be merged into the configuration that it was made from.
+    WouldBeRefused {
+        /// Why not.
+        reason: String,
+        /// What to do.
+        help: Option<String>,
+    },
+    /// The cluster has one node, and the ban leaves no node for its device.
+    OnlyNode {
+        /// The node.
+        node: String,
+    },
+    /// No delay is set, because a device that cib-gen did not create has one.
+    DelayElsewhere {
+        /// The device.
+        device: String,
+    },
+    /// The specification has a delay for a guest, but the cluster does not have two nodes.
+    DelayLeftOut {
+        /// The guest.
+        node: String,
+    },
+    /// A constraint prefers a node from which the device is now banned.
+    BanOverrules {
+        /// The constraint.
+        constraint: String,
+        /// The device.
+        device: String,
+        /// The node.
+        node: String,
+    },
+    /// A device no longer waits before it fences.
+    DelayRemoved {
+        /// The device.
+        device: String,
+    },
+    /// `ssh_options` of a device gets a prompt that all versions of its agent recognize.
+    PromptChanged {
+        /// The device.
+        device: String,
+    },
+    /// The user gave another device of cib-gen a random delay.
+    DelayNotCertain {
+        /// That device.
+        device: String,
+    },
+    /// The cluster runs DLM, and now freezes without quorum.
+    FrozenForDlm {
+        /// The lock manager.
+        resource: String,
+    },
+    /// Hosts with so many members that the others have no quorum without them.
+    NoMajorityWithout {
+        /// The hosts.
+        hosts: Vec<String>,
+        /// How many members there are.
+        members: usize,
+    },
+    /// A device of several nodes has a random delay, because the release cannot delay only one target.
+    LeftToChance {
+        /// The device.
+        device: String,
+    },
+    /// The specification has a random delay, but the cluster does not have two nodes.
+    RandomDelayLeftOut,
+    /// `priority-fencing-delay` is set, but no resource has a priority.
+    NoPriorities,
+    /// A secret parameter, which is readable in the configuration.
+    Secret {
+        /// The agent.
+        agent: String,
+        /// The hypervisor.
+        host: String,
+        /// The parameter.
+        parameter: String,
+    },
+    /// A fencing level of a guest that cib-gen did not create.
+    LevelOfOthers {
+        /// The guest.
+        node: String,
+        /// The level.
+        level: String,
+    },
+    /// A node has fencing levels, and none contains the planned device.
+    NeverTried {
+        /// The device.
+        device: String,
+        /// The node.
+        node: String,
+    },
+    /// A guest gets fencing levels, and none contains a device that cib-gen did not create.
+    NoLongerTried {
+        /// The device.
+        device: String,
+        /// The guest.
+        node: String,
+    },
+    /// SBD must run in every guest, with its disks.
+    SbdHasToRun,
+    /// SBD must run before the configuration is loaded.
+    SbdRunsFirst,
+    /// Two nodes rely on their watchdogs, but nothing decides which one stops.
+    WatchdogsOfTwo,
+    /// No delay is necessary, because the quorum device decides which partition can fence.
+    QuorumDeviceDecides,
+    /// A release that is too old to read the delay of a device.
+    DelayNotRead {
+        /// The release.
+        version: String,
+    },
+    /// `priority-fencing-delay` has no effect beside the delay.
+    DelayBesidePriority,
+    /// The base names no schema.
+    NoSchema,
+    /// The base names a schema that cib-gen does not know yet.
+    NewSchema {
+        /// Its name.
+        schema: String,
+    },
+    /// The result overwrites changes that others make in the meantime.
+    Unguarded,
+    /// The configuration already has everything.
+    NothingToChange,
+}
+
+impl Note {
+    /// Masks secrets: these notes go into a file.
+    pub(crate) fn hide(&mut self, secrets: &Secrets<'_>) {
+        match self {
+            Self::NotSaid(reason) => secrets.hide_in_message(reason),
+            Self::WouldBeRefused { reason, help } => {
+                secrets.hide_in_message(reason);
+                if let Some(help) = help {
+                    secrets.hide_in_message(help);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Whether the note is a warning.
+    pub fn is_warning(&self) -> bool {
+        matches!(
+            self,
+            Self::NotEncrypted { .. }
+                | Self::ImplicitTls { .. }
+                | Self::LoginInAuthConf { .. }
+                | Self::DaemonElsewhere { .. }
+                | Self::PasswordInClear { .. }
+                | Self::TransientLeftOut { .. }
+                | Self::HypervisorMayBeNode { .. }
+                | Self::DriverNotTold { .. }
+                | Self::ParameterUnknown { .. }
+                | Self::OwnHostOnly { .. }
+                | Self::Uncovered { .. }
+                | Self::OnlyNode { .. }
+                | Self::FencedAtOnce { .. }
+                | Self::DelayNotCertain { .. }
+                | Self::LeftToChance { .. }
+                | Self::DelayNotRead { .. }
+                | Self::NoPriorities
+                | Self::Secret { .. }
+                | Self::NeverTried { .. }
+                | Self::NoLongerTried { .. }
+                | Self::SbdRunsFirst
+                | Self::WatchdogsOfTwo
+                | Self::WatchdogsStay { .. }
+                | Self::NotSaid(_)
+                | Self::SecretNotSaid { .. }
+                | Self::WouldBeRefused { .. }
+                | Self::WouldChange { .. }
+                | Self::NoSchema
+                | Self::Unguarded
+                | Self::NewSchema { .. }
+        )
+    }
+}
+
+impl fmt::Display for Note {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&disarmed(&self.words()))
+    }
+}
+
+impl Note {
+    fn words(&self) -> String {
+        match self {
+            Self::NotEncrypted { uri } => format!("`{uri}` is not encrypted: an attacker on this network can take control of the hypervisor"),
+            Self::ImplicitTls { uri } => format!("`{uri}` names no transport: libvirt uses TLS, which requires certificates on every node"),
+            Self::LoginInAuthConf { host, service } => format!("libvirt needs a user and a password for `{host}`: write them to /etc/libvirt/auth.conf on every node, with the section `[auth-{service}-{host}]`"),
+            Self::DaemonElsewhere { host, uri } => format!("`fence_virtd` cannot run on `{host}`: run it on another machine, with `uri = \"{uri}\"` for its backend"),
+            Self::PasswordInClear { uri } => format!("`{uri}` sends the password without encryption: remove `transport=http`"),
+            Self::UriParameterLost { agent, name } => format!("`{agent}` ignores `{name}` in the URI"),
+            Self::ParameterUnknown { agent, name } => format!("cib-gen does not know the parameter `{name}` of `{agent}`: check that your version supports it"),
+            Self::DriverNotTold { host, uri } => format!("`virsh` on `{host}` must use `{uri}` by default: set `uri_default = \"{uri}\"` in /etc/libvirt/libvirt.conf there"),
+            Self::OwnHostOnly { host, name } => format!("with `{name}`, a node reaches only its own hypervisor: only other guests of `{host}` can fence the guests of `{host}`"),
+            Self::TargetStays { node, device } => format!("`{node}` is not in the specification but remains a target of `{device}`: `--prune` removes it"),
+            Self::LatePath { uri, right } => format!("older releases of libvirt reject the path of `{uri}`: `{right}` works with all releases"),
+            Self::DomainsLeftOut { domains } => format!("ignored domains, because no cluster node has their name: {}", some(domains)),
+            Self::TransientLeftOut { domains } => format!("ignored transient domains, because they cannot be started again after a stop: {}; `virsh define` makes a domain persistent", some(domains)),
+            Self::HypervisorMayBeNode { host, node } => format!("the hypervisor `{host}` may be the cluster node `{node}`: it must be another machine"),
+            Self::FencingWasOff { name, value, set } => format!("fencing is now enabled: `{name}` was `{value}` in `{set}`"),
+            Self::FencingWasConditional { name, set } => format!("fencing is now always enabled: a rule controlled `{name}` in `{set}`"),
+            Self::Uncovered { nodes } => format!("no fence device can fence {}", listed(nodes)),
+            Self::FencedAtOnce { node } => format!("`{node}` is not online: the cluster will fence it as soon as fencing is enabled"),
+            Self::AlsoFencedBy { node, device } => format!("the fence device `{device}` can also fence `{node}`"),
+            Self::Recognised { device } => format!("the fence device `{device}` already exists and is used unchanged"),
+            Self::Adopted { device } => format!("the fence device `{device}` is adopted: it keeps its id and gets the missing settings"),
+            Self::LeftBehind { id } => format!("`{id}` is no longer needed but remains: `--prune` removes it"),
+            Self::Pruned { id } => format!("`{id}` is removed: it is no longer needed"),
+            Self::WatchdogsStay { name } => format!("`{name}` remains set: Pacemaker still assumes that a lost node without a fence device stops itself; remove the option before you remove SBD"),
+            Self::NotSaid(reason) => reason.clone(),
+            Self::SecretNotSaid { device, parameter } => format!("the secret `{parameter}` of `{device}` is not in the specification: a merge into the original configuration keeps it"),
+            Self::WouldChange { places } => {
+                let places = if *places == 1 { "1 place".to_owned() } else { format!("{places} places") };
+                format!("a merge into the original configuration would change {places}: `--diff` shows the changes")
+            }
+            Self::WouldBeRefused { reason, help } => {
+                let help = help.as_ref().map_or_else(String::new, |help| format!("; {help}"));
+                format!("a merge into the original configuration would fail: {reason}{help}")
+            }
+            Self::OnlyNode { node } => format!("`{node}` cannot be fenced until a second node joins: its fence device is banned from it and stays stopped, so a failed stop blocks recovery"),
+            Self::DelayElsewhere { device } => format!("no delay is set: the delay of `{device}` already decides which node survives a split"),
+            Self::DelayLeftOut { node } => format!("the delay of `{node}` is ignored: it has an effect only in a cluster of two nodes"),
+            Self::BanOverrules {
+                constraint,
+                device,
+                node,
+            } => format!("the location constraint `{constraint}` prefers `{node}` for `{device}`, which fences this node: the new ban overrides it"),
+            Self::DelayRemoved { device } => format!("the delay of the fence device `{device}` is removed"),
+            Self::PromptChanged { device } => format!("`ssh_options` of `{device}` changes: `fence_virsh` before fence-agents 4.6.0 does not recognize the old prompt"),
+            Self::DelayNotCertain { device } => format!("either node can survive a split: `{device}` has a random delay (`pcmk_delay_max`)"),
+            Self::FrozenForDlm { resource } => format!("`no-quorum-policy` is now `freeze`: DLM (`{resource}`) cannot stop without quorum"),
+            Self::NoMajorityWithout { hosts, members } => format!("the cluster of {members} nodes loses quorum if {} fails: use a quorum device on another machine", either(hosts)),
+            Self::LeftToChance { device } => format!("either node can survive a split: this release of Pacemaker cannot delay `{device}` for one target only"),
+            Self::DelayNotRead { version } => format!("Pacemaker {version} ignores `pcmk_delay_base` (new in 1.1.18): in a split, both nodes fence each other"),
+            Self::RandomDelayLeftOut => "`delay-max` is ignored: it has an effect only in a cluster of two nodes".to_owned(),
+            Self::NoPriorities => "`priority-fencing-delay` has no effect: no resource has a `priority`".to_owned(),
+            Self::Secret { agent, host, parameter } => readable(agent, host, parameter),
+            Self::LevelOfOthers { node, level } => format!("the fencing level `{level}` of `{node}` remains unchanged"),
+            Self::NeverTried { device, node } => format!("Pacemaker never uses `{device}` to fence `{node}`: no fencing level of this node has the device"),
+            Self::NoLongerTried { device, node } => format!("Pacemaker no longer uses `{device}` to fence `{node}`: the node now has fencing levels, and none has the device"),
+            Self::SbdHasToRun => "SBD must run with these disks in every guest: a guest without SBD counts as fenced but continues to run".to_owned(),
+            Self::SbdRunsFirst => "start SBD on every node before you load this configuration: Pacemaker stops on a node without SBD".to_owned(),
+            Self::WatchdogsOfTwo => "with `two_node`, both nodes keep quorum in a split, and neither stops itself: use a quorum device".to_owned(),
+            Self::QuorumDeviceDecides => "no delay is set: the quorum device decides which node survives a split".to_owned(),
+            Self::DelayBesidePriority => "`priority-fencing-delay` may have no effect: set it to at least twice the delay of the fence device".to_owned(),
+            Self::NoSchema => "the base has no `validate-with`: Pacemaker will not validate the configuration".to_owned(),
+            Self::NewSchema { schema } => format!("cib-gen does not know the schema `{schema}`, which is too new: the result is not validated"),
+            Self::Unguarded => "`cibadmin --scope configuration` does not compare versions: changes that others make in the meantime are lost".to_owned(),
+            Self::NothingToChange => "nothing to change: do not run `cibadmin --replace`".to_owned(),
+        }
+    }
+}
+
+/// The warning about a secret in the configuration.
+fn readable(agent: &str, host: &str, parameter: &str) -> String {
+    // No script gives an agent another secret than its password.
+    let instead = if parameter.contains("passw") {
+        "; use `password_script`, a command that prints the password on every node"
+    } else {
+        ""
+    };
+    format!(
+        "everyone who can read the configuration can read `{parameter}` of `{agent}` for `{host}`{instead}"
+    )
+}

@@ -1,0 +1,107 @@
+//! A merge under way: the edits so far.
+
+use cib_model::cib::{AttributeSet, Edits, ElementSpans};
+use cib_model::cluster::BOOTSTRAP_OPTIONS;
+use cib_model::text::Edit;
+
+use super::sections;
+use crate::base::ids::Ids;
+use crate::base::{Base, status};
+use crate::generate::elements;
+use crate::plan::{ClusterOption, Device, contains, option_setting};
+
+/// A merge under way.
+pub(super) struct Merge<'b, 'c> {
+    pub(super) base: &'b Base<'c>,
+    pub(super) edits: Edits<'c>,
+    pub(super) ids: Ids,
+    pub(super) sections: sections::Additions,
+}
+
+impl<'b, 'c> Merge<'b, 'c> {
+    pub(super) fn new(base: &'b Base<'c>) -> Self {
+        Self {
+            base,
+            edits: Edits::new(base.source, base.cluster.cib),
+            ids: base.ids.clone(),
+            sections: sections::Additions::default(),
+        }
+    }
+
+    pub(super) fn device(&mut self, device: &Device) {
+        if device.exists {
+            self.update(device);
+            self.lift_bans(device);
+        } else {
+            let primitive = elements::primitive(device, &mut self.ids);
+            self.sections.resources.push(primitive.to_xml("primitive"));
+        }
+        for node in &device.bans {
+            self.ban(device, node);
+        }
+    }
+
+    pub(super) fn options(&mut self, options: &[ClusterOption]) {
+        if options.is_empty() {
+            return;
+        }
+        let cluster = &self.base.cluster;
+        let Some(set) = cluster.bootstrap_options() else {
+            let set = elements::property_set(BOOTSTRAP_OPTIONS, options, &mut self.ids);
+            let set = set.to_xml("cluster_property_set");
+            return self.sections.crm_config.push(set);
+        };
+        for option in options {
+            match option_setting(cluster, option.name) {
+                Some(setting) if contains(set, setting.pair) => {
+                    self.edits.set(setting.value, &option.value);
+                }
+                _ => self.add_pair(set, BOOTSTRAP_OPTIONS, option.name, &option.value),
+            }
+        }
+    }
+
+    /// Adds a pair to a set, where it has the name that counts.
+    pub(super) fn add_pair(
+        &mut self,
+        set: &AttributeSet<'_>,
+        owner: &str,
+        name: &str,
+        value: &str,
+    ) {
+        let pair = elements::pair(owner, name, value, &mut self.ids);
+        self.add(set.place, pair.to_xml("nvpair"));
+    }
+
+    pub(super) fn add(&mut self, parent: ElementSpans, element: String) {
+        self.edits.append(parent, element);
+    }
+
+    /// The version and the status.
+    pub(super) fn envelope(&mut self, updates: u32) {
+        let cib = self.base.cluster.cib;
+        let attr = cib.num_updates.as_ref();
+        self.edits
+            .set_or_add(cib.place, attr, "num_updates", &updates.to_string());
+        self.status();
+    }
+
+    /// Only what nobody would tell the cluster again.
+    pub(super) fn status(&mut self) {
+        let cib = self.base.cluster.cib;
+        let kept = status::kept(cib);
+        let is_bare = kept.node_states.is_empty();
+        let text = kept.to_xml("status");
+        let Some(status) = &cib.status else {
+            return self.edits.append(cib.place, text);
+        };
+        if is_bare && sections::is_empty(self.base.source.slice(status.place.whole)) {
+            return;
+        }
+        self.edits.replace_element(status.place, &text);
+    }
+
+    pub(super) fn finish(self) -> Vec<Edit> {
+        self.edits.finish()
+    }
+}

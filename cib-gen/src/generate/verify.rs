@@ -1,0 +1,131 @@
+//! Checks that the result can fence every guest, with the verdict that cib-lint uses.
+
+use cib_model::cib::Attr;
+use cib_model::cluster::{ClusterNode, FenceDevice, LocationScore, PlacementScore};
+use cib_model::input::Companions;
+use cib_model::value::Score;
+use cib_model::{Cluster, Span};
+
+use crate::base::membership::unlisted;
+use crate::diagnostic::error::{Error, Input, Problem};
+use crate::plan::{Device, Plan};
+
+const SYMMETRIC: &str = "symmetric-cluster";
+
+/// Refuses a result in which a device may run on no member but the one that it fences. The base has the places.
+pub(crate) fn check(plan: &Plan, result: &Cluster<'_>, base: &Cluster<'_>) -> Result<(), Error> {
+    for device in &plan.devices {
+        let Some(others) = others(plan, device, result) else {
+            continue;
+        };
+        let Some(own) = result.fence_device(&device.id) else {
+            continue;
+        };
+        let placements = others
+            .iter()
+            .map(|node| result.placement(&own.resource, node));
+        let placements: Vec<_> = placements.collect();
+        let forbidden = |placement: &PlacementScore<'_>| placement.is_allowed() == Some(false);
+        if placements.iter().all(forbidden) {
+            return Err(nobody(device, &placements, base));
+        }
+    }
+    check_guests(plan, result, base)
+}
+
+/// Refuses a result in which a guest cannot be fenced. The only node of a cluster gets a note instead: its device is
+/// ready for the second node.
+fn check_guests(plan: &Plan, result: &Cluster<'_>, base: &Cluster<'_>) -> Result<(), Error> {
+    let is_guest = |name: &str| plan.devices.iter().any(|device| device.is_for(name));
+    let mut unfenceable = result.unfenceable_nodes(&Companions::default()).into_iter();
+    let found = unfenceable.find(|fencing| is_guest(&fencing.node.name));
+    let Some(fencing) = found.filter(|_| result.members().is_some_and(|members| members.len() > 1))
+    else {
+        return Ok(());
+    };
+    let node = fencing.node.name.to_string();
+    let mut devices = fencing.steps.iter().flat_map(|step| &step.devices);
+    let failing =
+        devices.find(|device| device.is_usable() == Some(false) || device.stops_nothing());
+    let (reason, help) = match failing {
+        Some(device) if device.runs_only_on_target() => (
+            format!("no other node can use the fence device `{}`", device.name),
+            format!(
+                "remove the location constraints that keep `{}` off the other nodes",
+                device.name
+            ),
+        ),
+        Some(device) if device.is_stopped => (
+            format!("the fence device `{}` is disabled", device.name),
+            format!("remove `target-role` from `{}`", device.name),
+        ),
+        Some(device) => (
+            format!(
+                "it depends on the fence device `{}`, which cannot fence it",
+                device.name
+            ),
+            format!(
+                "correct `{}`, or remove it from the fencing levels; cib-lint shows what is wrong",
+                device.name
+            ),
+        ),
+        None => (
+            "its fence devices connect to the node itself".to_owned(),
+            "write the hypervisor of the node into the URI".to_owned(),
+        ),
+    };
+    let in_base = failing.and_then(|device| base.fence_device(device.name));
+    let span = in_base.map_or(Span::NONE, FenceDevice::span);
+    Err(Problem::Unfenceable { node, reason, help }.at(Input::Base, span))
+}
+
+/// The members that may have to run the device. None where they are not known, and where there is but one.
+fn others<'c>(plan: &Plan, device: &Device, result: &Cluster<'c>) -> Option<Vec<ClusterNode<'c>>> {
+    // A node fences itself only when nobody else can; with several targets each may fence the others.
+    let is_other = |node: &ClusterNode<'_>| match (device.targets.as_slice(), &device.bans) {
+        ([target], bans) if bans.is_empty() => !node.is_named(&target.node),
+        (_, bans) => !bans.iter().any(|ban| node.is_named(ban)),
+    };
+    if let Some(members) = result.members() {
+        let others = members.into_iter().filter(|node| is_other(node));
+        let others: Vec<_> = others.cloned().collect();
+        return (!others.is_empty()).then_some(others);
+    }
+    // Where everything has to be allowed by name, the names in the constraints are all that may count.
+    let by_name = |cluster: &Cluster<'_>| {
+        let mut locations = cluster.cib.locations();
+        locations.all(|location| location.rules.is_empty())
+    };
+    if result.is_symmetric() != Some(false) || !by_name(result) {
+        return None;
+    }
+    let planned = plan.devices.iter().flat_map(|device| &device.targets);
+    let planned = planned.map(|target| target.node.clone());
+    let named = result.cib.locations();
+    let named = named.filter_map(|location| Some(location.node.as_ref()?.as_str().to_owned()));
+    let nodes = planned.chain(named).map(unlisted);
+    Some(nodes.filter(is_other).collect())
+}
+
+fn nobody(device: &Device, placements: &[PlacementScore<'_>], base: &Cluster<'_>) -> Error {
+    let mut reasons = placements.iter().flat_map(|placement| &placement.reasons);
+    let forbids = |reason: &&LocationScore<'_>| reason.score < Some(Score::ZERO);
+    let forbids = reasons.find(|reason| reason.score.is_some() && forbids(reason));
+    let id = forbids.and_then(|reason| Some(reason.location.id.as_ref()?.as_str()));
+    let span = match id {
+        Some(id) => {
+            let mut own = base.cib.locations().filter_map(|own| own.id.as_ref());
+            own.find(|own| own.as_str() == id).map(Attr::span)
+        }
+        None => base.option(SYMMETRIC).map(|option| option.value.span()),
+    };
+    let problem = Problem::NobodyMayRun {
+        device: device.id.clone(),
+        node: device
+            .targets
+            .first()
+            .map_or_else(String::new, |target| target.node.clone()),
+        constraint: id.map(str::to_owned),
+    };
+    problem.at(Input::Base, span.unwrap_or(Span::NONE))
+}

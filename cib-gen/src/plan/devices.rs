@@ -1,0 +1,10 @@
+//! Plans the fence devices, with their parameters and bans.
+
+pub(crate) mod ban;
+pub(super) mod connection;
+pub(super) mod first_level;
+pub(super) mod parameter;
+pub(super) mod parameters;
+pub(super) mod second_level;
+pub(super) mod shared;
+pub(crate) mod watchdog;

@@ -1,0 +1,6 @@
+//! Compares the planned devices with those of the base.
+
+pub(super) mod foreign;
+pub(super) mod matching;
+pub(super) mod noop_actions;
+pub(crate) mod stale;

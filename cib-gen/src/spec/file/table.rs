@@ -1,0 +1,61 @@
+//! What the tables of a specification have in common.
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use cib_model::Span;
+use toml::Spanned;
+
+use crate::diagnostic::error::{Error, Problem};
+use crate::spec::guest::Monitor;
+use crate::spec::hypervisor::parameters::check_value;
+use crate::spec::time;
+
+/// The monitor of one level, where it says otherwise than the level above.
+pub(in crate::spec) struct Override {
+    pub(in crate::spec) interval: Option<Spanned<String>>,
+    pub(in crate::spec) timeout: Option<Spanned<String>>,
+}
+
+impl Override {
+    pub(in crate::spec) fn over(self, above: &Monitor) -> Result<Monitor, Error> {
+        let interval = taken(self.interval.as_ref(), time::check_interval)?;
+        let timeout = taken(self.timeout.as_ref(), time::check_timeout)?;
+        Ok(Monitor {
+            interval: interval.unwrap_or_else(|| above.interval.clone()),
+            timeout: timeout.unwrap_or_else(|| above.timeout.clone()),
+        })
+    }
+}
+
+/// The parameters that are the agent's and not cib-gen's, each judged where it stands.
+pub(in crate::spec) fn parameters(
+    table: &BTreeMap<Spanned<String>, Spanned<String>>,
+    check_name: impl Fn(&str) -> Result<(), Problem>,
+) -> Result<Vec<(String, String)>, Error> {
+    let mut parameters = Vec::new();
+    for (name, value) in table {
+        let at = |place: &Spanned<String>| Some(span(&place.span()));
+        let checked = check_name(name.get_ref());
+        checked.map_err(|problem| problem.in_spec(at(name)))?;
+        let checked = check_value(name.get_ref(), value.get_ref());
+        checked.map_err(|problem| problem.in_spec(at(value)))?;
+        parameters.push((name.get_ref().clone(), value.get_ref().clone()));
+    }
+    Ok(parameters)
+}
+
+/// A value that passes `check`; one that does not is an error at its place.
+pub(in crate::spec) fn taken(
+    value: Option<&Spanned<String>>,
+    check: impl FnOnce(&str) -> Result<(), Problem>,
+) -> Result<Option<String>, Error> {
+    let Some(value) = value else { return Ok(None) };
+    check(value.get_ref()).map_err(|problem| problem.in_spec(Some(span(&value.span()))))?;
+    Ok(Some(value.get_ref().clone()))
+}
+
+pub(in crate::spec) fn span(range: &Range<usize>) -> Span {
+    let offset = |at: usize| u32::try_from(at).unwrap_or(u32::MAX - 1);
+    Span::new(offset(range.start), offset(range.end))
+}

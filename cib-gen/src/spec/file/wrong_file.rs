@@ -1,0 +1,73 @@
+//! Files that were named in the place of a specification.
+
+use cib_model::SourceFile;
+use cib_model::input::{FileKind, OtherFormat};
+use cib_model::xml::XmlRecovery;
+
+use crate::diagnostic::error::{Error, Problem};
+
+/// Where the file of a domain belongs.
+pub(crate) const DOMAINS: &str = "add the URI of its hypervisor: `cib-gen --uri URI --domains FILE`, with a file of `virsh dumpxml --inactive`";
+const SHOWN: &str = "name a specification: docs/cib-gen.md shows one";
+
+/// What a text is that was named as the specification and is none.
+pub(crate) fn for_spec(text: &str) -> Option<Error> {
+    let source = SourceFile::new("", text);
+    // A configuration behind a prompt is one all the same.
+    let behind = || XmlRecovery::of(&source).rest().map(|_| FileKind::Cib);
+    let (name, help) = match (
+        OtherFormat::of(&source),
+        FileKind::of(&source).or_else(behind),
+    ) {
+        (Some(kind), _) => (kind.name(), SHOWN),
+        (None, Some(FileKind::Cib)) => (
+            "a cluster configuration",
+            "add `--base` before this file, and name a specification: `cib-gen SPEC --base CIB`; `cib-gen spec --from CIB` writes one",
+        ),
+        (None, Some(FileKind::Corosync)) => (
+            "a corosync.conf",
+            "add `--corosync` before this file, and name a specification: `cib-gen SPEC --corosync FILE`",
+        ),
+        (None, Some(FileKind::Domain)) => ("a libvirt domain", DOMAINS),
+        (None, Some(FileKind::Libvirtd)) => ("the configuration of a libvirt daemon", SHOWN),
+        (None, None) => return None,
+    };
+    let problem = Problem::OtherFile {
+        message: format!("this is {name}, not a specification"),
+        help,
+    };
+    Some(problem.in_spec(Some(OtherFormat::place(&source))))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::spec::{Encryption, Spec};
+
+    #[test]
+    fn a_file_in_the_place_of_a_specification_is_named() {
+        for (text, name, help) in [
+            ("<cib/>", "a cluster configuration", "--base"),
+            (
+                "$ cibadmin -Q\n<cib/>\n",
+                "a cluster configuration",
+                "--base",
+            ),
+            ("totem {\n}\n", "a corosync.conf", "--corosync"),
+            ("<domain type='kvm'/>", "a libvirt domain", "--domains"),
+            (
+                "primitive a ocf:pacemaker:Dummy\n",
+                "in the syntax of `crm`",
+                "docs/cib-gen.md",
+            ),
+        ] {
+            let problem = Spec::from_toml(text, Encryption::Required)
+                .unwrap_err()
+                .problem;
+            assert!(problem.to_string().contains(name), "{problem}");
+            assert!(problem.help().unwrap().contains(help), "{problem}");
+        }
+        let mistyped = Spec::from_toml("[[hypervisor]\n", Encryption::Required).unwrap_err();
+        assert!(matches!(mistyped.problem, Problem::Toml(_)));
+    }
+}

@@ -1,0 +1,291 @@
+//! Which URIs lead to a hypervisor on another machine, safely.
+
+use cib_model::connection::{Defect, DefectKind, uri_defects};
+use cib_model::facts;
+use cib_model::libvirt::{LibvirtUri, UriParameter};
+
+use super::direct::{self, Refusal};
+use crate::agent::Agent;
+use crate::diagnostic::error::Problem;
+use crate::diagnostic::note::Note;
+use crate::diagnostic::text::{listed, without_secrets};
+
+/// Whether the connection to the hypervisor must be encrypted.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum Encryption {
+    /// A URI whose transport is not encrypted is refused.
+    #[default]
+    Required,
+    /// Such a URI is used, and said to be insecure.
+    Optional,
+}
+
+/// Judges a URI for an agent; what is worth knowing about a good one is returned.
+pub(in crate::spec) fn check(
+    text: &str,
+    agent: Agent,
+    encryption: Encryption,
+) -> Result<Vec<Note>, Problem> {
+    let refuse = |reason: String, help: String| Problem::Uri {
+        uri: without_secrets(text),
+        reason,
+        help,
+    };
+    let uri = LibvirtUri::parse(text).map_err(|error| {
+        let help = error.kind.help().unwrap_or(
+            "write it as in `lxc+ssh://root@192.168.122.1/` or `qemu+ssh://root@192.168.122.1/system`",
+        );
+        refuse(error.to_string(), help.to_owned())
+    })?;
+    let mut notes = Vec::new();
+    let refused = |(reason, help)| refuse(reason, help);
+    check_driver(&uri).map_err(refused)?;
+    direct::check_agent(&uri, agent).map_err(refused)?;
+    check_host(&uri, agent).map_err(refused)?;
+    match uri.direct() {
+        Some(driver) if agent.talks_to_libvirt() => {
+            direct::check_transport(&uri, text, driver).map_err(refused)?;
+        }
+        // The URI only says which host it is.
+        Some(_) => {}
+        None => notes.extend(check_way(&uri, text, agent).map_err(refused)?),
+    }
+    notes.extend(direct::notes(&uri, text, agent));
+    // The daemon that other agents ask has a URI of its own, and version 0.1.0 took any path of these drivers.
+    if agent.talks_to_libvirt() || !TAKEN_WITHOUT_TRANSPORT.contains(&uri.driver.text) {
+        notes.extend(check_path(&uri, text).map_err(refused)?);
+    }
+    if agent == Agent::Virsh {
+        notes.extend(check_ssh(&uri).map_err(refused)?);
+    }
+    // Other agents take only some parts of the URI. `plan::connection` checks those.
+    if let Some(defect) = fatal_defect(&uri).filter(|_| agent.talks_to_libvirt()) {
+        return Err(refuse(defect.problem, defect.help));
+    }
+    let transport = uri.transport().filter(|_| agent.talks_to_libvirt());
+    if transport.is_some_and(|transport| !transport.encrypted) {
+        if encryption == Encryption::Required {
+            let reason =
+                "is not encrypted: an attacker on this network can take control of the hypervisor";
+            let help = "use `+ssh` or `+tls`, or add `--allow-insecure`";
+            return Err(refuse(reason.to_owned(), help.to_owned()));
+        }
+        notes.push(Note::NotEncrypted {
+            uri: text.to_owned(),
+        });
+    }
+    Ok(notes)
+}
+
+/// Whether two URIs lead to the same machines, by whatever way.
+pub(crate) fn same_hypervisor(one: &str, other: &str) -> bool {
+    let read = |text| {
+        let uri = LibvirtUri::parse(text).ok()?;
+        let host = uri.host.map(|host| host.text.to_ascii_lowercase());
+        let port = uri.port.map(|port| port.text.to_owned());
+        let path = uri.path.text.trim_end_matches('/').to_owned();
+        Some((uri.driver.text.to_owned(), host, port, path))
+    };
+    one == other || read(one).is_some_and(|one| Some(one) == read(other))
+}
+
+fn check_driver(uri: &LibvirtUri<'_>) -> Result<(), Refusal> {
+    let name = uri.driver.text;
+    let known = || {
+        let drivers = facts::libvirt_drivers().iter();
+        let drivers =
+            drivers.filter(|driver| driver.supported && driver.hypervisor && !driver.pseudo);
+        let names: Vec<_> = drivers.map(|driver| driver.name).collect();
+        format!("use one of the drivers of libvirt: {}", listed(&names))
+    };
+    let Some(driver) = uri.known_driver() else {
+        return Err((
+            format!("has the driver `{name}`, which libvirt does not support"),
+            known(),
+        ));
+    };
+    if !driver.hypervisor {
+        let reason = format!(
+            "has the driver `{name}`, which only simulates domains: nothing would be fenced"
+        );
+        return Err((reason, known()));
+    }
+    if !driver.supported {
+        return Err((
+            format!("has the driver `{name}`, which libvirt no longer supports"),
+            known(),
+        ));
+    }
+    if driver.pseudo {
+        let reason = format!("has the driver `{name}`, which lets the host choose the real driver");
+        return Err((reason, known()));
+    }
+    if name != driver.name {
+        let reason = format!("has the driver `{name}` in the wrong case");
+        return Err((reason, format!("write `{}`", driver.name)));
+    }
+    Ok(())
+}
+
+/// What to write instead, with the host still to be named.
+fn right(uri: &LibvirtUri<'_>, agent: Agent) -> String {
+    let (driver, path) = (uri.driver.text, uri.expected_path());
+    let transport = if uri.direct().is_some() { "" } else { "+ssh" };
+    let (host, key, more) = match agent {
+        Agent::Libvirt | Agent::Xvm => ("HOST", "", ""),
+        Agent::Virsh => ("HOST", "?keyfile=/root/.ssh/id_ed25519", ""),
+        Agent::Virt => ("192.0.2.1", "", ", with the IP address of the host"),
+    };
+    format!("use `{driver}{transport}://root@{host}{path}{key}`{more}")
+}
+
+/// What `fence_virsh` can take from a URI: the host, the user, the port and the key, each as a word of a command.
+fn check_ssh(uri: &LibvirtUri<'_>) -> Result<Vec<Note>, Refusal> {
+    let refuse = |reason: &str| Err((reason.to_owned(), right(uri, Agent::Virsh)));
+    if !uri.transport_name().contains("ssh") {
+        return refuse("does not use ssh, the only transport of `fence_virsh`");
+    }
+    let key = |parameter: &&UriParameter<'_>| parameter.name.text == "keyfile";
+    let keys: Vec<_> = uri.parameters.iter().filter(key).collect();
+    let words = keys.iter().map(|key| key.value.text);
+    let mut words = words.chain(uri.user.as_ref().map(|user| user.text));
+    if words.any(|word| word.is_empty() || word.contains('%')) {
+        return refuse("has a user or a `keyfile` that cannot be part of a command");
+    }
+    if keys.len() > 1 {
+        return refuse("has more than one `keyfile`");
+    }
+    let plain = |c: char| c.is_ascii_alphanumeric() || "/._-".contains(c);
+    if !uri.path.text.chars().all(plain) {
+        return refuse("has a path that cannot be part of a command");
+    }
+    // The agent has a terminal, and is not asked whether it wants one.
+    let lost = uri.parameters.iter().map(|parameter| parameter.name.text);
+    let lost = lost.filter(|name| !["keyfile", "no_tty"].contains(name));
+    let note = |name: &str| Note::UriParameterLost {
+        agent: Agent::Virsh.name(),
+        name: name.to_owned(),
+    };
+    Ok(lost.map(note).collect())
+}
+
+/// The host, and that there is no password beside it.
+fn check_host(uri: &LibvirtUri<'_>, agent: Agent) -> Result<(), Refusal> {
+    let refuse = |reason: &str| Err((reason.to_owned(), right(uri, agent)));
+    let parameters = uri.parameters.iter();
+    let mut names = parameters.map(|parameter| parameter.name.text);
+    if uri.password().is_some() || names.any(facts::is_secret) {
+        let reason = "contains a password: everyone who can read the specification would see it";
+        let help = match uri.direct() {
+            Some(_) => {
+                "remove it from the URI, and write it into `/etc/libvirt/auth.conf` on every node"
+                    .to_owned()
+            }
+            None => right(uri, Agent::Virsh),
+        };
+        return Err((reason.to_owned(), help));
+    }
+    if uri.lacks_host() {
+        return refuse("has no host");
+    }
+    if uri.is_local() {
+        return refuse("is local: it connects a node to itself, not to its hypervisor");
+    }
+    let Some(host) = &uri.host else {
+        return Ok(());
+    };
+    if !is_host(host.text) {
+        return refuse("has a host that is neither a name nor an address");
+    }
+    match fatal_defect(uri) {
+        Some(defect) if defect.kind == DefectKind::Host => refuse(&defect.problem),
+        _ => Ok(()),
+    }
+}
+
+/// Returns the first defect for which cib-lint would report an error.
+fn fatal_defect(uri: &LibvirtUri<'_>) -> Option<Defect> {
+    uri_defects(uri).into_iter().find(|defect| defect.is_fatal)
+}
+
+/// The drivers of which cib-gen 0.1.0 took a URI without a transport: specifications may have one.
+const TAKEN_WITHOUT_TRANSPORT: [&str; 4] = ["ch", "vmwarefusion", "vmwareplayer", "vmwarews"];
+
+/// The transport.
+fn check_way(uri: &LibvirtUri<'_>, text: &str, agent: Agent) -> Result<Option<Note>, Refusal> {
+    let Some(transport) = uri.transport() else {
+        let all = facts::libvirt_transports().iter();
+        let names: Vec<_> = all
+            .filter(|transport| transport.network)
+            .map(|transport| transport.name)
+            .collect();
+        let reason = format!(
+            "has the transport `{}`, which libvirt does not support",
+            uri.transport_name()
+        );
+        return Err((
+            reason,
+            format!("use one of the transports of libvirt: {}", listed(&names)),
+        ));
+    };
+    if agent == Agent::Libvirt && uri.written_transport.is_none() {
+        if TAKEN_WITHOUT_TRANSPORT.contains(&uri.driver.text) {
+            let uri = text.to_owned();
+            return Ok(Some(Note::ImplicitTls { uri }));
+        }
+        let reason = "has no transport: libvirt would use TLS, which requires certificates";
+        let driver = uri.driver.text;
+        return Err((
+            reason.to_owned(),
+            format!("write the transport: `{driver}+ssh` or `{driver}+tls`"),
+        ));
+    }
+    if !transport.network {
+        let reason = format!(
+            "has the transport `{}`: cib-gen cannot tell whether it leaves the node",
+            transport.name
+        );
+        return Err((reason, right(uri, agent)));
+    }
+    Ok(None)
+}
+
+/// Whether a text is a host to every program that it is handed to: none may take it for an option, or a shell for more
+/// than a word. A `%` stands before the zone of an IPv6 address.
+fn is_host(text: &str) -> bool {
+    let plain = |c: char| c.is_ascii_alphanumeric() || "._-:%".contains(c);
+    !text.starts_with('-') && text.chars().all(plain)
+}
+
+fn check_path(uri: &LibvirtUri<'_>, text: &str) -> Result<Option<Note>, Refusal> {
+    let Some(driver) = uri.known_driver() else {
+        return Ok(None);
+    };
+    let path = uri.path.text;
+    let Some(right) = driver.paths.first() else {
+        return Ok(None);
+    };
+    if driver.paths.contains(&path) {
+        return Ok(None);
+    }
+    if driver.late_paths.contains(&path) {
+        return Ok(Some(Note::LatePath {
+            uri: text.to_owned(),
+            right,
+        }));
+    }
+    let reason = if driver.session.contains(&path) {
+        format!("has the path `{path}`, which reaches only the domains of one user")
+    } else if path.is_empty() {
+        format!("has no path, which the driver `{}` requires", driver.name)
+    } else {
+        format!(
+            "has the path `{path}`, which the driver `{}` does not support",
+            driver.name
+        )
+    };
+    Err((reason, format!("write the path `{right}`")))
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,10 @@
+//! One file for each subcommand.
+
+pub(super) mod catalogue;
+pub(super) mod check;
+pub(super) mod drill;
+pub(super) mod fencing;
+mod fix;
+pub(super) mod init;
+pub(super) mod needs;
+pub(super) mod packaged;

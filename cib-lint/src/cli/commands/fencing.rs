@@ -1,0 +1,72 @@
+//! `cib-lint fencing`: how every node is fenced.
+
+use cib_model::Cluster;
+
+use crate::cli::args::{Color, FencingArgs, FencingFormat};
+use crate::cli::input::one_cib::{self, Answer};
+use crate::cli::output::{self, Stream};
+use crate::cli::{CLEAN, FINDINGS, TROUBLE};
+use crate::fencing::{self, FencingReport};
+use crate::report::not_checked::unjudged;
+use crate::text::sanitize::plain;
+
+/// Why there is nothing to show.
+#[derive(Debug, thiserror::Error)]
+#[error("{name} lists no nodes; use the complete CIB of a running cluster")]
+struct NoNodes {
+    name: String,
+}
+
+/// Shows how every node is fenced. A node that is not is like a finding.
+pub(in crate::cli) fn show(args: &FencingArgs, color: Color) -> u8 {
+    let answer = one_cib::with(&args.cluster, |parsed, companions, not_checked| {
+        let cluster = Cluster::new(parsed, args.cluster.pacemaker);
+        let file = parsed.source.name();
+        not_checked.extend(unjudged::status(file, &cluster, Some(crate::cli::clock())));
+        not_checked.extend(unjudged::agents(file, &cluster, &["stonith"]));
+        let name = || plain(parsed.source.name()).into_owned();
+        let report = match args.format {
+            FencingFormat::Json => FencingReport::new(&cluster, companions),
+            _ => FencingReport::to_be_shown(&cluster, companions),
+        };
+        Ok(report.ok_or_else(|| NoNodes { name: name() })?)
+    });
+    let answer = match answer {
+        Ok(Some(answer)) => answer,
+        Ok(None) => return TROUBLE,
+        Err(error) => {
+            output::complain(&error);
+            return TROUBLE;
+        }
+    };
+    if let Err(error) = print(&answer, args.format, color) {
+        output::complain(&error);
+        return TROUBLE;
+    }
+    if !matches!(args.format, FencingFormat::Json) {
+        answer.tell();
+    }
+    if answer.report.gaps().next().is_none() {
+        CLEAN
+    } else {
+        FINDINGS
+    }
+}
+
+fn print(
+    Answer {
+        report,
+        not_checked,
+    }: &Answer<FencingReport>,
+    format: FencingFormat,
+    color: Color,
+) -> Result<(), output::OutputError> {
+    let look = output::look(Stream::Stdout, color);
+    output::print(Stream::Stdout, |out| match format {
+        FencingFormat::Table => fencing::table(report, look.color, look.width, out),
+        FencingFormat::Json => fencing::json_with_record(report, not_checked, out),
+        FencingFormat::Svg => out.write_all(fencing::svg(report).as_bytes()),
+        FencingFormat::Dot => out.write_all(fencing::dot(report).as_bytes()),
+        FencingFormat::Mermaid => out.write_all(fencing::mermaid(report).as_bytes()),
+    })
+}

@@ -1,0 +1,175 @@
+//! `cib-lint init`: a settings file that allows what is found now.
+
+use std::collections::BTreeMap;
+use std::fmt::Write as _;
+use std::path::{Path, PathBuf};
+
+use cib_model::input::FileKind;
+use cib_rules::reading;
+use foldhash::HashSet;
+
+use crate::cli::args::{InitArgs, LintArgs};
+use crate::cli::input::{self, InputError, Read};
+use crate::cli::settings::NAME;
+use crate::cli::{CLEAN, TROUBLE, output, select};
+use crate::linter::suppress::review::Review;
+use crate::linter::{Config, Linter};
+use crate::report::ReportedFinding;
+use crate::system::atomic_write::{self, WriteError};
+use crate::text::sanitize::plain;
+
+/// The file could not be written.
+#[derive(Debug, thiserror::Error)]
+enum InitError {
+    #[error(
+        "cannot accept `{rule}` in {name}: correct the file first; `cib-lint {name}` shows where"
+    )]
+    Illegible { name: String, rule: &'static str },
+    #[error("{0} already exists; edit it, or delete it first")]
+    Exists(String),
+    #[error("cannot write {name}: {reason}")]
+    Unwritable { name: String, reason: WriteError },
+    #[error(transparent)]
+    Input(#[from] InputError),
+}
+
+const HEAD: &str = "\
+# Settings of cib-lint for the configurations in this folder and below.
+#
+# select = [\"safety\", \"area:fencing\"]   # run only these rules, categories or areas
+# ignore = [\"style\"]                      # do not run these
+# fail-on = \"error\"                       # exit status 1 only for errors
+# pacemaker = \"2.1.5\"                     # check for this Pacemaker release
+# profile = [\"sap-hana\"]                  # also check vendor recommendations
+#
+# [severity]
+# fence-race = \"error\"
+";
+
+pub(in crate::cli) fn init(args: &InitArgs) -> u8 {
+    let inputs = input::read(&args.paths, false, args.archive.unpack_limit);
+    inputs.tell();
+    if !inputs.is_complete() {
+        return TROUBLE;
+    }
+    match findings(inputs.clusters).and_then(|findings| write_all(&findings)) {
+        Ok(()) => CLEAN,
+        Err(error) => {
+            output::complain(&error);
+            TROUBLE
+        }
+    }
+}
+
+/// Returns the findings for each file of settings. Each cluster gets a file in its own folder, so that what is accepted for one
+/// cluster is not accepted for the others.
+fn findings(
+    clusters: Vec<Vec<Read>>,
+) -> Result<BTreeMap<PathBuf, Vec<ReportedFinding>>, InitError> {
+    if clusters.is_empty() {
+        return Err(InputError::Nothing.into());
+    }
+    let linter = Linter::new(Config {
+        rules: select::rules(&LintArgs::default()),
+        now: Some(crate::cli::clock()),
+        ..Config::default()
+    });
+    let mut findings: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for cluster in clusters {
+        let paths = settings_paths(&cluster);
+        let sources: Vec<_> = cluster.into_iter().map(|read| read.source).collect();
+        let review = linter.review(&sources);
+        is_legible(&review)?;
+        for (path, file) in paths.into_iter().zip(review.report.files) {
+            findings.entry(path).or_default().extend(file.findings);
+        }
+    }
+    Ok(findings)
+}
+
+/// Returns the path at which a later run looks first for the settings of each file.
+fn settings_paths(files: &[Read]) -> Vec<PathBuf> {
+    let path = |read: &Read| match read.origin.parent() {
+        _ if read.origin == Path::new(".") => PathBuf::from(NAME),
+        Some(folder) if !read.origin.is_dir() => folder.join(NAME),
+        _ => read.origin.join(NAME),
+    };
+    let mut cibs = files
+        .iter()
+        .filter(|it| FileKind::is_read_as_cib(&it.source));
+    let lead = match (cibs.next(), cibs.next()) {
+        (cib, None) => cib.or(files.first()),
+        _ => None,
+    };
+    files
+        .iter()
+        .map(|file| path(lead.unwrap_or(file)))
+        .collect()
+}
+
+/// Nobody knows what else is wrong with a file that cannot be read.
+fn is_legible(review: &Review) -> Result<(), InitError> {
+    let Some(entry) = review.not_checked.iter().find(|it| it.cause.is_unread()) else {
+        return Ok(());
+    };
+    let files = review
+        .report
+        .files
+        .iter()
+        .filter(|it| it.name == entry.file);
+    let mut findings = files.flat_map(|file| &file.findings);
+    let finding = findings.find(|it| Some(it.primary.start) == entry.position);
+    Err(InitError::Illegible {
+        name: plain(&entry.file).into_owned(),
+        rule: finding.map_or(reading::LINE_UNREADABLE.id, |it| it.rule.id),
+    })
+}
+
+/// Writes each file completely or not at all. An existing file is somebody's work: then none is written.
+fn write_all(findings: &BTreeMap<PathBuf, Vec<ReportedFinding>>) -> Result<(), InitError> {
+    let name = |path: &Path| plain(&path.to_string_lossy()).into_owned();
+    if let Some(path) = findings.keys().find(|it| it.symlink_metadata().is_ok()) {
+        return Err(InitError::Exists(name(path)));
+    }
+    for (path, findings) in findings {
+        let entries = entries(findings);
+        let written = atomic_write::create_shared(path, &text(&entries));
+        written.map_err(|reason| InitError::Unwritable {
+            name: name(path),
+            reason,
+        })?;
+        output::complain(&format_args!(
+            "wrote {}; for each `[[allow]]` ({}), add the reason, or fix the problem and delete the entry",
+            name(path),
+            entries.len()
+        ));
+    }
+    Ok(())
+}
+
+/// Returns the first finding of each rule about each subject.
+fn entries(findings: &[ReportedFinding]) -> Vec<&ReportedFinding> {
+    let mut seen = HashSet::default();
+    let is_first = |it: &&ReportedFinding| seen.insert((it.rule.id, it.subject.id.clone()));
+    findings.iter().filter(is_first).collect()
+}
+
+fn text(entries: &[&ReportedFinding]) -> String {
+    let mut text = HEAD.to_owned();
+    for finding in entries {
+        let (rule, subject, message) = (finding.rule.id, &finding.subject.id, &finding.message);
+        let subject = if subject.is_empty() {
+            "*".to_owned()
+        } else {
+            glob::Pattern::escape(subject)
+        };
+        // Writing to a string does not fail.
+        let _ = write!(
+            text,
+            "\n# {}\n[[allow]]\nrule = \"{rule}\"\nsubject = {}\nreason = \"\"\n",
+            plain(message),
+            toml::Value::String(subject),
+        );
+    }
+    text
+}

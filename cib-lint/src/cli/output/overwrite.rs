@@ -1,0 +1,63 @@
+//! Keeps `--output` from overwriting an input, whether or not that input could be read.
+
+use std::path::{Path, PathBuf};
+
+use super::OutputError;
+use crate::cli::args::LintArgs;
+use crate::cli::input;
+use crate::text::sanitize::plain;
+
+/// Refuses reports that would replace an input of a run with these arguments and this file of settings.
+pub(in crate::cli) fn check(args: &LintArgs, settings: Option<&Path>) -> Result<(), OutputError> {
+    let mut reports = args.output.iter().map(|(_, path)| path);
+    match reports.find(|report| is_input(report, args, settings)) {
+        Some(path) => Err(OutputError::Needed(
+            plain(&path.to_string_lossy()).into_owned(),
+        )),
+        None => Ok(()),
+    }
+}
+
+fn is_input(report: &Path, args: &LintArgs, settings: Option<&Path>) -> bool {
+    let Ok(file) = report.canonicalize() else {
+        return false;
+    };
+    // A link in an input folder is an input, wherever it leads.
+    let folder = std::path::absolute(report).ok();
+    let folder = folder.and_then(|it| it.parent()?.canonicalize().ok());
+    let is_below =
+        |top: &Path| file.starts_with(top) || folder.as_ref().is_some_and(|it| it.starts_with(top));
+    let named = args
+        .paths
+        .iter()
+        .chain(&args.baseline)
+        .map(PathBuf::as_path);
+    let is_named = named.chain(settings).any(|path| match path.canonicalize() {
+        _ if path == Path::new("-") => is_standard_input(&file),
+        Ok(path) => path == file || is_below(&path) && input::is_relevant(report),
+        Err(_) => false,
+    });
+    let mut agents = args
+        .agents
+        .folders
+        .iter()
+        .filter_map(|it| it.canonicalize().ok());
+    is_named || file.extension().is_some_and(|it| it == "xml") && agents.any(|it| is_below(&it))
+}
+
+#[cfg(unix)]
+fn is_standard_input(file: &Path) -> bool {
+    use std::fs::{File, Metadata};
+    use std::os::fd::AsFd as _;
+    use std::os::unix::fs::MetadataExt as _;
+
+    let inode = |metadata: Metadata| (metadata.dev(), metadata.ino());
+    let stdin = std::io::stdin().as_fd().try_clone_to_owned();
+    let stdin = stdin.and_then(|it| File::from(it).metadata()).map(inode);
+    stdin.is_ok_and(|stdin| file.metadata().is_ok_and(|it| inode(it) == stdin))
+}
+
+#[cfg(not(unix))]
+fn is_standard_input(_: &Path) -> bool {
+    false
+}

@@ -1,0 +1,171 @@
+//! Gives each cluster the settings of its nearest `cib-lint.toml`.
+
+use std::collections::HashMap;
+use std::error::Error;
+use std::path::{Path, PathBuf};
+
+use cib_model::SourceFile;
+use cib_model::facts::Profile;
+use cib_model::input::FileKind;
+
+use super::Settings;
+use crate::cli::args::{Format, LintArgs, Target};
+use crate::cli::input::Read;
+use crate::cli::output::{Stream, overwrite};
+use crate::cli::{agents, clock, select, settings};
+use crate::linter::suppress::allow::Allow;
+use crate::linter::{Config, Linter};
+
+/// The options for the clusters that share a file of settings.
+pub(in crate::cli) struct Scope {
+    /// The arguments, with the settings added.
+    pub(in crate::cli) args: LintArgs,
+    pub(in crate::cli) settings: Option<SourceFile>,
+    pub(in crate::cli) linter: Linter,
+}
+
+/// The files of a cluster, and the index of its scope.
+pub(in crate::cli) struct Job<F> {
+    pub(in crate::cli) scope: usize,
+    pub(in crate::cli) files: Vec<F>,
+}
+
+/// The scopes, at least one, and the clusters in their order.
+type Assigned = (Vec<Scope>, Vec<Job<Read>>);
+
+/// Reads the settings of each cluster.
+pub(in crate::cli) fn assign(
+    args: &LintArgs,
+    clusters: Vec<Vec<Read>>,
+) -> Result<Assigned, Box<dyn Error>> {
+    let (mut paths, mut jobs) = (Vec::new(), Vec::new());
+    for (path, files) in clusters.into_iter().flat_map(|it| by_settings(args, it)) {
+        let scope = paths.iter().position(|it| *it == path).unwrap_or_else(|| {
+            paths.push(path);
+            paths.len() - 1
+        });
+        jobs.push(Job { scope, files });
+    }
+    if paths.is_empty() {
+        let first = args.paths.first();
+        paths.push(settings::find(
+            args,
+            first.map_or(Path::new("."), PathBuf::as_path),
+        ));
+    }
+    let scopes = paths.iter().enumerate().map(|(at, path)| {
+        let files = jobs
+            .iter()
+            .filter(|job| job.scope == at)
+            .flat_map(|job| &job.files);
+        Scope::new(args.clone(), path.as_deref(), files, jobs.len() == 1)
+    });
+    Ok((scopes.collect::<Result<_, _>>()?, jobs))
+}
+
+/// Finds the settings for files that were named together. If several of them are CIBs, each file has its own.
+fn by_settings(args: &LintArgs, files: Vec<Read>) -> Vec<(Option<PathBuf>, Vec<Read>)> {
+    let find = |read: &Read| settings::find(args, &read.origin);
+    let mut cibs = files
+        .iter()
+        .filter(|it| FileKind::is_read_as_cib(&it.source));
+    if let (cib, None) = (cibs.next(), cibs.next()) {
+        let path = cib.and_then(find).or_else(|| find(files.first()?));
+        return vec![(path, files)];
+    }
+    let mut groups: Vec<(Option<PathBuf>, Vec<Read>)> = Vec::new();
+    for file in files {
+        let path = find(&file);
+        match groups.iter_mut().find(|(known, _)| *known == path) {
+            Some((_, group)) => group.push(file),
+            None => groups.push((path, vec![file])),
+        }
+    }
+    groups
+}
+
+impl Scope {
+    fn new<'r>(
+        mut args: LintArgs,
+        path: Option<&Path>,
+        files: impl Iterator<Item = &'r Read>,
+        is_alone: bool,
+    ) -> Result<Self, Box<dyn Error>> {
+        let mut settings = path.map(Settings::read).transpose()?;
+        if let Some(settings) = &settings {
+            settings::apply(settings, &mut args)?;
+        }
+        if let Some(conflict) = conflicting_profiles(&args.profile) {
+            return Err(conflict.into());
+        }
+        overwrite::check(&args, path)?;
+        let allows = settings.as_mut().map(|it| std::mem::take(&mut it.allows));
+        let config = config(&args, allows.unwrap_or_default(), files)?;
+        if config.rules.is_empty() {
+            return Err("nothing to check: the options and settings leave no rule".into());
+        }
+        Ok(Self {
+            linter: linter(config, &args, is_alone),
+            settings: settings.map(|it| it.source),
+            args,
+        })
+    }
+}
+
+fn config<'r>(
+    args: &LintArgs,
+    allows: Vec<Allow>,
+    files: impl Iterator<Item = &'r Read>,
+) -> Result<Config, Box<dyn Error>> {
+    let (target, platform) = match args.target {
+        None => (None, None),
+        Some(Target::Release(release)) => (Some(release), None),
+        Some(Target::Platform(platform)) => (None, Some(platform)),
+    };
+    Ok(Config {
+        pacemaker: args.pacemaker,
+        schema: args.schema,
+        target,
+        platform,
+        now: Some(args.now.unwrap_or_else(clock)),
+        profiles: args.profile.clone(),
+        commands: args.commands.map(Into::into),
+        agents: agents::agents(&args.agents, files.map(|read| &read.source))?,
+        drill: args.drill,
+        rules: select::rules(args),
+        severities: args.severity.clone(),
+        allows,
+    })
+}
+
+/// A linter that leaves out the work that this run does not need.
+fn linter(config: Config, args: &LintArgs, is_alone: bool) -> Linter {
+    let mut linter = Linter::new(config);
+    if is_alone {
+        linter = linter.alone();
+    }
+    // To fix a file is to lint it again and again.
+    if args.fixes.fix || args.fixes.diff {
+        return linter;
+    }
+    // A brief linter computes no fingerprints.
+    if args.baseline.is_none() && args.formats(Stream::Stdout).all(|it| it == Format::Concise) {
+        linter = linter.brief();
+    }
+    linter
+}
+
+/// Returns the message for two profiles of which a cluster can have only one.
+pub(in crate::cli) fn conflicting_profiles(profiles: &[&'static Profile]) -> Option<String> {
+    let mut of_layers: HashMap<&str, &'static Profile> = HashMap::new();
+    profiles.iter().find_map(|profile| {
+        let layer = profile.layer.name();
+        let first = *of_layers.entry(layer).or_insert(profile);
+        (first.name != profile.name).then(|| {
+            format!(
+                "the profiles `{}` and `{}` exclude each other: a cluster has one {layer}; run cib-lint once for each",
+                first.name, profile.name,
+            )
+        })
+    })
+}

@@ -1,0 +1,23 @@
+//! Paths that earlier versions exported. Do not use them inside the workspace.
+
+#[doc(hidden)]
+pub use crate::explain as page;
+#[doc(hidden)]
+pub use crate::linter::fix::FixRejection as Refusal;
+#[doc(hidden)]
+pub use crate::linter::selector::RuleSelector as Choice;
+#[cfg(feature = "write")]
+#[doc(hidden)]
+pub use crate::system::atomic_write as write;
+#[cfg(feature = "diff")]
+#[doc(hidden)]
+pub use crate::system::diff;
+#[cfg(feature = "manual")]
+#[doc(hidden)]
+pub use crate::system::manual;
+#[cfg(all(feature = "live", feature = "write"))]
+#[doc(hidden)]
+pub use crate::system::signals as interrupt;
+#[cfg(feature = "live")]
+#[doc(hidden)]
+pub use crate::system::{cibadmin as live, crm_resource as installed, process as program};

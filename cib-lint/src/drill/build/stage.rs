@@ -1,0 +1,250 @@
+//! Where the events of a report are played.
+
+use cib_model::Cluster;
+use cib_model::cib::{Operation, Setting};
+use cib_model::cluster::FencingVerdict;
+use cib_model::drill::{Drill, Event, InstanceRole, Outcome, Placement, Restart};
+use cib_model::value::{Boolean, Role as ModelRole, Scalar as _};
+use foldhash::HashMap;
+
+use super::Hidden;
+use crate::drill::{
+    EventKind, NotFenced, PlacedInstance, PlayedEvent, Reaction, RestartedInstance, Role,
+};
+
+/// The cluster, and what is known of it from earlier events.
+pub(in crate::drill) struct Stage<'s, 'v, 'c> {
+    cluster: &'v Cluster<'c>,
+    drill: &'s Drill<'v, 'c>,
+    hidden: Hidden<'c>,
+    /// The same names come again with every event: each is looked at once.
+    names: HashMap<&'v str, String>,
+}
+
+impl<'s, 'v, 'c> Stage<'s, 'v, 'c> {
+    pub(in crate::drill) fn new(cluster: &'v Cluster<'c>, drill: &'s Drill<'v, 'c>) -> Self {
+        Self {
+            cluster,
+            drill,
+            hidden: Hidden::new(cluster),
+            names: HashMap::default(),
+        }
+    }
+
+    pub(in crate::drill) fn play(&mut self, event: &Event<'v>) -> PlayedEvent {
+        let outcome = self.drill.play(event);
+        let reaction = self.reaction(event, &outcome);
+        let mut played = reaction.clone();
+        played.before = match event {
+            Event::NodeReturns(node) => {
+                let down = self.drill.placement_after(&Event::NodeFails(node));
+                self.placement(&down.unwrap_or_default())
+            }
+            _ => self.placement(&outcome.before),
+        };
+        if played.reaction == Reaction::NothingInMaintenance {
+            played.known = true;
+            played.placement.clone_from(&played.before);
+            return played;
+        }
+        match (&outcome.after, &outcome.doubt) {
+            (Err(why), _) => played.reason = Some(self.hidden.reason(why)),
+            (Ok(after), None) => {
+                played = self.ended(played, after, &outcome.restarts, &outcome.unforced);
+            }
+            (Ok(after), Some(why)) => {
+                let assumed =
+                    self.ended(played.clone(), after, &outcome.restarts, &outcome.unforced);
+                let others = outcome.otherwise.iter().map(|it| PlayedEvent {
+                    before: self.placement(&it.before),
+                    is_default: it.is_default,
+                    condition: it.scores.as_ref().map(|it| self.hidden.words(it)),
+                    ..self.ended(reaction.clone(), &it.after, &it.restarts, &it.unforced)
+                });
+                played.possible = std::iter::once(assumed).chain(others).collect();
+                played.reason = Some(self.hidden.reason(why));
+            }
+        }
+        for it in &outcome.alternatives {
+            let told = [
+                (&mut played.alternatives, &it.others),
+                (&mut played.stranded, &it.stranded),
+                (&mut played.rescued, &it.rescued),
+            ];
+            for (all, of_this) in told {
+                all.push((self.hidden.name(it.resource), self.hidden.names(of_this)));
+            }
+        }
+        played
+    }
+
+    /// The event with what the cluster does before it places anything.
+    fn reaction(&self, event: &Event<'v>, outcome: &Outcome<'v>) -> PlayedEvent {
+        let mut played = subject(event, &self.hidden);
+        played.is_at_once = outcome.is_at_once;
+        if let Event::ResourceFails { resource, node, .. } = event {
+            let mut instances = outcome.before.instances.iter();
+            let failing = instances.find(|it| it.resource == *resource && it.node == Some(node));
+            let is_promoted = failing.is_some_and(|it| it.role == InstanceRole::Promoted);
+            let hands_off = hands_off(self.cluster, resource);
+            if hands_off == Some(Reaction::NothingInMaintenance) {
+                played.reaction = Reaction::NothingInMaintenance;
+                played.is_unnoticed = true;
+                played.is_at_once = false;
+                return played;
+            }
+            let unnoticed = unnoticed(self.cluster, resource, is_promoted);
+            played.reaction = match (unnoticed, outcome.is_left_alone, outcome.is_standby_forced) {
+                (Some(nothing), ..) => nothing,
+                (None, true, _) => Reaction::LeftAlone,
+                (None, false, true) => Reaction::Standby,
+                (None, false, false) => hands_off.unwrap_or(Reaction::Recovery),
+            };
+            played.is_unnoticed = unnoticed.is_some();
+            played.is_left_alone = outcome.is_left_alone;
+        }
+        played.not_fenced = outcome.to_fence.and_then(|it| not_fenced(self.cluster, it));
+        played.fenced_by = self.hidden.names(&outcome.fenced_by);
+        played
+    }
+
+    /// The event with one result.
+    fn ended(
+        &mut self,
+        mut played: PlayedEvent,
+        after: &Placement<'v>,
+        restarts: &[Restart<'v>],
+        unforced: &[&str],
+    ) -> PlayedEvent {
+        played.known = true;
+        played.placement = self.placement(after);
+        let hidden = &self.hidden;
+        // Pacemaker does not restart an unmanaged resource, so that nothing restarts with it.
+        let restarts = if played.reaction == Reaction::Unmanaged {
+            &[]
+        } else {
+            restarts
+        };
+        played.restarted = restarts.iter().map(|it| hidden.name(it.resource)).collect();
+        played.restarted.dedup();
+        let restarts = restarts.iter().map(|it| RestartedInstance {
+            resource: hidden.name(it.resource),
+            node: hidden.name(it.node),
+            via: it.via.map(|it| hidden.name(it)),
+            reason: it.reason.as_ref().map(|it| hidden.words(it)),
+        });
+        played.restarts = restarts.collect();
+        played.unforced = hidden.names(unforced);
+        played
+    }
+
+    fn placement(&mut self, of: &Placement<'v>) -> Vec<PlacedInstance> {
+        placement(of, &self.hidden, &mut self.names)
+    }
+}
+
+/// An event of which nothing is known yet.
+pub(in crate::drill) fn subject(event: &Event<'_>, hidden: &Hidden<'_>) -> PlayedEvent {
+    let (kind, subject, instance, node) = match event {
+        Event::NodeFails(node) => (EventKind::NodeFails, Some(*node), None, None),
+        Event::NodeReturns(node) => (EventKind::NodeReturns, Some(*node), None, None),
+        Event::NodeStandby(node) => (EventKind::NodeStandby, Some(*node), None, None),
+        Event::ResourceFails {
+            resource,
+            instance,
+            node,
+        } => (
+            EventKind::ResourceFails,
+            Some(*resource),
+            *instance,
+            Some(*node),
+        ),
+        Event::Now => (EventKind::Now, None, None, None),
+        _ => (EventKind::Start, None, None, None),
+    };
+    PlayedEvent {
+        event: kind,
+        subject: subject.map(|it| hidden.name(it)),
+        instance,
+        node: node.map(|it| hidden.name(it)),
+        known: false,
+        reason: None,
+        placement: Vec::new(),
+        possible: Vec::new(),
+        condition: None,
+        is_default: false,
+        before: Vec::new(),
+        restarted: Vec::new(),
+        restarts: Vec::new(),
+        unforced: Vec::new(),
+        alternatives: Vec::new(),
+        stranded: Vec::new(),
+        rescued: Vec::new(),
+        fenced_by: Vec::new(),
+        reaction: Reaction::Recovery,
+        is_unnoticed: false,
+        is_left_alone: false,
+        is_at_once: false,
+        not_fenced: None,
+    }
+}
+
+/// Returns the reaction to the failure of a resource that Pacemaker neither starts nor stops. None for a managed resource.
+fn hands_off(cluster: &Cluster<'_>, resource: &str) -> Option<Reaction> {
+    let resource = cluster.resolved(cluster.resource(resource)?)?;
+    let flag = |setting: Option<Setting<'_>>| Boolean::read(setting?.value.as_str()).ok();
+    let settings = [
+        cluster.option("maintenance-mode"),
+        cluster.meta(resource, "maintenance"),
+    ];
+    if settings.map(flag).contains(&Some(true)) {
+        return Some(Reaction::NothingInMaintenance);
+    }
+    (flag(cluster.meta(resource, "is-managed")) == Some(false)).then_some(Reaction::Unmanaged)
+}
+
+/// Whether Pacemaker notices that a resource fails: a monitor is for promoted instances, or for all others.
+fn unnoticed(cluster: &Cluster<'_>, resource: &str, is_promoted: bool) -> Option<Reaction> {
+    let resource = cluster.resource(resource)?;
+    let operations = cluster.operations(cluster.resolved(resource)?);
+    let monitors = operations.iter().filter(|it| it.is_recurring_monitor());
+    let mut monitors = monitors.peekable();
+    if monitors.peek().is_none() {
+        return Some(Reaction::Nothing);
+    }
+    let is_for_it = |it: &Operation<'_>| {
+        // One with an invalid role may be meant.
+        let is_unclear = it.role.is_some() && it.for_role().is_none();
+        is_unclear || is_promoted == (it.for_role() == Some(ModelRole::Promoted))
+    };
+    let is_noticed = monitors.any(|it| is_for_it(it));
+    (!is_noticed).then_some(Reaction::NothingInRole)
+}
+
+fn not_fenced(cluster: &Cluster<'_>, node: &str) -> Option<NotFenced> {
+    match cluster.fencing_of(cluster.node(node)?).verdict {
+        FencingVerdict::Disabled => Some(NotFenced::Disabled),
+        FencingVerdict::Uncovered | FencingVerdict::OnlyByItself => Some(NotFenced::Impossible),
+        _ => None,
+    }
+}
+
+pub(in crate::drill) fn placement<'v>(
+    of: &Placement<'v>,
+    hidden: &Hidden<'_>,
+    names: &mut HashMap<&'v str, String>,
+) -> Vec<PlacedInstance> {
+    let mut name = |of: &'v str| names.entry(of).or_insert_with(|| hidden.name(of)).clone();
+    let instances = of.instances.iter().map(|it| PlacedInstance {
+        resource: name(it.resource),
+        instance: it.instance,
+        node: it.node.map(&mut name),
+        role: match it.role {
+            InstanceRole::Stopped => Role::Stopped,
+            InstanceRole::Started => Role::Started,
+            InstanceRole::Unpromoted => Role::Unpromoted,
+            InstanceRole::Promoted => Role::Promoted,
+        },
+    });
+    instances.collect()
+}

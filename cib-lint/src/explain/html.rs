@@ -1,0 +1,53 @@
+//! The page of a rule in a report for a browser.
+
+use cib_rules::Rule;
+use maud::{Markup, html};
+
+use super::{Part, Section, sections};
+use crate::text::html::words;
+
+/// Returns the page of a rule, with its examples folded.
+///
+/// The commands for the examples are left out: next to the user's findings, they look like commands for the user's cluster.
+pub(crate) fn html(rule: &'static Rule) -> Markup {
+    let has_commands = |section: &Section| {
+        section
+            .parts
+            .iter()
+            .any(|part| matches!(part, Part::Commands(_)))
+    };
+    html! {
+        article.rule-page id={ "rule-" (rule.id) } {
+            h3 { (rule.id) }
+            p { (words(rule.summary)) "." }
+            @for section in sections(rule).filter(|section| !has_commands(section)) {
+                @if section.parts.iter().any(|part| matches!(part, Part::Example { .. })) {
+                    details {
+                        summary { (section.title) }
+                        @for part in section.parts { (shown(&part)) }
+                    }
+                } @else {
+                    h4 { (section.title) }
+                    @for part in section.parts { (shown(&part)) }
+                }
+            }
+        }
+    }
+}
+
+fn shown(part: &Part) -> Markup {
+    html! {
+        @match part {
+            Part::Words(text) => p { (words(text)) },
+            Part::Example { title, texts } => {
+                p { (words(title)) ":" }
+                @for text in texts {
+                    @if let Some(name) = text.name { p { code { (name) } } }
+                    pre { (text.text) }
+                }
+            }
+            Part::Commands(_) => {},
+            Part::Link(link) => p { a href=(link) { (link) } },
+        }
+    }
+}

@@ -1,0 +1,151 @@
+//! The page of a rule for a terminal.
+
+use anstyle::{AnsiColor, Style};
+use cib_rules::{Rule, Severity};
+
+use super::{COMMANDS, Part, sections};
+use crate::text::terminal::wrap_unbroken;
+
+const INDENT: &str = "  ";
+
+const BOLD: Style = Style::new().bold();
+
+/// The page of a rule for a terminal of that many columns. Blank lines are only between its sections, so that it fits one
+/// screen where the rule allows.
+pub fn terminal(rule: &'static Rule, color: bool, width: usize) -> String {
+    let width = width.clamp(40, 100);
+    let mut page = format!(
+        "{}  {}\n{}.\ncategory {}, area {}, since {}{}\n",
+        paint(BOLD, rule.id, color),
+        paint(style(rule.severity), rule.severity.name(), color),
+        rule.summary,
+        rule.category,
+        rule.area,
+        rule.since,
+        if rule.is_of_profiles() {
+            "; only with --profile"
+        } else {
+            ""
+        },
+    );
+    for section in sections(rule) {
+        page.push('\n');
+        page.push_str(&paint(BOLD, section.title, color));
+        page.push('\n');
+        for part in section.parts {
+            match part {
+                Part::Words(words) => wrap(words, width, &mut page),
+                Part::Example { title, texts } => {
+                    wrap(&format!("{title}:"), width, &mut page);
+                    for text in texts {
+                        page.extend(text.name.map(|name| format!("    {name}:\n")));
+                        page.extend(text.text.lines().map(|line| format!("      {line}\n")));
+                    }
+                }
+                Part::Commands(commands) => {
+                    wrap(&format!("{COMMANDS}:"), width, &mut page);
+                    page.extend(commands.iter().map(|command| format!("      {command}\n")));
+                }
+                Part::Link(link) => page.extend(["  ", link, "\n"]),
+            }
+        }
+    }
+    page
+}
+
+/// The name of a severity, as wide as the widest.
+#[cfg(feature = "cli")]
+pub(crate) fn severity(severity: Severity, color: bool) -> String {
+    paint(style(severity), &format!("{:7}", severity.name()), color)
+}
+
+fn style(severity: Severity) -> Style {
+    match severity {
+        Severity::Error => AnsiColor::Red.on_default(),
+        Severity::Warning => AnsiColor::Yellow.on_default(),
+        Severity::Info => AnsiColor::Cyan.on_default(),
+    }
+}
+
+fn paint(style: Style, text: &str, color: bool) -> String {
+    if color {
+        format!("{style}{text}{style:#}")
+    } else {
+        text.to_owned()
+    }
+}
+
+/// Markdown, broken into lines and indented. Paragraphs and items stay apart, and code as it is.
+fn wrap(words: &str, width: usize, page: &mut String) {
+    let mut is_code = false;
+    let mut paragraph = Vec::new();
+    for line in words.lines() {
+        let fence = line.trim_start().starts_with("```");
+        let is_verbatim = fence || is_code || line.is_empty();
+        is_code ^= fence;
+        if is_verbatim || line.starts_with("- ") {
+            flush(&mut paragraph, width, page);
+        }
+        if is_verbatim {
+            let indent = if line.is_empty() { "" } else { INDENT };
+            page.extend([indent, line, "\n"]);
+        } else {
+            paragraph.extend(line.split_whitespace());
+        }
+    }
+    flush(&mut paragraph, width, page);
+}
+
+/// Moves the words of a paragraph to the page.
+fn flush(paragraph: &mut Vec<&str>, width: usize, page: &mut String) {
+    if paragraph.is_empty() {
+        return;
+    }
+    for line in wrap_unbroken(paragraph.drain(..), width - INDENT.len()) {
+        page.extend([INDENT, &line, "\n"]);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[track_caller]
+    fn wrapped(words: &str) -> String {
+        let mut page = String::new();
+        wrap(words, 14, &mut page);
+        page
+    }
+
+    #[test]
+    fn blank_lines_are_only_between_sections() {
+        let rule = cib_rules::find("fencing-disabled").unwrap();
+        let page = terminal(rule, false, 80);
+        let headings = page
+            .split("\n\n")
+            .skip(1)
+            .map(|section| section.lines().next());
+        let expected = [
+            "Why",
+            "What to do",
+            "Reported",
+            "Commands",
+            "Not reported",
+            "References",
+        ];
+        assert_eq!(headings.collect::<Vec<_>>(), expected.map(Some));
+    }
+
+    #[test]
+    fn words_are_broken_and_items_stay_apart() {
+        assert_eq!(wrapped("one two three four"), "  one two\n  three four\n");
+        assert_eq!(
+            wrapped("one\ntwo\n\nthree\n- four\n- five"),
+            "  one two\n\n  three\n  - four\n  - five\n"
+        );
+        assert_eq!(
+            wrapped("a\n```\nlong  line of code\n```\nb"),
+            "  a\n  ```\n  long  line of code\n  ```\n  b\n"
+        );
+    }
+}

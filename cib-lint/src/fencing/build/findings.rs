@@ -1,0 +1,54 @@
+//! The warnings and errors of the lint about each fence device, which the report shows as weak points.
+
+use std::collections::BTreeMap;
+
+use cib_model::Cluster;
+use cib_model::input::Companions;
+use cib_model::schema::ValidationReport;
+use cib_rules::{Area, Category, Context, Rule, Severity};
+
+/// The most findings that are shown for one device. The lint reports all of them.
+const MAX_PER_DEVICE: usize = 5;
+
+/// Rules of another area that find a device which cannot start.
+const PARAMETER_RULES: [&str; 2] = ["parameter-missing", "parameter-value-invalid"];
+
+/// Returns the messages about each fence device, by its id. Each ends with the id of its rule.
+pub(in crate::fencing) fn by_device<'c>(
+    cluster: &'c Cluster<'c>,
+    companions: &'c Companions<'c>,
+) -> BTreeMap<String, Vec<String>> {
+    let judgement = ValidationReport::new(cluster.parsed(), None, None);
+    let mut context = Context::new(cluster, &judgement, companions);
+    context.advises = false;
+    let secrets = cluster.secrets();
+    let mut messages: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for rule in cib_rules::ALL
+        .iter()
+        .filter(|rule| can_prevent_fencing(rule))
+    {
+        (rule.check)(&mut context);
+        for mut finding in context.take_findings() {
+            let subject = finding.subject;
+            let is_device =
+                subject.kind == "primitive" && cluster.fence_device(&subject.id).is_some();
+            if !is_device || finding.severity.unwrap_or(rule.severity) == Severity::Info {
+                continue;
+            }
+            let of_device = messages.entry(subject.id).or_default();
+            if of_device.len() < MAX_PER_DEVICE {
+                secrets.hide_in_message(&mut finding.message);
+                of_device.push(format!("{} ({})", finding.message, rule.id));
+            }
+        }
+    }
+    messages
+}
+
+fn can_prevent_fencing(rule: &Rule) -> bool {
+    let is_harmful = matches!(
+        rule.category,
+        Category::Safety | Category::Availability | Category::Correctness
+    );
+    rule.area == Area::Fencing && is_harmful || PARAMETER_RULES.contains(&rule.id)
+}

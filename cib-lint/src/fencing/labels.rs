@@ -1,0 +1,363 @@
+//! Texts that all formats share.
+
+use std::collections::BTreeSet;
+
+use super::{
+    Coverage, Delay, Device, Endpoint, Fault, FencedNode, FencingReport, Half, IdleDevice, Outcome,
+    Split, Tie, Way,
+};
+pub(super) use crate::text::phrases::{count, line, list, name, short_list};
+
+/// The most names in a list. Longer lists are counted.
+const MOST_NAMES: usize = 3;
+/// Of more unused devices only the names are listed.
+const MOST_IDLE: usize = 4;
+
+/// The most important words of the report.
+pub(super) const NOT_FENCED: &str = "CANNOT BE FENCED";
+
+/// The kind of weakness that gives the condition on which a node can be fenced.
+pub(super) const CONDITION: &str = "condition";
+
+/// The kind of weakness that repeats a finding of the lint.
+pub(super) const FINDING: &str = "finding";
+
+/// For a device with a parameter that is missing, or that the agent or libvirt rejects.
+pub(super) const CANNOT_CONNECT: &str = "cannot connect: see its parameters";
+
+/// The kind of weakness of a level that reports success but does not stop the node.
+pub(super) const LEVEL_PRETENDS: &str = "level-stops-nothing";
+
+/// The devices that fence no node, with their targets if there are few.
+pub(super) fn idle(devices: &[IdleDevice]) -> Vec<String> {
+    if devices.len() > MOST_IDLE {
+        let names: Vec<String> = devices.iter().map(|device| device.name.clone()).collect();
+        return vec![format!("{} fence no node.", short_list(&names, 8))];
+    }
+    let says = |device: &IdleDevice| format!("{} {}.", name(&device.name), device.words());
+    devices.iter().map(says).collect()
+}
+
+/// The title of the report.
+pub(super) fn title(report: &FencingReport) -> String {
+    match &report.cluster {
+        Some(cluster) => format!("Fencing of the cluster {}", name(cluster)),
+        None => "Fencing of the cluster".to_owned(),
+    }
+}
+
+/// "3 of 4 nodes can be fenced, 1 CANNOT BE FENCED (node4)"
+pub(crate) fn summary(report: &FencingReport) -> String {
+    let tally = report.tally();
+    let mut parts = vec![format!(
+        "{} of {} can be fenced",
+        tally.fenced,
+        count(tally.nodes, "node")
+    )];
+    match report
+        .nodes
+        .iter()
+        .filter_map(FencedNode::condition)
+        .count()
+    {
+        0 => {}
+        conditional => parts.push(format!("{conditional} of them on a condition")),
+    }
+    if tally.undecided > 0 {
+        parts.push(format!("{} unknown", tally.undecided));
+    }
+    if tally.not_fenced > 0 {
+        let gaps: Vec<String> = report.gaps().map(|node| node.name.clone()).collect();
+        let gaps = short_list(&gaps, 8);
+        parts.push(format!("{} {NOT_FENCED} ({gaps})", tally.not_fenced));
+    }
+    parts.join(", ")
+}
+
+/// Returns the findings of the lint about the devices of all nodes, each once.
+pub(super) fn findings(report: &FencingReport) -> Vec<&str> {
+    let weaknesses = report.nodes.iter().flat_map(|node| &node.weaknesses);
+    let findings = weaknesses.filter(|weakness| weakness.kind == FINDING);
+    let mut seen = BTreeSet::new();
+    let texts = findings.map(|finding| finding.text.as_str());
+    texts.filter(|text| seen.insert(*text)).collect()
+}
+
+impl FencedNode {
+    /// Returns the condition on which the node can be fenced: "if ...".
+    pub(super) fn condition(&self) -> Option<&str> {
+        let condition = self.weaknesses.iter().find(|it| it.kind == CONDITION);
+        condition.map(|condition| condition.text.as_str())
+    }
+
+    /// Whether the node has no devices at all, not even unusable ones.
+    pub(super) fn is_without_device(&self) -> bool {
+        self.ways.iter().all(|way| way.devices.is_empty())
+    }
+
+    /// Why the node cannot be fenced, or how it can be, if not by a device.
+    pub(super) fn why(&self) -> &str {
+        let weakness = |kind| self.weaknesses.iter().find(|it| it.kind == kind);
+        match self.coverage {
+            Coverage::Disabled => "fencing is disabled in the whole cluster",
+            Coverage::Uncovered if self.is_without_device() => "no fence device can fence it",
+            Coverage::Uncovered if weakness("fences-nothing").is_some() => {
+                "its fence devices do not stop it"
+            }
+            Coverage::Uncovered if weakness("endpoint-is-target").is_some() => {
+                "its fence devices connect to the node itself"
+            }
+            Coverage::Uncovered if weakness(LEVEL_PRETENDS).is_some() => {
+                weakness(LEVEL_PRETENDS).map_or("", |it| &it.text)
+            }
+            Coverage::Uncovered if self.ways.iter().any(|way| way.level.is_some()) => {
+                "every level of its fencing topology fails"
+            }
+            Coverage::Uncovered => "none of its fence devices can be used",
+            Coverage::OnlyByItself => "only the node itself can run its fence devices",
+            Coverage::Covered => "can be fenced",
+            Coverage::WithItsHost => "can be fenced by stopping its resource",
+            Coverage::ByWatchdog => "can be fenced by its own watchdog",
+            Coverage::Undecided => "unknown: the configuration does not tell",
+        }
+    }
+}
+
+impl Fault {
+    pub(super) fn words(self) -> &'static str {
+        match self {
+            Self::Missing => "does not exist",
+            Self::Stopped => "disabled",
+            Self::NotItsTarget => "cannot fence this node",
+            Self::OnlyOnItsTarget => "runs only on its target",
+            Self::NobodyMayRun => "no node can run it",
+        }
+    }
+}
+
+impl Device {
+    /// Why it cannot fence the node.
+    pub(super) fn problem(&self) -> Option<&'static str> {
+        let unnamed = (self.usable == Some(false)).then_some(CANNOT_CONNECT);
+        self.fault.map(Fault::words).or(unnamed)
+    }
+
+    /// Where it runs, from the point of view of its target.
+    pub(super) fn runs_on_words(&self) -> String {
+        if self.is_watchdog {
+            return "its own watchdog".to_owned();
+        }
+        if self.others == 0 && self.runs_on_target == Some(true) {
+            return "the node itself".to_owned();
+        }
+        let (may, maybe) = (self.runs_on.len(), self.may_run_on.len());
+        if may == self.others && may > 1 {
+            return "all other nodes".to_owned();
+        }
+        if may + maybe <= MOST_NAMES {
+            let certain = self.runs_on.iter().map(|it| name(it));
+            let doubtful = self.may_run_on.iter().map(|it| format!("{}?", name(it)));
+            let names: Vec<String> = certain.chain(doubtful).collect();
+            return names.join(", ");
+        }
+        let most = may + maybe;
+        match maybe {
+            0 => format!("{may} of {} other nodes", self.others),
+            _ => format!("{may} to {most} of {} other nodes", self.others),
+        }
+    }
+}
+
+impl IdleDevice {
+    /// Why the device fences no node; follows its name.
+    pub(super) fn words(&self) -> String {
+        match self.targets.as_deref() {
+            Some([]) => "fences no node: it has no targets".to_owned(),
+            Some([one]) => format!("fences no node: its target is {}", name(one)),
+            Some(targets) => format!("fences no node: its targets are {}", short_list(targets, 6)),
+            None => "fences no node".to_owned(),
+        }
+    }
+}
+
+impl Delay {
+    pub(super) const NONE: Self = Self {
+        min_ms: 0,
+        max_ms: 0,
+    };
+
+    /// "10s", "0s to 5s"; nothing where there is none.
+    pub(super) fn words(self) -> Option<String> {
+        let time = |ms| cib_model::value::Duration::from_milliseconds(ms).to_string();
+        match self {
+            Self::NONE => None,
+            Self { min_ms, max_ms } if min_ms == max_ms => Some(time(min_ms)),
+            Self { min_ms, max_ms } => Some(format!("{} to {}", time(min_ms), time(max_ms))),
+        }
+    }
+}
+
+impl Way {
+    /// The label of a way: its level, and how many of its devices must succeed.
+    pub(super) fn label(&self) -> Option<String> {
+        match (self.level, self.devices.len()) {
+            (Some(level), 0 | 1) => Some(format!("level {level}")),
+            (Some(level), devices) => Some(format!("level {level}: all {devices}")),
+            (None, 0 | 1) => None,
+            (None, devices) => Some(format!("any of {devices}")),
+        }
+    }
+}
+
+impl Endpoint {
+    /// "hypervisor 10.0.0.1"
+    pub(super) fn words(&self) -> String {
+        match &self.host {
+            Some(host) => format!("{} {}", self.kind, name(host)),
+            None => self.kind.to_owned(),
+        }
+    }
+}
+
+impl Half {
+    fn name(&self) -> String {
+        let nodes = short_list(&self.nodes, 4);
+        match self.nodes.len() {
+            1 => nodes,
+            _ => format!("the partition with {nodes}"),
+        }
+    }
+
+    /// Whether its delay is random (`pcmk_delay_max`).
+    fn waits_by_chance(&self) -> bool {
+        self.delay.is_some_and(|delay| delay.min_ms < delay.max_ms)
+    }
+
+    fn wait(&self) -> String {
+        match self.delay.map(Delay::words) {
+            Some(Some(wait)) => format!("waits {wait}"),
+            Some(None) => "does not wait".to_owned(),
+            None => "waits for a time that a rule sets".to_owned(),
+        }
+    }
+}
+
+impl Split {
+    /// Which partition can fence in a split, which one wins, and with which delay.
+    pub(super) fn words(&self) -> String {
+        let [first, second] = &self.halves;
+        let (one, two) = (first.name(), second.name());
+        let is_pair = first.nodes.len() == 1 && second.nodes.len() == 1;
+        let says = match self.outcome {
+            Outcome::FirstWins => race(first, second),
+            Outcome::SecondWins => race(second, first),
+            Outcome::Either if first.waits_by_chance() || second.waits_by_chance() => {
+                format!("{one} and {two} fence each other, and a random delay decides which one wins: one of them survives, or none")
+            }
+            Outcome::Either => {
+                format!("{one} and {two} fence each other, and no delay decides which one wins: one of them survives, or none")
+            }
+            Outcome::ByPriority => {
+                format!("{one} and {two} fence each other, and the one with the less important resources waits first (priority-fencing-delay)")
+            }
+            Outcome::OnlyFirst => format!("only {one} can fence: {two} is fenced"),
+            Outcome::OnlySecond => format!("only {two} can fence: {one} is fenced"),
+            Outcome::ByQuorum => {
+                let chosen = match self.tie {
+                    Some(Tie::QuorumDevice) => "the quorum device votes for",
+                    _ => "auto_tie_breaker selects",
+                };
+                format!("only the partition that {chosen} keeps quorum, and it fences the other")
+            }
+            Outcome::Nobody if self.tie == Some(Tie::Neither) => {
+                "corosync.conf gives quorum to neither partition: neither fences the other".to_owned()
+            }
+            Outcome::Nobody => format!("neither {one} nor {two} can fence the other"),
+            Outcome::Undecided if first.quorum.is_none() && !is_pair => {
+                "corosync.conf decides which partition survives (auto_tie_breaker, quorum device); without these, neither \
+                 keeps quorum and neither fences the other"
+                    .to_owned()
+            }
+            Outcome::Undecided => "the configuration does not tell which side survives".to_owned(),
+        };
+        if is_pair {
+            format!("In a split, {says}.")
+        } else {
+            let sizes = (first.nodes.len(), second.nodes.len());
+            format!("In a split into {} and {}, {says}.", sizes.0, sizes.1)
+        }
+    }
+}
+
+/// Both fence, and delays decide.
+fn race(winner: &Half, loser: &Half) -> String {
+    let (wins, dies) = (winner.name(), loser.name());
+    format!(
+        "{wins} and {dies} fence each other, and {wins} wins: {dies} {} first, {wins} {}",
+        loser.wait(),
+        winner.wait()
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn half(nodes: &[&str], delay: Option<(u64, u64)>) -> Half {
+        Half {
+            nodes: nodes.iter().map(|&name| name.to_owned()).collect(),
+            quorum: None,
+            may_fence: Some(true),
+            can_fence: Some(true),
+            delay: delay.map(|(min_ms, max_ms)| Delay { min_ms, max_ms }),
+        }
+    }
+
+    fn split(one: Half, two: Half, outcome: Outcome) -> String {
+        let halves = [one, two];
+        let tie = None;
+        Split {
+            halves,
+            tie,
+            outcome,
+        }
+        .words()
+    }
+
+    #[test]
+    fn a_split_of_two_says_who_wins_and_why() {
+        let says = |outcome| {
+            let slow = half(&["n2"], Some((10_000, 12_500)));
+            split(half(&["n1"], Some((0, 0))), slow, outcome)
+        };
+        assert_eq!(
+            says(Outcome::FirstWins),
+            "In a split, n1 and n2 fence each other, and n1 wins: n2 waits 10s to 12500ms first, n1 does not wait."
+        );
+        assert!(says(Outcome::Either).contains("a random delay decides which one wins"));
+        let fixed = || half(&["n1"], Some((5_000, 5_000)));
+        assert!(
+            split(fixed(), fixed(), Outcome::Either).contains("no delay decides which one wins")
+        );
+        assert_eq!(
+            says(Outcome::OnlySecond),
+            "In a split, only n2 can fence: n1 is fenced."
+        );
+        assert_eq!(
+            says(Outcome::Nobody),
+            "In a split, neither n1 nor n2 can fence the other."
+        );
+    }
+
+    #[test]
+    fn an_even_split_of_more_hangs_on_the_quorum() {
+        let says = split(
+            half(&["a", "b"], None),
+            half(&["c", "d"], None),
+            Outcome::Undecided,
+        );
+        assert!(says.starts_with(
+            "In a split into 2 and 2, corosync.conf decides which partition survives"
+        ));
+    }
+}

@@ -1,0 +1,102 @@
+//! Names for one or several rules, as flags and settings have them.
+
+use std::fmt;
+use std::str::FromStr;
+
+use cib_model::text::suggest;
+use cib_rules::{Area, Category, Rule};
+
+/// One rule, or all of a category or area.
+#[derive(Debug, Clone, Copy)]
+#[doc(alias = "Choice")]
+pub enum RuleSelector {
+    /// `fence-race`, also by an earlier name.
+    Rule(&'static Rule),
+    /// `safety`
+    Category(Category),
+    /// `area:fencing`; several areas have the name of a category.
+    Area(Area),
+}
+
+/// There is nothing of that name.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("there is no rule, category or area `{name}`; {}", hint(.nearest.as_deref()))]
+pub struct UnknownChoice {
+    /// The name.
+    pub name: String,
+    /// The one that was probably meant.
+    pub nearest: Option<String>,
+}
+
+/// What the name of an area begins with.
+const AREA: &str = "area:";
+
+impl RuleSelector {
+    /// Whether the rule belongs to it.
+    pub fn covers(self, rule: &Rule) -> bool {
+        match self {
+            Self::Rule(chosen) => chosen.id == rule.id,
+            Self::Category(category) => category == rule.category,
+            Self::Area(area) => area == rule.area,
+        }
+    }
+
+    /// Whether it names the rule, and not only a group that it belongs to.
+    #[cfg(feature = "cli")]
+    pub(crate) fn names(self, rule: &Rule) -> bool {
+        matches!(self, Self::Rule(_)) && self.covers(rule)
+    }
+}
+
+impl FromStr for RuleSelector {
+    type Err = UnknownChoice;
+
+    fn from_str(name: &str) -> Result<Self, UnknownChoice> {
+        let category = || Category::ALL.iter().find(|it| it.name() == name);
+        let area = || {
+            let name = name.strip_prefix(AREA)?;
+            Area::ALL.iter().find(|it| it.name() == name)
+        };
+        cib_rules::find(name)
+            .map(Self::Rule)
+            .or_else(|| category().copied().map(Self::Category))
+            .or_else(|| area().copied().map(Self::Area))
+            .ok_or_else(|| UnknownChoice::new(name))
+    }
+}
+
+impl UnknownChoice {
+    fn new(name: &str) -> Self {
+        let rules = cib_rules::ALL.iter().map(|rule| rule.id.to_owned());
+        let categories = Category::ALL.iter().map(|it| it.name().to_owned());
+        let areas = Area::ALL.iter().map(|it| format!("{AREA}{it}"));
+        let known: Vec<String> = rules.chain(categories).chain(areas).collect();
+        let is_area = Area::ALL.iter().any(|it| it.name() == name);
+        let nearest = if is_area {
+            Some(format!("{AREA}{name}"))
+        } else {
+            suggest(name, known.iter().map(String::as_str)).map(str::to_owned)
+        };
+        Self {
+            name: crate::text::sanitize::plain(name).into_owned(),
+            nearest,
+        }
+    }
+}
+
+fn hint(nearest: Option<&str>) -> String {
+    match nearest {
+        Some(nearest) => format!("did you mean `{nearest}`?"),
+        None => "`cib-lint rules` lists all".to_owned(),
+    }
+}
+
+impl fmt::Display for RuleSelector {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Rule(rule) => f.write_str(rule.id),
+            Self::Category(category) => category.fmt(f),
+            Self::Area(area) => write!(f, "{AREA}{area}"),
+        }
+    }
+}

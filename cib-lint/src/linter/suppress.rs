@@ -1,0 +1,5 @@
+//! Separates accepted and known findings from new ones.
+
+pub(crate) mod allow;
+pub(crate) mod baseline;
+pub(crate) mod review;

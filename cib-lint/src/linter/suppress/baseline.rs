@@ -1,0 +1,171 @@
+//! Findings that are known from an earlier report or configuration, so that only new ones are reported.
+
+mod known;
+mod pairing;
+mod saved;
+mod wording;
+
+use std::collections::VecDeque;
+
+use foldhash::HashMap;
+use known::Known;
+
+use crate::linter::suppress::review::{Origin, Review};
+use crate::report::identity::Identity;
+use crate::report::{Report, ReportedFinding};
+
+/// Findings that are known already, whatever has moved since.
+#[derive(Debug, Default)]
+pub struct Baseline {
+    clusters: Vec<SavedCluster>,
+    known: HashMap<Key, VecDeque<Known>>,
+    /// Whether this program has made the findings just now, so that no message was reworded since.
+    is_fresh: bool,
+}
+
+/// A cluster of a baseline.
+#[derive(Debug, Default, serde::Deserialize)]
+struct SavedCluster {
+    #[serde(flatten)]
+    identity: Identity,
+    files: Vec<String>,
+}
+
+/// The cluster, the rule and the object of a finding.
+#[derive(Debug, PartialEq, Eq, Hash)]
+struct Key {
+    /// None for a finding about `cib-lint.toml`, which several clusters can share.
+    cluster: Option<usize>,
+    rule: String,
+    kind: String,
+    id: String,
+}
+
+impl Key {
+    fn new(cluster: Option<usize>, rule: &str, kind: &str, id: &str) -> Self {
+        let is_of_settings =
+            rule == cib_rules::reading::ALLOW_WITHOUT_EFFECT.id && kind == "setting";
+        Self {
+            cluster: cluster.filter(|_| !is_of_settings),
+            rule: rule.to_owned(),
+            kind: kind.to_owned(),
+            id: id.to_owned(),
+        }
+    }
+
+    fn of(cluster: Option<usize>, finding: &ReportedFinding) -> Self {
+        let subject = &finding.subject;
+        Self::new(cluster, finding.rule.id, subject.kind, &subject.id)
+    }
+}
+
+/// A text is not a report of this program.
+#[derive(Debug, thiserror::Error)]
+pub enum BaselineError {
+    /// It is no JSON, or not of that shape.
+    #[error("is not a JSON report of cib-lint: {0}")]
+    Malformed(#[from] serde_json::Error),
+    /// A later version of this program has made it.
+    #[error("is a report in version {0} of the format, which this release of cib-lint cannot read")]
+    TooNew(u32),
+}
+
+impl Baseline {
+    /// Reads a saved JSON report.
+    pub fn from_json(text: &str) -> Result<Self, BaselineError> {
+        saved::read(text)
+    }
+
+    /// Creates a baseline from the report of an earlier configuration of one cluster.
+    ///
+    /// A report does not have the offending values, so only messages are compared. Prefer [`from_review`](Self::from_review).
+    pub fn from_report(report: &Report) -> Self {
+        Self::from_files(report, &[])
+    }
+
+    /// Creates a baseline from the review of an earlier configuration of one or several clusters.
+    pub fn from_review(review: &Review) -> Self {
+        Self::from_files(&review.report, &review.origins)
+    }
+
+    fn from_files(report: &Report, origins: &[Origin]) -> Self {
+        let mut baseline = Self {
+            is_fresh: true,
+            ..Self::default()
+        };
+        let mut by_lead = HashMap::default();
+        for (at, file) in report.files.iter().enumerate() {
+            let origin = origins.get(at);
+            let lead = origin.map_or(0, |it| it.lead);
+            let cluster = *by_lead.entry(lead).or_insert_with(|| {
+                let identity = origins.get(lead).map(|it| it.identity.clone());
+                baseline.clusters.push(SavedCluster {
+                    identity: identity.unwrap_or_default(),
+                    files: Vec::new(),
+                });
+                baseline.clusters.len() - 1
+            });
+            baseline.clusters[cluster].files.push(file.name.clone());
+            for finding in &file.findings {
+                let known = baseline.known.entry(Key::of(Some(cluster), finding));
+                known.or_default().push_back(Known::of(finding, origin));
+            }
+        }
+        baseline
+    }
+
+    /// Takes the known findings out of a review. Each known finding takes out one: a second mistake of the same kind is new.
+    ///
+    /// A finding is known if its cluster, its rule, its object and the offending value are the same.
+    pub fn apply(self, review: &mut Review) {
+        self.apply_to(review, &|_| true, &|_| None);
+    }
+
+    /// Applies the baseline to the files of a review whose indexes are `wanted`. `alias` returns another name under which the
+    /// baseline may have a file. Returns the indexes of the files whose cluster the baseline does not have.
+    pub(crate) fn apply_to(
+        mut self,
+        review: &mut Review,
+        wanted: &dyn Fn(usize) -> bool,
+        alias: &dyn Fn(&str) -> Option<String>,
+    ) -> Vec<usize> {
+        let clusters = pairing::pair(&self, review, wanted, alias);
+        let mut unpaired = Vec::new();
+        let files = review.report.files.iter_mut().zip(clusters).enumerate();
+        for (at, (file, cluster)) in files.filter(|(at, _)| wanted(*at)) {
+            let origin = review.origins.get(at);
+            let before = file.findings.len();
+            // Identical findings first: a similar one must not use up their entry.
+            for is_exact in [true, false] {
+                file.findings
+                    .retain(|finding| !self.take(cluster, finding, origin, is_exact));
+            }
+            review.known += before - file.findings.len();
+            if cluster.is_none() {
+                unpaired.push(at);
+            }
+        }
+        unpaired
+    }
+
+    fn take(
+        &mut self,
+        cluster: Option<usize>,
+        finding: &ReportedFinding,
+        origin: Option<&Origin>,
+        is_exact: bool,
+    ) -> bool {
+        let Some(known) = self.known.get_mut(&Key::of(cluster, finding)) else {
+            return false;
+        };
+        let current = Known::of(finding, origin);
+        let same = known.iter().position(|known| {
+            if is_exact {
+                known.is_identical(&current)
+            } else {
+                known.matches(&current, self.is_fresh)
+            }
+        });
+        same.and_then(|at| known.remove(at)).is_some()
+    }
+}

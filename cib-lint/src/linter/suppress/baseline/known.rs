@@ -1,0 +1,49 @@
+//! Decides whether two findings of one rule about one object are the same.
+
+use super::wording::Wording;
+use crate::linter::suppress::review::Origin;
+use crate::report::ReportedFinding;
+
+/// The evidence that a finding has about the offending value.
+#[derive(Debug)]
+pub(super) struct Known {
+    /// See [`Origin::fingerprint`]. Reports of version 0.1.0 have none.
+    pub(super) fingerprint: Option<String>,
+    /// The length of the offending value in bytes.
+    pub(super) length: Option<u32>,
+    pub(super) wording: Wording,
+}
+
+impl Known {
+    pub(super) fn of(finding: &ReportedFinding, origin: Option<&Origin>) -> Self {
+        Self {
+            fingerprint: origin.and_then(|it| it.fingerprint(finding)),
+            length: Some(finding.primary.span.len()),
+            wording: Wording::of(&finding.message),
+        }
+    }
+
+    pub(super) fn is_identical(&self, current: &Self) -> bool {
+        self.has_same_value(current) != Some(false) && self.wording == current.wording
+    }
+
+    /// Returns whether a current finding is this one. `is_fresh` tells that no message can have been reworded.
+    pub(super) fn matches(&self, current: &Self, is_fresh: bool) -> bool {
+        let same_value = self.has_same_value(current);
+        // A span such as the id of a resource stays the same when another parameter is missing. Only the message shows that.
+        if is_fresh || self.wording.has_same_sentence(&current.wording) {
+            return same_value != Some(false) && self.wording.has_same_values(&current.wording);
+        }
+        same_value.unwrap_or_else(|| {
+            self.length.is_none_or(|it| Some(it) == current.length)
+                || self.wording.has_same_values(&current.wording)
+        })
+    }
+
+    /// Compares the fingerprints. None if one is missing, or if they are of files with different syntax.
+    fn has_same_value(&self, current: &Self) -> Option<bool> {
+        let (syntax, hash) = self.fingerprint.as_ref()?.split_once(':')?;
+        let (current_syntax, current_hash) = current.fingerprint.as_ref()?.split_once(':')?;
+        (syntax == current_syntax).then_some(hash == current_hash)
+    }
+}

@@ -1,0 +1,247 @@
+//! What is found, sorted into what there is to do and what somebody accepts.
+
+mod index;
+mod origin;
+
+use cib_model::SourceFile;
+use cib_model::secrets::{Secrets, masked_text};
+use cib_rules::finding::Finding;
+use cib_rules::{Severity, reading};
+use foldhash::HashSet;
+use index::{CommentSweep, SettingsIndex};
+pub(crate) use origin::Origin;
+
+use crate::linter::Linter;
+use crate::linter::suppress::allow::{Allow, Instructions};
+use crate::report::not_checked::NotChecked;
+use crate::report::{FileReport, Report, ReportedFinding};
+
+/// What was found, and what of it is accepted.
+#[derive(Debug, Default)]
+#[non_exhaustive]
+pub struct Review {
+    /// What there is to do.
+    pub report: Report,
+    /// What is accepted, ordered as in a report.
+    pub allowed: Vec<Allowed>,
+    /// The settings that accepted nothing, although their rules ran, by their places in
+    /// [`Config::allows`](crate::linter::Config::allows).
+    pub unused: Vec<usize>,
+    /// How many findings a [baseline](crate::linter::suppress::baseline::Baseline) has taken out.
+    pub known: usize,
+    /// The parts of the input that were not checked, whichever rules ran and whichever findings are accepted.
+    pub not_checked: Vec<NotChecked>,
+    /// The origin of each file of the report, except for files of settings.
+    pub(crate) origins: Vec<Origin>,
+}
+
+/// A finding that somebody accepts.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Allowed {
+    /// The file that it is in, by its place in the report.
+    pub file: usize,
+    /// What was found.
+    pub finding: ReportedFinding,
+    /// Why it is accepted, without secrets.
+    pub reason: String,
+}
+
+impl Review {
+    /// Returns whether all input could be read. If not, a report without findings does not mean that there are no problems.
+    pub fn is_complete(&self) -> bool {
+        !self.not_checked.iter().any(|it| it.cause.is_unread())
+    }
+
+    /// Returns the entries of the record, except for those that the report already shows as an error.
+    pub(crate) fn unreported(&self) -> Vec<&NotChecked> {
+        if self.is_complete() {
+            return self.not_checked.iter().collect();
+        }
+        let errors = self.report.files.iter().flat_map(|file| {
+            let errors = file.findings.iter();
+            let errors = errors.filter(|finding| finding.severity == Severity::Error);
+            errors.map(|finding| (&*file.name, finding.primary.start.line))
+        });
+        let errors: HashSet<_> = errors.collect();
+        let is_reported = |entry: &NotChecked| {
+            let position = entry.position;
+            position.is_some_and(|it| errors.contains(&(&*entry.file, it.line)))
+        };
+        let entries = self.not_checked.iter();
+        entries.filter(|entry| !is_reported(entry)).collect()
+    }
+
+    /// Adds what was found in another cluster. A setting that accepts something there is not superfluous.
+    pub fn append(&mut self, other: Self) {
+        let files = self.report.files.len();
+        self.allowed
+            .extend(other.allowed.into_iter().map(|allowed| Allowed {
+                file: allowed.file + files,
+                ..allowed
+            }));
+        let unused: HashSet<_> = other.unused.into_iter().collect();
+        self.unused.retain(|at| unused.contains(at));
+        self.not_checked.extend(other.not_checked);
+        self.origins
+            .extend((self.origins.len()..files).map(Origin::new));
+        for mut origin in other.origins {
+            origin.lead += files;
+            self.origins.push(origin);
+        }
+        self.known += other.known;
+        self.report.append(other.report);
+    }
+
+    /// Adds the settings that accepted nothing to the report, as findings in their file, which comes behind the others.
+    pub fn report_unused(&mut self, linter: &Linter, settings: &SourceFile) {
+        let rule = reading::ALLOW_WITHOUT_EFFECT;
+        let secrets = Secrets::of(std::slice::from_ref(settings));
+        let allows = self.unused.iter();
+        let allows = allows.filter_map(|at| linter.config().allows.get(*at));
+        let findings = allows.filter_map(|allow| {
+            let finding = allow.unused()?;
+            let mut finding = ReportedFinding::new(rule, finding, &secrets, settings, |_| None);
+            linter.grade(&mut finding);
+            Some(finding)
+        });
+        let findings: Vec<_> = findings.filter(|_| linter.runs(rule.id)).collect();
+        if !findings.is_empty() {
+            self.report.files.push(FileReport {
+                name: settings.name().to_owned(),
+                findings,
+            });
+        }
+    }
+}
+
+impl Linter {
+    /// Everything that is wrong with the files of one cluster, as [`lint_cluster`](Self::lint_cluster) finds it, and what of it
+    /// is accepted: by [`Config::allows`](crate::linter::Config::allows), and by comments in the files.
+    pub fn review(&self, sources: &[SourceFile]) -> Review {
+        let mut review = self.all(sources);
+        let report = &mut review.report;
+        for finding in report.files.iter_mut().flat_map(|file| &mut file.findings) {
+            self.grade(finding);
+        }
+        let mut sieve = Sieve::new(&self.config().allows, Secrets::of(sources));
+        for (at, (source, origin)) in sources.iter().zip(&mut review.origins).enumerate() {
+            if let Some(file) = report.files.get(at).filter(|_| !self.is_brief()) {
+                origin.hash_values(&file.findings, source, &sieve.secrets);
+            }
+            sieve.file(at, source, report, self);
+        }
+        let runs = |allow: &Allow| self.runs(allow.rule.id);
+        let unused = self.config().allows.iter().zip(&sieve.used).enumerate();
+        let unused = unused.filter(|(_, (allow, used))| !**used && runs(allow));
+        review.unused = unused.map(|(at, _)| at).collect();
+        review.allowed = sieve.allowed;
+        review
+    }
+
+    /// Gives a finding the severity that it has for this user.
+    fn grade(&self, finding: &mut ReportedFinding) {
+        let mut changed = self.config().severities.iter().rev();
+        let changed = changed.find(|(choice, _)| choice.covers(finding.rule));
+        if let Some((_, severity)) = changed {
+            finding.severity = *severity;
+        }
+    }
+}
+
+/// Takes what is accepted out of a report.
+struct Sieve<'c> {
+    allows: &'c [Allow],
+    index: SettingsIndex<'c>,
+    /// Which of them have accepted something.
+    used: Vec<bool>,
+    allowed: Vec<Allowed>,
+    /// Those of all files.
+    secrets: Secrets<'c>,
+}
+
+impl<'c> Sieve<'c> {
+    fn new(allows: &'c [Allow], secrets: Secrets<'c>) -> Self {
+        Self {
+            allows,
+            index: SettingsIndex::new(allows),
+            used: vec![false; allows.len()],
+            allowed: Vec::new(),
+            secrets,
+        }
+    }
+
+    fn file(&mut self, file: usize, source: &SourceFile, report: &mut Report, linter: &Linter) {
+        let Instructions { allows, mistakes } = Instructions::of(source);
+        let Some(report) = report.files.get_mut(file) else {
+            return;
+        };
+        let mut used = vec![false; allows.len()];
+        if !allows.is_empty() || !self.allows.is_empty() {
+            let found = std::mem::take(&mut report.findings).into_iter();
+            let mut comments = CommentSweep::new(&allows);
+            let to_do = found.filter_map(|finding| {
+                let comment = first_used(comments.covering(&finding), &mut used);
+                let setting = self.reason(&finding);
+                let reason = comment.map(|at| &*allows[at].reason).or(setting);
+                self.unless_accepted(file, finding, reason)
+            });
+            report.findings = to_do.collect();
+        }
+        let unused = allows.iter().zip(used);
+        let unused = unused.filter(|(allow, used)| !used && linter.runs(allow.rule.id));
+        let mistakes: Vec<Finding> = mistakes
+            .into_iter()
+            .chain(unused.map(|(allow, _)| allow.unused()))
+            .collect();
+        let rule = reading::ALLOW_WITHOUT_EFFECT;
+        if mistakes.is_empty() || !linter.runs(rule.id) {
+            return;
+        }
+        for mistake in mistakes {
+            let mut finding = ReportedFinding::new(rule, mistake, &self.secrets, source, |_| None);
+            linter.grade(&mut finding);
+            let reason = self.reason(&finding);
+            let to_do = self.unless_accepted(file, finding, reason);
+            report.findings.extend(to_do);
+        }
+        report
+            .findings
+            .sort_by_key(|finding| (finding.primary.span, finding.rule.id));
+    }
+
+    /// Keeps a finding that is accepted for a reason, and gives back any other.
+    fn unless_accepted(
+        &mut self,
+        file: usize,
+        finding: ReportedFinding,
+        reason: Option<&str>,
+    ) -> Option<ReportedFinding> {
+        let Some(reason) = reason else {
+            return Some(finding);
+        };
+        // What a person writes may have a password in it, also that of the file.
+        let mut reason = masked_text(&SourceFile::new("", reason)).into_owned();
+        self.secrets.hide_in_value(&mut reason);
+        self.allowed.push(Allowed {
+            file,
+            finding,
+            reason,
+        });
+        None
+    }
+
+    /// Returns the reason for which the settings accept a finding.
+    fn reason(&mut self, finding: &ReportedFinding) -> Option<&'c str> {
+        let first = first_used(self.index.covering(finding), &mut self.used)?;
+        Some(&self.allows.get(first)?.reason)
+    }
+}
+
+/// Marks all allows that cover a finding as used, because none of them is superfluous alone. Returns the first one.
+fn first_used(covering: Vec<usize>, used: &mut [bool]) -> Option<usize> {
+    for at in &covering {
+        used[*at] = true;
+    }
+    covering.into_iter().min()
+}

@@ -1,0 +1,77 @@
+//! Finds the allows that cover a finding, without trying all of them.
+
+use foldhash::HashMap;
+
+use crate::linter::suppress::allow::{Allow, CommentAllow};
+use crate::report::ReportedFinding;
+
+/// The allows of the settings, by rule and subject.
+#[derive(Default)]
+pub(super) struct SettingsIndex<'c> {
+    /// Every allow, by its subject as it is written.
+    exact: HashMap<(&'c str, &'c str), Vec<usize>>,
+    /// The allows whose subject has wildcards, by rule.
+    patterns: HashMap<&'c str, Vec<(usize, &'c Allow)>>,
+}
+
+impl<'c> SettingsIndex<'c> {
+    pub(super) fn new(allows: &'c [Allow]) -> Self {
+        let mut index = Self::default();
+        for (at, allow) in allows.iter().enumerate() {
+            let (rule, subject) = (allow.rule.id, allow.subject.as_str());
+            index.exact.entry((rule, subject)).or_default().push(at);
+            if subject.contains(['*', '?', '[']) {
+                index.patterns.entry(rule).or_default().push((at, allow));
+            }
+        }
+        index
+    }
+
+    /// Returns the indexes of the allows that cover a finding, in no particular order.
+    pub(super) fn covering(&self, finding: &ReportedFinding) -> Vec<usize> {
+        let (rule, subject) = (finding.rule, &finding.subject);
+        let exact = self.exact.get(&(rule.id, &*subject.id));
+        let patterns = self.patterns.get(rule.id).into_iter().flatten();
+        let patterns = patterns.filter(|(_, allow)| allow.covers(rule, subject));
+        let exact = exact.into_iter().flatten().copied();
+        exact.chain(patterns.map(|(at, _)| *at)).collect()
+    }
+}
+
+/// The allow comments of a file, for findings that are visited in the order of their spans.
+pub(super) struct CommentSweep<'c> {
+    comments: &'c [CommentAllow],
+    /// The comments whose elements start after the last finding, the last one first.
+    ahead: Vec<usize>,
+    /// The comments whose elements contain the start of the last finding.
+    open: Vec<usize>,
+}
+
+impl<'c> CommentSweep<'c> {
+    pub(super) fn new(comments: &'c [CommentAllow]) -> Self {
+        let mut ahead: Vec<_> = (0..comments.len()).collect();
+        ahead.sort_by_key(|at| std::cmp::Reverse(comments[*at].covers.start()));
+        Self {
+            comments,
+            ahead,
+            open: Vec::new(),
+        }
+    }
+
+    /// Returns the indexes of the comments that cover the next finding, in no particular order.
+    pub(super) fn covering(&mut self, finding: &ReportedFinding) -> Vec<usize> {
+        let (comments, span) = (self.comments, finding.primary.span);
+        let has_started = |at: &mut usize| comments[*at].covers.start() <= span.start();
+        while let Some(at) = self.ahead.pop_if(has_started) {
+            self.open.push(at);
+        }
+        self.open
+            .retain(|at| span.start() <= comments[*at].covers.end());
+        let open = self.open.iter().copied();
+        open.filter(|at| {
+            let comment = &comments[*at];
+            comment.rule.id == finding.rule.id && span.end() <= comment.covers.end()
+        })
+        .collect()
+    }
+}

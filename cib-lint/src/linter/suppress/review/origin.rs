@@ -1,0 +1,74 @@
+//! The data that a baseline needs about a file besides its findings: its cluster, and the offending values.
+
+use cib_model::secrets::{Secrets, masked_text};
+use cib_model::text::Language;
+use cib_model::{SourceFile, Span};
+
+use crate::report::ReportedFinding;
+use crate::report::identity::Identity;
+use crate::text::stable_hash;
+
+/// The number of bytes of a span that count as its value.
+const LONGEST_VALUE: usize = 1000;
+
+/// The origin of the findings in one file of a report.
+#[derive(Debug, Default)]
+pub(crate) struct Origin {
+    /// The index of the first file of its cluster in the report: the CIB, if there is one.
+    pub(crate) lead: usize,
+    /// The cluster that the file configures. Empty for other files than a CIB.
+    pub(crate) identity: Identity,
+    /// The tool whose syntax the file has. None for XML and for the files of daemons.
+    pub(crate) language: Option<Language>,
+    /// The hash of the text at each span with a finding, sorted by span.
+    values: Vec<(Span, u64)>,
+}
+
+impl Origin {
+    pub(crate) fn new(lead: usize) -> Self {
+        Self {
+            lead,
+            ..Self::default()
+        }
+    }
+
+    /// Hashes the text that each finding points at. Secrets are masked first: a hash would reveal a short password.
+    pub(crate) fn hash_values(
+        &mut self,
+        findings: &[ReportedFinding],
+        source: &SourceFile,
+        secrets: &Secrets<'_>,
+    ) {
+        if findings.is_empty() {
+            return;
+        }
+        let text = masked_text(source);
+        let values = findings.iter().map(|finding| {
+            let span = finding.primary.span;
+            let value = text.get(span.range()).unwrap_or_default();
+            let value = value.char_indices();
+            let value = value.take_while(|(at, _)| *at < LONGEST_VALUE);
+            let mut value: String = value.map(|(_, character)| character).collect();
+            secrets.hide_in_value(&mut value);
+            // Neither the layout nor the length of a secret counts.
+            let words = value.split(|c: char| c.is_whitespace() || c == '*');
+            (span, stable_hash::hash(words.filter(|it| !it.is_empty())))
+        });
+        self.values = values.collect();
+        self.values.sort_unstable();
+    }
+
+    /// Returns the fingerprint of the offending value, such as `crm:85944171f73967e8`. Only fingerprints with the same prefix
+    /// can be compared.
+    pub(crate) fn fingerprint(&self, finding: &ReportedFinding) -> Option<String> {
+        let span = finding.primary.span;
+        let index = self.values.binary_search_by_key(&span, |(span, _)| *span);
+        let (_, hash) = self.values.get(index.ok()?)?;
+        let syntax = match self.language {
+            Some(Language::Crm) => "crm",
+            Some(Language::Pcs) => "pcs",
+            _ => "native",
+        };
+        Some(format!("{syntax}:{hash:016x}"))
+    }
+}

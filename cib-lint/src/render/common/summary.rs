@@ -1,0 +1,53 @@
+//! How much was found, in words.
+
+use crate::linter::suppress::review::Review;
+use crate::report::Report;
+use crate::text::sanitize::plain;
+
+/// "2 errors, 1 warning in cib.xml"
+pub(crate) fn total(report: &Report) -> String {
+    let place = match &report.files[..] {
+        [file] => plain(&file.name).into_owned(),
+        files => format!("{} files", files.len()),
+    };
+    let counts = report.counts();
+    let counted = [
+        (counts.errors, "error"),
+        (counts.warnings, "warning"),
+        (counts.infos, "info"),
+    ];
+    let counted: Vec<String> = counted
+        .into_iter()
+        .filter(|(count, _)| *count > 0)
+        .map(|(count, name)| format!("{count} {name}{}", if count == 1 { "" } else { "s" }))
+        .collect();
+    if counted.is_empty() {
+        format!("No problems found in {place}.")
+    } else {
+        format!("{} in {place}", counted.join(", "))
+    }
+}
+
+/// Returns the [`total`], or that the check is incomplete: there may be problems in what could not be read.
+pub(crate) fn verdict(review: &Review) -> String {
+    if review.is_complete() || review.report.worst().is_some() {
+        total(&review.report)
+    } else {
+        "Incomplete check: part of the input could not be read.".to_owned()
+    }
+}
+
+/// "5 allowed, 12 known from the baseline"; none where nothing was left out.
+#[cfg(feature = "html")]
+pub(crate) fn left_out(review: &Review) -> Option<String> {
+    let allowed = review.allowed.len();
+    let counted = [
+        (allowed, "allowed"),
+        (review.known, "known from the baseline"),
+    ];
+    let counted = counted.iter().filter(|(count, _)| *count > 0);
+    let counted: Vec<String> = counted
+        .map(|(count, what)| format!("{count} {what}"))
+        .collect();
+    (!counted.is_empty()).then(|| format!("not shown: {}", counted.join(", ")))
+}

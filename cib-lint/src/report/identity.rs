@@ -1,0 +1,55 @@
+//! What identifies a cluster across files and over time.
+
+use std::collections::BTreeSet;
+
+use cib_model::Cib;
+use cib_model::cib::Attr;
+use cib_model::secrets::Secrets;
+use serde::{Deserialize, Serialize};
+
+/// The name and the nodes of a cluster, as far as its CIB has them.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Identity {
+    name: Option<String>,
+    nodes: BTreeSet<String>,
+}
+
+impl Identity {
+    pub(crate) fn of(cib: &Cib<'_>) -> Self {
+        let mut options = cib.property_sets().flat_map(|set| &set.pairs);
+        let name = options.find(|it| it.name.as_ref().map(Attr::as_str) == Some("cluster-name"));
+        let name = name.and_then(|option| option.value.as_ref());
+        let nodes = cib.nodes().filter_map(|node| node.uname.as_ref());
+        Self {
+            name: name.map(|it| it.as_str().to_owned()),
+            nodes: nodes.map(|it| it.as_str().to_owned()).collect(),
+        }
+    }
+
+    /// Returns whether the clusters are certainly different: they have different names, or no node in common.
+    pub(crate) fn differs_from(&self, other: &Self) -> bool {
+        let names = self.name.as_ref().zip(other.name.as_ref());
+        let have_nodes = !self.nodes.is_empty() && !other.nodes.is_empty();
+        names.is_some_and(|(one, other)| one != other)
+            || have_nodes && self.nodes.is_disjoint(&other.nodes)
+    }
+
+    #[cfg(feature = "input")]
+    pub(crate) fn has_node(&self, name: &str) -> bool {
+        // Support tools name the folder of a node after its short host name.
+        let is_it = |node: &String| node == name || node.split('.').next() == Some(name);
+        self.nodes.iter().any(is_it)
+    }
+
+    /// Masks secrets that were entered as names by mistake.
+    pub(crate) fn redacted(self, secrets: &Secrets<'_>) -> Self {
+        let redact = |mut name: String| {
+            secrets.hide_in_value(&mut name);
+            name
+        };
+        Self {
+            name: self.name.map(redact),
+            nodes: self.nodes.into_iter().map(redact).collect(),
+        }
+    }
+}

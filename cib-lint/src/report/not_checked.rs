@@ -1,0 +1,141 @@
+//! The record of what was not checked: input that could not be read, and questions that the input does not answer.
+
+#[cfg(feature = "cli")]
+pub(crate) mod lines;
+pub(crate) mod syntax;
+pub(crate) mod unjudged;
+
+use std::fmt;
+
+use cib_model::text::Position;
+use serde::{Serialize, Serializer};
+
+use crate::text::sanitize::plain;
+
+/// A part of the input that was not checked.
+///
+/// Unlike a finding, it cannot be deselected, allowed or put into a baseline.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct NotChecked {
+    /// Why it was not checked.
+    pub cause: Cause,
+    /// The name of the file.
+    pub file: String,
+    /// The location in the file. None if the entry is about the whole file.
+    pub position: Option<Position>,
+    /// The description, without secrets.
+    pub message: String,
+    /// The step that gets it checked, unless the message names it.
+    pub help: Option<String>,
+}
+
+/// The reason why a part of the input was not checked.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum Cause {
+    /// A file or an archive could not be opened, unpacked or decoded.
+    Input,
+    /// A text could not be parsed, or has a command that cib-lint does not follow.
+    Syntax,
+    /// A file was left out on purpose, such as a copy of the CIB.
+    Skipped,
+    /// The status section reports failures, and the rules about it did not run.
+    Status,
+    /// The configuration does not list its nodes.
+    Nodes,
+    /// There is no metadata for an agent.
+    Agent,
+}
+
+impl Cause {
+    /// Returns whether input could not be read. A check with such an entry must not count as passed.
+    pub fn is_unread(self) -> bool {
+        matches!(self, Self::Input | Self::Syntax)
+    }
+
+    /// Returns the name that reports use.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Input => "input",
+            Self::Syntax => "syntax",
+            Self::Skipped => "skipped",
+            Self::Status => "status",
+            Self::Nodes => "nodes",
+            Self::Agent => "agent",
+        }
+    }
+
+    /// Returns whether the entry arises when files are opened, before any rule runs. Its message names the file.
+    pub(crate) fn is_about_input(self) -> bool {
+        matches!(self, Self::Input | Self::Skipped)
+    }
+}
+
+impl NotChecked {
+    /// Creates an entry about a whole file.
+    pub(crate) fn new(cause: Cause, file: impl Into<String>, message: impl fmt::Display) -> Self {
+        Self {
+            cause,
+            file: file.into(),
+            position: None,
+            message: message.to_string(),
+            help: None,
+        }
+    }
+
+    /// Returns the message and the help as one line, for formats that show the location separately.
+    pub(crate) fn text(&self) -> String {
+        let lead = match self.cause {
+            Cause::Input | Cause::Skipped => "",
+            Cause::Syntax => "could not be read: ",
+            Cause::Status | Cause::Nodes | Cause::Agent => "not checked: ",
+        };
+        let message = plain(&self.message);
+        match &self.help {
+            Some(help) => format!("{lead}{message}; {}", plain(help)),
+            None => format!("{lead}{message}"),
+        }
+    }
+}
+
+impl fmt::Display for NotChecked {
+    /// Writes one line: `cib.xml:3:1: could not be read: ...`.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if !self.cause.is_about_input() {
+            f.write_str(&plain(&self.file))?;
+            if let Some(Position { line, column }) = self.position {
+                write!(f, ":{line}:{column}")?;
+            }
+            f.write_str(": ")?;
+        }
+        f.write_str(&self.text())
+    }
+}
+
+impl Serialize for NotChecked {
+    /// Writes an item of `not_checked`, as the JSON schemas in `docs/` describe it.
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        #[derive(Serialize)]
+        struct Item<'a> {
+            kind: &'static str,
+            cause: &'static str,
+            file: &'a str,
+            line: Option<u32>,
+            column: Option<u32>,
+            message: &'a str,
+            help: Option<&'a str>,
+        }
+        let is_unread = self.cause.is_unread();
+        let item = Item {
+            kind: if is_unread { "unread" } else { "unjudged" },
+            cause: self.cause.name(),
+            file: &self.file,
+            line: self.position.map(|it| it.line),
+            column: self.position.map(|it| it.column),
+            message: &self.message,
+            help: self.help.as_deref(),
+        };
+        item.serialize(serializer)
+    }
+}

@@ -1,0 +1,33 @@
+//! The record as a few lines for a terminal.
+
+use super::{Cause, NotChecked};
+use crate::text::phrases::count;
+
+/// The number of unread parts that get a line each.
+const MOST_UNREAD: usize = 10;
+
+/// Returns a line for each entry about unread input, up to a limit.
+pub(crate) fn unread<'e>(entries: impl IntoIterator<Item = &'e NotChecked>) -> Vec<String> {
+    let mut entries = entries.into_iter().filter(|it| it.cause.is_unread());
+    let first = entries.by_ref().take(MOST_UNREAD);
+    let mut lines: Vec<_> = first.map(NotChecked::to_string).collect();
+    match entries.count() {
+        0 => {}
+        more => lines.push(format!("{} could not be read", count(more, "more part"))),
+    }
+    lines
+}
+
+/// Returns at most three lines about what could not be judged: one for each cause, however many clusters there are.
+pub(crate) fn unjudged(entries: &[NotChecked]) -> Vec<String> {
+    let line = |cause| {
+        let mut entries = entries.iter().filter(|it| it.cause == cause);
+        let first = entries.next()?;
+        Some(match entries.count() {
+            0 => first.to_string(),
+            more => format!("{first} (also in {})", count(more, "more file")),
+        })
+    };
+    let causes = [Cause::Status, Cause::Nodes, Cause::Agent];
+    causes.into_iter().filter_map(line).collect()
+}

@@ -1,0 +1,59 @@
+//! Entries for text that could not be parsed.
+
+use cib_model::corosync::ProblemKind;
+use cib_model::input::{Companions, FileId, Translation};
+use cib_model::secrets::Secrets;
+use cib_model::text::SyntaxError;
+use cib_model::{SourceFile, Span};
+
+use super::{Cause, NotChecked};
+
+/// Creates the entry for a span of a file.
+pub(crate) fn at(
+    source: &SourceFile,
+    span: Span,
+    message: &str,
+    secrets: &Secrets<'_>,
+) -> NotChecked {
+    let mut entry = NotChecked::new(Cause::Syntax, source.name(), message);
+    entry.position = Some(source.position(span.start()));
+    secrets.hide_in_message(&mut entry.message);
+    entry
+}
+
+/// Returns the lines of a crm or pcs text that are missing in its translation.
+pub(crate) fn untranslated(translation: &Translation) -> impl Iterator<Item = &SyntaxError> {
+    translation.unread().iter().chain(translation.ignored())
+}
+
+/// Returns the entries for the related files of a CIB. `companions` were read from `sources`.
+pub(crate) fn of_companions(
+    sources: &[SourceFile],
+    companions: &Companions<'_>,
+    secrets: &Secrets<'_>,
+) -> Vec<NotChecked> {
+    let domains = companions.malformed.iter();
+    let domains = domains.map(|error| (error.file, error.it.span, error.it.message.clone()));
+    let corosync = companions.corosync.iter().filter_map(|conf| {
+        let problems = conf.it.problems().iter();
+        let mut problems = problems.filter(|it| it.kind.is_structural());
+        // A missing brace also leaves the outer sections open: the innermost one has the mistake.
+        let other = problems.clone().find(|it| it.kind != ProblemKind::Unclosed);
+        let problem = other.or_else(|| problems.next_back())?;
+        Some((conf.file, problem.span, problem.kind.to_string()))
+    });
+    let daemons = companions.daemons.iter().filter_map(|conf| {
+        let problem = conf.it.problems.first()?;
+        Some((
+            conf.file,
+            problem.span,
+            format!("the line {}", problem.kind),
+        ))
+    });
+    let problems = domains.chain(corosync).chain(daemons);
+    let entries = problems.filter_map(|(file, span, message)| match file {
+        FileId::Companion(index) => Some(at(sources.get(index)?, span, &message, secrets)),
+        FileId::Cib => None,
+    });
+    entries.collect()
+}

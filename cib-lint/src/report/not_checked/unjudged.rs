@@ -1,0 +1,79 @@
+//! Entries for questions that a readable configuration does not answer.
+
+use std::collections::BTreeSet;
+
+use cib_model::Cluster;
+use cib_model::cluster::{Membership, ResolvedPrimitive};
+use cib_model::text::{quote_value, truncated_list};
+use cib_model::value::DateTime;
+
+use super::{Cause, NotChecked};
+
+/// The number of names in a message. The others are counted.
+const MOST_NAMES: usize = 3;
+
+/// Returns an entry if there are fence devices, but no list of nodes to compare their targets with.
+pub(crate) fn nodes(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
+    (cluster.nodes().is_none() && !cluster.fence_devices().is_empty()).then(|| {
+        let message = "whether every node can be fenced, because the nodes are not listed";
+        let help = "check the output of `cibadmin --query`";
+        entry(file, cluster, Cause::Nodes, message.to_owned(), help)
+    })
+}
+
+/// Returns an entry if resources of these agent classes use agents without known metadata.
+pub(crate) fn agents(file: &str, cluster: &Cluster<'_>, classes: &[&str]) -> Option<NotChecked> {
+    let primitives = cluster.primitives().iter();
+    let unknown = primitives.filter(|it| {
+        it.known_agent().is_none() && it.agent().is_some() && classes.contains(&it.class())
+    });
+    let names: BTreeSet<_> = unknown.map(ResolvedPrimitive::agent_name).collect();
+    let noun = match names.len() {
+        0 => return None,
+        1 => "agent",
+        _ => "agents",
+    };
+    let message = format!("the parameters of the unknown {noun} {}", list(&names));
+    let help = "run `cib-lint --installed-agents` on a node, or use `--agents DIR`";
+    Some(entry(file, cluster, Cause::Agent, message, help))
+}
+
+/// Returns an entry if the status section reports failed resources or lost nodes.
+pub(crate) fn status(
+    file: &str,
+    cluster: &Cluster<'_>,
+    now: Option<DateTime>,
+) -> Option<NotChecked> {
+    let histories = cluster.histories();
+    let failed = histories.iter().filter(|history| {
+        !cluster.failures_of(history, now).is_empty() && cluster.is_configured(history)
+    });
+    let nodes = cluster.node_statuses().into_iter();
+    let lost = nodes.filter(|node| matches!(cluster.membership(node), Membership::Unclean(_)));
+    let names = failed.map(|it| it.id).chain(lost.map(|node| node.name));
+    let names: BTreeSet<_> = names.map(str::to_owned).collect();
+    (!names.is_empty()).then(|| {
+        let message = format!("the status section, with failures of {}", list(&names));
+        let help = "list them with `cib-lint --category state`";
+        entry(file, cluster, Cause::Status, message, help)
+    })
+}
+
+fn entry(
+    file: &str,
+    cluster: &Cluster<'_>,
+    cause: Cause,
+    mut message: String,
+    help: &str,
+) -> NotChecked {
+    cluster.secrets().hide_in_message(&mut message);
+    NotChecked {
+        help: Some(help.to_owned()),
+        ..NotChecked::new(cause, file, message)
+    }
+}
+
+/// Formats "`a`, `b`, `c` and 2 more".
+fn list(names: &BTreeSet<String>) -> String {
+    truncated_list(names.iter().map(|it| quote_value(it)), MOST_NAMES)
+}

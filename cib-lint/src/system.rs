@@ -1,0 +1,18 @@
+//! Access to the operating system, shared by both commands: other programs, signals, and atomic writes.
+//!
+//! It also has the diff and the manual page, which both commands print. This module exists for cib-gen.
+
+#[cfg(feature = "write")]
+pub mod atomic_write;
+#[cfg(feature = "live")]
+pub mod cibadmin;
+#[cfg(feature = "live")]
+pub mod crm_resource;
+#[cfg(feature = "diff")]
+pub mod diff;
+#[cfg(feature = "manual")]
+pub mod manual;
+#[cfg(feature = "live")]
+pub mod process;
+#[cfg(all(feature = "live", feature = "write"))]
+pub mod signals;

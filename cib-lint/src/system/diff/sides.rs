@@ -1,0 +1,144 @@
+//! The two sides of a difference without secrets: what is hidden on one side is hidden on the other. A value does not
+//! cease to be a secret when its parameter gets another name.
+
+use std::borrow::Cow;
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use cib_model::SourceFile;
+use cib_model::secrets::masked_text;
+use similar::{DiffOp, DiffableStr as _};
+
+/// A part of a value that is long enough to be told wherever it is.
+const LONG: usize = 4;
+
+/// One side, line by line.
+struct Side<'s> {
+    masked: Cow<'s, str>,
+    lines: Vec<&'s str>,
+    shown: Vec<String>,
+}
+
+/// A secret with what is around it: `value="hunter2"`.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Secret<'s> {
+    context: &'s str,
+    /// Its bytes in there: the first, and the one behind the last.
+    range: (usize, usize),
+    /// Whether its side shows it nowhere, so that it is told without what is around it, too.
+    is_unique: bool,
+}
+
+/// The lines of both texts as they may be shown.
+pub(super) fn masked(
+    before: &SourceFile,
+    after: &SourceFile,
+    operations: &[DiffOp],
+) -> [Vec<String>; 2] {
+    let (mut old, mut new) = (Side::new(before), Side::new(after));
+    let is_open = |side: &Side<'_>| matches!(side.masked, Cow::Borrowed(_));
+    if is_open(&old) && is_open(&new) {
+        return [old.shown, new.shown];
+    }
+    let mut changed = [Vec::new(), Vec::new()];
+    for operation in operations {
+        let (was, is) = (operation.old_range(), operation.new_range());
+        if let DiffOp::Equal { .. } = operation {
+            for (was, is) in was.zip(is) {
+                let both = both(&old.shown[was], &new.shown[is]);
+                old.shown[was].clone_from(&both);
+                new.shown[is] = both;
+            }
+        } else {
+            changed[0].extend(was);
+            changed[1].extend(is);
+        }
+    }
+    let secrets = [old.secrets(&changed[0]), new.secrets(&changed[1])];
+    old.hide(&changed[0], &secrets[1]);
+    new.hide(&changed[1], &secrets[0]);
+    [old.shown, new.shown]
+}
+
+/// A line with the stars of both.
+fn both(one: &str, other: &str) -> String {
+    if one == other {
+        return one.to_owned();
+    }
+    let mut both = one.to_owned();
+    for range in stars(one, other) {
+        both.replace_range(range.clone(), &"*".repeat(range.len()));
+    }
+    both
+}
+
+/// Where the second line has stars for what the first one shows.
+fn stars(line: &str, masked: &str) -> Vec<Range<usize>> {
+    let mut found: Vec<Range<usize>> = Vec::new();
+    for (at, c) in line.char_indices() {
+        let end = at + c.len_utf8();
+        if c == '*' || masked.as_bytes().get(at) != Some(&b'*') {
+            continue;
+        }
+        match found.last_mut() {
+            Some(last) if last.end == at => last.end = end,
+            _ => found.push(at..end),
+        }
+    }
+    found
+}
+
+impl<'s> Side<'s> {
+    fn new(source: &'s SourceFile) -> Self {
+        let masked = masked_text(source);
+        let shown = masked.tokenize_lines().into_iter().map(str::to_owned);
+        Self {
+            shown: shown.collect(),
+            lines: source.text().tokenize_lines(),
+            masked,
+        }
+    }
+
+    /// The secrets in these lines.
+    fn secrets(&self, lines: &[usize]) -> BTreeSet<Secret<'s>> {
+        let found = lines.iter().flat_map(|at| {
+            let line = self.lines[*at];
+            let stars = stars(line, &self.shown[*at]).into_iter();
+            stars.map(move |range| (line, range))
+        });
+        let secrets = found.map(|(line, range)| {
+            let blank = line[..range.start].rfind(char::is_whitespace);
+            let start = blank.map_or(0, |blank| blank + 1);
+            let start = (start..=range.start).find(|at| line.is_char_boundary(*at));
+            let start = start.unwrap_or(range.start);
+            let next = line[range.end..].chars().next();
+            let end = range.end + next.map_or(0, char::len_utf8);
+            Secret {
+                context: &line[start..end],
+                range: (range.start - start, range.end - start),
+                is_unique: range.len() >= LONG && !self.masked.contains(&line[range]),
+            }
+        });
+        secrets.collect()
+    }
+
+    /// Hides the secrets of the other side in these lines.
+    fn hide(&mut self, lines: &[usize], secrets: &BTreeSet<Secret<'_>>) {
+        for at in lines {
+            for secret in secrets {
+                let range = secret.range.0..secret.range.1;
+                let (text, range) = if secret.is_unique {
+                    let text = &secret.context[range];
+                    (text, 0..text.len())
+                } else {
+                    (secret.context, range)
+                };
+                for (place, _) in self.lines[*at].match_indices(text) {
+                    let range = place + range.start..place + range.end;
+                    let stars = "*".repeat(range.len());
+                    self.shown[*at].replace_range(range, &stars);
+                }
+            }
+        }
+    }
+}

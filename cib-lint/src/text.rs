@@ -1,0 +1,9 @@
+//! Text that is safe to print: sanitizing, phrases, terminal styles, and escaping for XML and HTML.
+
+pub(crate) mod html;
+pub(crate) mod phrases;
+pub(crate) mod sanitize;
+pub(crate) mod stable_hash;
+pub(crate) mod terminal;
+#[cfg(feature = "fencing")]
+pub(crate) mod xml;

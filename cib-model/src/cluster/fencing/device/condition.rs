@@ -1,0 +1,61 @@
+//! Devices that fence any node which their disk or cloud knows, and therefore usually have no host list.
+
+use crate::cluster::Cluster;
+use crate::cluster::fencing::attempt::shooting;
+use crate::cluster::fencing::{FenceDevice, FencingVerdict, NodeFencing, StepDevice, Targets};
+use crate::facts::Through;
+
+/// The condition outside the configuration on which a device without a host list can fence a node.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum TargetCondition {
+    /// The node has a slot on the SBD disk.
+    SbdSlot,
+    /// The node has registered its key on the shared disks.
+    DiskKey,
+    /// The cloud has an instance with the name of the node.
+    CloudInstance,
+}
+
+impl<'c> Cluster<'c> {
+    /// Returns the condition on which a device fences a node, if it has no host list and asks a disk or a cloud instead.
+    pub fn target_condition(&self, device: &FenceDevice<'c>) -> Option<TargetCondition> {
+        let agent = device.known.filter(|agent| !agent.heuristic)?;
+        let condition = match agent.through? {
+            Through::Disk if agent.storage => TargetCondition::DiskKey,
+            Through::Disk => TargetCondition::SbdSlot,
+            Through::Cloud if agent.targets.is_none() => TargetCondition::CloudInstance,
+            _ => return None,
+        };
+        // A list that the document hides, or a fixed plug, limits the targets in an unknown way.
+        let list = self.first_parameter(device, &["pcmk_host_list", "pcmk_host_map"]);
+        let is_open = list.is_none() && self.fixed_plug(device).is_none();
+        (device.targets == Targets::Unknown && is_open).then_some(condition)
+    }
+
+    /// Returns a device and its condition, if the node can be fenced only on such a condition.
+    pub fn fencing_condition<'v>(
+        &self,
+        fencing: &NodeFencing<'v, 'c>,
+    ) -> Option<(&'v FenceDevice<'c>, TargetCondition)> {
+        let condition = |step_device: &StepDevice<'v, 'c>| {
+            let device = step_device.device?;
+            Some((device, self.target_condition(device)?))
+        };
+        let mut first = None;
+        for step in shooting(&fencing.steps).filter(|step| step.stops() == Some(true)) {
+            let usable = step
+                .devices
+                .iter()
+                .filter(|it| it.is_usable() == Some(true));
+            let mut conditions = usable.filter(|it| !it.stops_nothing()).map(condition);
+            // A level needs all its devices. Without levels, one device without a condition is enough.
+            let of_step = match step.level {
+                Some(_) => conditions.find_map(|it| it)?,
+                None => conditions.reduce(|one, other| other.and(one))??,
+            };
+            first.get_or_insert(of_step);
+        }
+        first.filter(|_| fencing.verdict == FencingVerdict::Covered)
+    }
+}

@@ -1,0 +1,94 @@
+//! The parameters of fence devices, as the fencer and the agents read them.
+
+use crate::cib::Setting;
+use crate::cluster::fencing::FenceDevice;
+use crate::cluster::{Cluster, ResolvedPrimitive};
+use crate::text::hash::HashSet;
+use crate::value::Version;
+
+/// The first release in which the fencer is called `pacemaker-fenced`.
+const RENAMED_FENCER: Version = Version::new(2, 0, 0);
+
+impl<'c> Cluster<'c> {
+    /// Every parameter that may be in force for some device, once, with the first device that has it.
+    pub fn fence_parameters(&self) -> Vec<(&FenceDevice<'c>, Setting<'c>)> {
+        self.each_fence_parameter().collect()
+    }
+
+    /// The same without a list of them.
+    pub fn each_fence_parameter(&self) -> impl Iterator<Item = (&FenceDevice<'c>, Setting<'c>)> {
+        let all = || {
+            let of_devices = self.devices.iter().flat_map(|device| {
+                let settings = device.resource.all_parameters().iter();
+                settings.map(move |it| (device, it))
+            });
+            of_devices.enumerate()
+        };
+        let repeated = self.repeated_fence_parameters.get_or_init(|| {
+            let mut seen = HashSet::default();
+            seen.reserve(all().count());
+            let repeated = all().filter(|(_, (_, it))| !seen.insert(std::ptr::from_ref(it.pair)));
+            repeated.map(|(number, _)| number).collect()
+        });
+        let first = all().filter(|(number, _)| !repeated.contains(number));
+        first.map(|(_, (device, setting))| (device, *setting))
+    }
+
+    /// Those of them that have such a name.
+    pub fn fence_parameters_named(
+        &self,
+        is_meant: fn(&str) -> bool,
+    ) -> Vec<(&FenceDevice<'c>, Setting<'c>)> {
+        let is_of_device = |primitive: &ResolvedPrimitive<'c>, name| {
+            primitive.class() == "stonith" && is_meant(name)
+        };
+        if self.devices.is_empty() || !self.has_parameter(&is_of_device) {
+            return Vec::new();
+        }
+        let all = self.each_fence_parameter();
+        all.filter(|(_, setting)| is_meant(setting.name)).collect()
+    }
+
+    /// Every parameter of a device that may be in force.
+    pub fn parameters_of(&self, device: &FenceDevice<'c>) -> Vec<Setting<'c>> {
+        device.resource.all_parameters().to_vec()
+    }
+
+    /// Of several names for one boolean parameter of a `fence_` agent the first that is set, if it says yes for certain.
+    ///
+    /// Source: fence-agents, `lib/fencing.py.py`.
+    pub fn agent_flag(&self, device: &FenceDevice<'c>, names: &[&str]) -> Option<Setting<'c>> {
+        let setting = self.first_parameter(device, names)?;
+        let value = setting.value.as_str().to_ascii_lowercase();
+        let is_on = matches!(value.as_str(), "1" | "yes" | "on" | "true");
+        (is_on && !setting.conditional).then_some(setting)
+    }
+
+    /// Whether `power_timeout`, `login_timeout` and `shell_timeout` limit a `fence_` agent for certain when the fencer runs
+    /// it. Since fence-agents 4.7.0 they do not, unless `disable_timeout` says no; no document tells the release of
+    /// fence-agents. The agent knows the fencer by the name that it has since Pacemaker 2.0.
+    ///
+    /// Source: fence-agents, `lib/fencing.py.py`, `check_input()`.
+    pub fn agent_limits_itself(&self, device: &FenceDevice<'c>) -> bool {
+        let setting = self.first_parameter(device, &["disable_timeout", "disable-timeout"]);
+        match setting {
+            Some(setting) => {
+                let value = setting.value.as_str().to_ascii_lowercase();
+                let is_on = matches!(value.as_str(), "1" | "yes" | "on" | "true");
+                !is_on && !setting.conditional && !setting.is_hidden()
+            }
+            None => self.version < RENAMED_FENCER,
+        }
+    }
+
+    /// A parameter of a `fence_` agent that counts seconds. What is not digits alone is not known.
+    pub fn agent_seconds(
+        &self,
+        device: &FenceDevice<'c>,
+        name: &str,
+    ) -> Option<(u64, Setting<'c>)> {
+        let setting = self.device_parameter(device, name)?;
+        let seconds = setting.value.as_str().parse().ok()?;
+        (!setting.conditional).then_some((seconds, setting))
+    }
+}

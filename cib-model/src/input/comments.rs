@@ -1,0 +1,32 @@
+//! The comments of a document. Pacemaker keeps them, and a tool may find instructions for itself there.
+
+use crate::input::crmsh;
+use crate::input::translation::Translation;
+use crate::text::SourceFile;
+use crate::xml::{Comment, Document};
+
+/// The comments that contain a word, in the order of the text. In the language of crmsh they are lines that begin with `#`.
+/// Any other text that is not well-formed has none.
+///
+/// ```
+/// use cib_model::SourceFile;
+/// use cib_model::input::comments_with;
+///
+/// let source = SourceFile::new("cib.xml", "<nodes><!-- old: --><node id='1'/><!-- new --></nodes>");
+/// let comments = comments_with(&source, "old:");
+/// assert_eq!(comments.len(), 1);
+/// assert_eq!(source.slice(comments[0].covers.unwrap()), "<node id='1'/>");
+/// ```
+pub fn comments_with<'a>(source: &'a SourceFile, word: &str) -> Vec<Comment<'a>> {
+    // Most documents have none, and are not parsed again.
+    if memchr::memmem::find(source.text().as_bytes(), word.as_bytes()).is_none() {
+        return Vec::new();
+    }
+    let mut comments = match Document::comments(source) {
+        Ok(comments) => comments,
+        Err(_) if Translation::reads(source) => crmsh::comments(source),
+        Err(_) => Vec::new(),
+    };
+    comments.retain(|comment| comment.text.contains(word));
+    comments
+}

@@ -1,0 +1,167 @@
+//! The words with which lines begin.
+
+use crate::input::calls::Effect;
+use crate::text::suggest;
+
+/// Commands that define something.
+pub(in crate::input) const DEFINING: [&str; 30] = [
+    "acl_group",
+    "acl_target",
+    "alert",
+    "bundle",
+    "clone",
+    "collocation",
+    "colocation",
+    "fencing-topology",
+    "fencing_topology",
+    "group",
+    "location",
+    "master",
+    "monitor",
+    "ms",
+    "node",
+    "op_defaults",
+    "order",
+    "primitive",
+    "property",
+    "resource",
+    "role",
+    "rsc_defaults",
+    "rsc_template",
+    "rsc_ticket",
+    "tag",
+    "user",
+    "xml",
+    // Those that change what is there already.
+    "modgroup",
+    "rename",
+    "set",
+];
+
+/// Commands that change no definition, or go to another level.
+const ACTING: [&str; 35] = [
+    "assist",
+    "back",
+    "bye",
+    "cd",
+    "cib",
+    "cibstatus",
+    "commit",
+    "configure",
+    "default-timeouts",
+    "default_timeouts",
+    "edit",
+    "end",
+    "exit",
+    "get-property",
+    "get_property",
+    "graph",
+    "help",
+    "history",
+    "load",
+    "ls",
+    "ptest",
+    "quit",
+    "ra",
+    "refresh",
+    "rsctest",
+    "save",
+    "schema",
+    "show",
+    "simulate",
+    "up",
+    "upgrade",
+    "validate-all",
+    "validate_all",
+    "verify",
+    "wait",
+];
+
+/// Commands that take definitions away.
+const REMOVING: [&str; 3] = ["delete", "erase", "rm"];
+
+/// Words with which a command goes on. None of them is a command.
+const CONTINUING: [&str; 21] = [
+    "and",
+    "attributes",
+    "description",
+    "docker",
+    "meta",
+    "network",
+    "op",
+    "op_meta",
+    "op_params",
+    "operations",
+    "or",
+    "params",
+    "podman",
+    "port-mapping",
+    "rkt",
+    "rule",
+    "select",
+    "storage",
+    "storage-mapping",
+    "to",
+    "utilization",
+];
+
+/// What a line is by its first word.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(in crate::input) enum Start {
+    Defining,
+    Removing,
+    Acting,
+    /// It belongs to the command before it.
+    Continuing,
+    Unknown,
+}
+
+impl Start {
+    pub(in crate::input) fn of(line: &str) -> Self {
+        let mut words = line.split_whitespace();
+        let first = words.next().unwrap_or_default();
+        let is_in = |words: &[&str]| words.iter().any(|word| word.eq_ignore_ascii_case(first));
+        // Prose begins with these words, too: a command has more than one, and no sentence.
+        if is_in(&DEFINING) {
+            Self::Defining
+        } else if is_in(&REMOVING) {
+            Self::Removing
+        } else if is_in(&ACTING) {
+            Self::Acting
+        } else if is_in(&CONTINUING) || is_pair(first) || is_score(first) {
+            Self::Continuing
+        } else {
+            Self::Unknown
+        }
+    }
+}
+
+/// Classifies a subcommand of `crm configure`.
+pub(crate) fn effect_of(command: &str) -> Effect {
+    match Start::of(command) {
+        Start::Defining | Start::Removing => Effect::Changes,
+        Start::Acting => Effect::Nothing,
+        Start::Continuing | Start::Unknown => Effect::Unknown {
+            has_subject: true,
+            meant: suggest(command, DEFINING.into_iter()),
+        },
+    }
+}
+
+pub(in crate::input) fn begins_with_pair(line: &str) -> bool {
+    line.split_whitespace().next().is_some_and(is_pair)
+}
+
+/// `name=value` or `$id=x`.
+fn is_pair(word: &str) -> bool {
+    let name = word.split_once('=').map(|(name, _)| name);
+    name.is_some_and(|name| {
+        let name = name.trim_start_matches('$');
+        let is_part = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-' | '.' | ':');
+        !name.is_empty() && name.chars().all(is_part)
+    })
+}
+
+fn is_score(word: &str) -> bool {
+    matches!(word, "inf:" | "-inf:" | "INFINITY:" | "-INFINITY:")
+}

@@ -1,0 +1,6 @@
+//! Parses the syntax that several commands share.
+
+pub(super) mod body;
+pub(super) mod nvsets;
+pub(super) mod rules;
+pub(super) mod scores;

@@ -1,0 +1,74 @@
+//! The constraints that commands have created, indexed by the names in them.
+
+use super::removed::REFERENCES;
+use crate::input::draft::{Element, Phrase};
+use crate::text::hash::HashMap;
+
+/// Constraints in the order of their creation. A slot stays empty after its constraint is removed.
+#[derive(Debug, Default)]
+pub(super) struct Constraints {
+    slots: Vec<Option<Element>>,
+    /// The slots of the constraints that have an id, or name a resource or pattern.
+    by_name: HashMap<String, Vec<usize>>,
+}
+
+impl Constraints {
+    pub(super) fn push(&mut self, constraint: Element) {
+        for name in names(&constraint) {
+            let slots = self.by_name.entry(name.to_owned()).or_default();
+            slots.push(self.slots.len());
+        }
+        self.slots.push(Some(constraint));
+    }
+
+    /// Returns whether a constraint passes a test. Only constraints about the same resources as `like` are tested.
+    pub(super) fn any_like(&self, like: &Element, test: impl Fn(&Element) -> bool) -> bool {
+        let lists =
+            resources(like).map(|name| self.by_name.get(name).map_or(&[][..], Vec::as_slice));
+        let shortest = lists.min_by_key(|slots| slots.len()).unwrap_or_default();
+        shortest
+            .iter()
+            .filter_map(|slot| self.slots.get(*slot)?.as_ref())
+            .any(test)
+    }
+
+    /// Passes each constraint with this name in it to `keep`, which can change it or ask for its removal.
+    pub(super) fn retain(&mut self, name: &str, mut keep: impl FnMut(&mut Element) -> bool) {
+        if let Some(slots) = self.by_name.get_mut(name) {
+            slots.retain(|slot| {
+                self.slots.get_mut(*slot).is_some_and(|slot| {
+                    slot.take_if(|constraint| !keep(constraint));
+                    slot.is_some()
+                })
+            });
+        }
+    }
+
+    /// Makes the constraints that have one name findable by another name, too.
+    pub(super) fn alias(&mut self, name: &str, alias: &str) {
+        let slots = self.by_name.get(name).cloned().unwrap_or_default();
+        self.by_name
+            .entry(alias.to_owned())
+            .or_default()
+            .extend(slots);
+    }
+
+    pub(super) fn into_all(self) -> impl Iterator<Item = Element> {
+        self.slots.into_iter().flatten()
+    }
+}
+
+/// Returns the resources and patterns that a constraint names, also in its sets.
+pub(super) fn resources(constraint: &Element) -> impl Iterator<Item = &str> {
+    let attributes = REFERENCES.into_iter().chain(["rsc-pattern"]);
+    let named = attributes.filter_map(|name| constraint.value(name).map(Phrase::text));
+    let members = constraint.elements().flat_map(Element::elements);
+    let members = members.filter(|it| it.tag() == "resource_ref");
+    named.chain(members.map(Element::probable_id))
+}
+
+fn names(constraint: &Element) -> impl Iterator<Item = &str> {
+    let rules = constraint.elements().filter(|it| it.tag() == "rule");
+    let ids = rules.chain([constraint]).map(Element::probable_id);
+    resources(constraint).chain(ids)
+}

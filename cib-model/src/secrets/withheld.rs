@@ -1,0 +1,72 @@
+//! Finds the parts of a script or guide that were not read as configuration.
+//!
+//! They can pass a secret in any way (`echo hunter2 | passwd --stdin hacluster`), so none of them is shown.
+
+use std::ops::Range;
+
+use super::joined;
+use crate::input::Translation;
+use crate::input::calls::{self, Calls};
+
+/// Returns the bytes to withhold, without the blanks around them. No range spans lines.
+pub(super) fn of(text: &str, translation: &Translation) -> Vec<Range<usize>> {
+    let statements = joined(
+        translation
+            .statements()
+            .iter()
+            .map(|it| it.range())
+            .collect(),
+    );
+    let mut found = Vec::new();
+    let mut start = 0;
+    for next in statements
+        .into_iter()
+        .chain(std::iter::once(text.len()..text.len()))
+    {
+        let mut at = start;
+        for piece in text
+            .get(start..next.start)
+            .unwrap_or_default()
+            .split_inclusive('\n')
+        {
+            let is_before_statement = !piece.ends_with('\n') && !next.is_empty();
+            let other = if is_before_statement {
+                without_prompt(piece)
+            } else {
+                piece
+            };
+            if has_content(other) {
+                let end = at + other.trim_end().len();
+                found.push(end - other.trim().len()..end);
+            }
+            at += piece.len();
+        }
+        start = next.end;
+    }
+    // A plain configuration keeps its comments.
+    let has_only_comments = found.iter().all(|it| text[it.clone()].starts_with('#'));
+    if has_only_comments && !calls::is_script(text) && Calls::find(text).all.is_empty() {
+        return Vec::new();
+    }
+    found
+}
+
+/// Removes the words that introduce a command, such as a prompt or `sudo`. Other commands and assignments remain.
+fn without_prompt(before: &str) -> &str {
+    if before.contains('=') {
+        // The value of the assignment can have blanks in it.
+        return before;
+    }
+    let end = before.rfind([';', '&', '|']).map_or(0, |at| at + 1);
+    let has_option = before[end..]
+        .split_whitespace()
+        .any(|word| word.starts_with("-p"));
+    if has_option { before } else { &before[..end] }
+}
+
+/// Returns whether a text is more than punctuation or a comment for cib-lint, which findings can point to.
+fn has_content(text: &str) -> bool {
+    let comment = text.trim_start().strip_prefix('#');
+    let is_directive = comment.is_some_and(|it| it.trim_start().starts_with("cib-lint:"));
+    !is_directive && text.contains(|c: char| !c.is_whitespace() && !"\"'`\\;)\u{feff}".contains(c))
+}

@@ -1,0 +1,19 @@
+//! Words as a shell has to read them.
+
+/// A word as a shell has to read it to get this text.
+///
+/// ```
+/// use cib_model::text::shell_word;
+///
+/// assert_eq!(shell_word("ip=192.0.2.1"), "ip=192.0.2.1");
+/// assert_eq!(shell_word("options=a b"), "'options=a b'");
+/// assert_eq!(shell_word("it's $5"), r"'it'\''s $5'");
+/// ```
+pub fn shell_word(text: &str) -> String {
+    let plain = |c: char| c.is_ascii_alphanumeric() || "_@%+=:,./-".contains(c);
+    if !text.is_empty() && text.chars().all(plain) {
+        text.to_owned()
+    } else {
+        format!("'{}'", text.replace('\'', r"'\''"))
+    }
+}

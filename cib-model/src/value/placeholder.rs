@@ -1,0 +1,135 @@
+//! Recognizes values that are masked, or that a template or a person has yet to fill in.
+
+/// The value of what a text hides.
+pub(crate) const HIDDEN: &str = "****";
+
+/// Whether a value is hidden or has a placeholder in it: `******`, `{{ ip }}`, `$VIP`, `${VIP}`, `$1`, `$(hostname)`,
+/// `%{vip}`, `%VIP%`, `<address>`, or a command in backticks.
+pub(crate) fn is_unknown(value: &str) -> bool {
+    let is_hidden = value.len() >= HIDDEN.len() && value.bytes().all(|byte| byte == b'*');
+    is_hidden
+        || value.contains("{{")
+        || value.contains("%{")
+        || has_variable(value)
+        || has_name_in_percents(value)
+        || has_blank_to_fill(value)
+        || value
+            .find('`')
+            .is_some_and(|at| command_length(&value[at..]).is_some())
+}
+
+/// The length of a placeholder that a text begins with and that may have blanks in it: `{{ ip }}` or `$(hostname -s)`.
+pub(crate) fn placeholder_length(text: &str) -> Option<usize> {
+    /// Without a limit, a line of placeholders that are never closed takes quadratic time.
+    const LONGEST: usize = 1000;
+    if text.starts_with("{{") {
+        let mut pairs = text.as_bytes().windows(2).take(LONGEST);
+        return pairs.position(|it| it == b"}}").map(|end| end + 2);
+    }
+    let mut depth = 0_usize;
+    let inside = text.strip_prefix('$').filter(|it| it.starts_with('('))?;
+    for (at, c) in inside.char_indices().take(LONGEST) {
+        match c {
+            '(' => depth += 1,
+            ')' => depth -= 1,
+            '\n' => return None,
+            _ => {}
+        }
+        if depth == 0 {
+            return Some(at + "$)".len());
+        }
+    }
+    None
+}
+
+/// The same where a value may begin, which can also be a command in backticks. Elsewhere, these stand around names in a text.
+pub(crate) fn filled_in_length(text: &str, is_value: bool) -> Option<usize> {
+    let command = || command_length(text).filter(|_| is_value);
+    placeholder_length(text).or_else(command)
+}
+
+fn command_length(text: &str) -> Option<usize> {
+    let inside = text.strip_prefix('`')?;
+    let end = inside.find(['`', '\n'])?;
+    let is_command = inside.starts_with(|c: char| c.is_ascii_alphanumeric() || "/$".contains(c));
+    (is_command && inside[end..].starts_with('`')).then_some(end + 2)
+}
+
+/// `$VIP`, `${VIP}`, `$1` or `$(hostname)`; a pattern ends in `$`.
+fn has_variable(value: &str) -> bool {
+    let mut behind = value.split('$').skip(1);
+    behind.any(|rest| {
+        rest.starts_with(|c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '{' | '('))
+    })
+}
+
+/// `%VIP%`
+fn has_name_in_percents(value: &str) -> bool {
+    let pieces: Vec<_> = value.split('%').collect();
+    let between = pieces.get(1..pieces.len() - 1).unwrap_or_default();
+    between.iter().any(|name| {
+        let is_part = |c: char| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_';
+        name.starts_with(|c: char| c.is_ascii_uppercase()) && name.chars().all(is_part)
+    })
+}
+
+/// `<address of the node>`
+fn has_blank_to_fill(value: &str) -> bool {
+    let Some((_, rest)) = value.split_once('<') else {
+        return false;
+    };
+    let inside = rest.split_once('>').map(|(inside, _)| inside);
+    inside.is_some_and(|inside| {
+        inside.starts_with(|c: char| c.is_ascii_alphabetic()) && !inside.contains(['=', '/'])
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{is_unknown, placeholder_length};
+
+    #[test]
+    fn a_value_that_is_yet_to_come_is_unknown() {
+        for value in [
+            "******",
+            "{{ ip }}",
+            "$VIP",
+            "/srv/${name}/x",
+            "%{ip}",
+            "<SubscriptionID>",
+            "vip_$1",
+            "node-$(hostname -s)",
+            "vip-%NAME%",
+            "`hostname -i`",
+        ] {
+            assert!(is_unknown(value), "{value}");
+        }
+        for value in [
+            "",
+            "***",
+            "^node.*$",
+            "a<b",
+            "<a b='1'/>",
+            "5$",
+            "1 < 2 > 1",
+            "%B",
+            "100% of 50%",
+            "it`s",
+        ] {
+            assert!(!is_unknown(value), "{value}");
+        }
+    }
+
+    #[test]
+    fn a_placeholder_with_blanks_is_one() {
+        for (text, length) in [
+            ("{{ ip }}/24", Some(8)),
+            ("$(f $(g) h) i", Some(11)),
+            ("$(f", None),
+            ("$NAME", None),
+            ("", None),
+        ] {
+            assert_eq!(placeholder_length(text), length, "{text}");
+        }
+    }
+}

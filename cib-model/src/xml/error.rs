@@ -1,0 +1,223 @@
+//! The errors of the parser, as messages for users.
+
+use roxmltree::Error as E;
+
+use crate::secrets;
+use crate::text::{Position, SourceFile, Span, is_printable};
+
+/// Why a text is not well-formed XML, or not XML that this crate reads.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("{message}")]
+pub struct XmlError {
+    /// What is wrong, without the place.
+    pub message: String,
+    /// Where it was noticed.
+    pub span: Span,
+}
+
+/// Why a text is refused, and where.
+#[derive(Debug)]
+pub(crate) struct Malformed {
+    error: roxmltree::Error,
+    pub(crate) span: Span,
+}
+
+impl Malformed {
+    pub(super) fn new(source: &SourceFile, error: roxmltree::Error) -> Self {
+        let span = place(source, &error);
+        Self { error, span }
+    }
+
+    /// The message, without secrets.
+    pub(crate) fn explained(&self, source: &SourceFile) -> XmlError {
+        self.explained_at(self.span, source)
+    }
+
+    /// The message for the original of a corrected copy, where the place is another.
+    pub(crate) fn explained_at(&self, span: Span, source: &SourceFile) -> XmlError {
+        let found = source.slice(span).chars().next();
+        let (message, reserved) = (message(&self.error, found), reserved_message(&self.error));
+        // To look for secrets takes long in a large text, and most messages quote nothing of it.
+        let is_told = message == reserved || !secrets::is_secret_at(source, &span.range());
+        let message = if is_told { message } else { reserved };
+        XmlError { message, span }
+    }
+
+    /// Whether the text is refused for what it could name, and not for a mistake.
+    pub(crate) fn is_type_declaration(&self) -> bool {
+        matches!(self.error, E::DtdDetected)
+    }
+
+    /// How to correct it.
+    pub(crate) fn help(&self) -> &'static str {
+        match self.error {
+            E::DtdDetected => "remove `<!DOCTYPE ... >`",
+            E::NamespacesLimitReached => "remove the `xmlns` attributes",
+            E::UnexpectedCloseTag(..) => "add the missing end tag, or correct its name",
+            E::DuplicatedAttribute(..) => "remove one of the two attributes",
+            E::NoRootNode | E::UnknownToken(_) => {
+                "export the configuration with `cibadmin --query > cib.xml`"
+            }
+            E::NonXmlChar(..) => "remove the character",
+            _ => "correct the XML here",
+        }
+    }
+}
+
+/// The message without any part of the text, which may be secret.
+fn reserved_message(error: &roxmltree::Error) -> String {
+    let text = match error {
+        E::UnknownEntityReference(..) => "XML does not define this entity",
+        E::DuplicatedNamespace(..) => "a namespace prefix is declared twice on this element",
+        E::UnknownNamespace(..) => "a namespace prefix is not declared",
+        E::UnexpectedCloseTag(..) => "an end tag is missing or misspelt before this one",
+        E::DuplicatedAttribute(..) => "an attribute is set twice on this element",
+        E::NonXmlChar(..) => "XML does not allow this character",
+        E::InvalidName(_) => "unexpected character, expected a name",
+        E::InvalidChar(..) | E::InvalidChar2(..) => "unexpected character",
+        _ => return message(error, None),
+    };
+    text.to_owned()
+}
+
+/// A name as a message shows it: a document decides how long it is.
+fn shown(name: &str) -> &str {
+    const LONGEST: usize = 60;
+    let end = name.char_indices().nth(LONGEST);
+    end.map_or(name, |(end, _)| &name[..end])
+}
+
+/// The character at the place, which the parser knows only by its first byte.
+fn found(character: Option<char>) -> String {
+    match character {
+        Some(c) if c.is_ascii_graphic() => format!("unexpected character `{c}`"),
+        Some(c) if is_printable(c) && !c.is_whitespace() => {
+            format!("unexpected character `{c}` (U+{:04X})", c as u32)
+        }
+        Some(c) if !c.is_ascii_whitespace() => format!("unexpected character U+{:04X}", c as u32),
+        _ => "unexpected space".to_owned(),
+    }
+}
+
+fn message(error: &roxmltree::Error, character: Option<char>) -> String {
+    let text = match error {
+        E::InvalidXmlPrefixUri(_)
+        | E::UnexpectedXmlUri(_)
+        | E::UnexpectedXmlnsUri(_)
+        | E::InvalidElementNamePrefix(_) => "invalid use of a namespace prefix",
+        E::DuplicatedNamespace(prefix, _) => {
+            let prefix = shown(prefix);
+            return format!("the namespace prefix `{prefix}` is declared twice on this element");
+        }
+        E::UnknownNamespace(prefix, _) => {
+            return format!("the namespace prefix `{}` is not declared", shown(prefix));
+        }
+        E::UnexpectedCloseTag(expected, found, _) => {
+            let (expected, found) = (shown(expected), shown(found));
+            return format!(
+                "expected `</{expected}>`, found `</{found}>`: an end tag is missing or misspelt"
+            );
+        }
+        E::UnexpectedEntityCloseTag(_) => "an end tag without a start tag",
+        E::UnknownEntityReference(name, _) => {
+            return format!("XML does not define the entity `&{};`", shown(name));
+        }
+        E::MalformedEntityReference(_) => "`&` is not escaped",
+        E::EntityResolver(..) => "an entity cannot be read",
+        E::EntityReferenceLoop(_) => "entities contain each other too often",
+        E::InvalidAttributeValue(_) => "`<` in a value is not escaped",
+        E::DuplicatedAttribute(name, _) => {
+            return format!(
+                "the attribute `{}` is set twice on this element",
+                shown(name)
+            );
+        }
+        E::NoRootNode => "the file contains no XML element",
+        E::UnclosedRootNode => "the file ends before its first element does: it is incomplete",
+        E::UnexpectedDeclaration(_) => "the XML declaration is not at the start of the file",
+        E::DtdDetected => {
+            "a document type declaration is not supported: its entities could name other files"
+        }
+        E::NodesLimitReached | E::AttributesLimitReached => {
+            "the document has too many elements or attributes"
+        }
+        E::NamespacesLimitReached => {
+            "the document declares too many XML namespaces: a configuration has none"
+        }
+        E::InvalidName(_) => return format!("{}, expected a name", found(character)),
+        E::NonXmlChar(character, _) => {
+            let code = *character as u32;
+            return format!("XML does not allow the character U+{code:04X}");
+        }
+        E::InvalidChar(expected, ..) => {
+            return format!(
+                "{}, expected `{}`",
+                found(character),
+                expected.escape_ascii()
+            );
+        }
+        E::InvalidChar2(expected, ..) => {
+            return format!("{}, expected {expected}", found(character));
+        }
+        E::InvalidString(expected, _) => return format!("expected `{expected}`"),
+        E::InvalidExternalID(_) => "an external id is invalid",
+        E::InvalidComment(_) => "`--` inside a comment, or a comment without its end",
+        E::InvalidCharacterData(_) => "`]]>` in a text is not escaped",
+        E::UnknownToken(_) => "this is not XML",
+        E::UnexpectedEndOfStream => "the file ends inside a tag: it is incomplete",
+    };
+    text.to_owned()
+}
+
+/// The character at which the parser stopped, or for errors without a place what they are about.
+fn place(source: &SourceFile, error: &roxmltree::Error) -> Span {
+    let text = source.text();
+    let start = match error {
+        E::DtdDetected => text.find("<!DOCTYPE").unwrap_or_default(),
+        E::NamespacesLimitReached => text.find(super::NAMESPACE).unwrap_or_default(),
+        E::UnclosedRootNode => first_tag(text),
+        E::UnexpectedEndOfStream => text.trim_end().len().saturating_sub(1),
+        _ => {
+            let at = error.pos();
+            let position = Position {
+                line: at.row,
+                column: at.col,
+            };
+            source.offset(position) as usize
+        }
+    };
+    let start = (0..=start.min(text.len()))
+        .rev()
+        .find(|at| text.is_char_boundary(*at))
+        .unwrap_or_default();
+    let rest = &text[start..];
+    let width = match error {
+        E::DtdDetected => "<!DOCTYPE".len(),
+        E::NamespacesLimitReached => super::NAMESPACE.len(),
+        E::UnclosedRootNode => rest
+            .find(|c: char| c.is_whitespace() || c == '>' || c == '/')
+            .unwrap_or(rest.len()),
+        _ => rest.chars().next().map_or(0, char::len_utf8),
+    };
+    Span::from_range(&(start..start + width))
+}
+
+fn first_tag(text: &str) -> usize {
+    let mut at = 0;
+    while let Some(found) = text[at..].find('<') {
+        at += found;
+        let rest = &text[at..];
+        let skip = if rest.starts_with("<!--") {
+            rest.find("-->")
+        } else if rest.starts_with("<?") {
+            rest.find("?>")
+        } else {
+            None
+        };
+        match skip {
+            Some(skip) => at += skip,
+            None => return at,
+        }
+    }
+    0
+}

@@ -1,0 +1,20 @@
+//! Code that several rules use, with one file for each subject.
+
+pub(crate) mod agents;
+pub(crate) mod bans;
+pub(crate) mod clone_support;
+pub(crate) mod connection;
+pub(crate) mod corosync;
+pub(crate) mod dependencies;
+pub(crate) mod drill;
+pub(crate) mod guests;
+pub(crate) mod move_meta;
+pub(crate) mod no_quorum;
+pub(crate) mod node_modes;
+pub(crate) mod parameters;
+pub(crate) mod profiles;
+mod retired;
+pub(crate) mod schema;
+pub(crate) mod single_node;
+pub(crate) mod storage;
+pub(crate) mod suggestions;

@@ -1,0 +1,39 @@
+//! Turns the defects in connection parameters into findings. Each rule reports the defects of one kind.
+
+use cib_model::connection::DefectKind;
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::fix::{Fix, Safety};
+use crate::severity::Severity;
+
+/// Reports every defect of a kind: as an error if the device is certain to fail, otherwise as a warning.
+pub(crate) fn report_defects(cx: &mut Context<'_>, kind: DefectKind) {
+    for (device, setting, defect) in cx.connection_defects().iter() {
+        if defect.kind != kind {
+            continue;
+        }
+        let message = format!(
+            "the {} of the fence device {} {}",
+            quote_value(setting.name),
+            quote_value(device.id()),
+            defect.problem
+        );
+        let severity = if defect.is_fatal {
+            Severity::Error
+        } else {
+            Severity::Warning
+        };
+        let mut finding = Finding::of_device(device, setting.value.part(&defect.range), message)
+            .severity(severity)
+            .help(&defect.help);
+        if let Some(replacement) = &defect.replacement {
+            let mut edits = cx.cluster.edits();
+            edits.set_part(setting.value, &defect.range, replacement);
+            let title = format!("write {}", quote_value(replacement));
+            finding = finding.fix(Fix::new(Safety::Unsafe, title, edits));
+        }
+        cx.report(finding);
+    }
+}

@@ -1,0 +1,26 @@
+//! Shared by the rules about cluster options that are renamed, deprecated or removed.
+
+use cib_model::cluster::RetiredOption;
+use foldhash::HashSet;
+
+use crate::context::Context;
+
+impl<'c> Context<'c> {
+    /// The cluster options that the planned upgrade changes. Without an upgrade, those that the running release ignores or
+    /// warns about, except those that the schema rejects, and those that another value hides: Pacemaker does not warn
+    /// about them.
+    pub(crate) fn retired_options(&self) -> Vec<RetiredOption<'c>> {
+        let mut options = self.cluster.retired_options(self.upgrade);
+        if self.upgrade.is_none() && !options.is_empty() {
+            let violations = self.judgement.violations.iter();
+            let refused: HashSet<_> = violations.map(|it| it.span).collect();
+            let settings = self.cluster.option_settings().into_iter();
+            let hidden = settings.filter(|it| it.hidden_by.is_some());
+            let hidden: HashSet<_> = hidden.map(|it| it.setting.pair.place.tag).collect();
+            options.retain(|option| {
+                !refused.contains(&option.name.span()) && !hidden.contains(&option.pair.place.tag)
+            });
+        }
+        options
+    }
+}

@@ -1,0 +1,102 @@
+//! The top-level modules of each crate are layers: a module imports only from those before it.
+
+#![expect(
+    clippy::unwrap_used,
+    reason = "this file has only tests and their helpers"
+)]
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+/// The folder of each crate, and its modules from the bottom layer to the top.
+const LAYERS: [(&str, &str); 4] = [
+    (
+        "cib-model",
+        "text value xml facts cib schema corosync libvirt connection input secrets cluster drill change compat",
+    ),
+    (
+        "rules",
+        "references severity fix finding context rule shared catalogue compat",
+    ),
+    (
+        "cib-lint",
+        "text report linter system explain fencing drill needs input render cli compat",
+    ),
+    (
+        "cib-gen",
+        "agent diagnostic spec inventory base plan generate recover emit probe checklist cli compat",
+    ),
+];
+
+/// The one upward import: the message of a parser error must not quote a password.
+const EXCEPTION: &str = "cib-model/src/xml/error.rs imports secrets";
+
+fn rust_files(folder: &Path) -> Vec<PathBuf> {
+    let paths = fs::read_dir(folder)
+        .unwrap()
+        .map(|entry| entry.unwrap().path());
+    let files = paths.flat_map(|path| {
+        if path.is_dir() {
+            rust_files(&path)
+        } else {
+            vec![path]
+        }
+    });
+    files
+        .filter(|path| path.extension().is_some_and(|it| it == "rs"))
+        .collect()
+}
+
+/// Returns the first segment of each path that starts at the crate root, outside comments and unit tests. `depth` is the
+/// number of `super::` that lead to the root. `crate::{A, B}` gives an empty name, which is not a layer.
+fn imports(source: &str, depth: usize) -> Vec<String> {
+    let code = source.split("#[cfg(test)]\nmod tests {").next().unwrap();
+    let lines = code
+        .lines()
+        .filter(|line| !line.trim_start().starts_with("//"));
+    let lines = lines.map(|line| line.replace(&"super::".repeat(depth), "crate::"));
+    let first_segment = |path: &str| {
+        path.chars()
+            .take_while(|c| c.is_alphanumeric() || *c == '_')
+            .collect()
+    };
+    lines
+        .flat_map(|line| {
+            line.split("crate::")
+                .skip(1)
+                .map(first_segment)
+                .collect::<Vec<_>>()
+        })
+        .collect()
+}
+
+#[test]
+fn modules_import_only_from_lower_layers() {
+    let workspace = Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap();
+    let mut upward = Vec::new();
+    for (folder, layers) in LAYERS {
+        let layer = |name: &str| layers.split(' ').position(|layer| layer == name);
+        let root = workspace.join(folder).join("src");
+        for file in rust_files(&root) {
+            let module = file.strip_prefix(&root).unwrap().with_extension("");
+            let top = module.iter().next().unwrap().to_str().unwrap();
+            if ["lib", "main"].contains(&top) || module.ends_with("tests") {
+                continue;
+            }
+            let name = file.strip_prefix(workspace).unwrap().display();
+            assert!(layer(top).is_some(), "add the module of {name} to LAYERS");
+            for import in imports(&fs::read_to_string(&file).unwrap(), module.iter().count()) {
+                if layer(&import).is_none() || layer(&import) > layer(top) {
+                    upward.push(format!("{name} imports {import}"));
+                }
+            }
+        }
+    }
+    assert_eq!(upward, [EXCEPTION]);
+}
+
+#[test]
+fn finds_every_way_to_reach_the_root() {
+    let source = "use crate::text::Span;\nuse crate::{Cib, Span};\nuse super::super::xml;\nuse super::near;\n// crate::drill";
+    assert_eq!(imports(source, 2), ["text", "", "xml"]);
+}
