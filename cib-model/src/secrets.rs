@@ -34,7 +34,7 @@ use std::ops::Range;
 use cache::Asked;
 pub use hidden::is_line_withheld;
 pub use messages::Secrets;
-use prefilter::may_tell;
+use prefilter::may_contain_secret;
 use tag::{Quoted, Tag};
 use words::{has_secret_as_value, has_secret_word, is_between_lines, is_pair};
 
@@ -330,7 +330,7 @@ impl<'t> Search<'t> {
         if self.asked.is_secret(&self.text[attribute.name.clone()]) {
             self.found.push(hidden(self.text, range.clone()));
         }
-        if attribute.is_closed && !may_tell(value) {
+        if attribute.is_closed && !may_contain_secret(value) {
             return;
         }
         let password = password_in_value(value, attribute.is_closed);

@@ -1,4 +1,4 @@
-//! Tags without a secret, told at a glance: nearly all tags of a configuration are such, and a status has thousands.
+//! Skips the tags that cannot contain a secret. That is nearly all tags of a configuration, and a status has thousands.
 //!
 //! This goes over every byte once and keeps nothing. It knows only how tags are usually written. What is written
 //! otherwise, or could be a secret, is left to [`Search::piece`](super::Search::piece), which alone says what is one.
@@ -12,29 +12,29 @@ pub(super) fn behind_harmless_tag<'t>(
     start: usize,
     asked: &Asked<'t>,
 ) -> Option<usize> {
-    let mut glance = Glance {
+    let mut scanner = Scanner {
         text,
         bytes: text.as_bytes(),
         at: start,
         may_be_pair: false,
     };
-    glance.pass(b'<')?;
-    if glance.pass(b'/').is_some() {
-        glance.word()?;
+    scanner.pass(b'<')?;
+    if scanner.pass(b'/').is_some() {
+        scanner.word()?;
     } else {
-        let element = glance.word()?;
-        let has_name = glance.attributes(asked)?;
+        let element = scanner.word()?;
+        let has_name = scanner.attributes(asked)?;
         // Of a pair without a name nobody knows what its value is.
-        if glance.may_be_pair && !has_name || asked.is_secret(element) {
+        if scanner.may_be_pair && !has_name || asked.is_secret(element) {
             return None;
         }
     }
-    glance.pass(b'>')?;
-    glance.skip_blanks();
-    matches!(glance.next(), None | Some(b'<')).then_some(glance.at)
+    scanner.pass(b'>')?;
+    scanner.skip_blanks();
+    matches!(scanner.next(), None | Some(b'<')).then_some(scanner.at)
 }
 
-struct Glance<'t> {
+struct Scanner<'t> {
     text: &'t str,
     bytes: &'t [u8],
     at: usize,
@@ -42,7 +42,7 @@ struct Glance<'t> {
     may_be_pair: bool,
 }
 
-impl<'t> Glance<'t> {
+impl<'t> Scanner<'t> {
     fn next(&self) -> Option<u8> {
         self.bytes.get(self.at).copied()
     }
@@ -102,7 +102,7 @@ impl<'t> Glance<'t> {
         let quote = self.next().filter(|byte| matches!(byte, b'"' | b'\''))?;
         self.at += 1;
         let start = self.at;
-        let mut may_tell = false;
+        let mut may_contain_secret = false;
         loop {
             let mut rest = self.bytes[self.at..].iter();
             self.at += rest.position(|byte| !IN_VALUES[usize::from(*byte)])?;
@@ -112,9 +112,9 @@ impl<'t> Glance<'t> {
                 byte if byte == quote => {
                     let value = &self.text[start..self.at];
                     self.at += 1;
-                    return (!may_tell || !asked.has_password(value)).then_some(value);
+                    return (!may_contain_secret || !asked.has_password(value)).then_some(value);
                 }
-                byte => may_tell |= tells(self.bytes[self.at - 1], byte),
+                byte => may_contain_secret |= tells(self.bytes[self.at - 1], byte),
             }
             self.at += 1;
         }
@@ -149,7 +149,7 @@ const fn only(bytes: &[u8]) -> [bool; 256] {
 
 /// Whether a value has a character without which it tells no secret. Nearly all values are told by this, in one go: a
 /// status has thousands.
-pub(super) fn may_tell(value: &str) -> bool {
+pub(super) fn may_contain_secret(value: &str) -> bool {
     let mut last = b' ';
     let mut bytes = value.bytes();
     bytes.any(|byte| tells(std::mem::replace(&mut last, byte), byte))
@@ -253,7 +253,7 @@ mod tests {
 
     /// The same texts in every run.
     #[test]
-    fn a_glance_changes_nothing_in_what_is_secret() {
+    fn the_prefilter_does_not_change_the_result() {
         let config = ProptestConfig {
             cases: 5_000,
             failure_persistence: None,
@@ -274,7 +274,7 @@ mod tests {
     }
 
     #[test]
-    fn usual_tags_need_no_more_than_a_glance() {
+    fn usual_tags_are_skipped() {
         let is_harmless = |tag| behind_harmless_tag(tag, 0, &Asked::default()) == Some(tag.len());
         for tag in [
             "<cib>\n",
