@@ -2,7 +2,7 @@
 //!
 //! ```no_run
 //! fn main() -> std::process::ExitCode {
-//!     cib_lint::cli::main()
+//!     cib_lint::cli::run(std::env::args_os())
 //! }
 //! ```
 

@@ -6,7 +6,8 @@
 //! ```
 //! use cib_model::facts;
 //!
-//! assert_eq!(facts::cluster_option("no-quorum-policy").unwrap().default, Some("stop"));
+//! let option = facts::cluster_option("no-quorum-policy").unwrap();
+//! assert_eq!(option.default_in(facts::newest_release()), Some("stop"));
 //! assert!(facts::agent("ocf:heartbeat:IPaddr2").unwrap().parameter("ip").is_some());
 //! ```
 

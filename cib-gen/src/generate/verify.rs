@@ -57,7 +57,13 @@ fn check_guests(plan: &Plan, result: &Cluster<'_>, base: &Cluster<'_>) -> Result
         ),
         Some(device) if device.is_stopped => (
             format!("the fence device `{}` is disabled", device.name),
-            format!("remove `target-role` from `{}`", device.name),
+            match base.fence_device(device.name) {
+                Some(_) => format!(
+                    "remove `target-role` from `{}`, or from the resource defaults",
+                    device.name
+                ),
+                None => "remove `target-role` from the resource defaults".to_owned(),
+            },
         ),
         Some(device) => (
             format!(

@@ -34,7 +34,7 @@ fn real_configurations_take_a_merge_and_a_second_one_changes_nothing() {
                         | Problem::NotWhole(_)
                         | Problem::NobodyMayRun { .. }
                         | Problem::Masked
-                );
+                ) || is_stopped_by_defaults(&error.problem, &source);
                 assert!(honest, "{name}: {error}");
                 continue;
             }
@@ -46,4 +46,12 @@ fn real_configurations_take_a_merge_and_a_second_one_changes_nothing() {
         assert_eq!(twice.configuration, result.text(), "{name}");
     }
     assert!(merged > 0, "none of {} was merged into", files.len());
+}
+
+/// `target-role=Stopped` in the resource defaults would disable the new devices too.
+fn is_stopped_by_defaults(problem: &Problem, source: &SourceFile) -> bool {
+    let blames_defaults =
+        matches!(problem, Problem::Unfenceable { help, .. } if help.contains("resource defaults"));
+    let defaults = source.text().split("rsc_defaults>").nth(1);
+    blames_defaults && defaults.is_some_and(|defaults| defaults.contains("target-role"))
 }

@@ -12,9 +12,8 @@ const START: u16 = 4096;
 /// ```
 /// use std::io;
 ///
-/// use cib_model::input::SourceError;
 /// use cib_model::SourceFile;
-/// use cib_model::text::limits;
+/// use cib_model::input::{SourceError, read_limited};
 ///
 /// let bytes = read_limited(io::repeat(0))?;
 /// assert_eq!(SourceFile::from_bytes("/dev/zero", bytes).unwrap_err(), SourceError::Binary);

@@ -60,7 +60,11 @@ pub(in crate::spec) fn check(
     }
     // Other agents take only some parts of the URI. `plan::connection` checks those.
     if let Some(defect) = fatal_defect(&uri).filter(|_| agent.talks_to_libvirt()) {
-        return Err(refuse(defect.problem, defect.help));
+        let help = match defect.kind {
+            DefectKind::File => format!("{}, or {}", defect.help, right(&uri, agent)),
+            _ => defect.help,
+        };
+        return Err(refuse(defect.problem, help));
     }
     let transport = uri.transport().filter(|_| agent.talks_to_libvirt());
     if transport.is_some_and(|transport| !transport.encrypted) {
