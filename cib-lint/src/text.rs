@@ -1,5 +1,6 @@
 //! Text that is safe to print: sanitizing, phrases, terminal styles, and escaping for XML and HTML.
 
+#[cfg(feature = "html")]
 pub(crate) mod html;
 pub(crate) mod phrases;
 pub(crate) mod sanitize;

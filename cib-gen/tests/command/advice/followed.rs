@@ -34,7 +34,7 @@ fn refused(uri: &str, agent: Agent) -> Option<String> {
 /// The URI with the first thing that the help names in its place.
 fn corrected(uri: &str, help: &str) -> String {
     let said = pieces(help).next();
-    let said = said.unwrap_or_else(|| panic!("the help for {uri} names no replacement: {help}"));
+    let said = said.ok_or((uri, help)).unwrap();
     if said.contains("://") {
         return said.replace("HOST", "h1");
     }
