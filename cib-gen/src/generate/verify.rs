@@ -37,7 +37,8 @@ pub(crate) fn check(plan: &Plan, result: &Cluster<'_>, base: &Cluster<'_>) -> Re
 /// ready for the second node.
 fn check_guests(plan: &Plan, result: &Cluster<'_>, base: &Cluster<'_>) -> Result<(), Error> {
     let is_guest = |name: &str| plan.devices.iter().any(|device| device.is_for(name));
-    let mut unfenceable = result.unfenceable_nodes(&Companions::default()).into_iter();
+    let companions = Companions::default();
+    let mut unfenceable = result.unfenceable_nodes(&companions);
     let found = unfenceable.find(|fencing| is_guest(&fencing.node.name));
     let Some(fencing) = found.filter(|_| result.members().is_some_and(|members| members.len() > 1))
     else {

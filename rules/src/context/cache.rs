@@ -5,8 +5,8 @@ use std::sync::{Arc, OnceLock};
 use cib_model::Cluster;
 use cib_model::cib::{Order, Setting};
 use cib_model::cluster::{
-    ColocatedPair, ColocationConflict, FenceDevice, KnownParameter, Need, NodeFencing, OnOwnTarget,
-    Ordering, ResolvedPrimitive, Target, UnplaceableResource,
+    ColocatedPair, ColocationConflict, FenceDevice, KnownParameter, Need, OnOwnTarget, Ordering,
+    ResolvedPrimitive, Target, UnplaceableResource,
 };
 use cib_model::connection::Defect;
 use cib_model::drill::Drill;
@@ -39,7 +39,7 @@ pub(crate) struct Answers<'c> {
     agents_meant: OnceLock<Shared<Used<'c, 'c>>>,
     on_own_targets: OnceLock<Shared<OnTarget<'c>>>,
     connection_defects: OnceLock<Shared<DeviceDefect<'c>>>,
-    unfenceable_nodes: OnceLock<Shared<NodeFencing<'c, 'c>>>,
+    has_unfenceable_node: OnceLock<bool>,
     needs: OnceLock<Shared<Need<'c, 'c>>>,
     orders: OnceLock<Shared<WithOrderings<'c>>>,
     with_old_names: OnceLock<Shared<WithParameters<'c>>>,
@@ -107,10 +107,15 @@ impl<'c> Context<'c> {
         Arc::clone(self.answers.connection_defects.get_or_init(find))
     }
 
-    /// [`Cluster::unfenceable_nodes`].
-    pub(crate) fn unfenceable_nodes(&self) -> Shared<NodeFencing<'c, 'c>> {
-        let find = || self.cluster.unfenceable_nodes(self.companions).into();
-        Arc::clone(self.answers.unfenceable_nodes.get_or_init(find))
+    /// Whether [`Cluster::unfenceable_nodes`] has any.
+    pub(crate) fn has_unfenceable_node(&self) -> bool {
+        let find = || {
+            self.cluster
+                .unfenceable_nodes(self.companions)
+                .next()
+                .is_some()
+        };
+        *self.answers.has_unfenceable_node.get_or_init(find)
     }
 
     /// [`Cluster::needs`].

@@ -1,8 +1,8 @@
 //! How every node is fenced, by whom, and what would stop that.
 
-use super::Endpoint;
 use super::attempt::{FencingStep, StepDevice, any, shooting};
 use super::weakness::{Weakness, only_board};
+use super::{Endpoint, FenceDevice};
 use crate::cluster::{Cluster, ClusterNode, NodeKind};
 use crate::input::Companions;
 
@@ -88,29 +88,44 @@ impl<'c> Cluster<'c> {
     }
 
     /// Returns the nodes that cannot be fenced. This is faster than filtering [`Cluster::fencing`].
-    pub fn unfenceable_nodes(&self, companions: &Companions<'_>) -> Vec<NodeFencing<'_, 'c>> {
-        let is_enabled = self.fencing_enabled() != Some(false);
+    pub fn unfenceable_nodes(
+        &self,
+        companions: &Companions<'_>,
+    ) -> impl Iterator<Item = NodeFencing<'_, 'c>> {
         let nodes = self.nodes().unwrap_or_default().iter();
-        nodes
-            .filter(|node| !is_enabled || !self.has_working_device(node, companions))
-            .map(|node| self.fencing_with(node, companions))
-            .filter(|fencing| fencing.verdict.can_be_fenced() == Some(false))
-            .collect()
+        nodes.filter_map(|node| self.unfenceable_unless(node, companions, |_| false))
     }
 
-    /// Whether a node has no levels, and a device that stops it or might.
-    fn has_working_device(&self, node: &ClusterNode<'c>, companions: &Companions<'_>) -> bool {
+    /// Returns how a node is fenced, if it cannot be fenced and `skip` is false for all its devices.
+    ///
+    /// Without levels, every device with unknown targets is a candidate for every node. To keep the work linear, the
+    /// search ends at the first device that works or for which `skip` is true.
+    pub fn unfenceable_unless(
+        &self,
+        node: &ClusterNode<'c>,
+        companions: &Companions<'_>,
+        skip: impl Fn(&StepDevice<'_, 'c>) -> bool,
+    ) -> Option<NodeFencing<'_, 'c>> {
+        let ends_search = |device: &FenceDevice<'c>| {
+            let device = self.step_device(device.id(), device.span(), Some(device), node, false);
+            let works = device.is_usable() != Some(false)
+                && !device.stops_nothing()
+                && !device.connects_to(node, companions);
+            works || skip(&device)
+        };
         let has_no_levels = self
             .levels_for(node)
             .is_some_and(|levels| levels.is_empty());
-        has_no_levels
-            && self.candidates_for(&node.name).any(|device| {
-                let device =
-                    self.step_device(device.id(), device.span(), Some(device), node, false);
-                device.is_usable() != Some(false)
-                    && !device.stops_nothing()
-                    && !device.connects_to(node, companions)
-            })
+        if self.fencing_enabled() != Some(false)
+            && has_no_levels
+            && self.candidates_for(&node.name).any(ends_search)
+        {
+            return None;
+        }
+        let fencing = self.fencing_with(node, companions);
+        let mut devices = fencing.steps.iter().flat_map(|step| &step.devices);
+        let is_unfenceable = fencing.verdict.can_be_fenced() == Some(false) && !devices.any(skip);
+        is_unfenceable.then_some(fencing)
     }
 
     /// How this node is fenced.

@@ -95,8 +95,7 @@ fn check(cx: &mut Context<'_>) {
             );
         }
         // Without this device, other devices may still fence every node.
-        if cx.unfenceable_nodes().is_empty() && cluster.knows_resources() && cluster.knows_options()
-        {
+        if !cx.has_unfenceable_node() && cluster.knows_resources() && cluster.knows_options() {
             finding = finding.severity(Severity::Warning);
         }
         cx.report(finding);

@@ -61,18 +61,21 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-fn check(cx: &mut Context<'_>) {
+fn check<'c>(cx: &mut Context<'c>) {
     let cluster = cx.cluster;
     // `fencing-disabled` and `no-fence-device` report these.
     if cluster.fencing_enabled() == Some(false) || cluster.fence_devices().is_empty() {
         return;
     }
     let mut suggestions = Suggestions::new();
-    for fencing in cx.unfenceable_nodes().iter() {
-        if fencing.node.kind == NodeKind::Leftover || has_error_at_cause(cx, fencing) {
+    for node in cluster.nodes().unwrap_or_default() {
+        let has_error = |device: &StepDevice<'_, 'c>| has_error_at_cause(cx, device, node);
+        let Some(fencing) = &cluster.unfenceable_unless(node, cx.companions, has_error) else {
+            continue;
+        };
+        if node.kind == NodeKind::Leftover || has_only_heuristics(fencing) {
             continue;
         }
-        let node = &fencing.node;
         let name = quote_value(&node.name);
         let devices = || fencing.steps.iter().flat_map(|step| &step.devices);
         let (problem, help) = if fencing.verdict == FencingVerdict::OnlyByItself {
@@ -113,27 +116,31 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether another rule reports an error for a device without which the node could be fenced. One mistake in a shared
-/// device then gives one finding, not one for each node.
-fn has_error_at_cause<'c>(cx: &Context<'c>, fencing: &NodeFencing<'_, 'c>) -> bool {
-    let has_error = |step: &StepDevice<'_, 'c>| {
-        let Some(device) = step.device else {
-            return false;
-        };
-        let is_own_hypervisor = step.connects_to(&fencing.node, cx.companions)
-            && device.agent() == "external/libvirt"
-            && device.target(&fencing.node.name).is_some();
-        let is_idle = step.stops_nothing() && !step.is_heuristic();
-        step.connection == Connection::Refused
-            || is_own_hypervisor
-            || is_idle
-            || is_banned_everywhere(cx.cluster, device)
+/// Whether another rule reports an error for this device of a node. One mistake in a shared device then gives one
+/// finding, not one for each node.
+fn has_error_at_cause<'c>(
+    cx: &Context<'c>,
+    step: &StepDevice<'_, 'c>,
+    node: &ClusterNode<'_>,
+) -> bool {
+    let Some(device) = step.device else {
+        return false;
     };
+    let is_own_hypervisor = step.connects_to(node, cx.companions)
+        && device.agent() == "external/libvirt"
+        && device.target(&node.name).is_some();
+    let is_idle = step.stops_nothing() && !step.is_heuristic();
+    step.connection == Connection::Refused
+        || is_own_hypervisor
+        || is_idle
+        || is_banned_everywhere(cx.cluster, device)
+}
+
+/// Whether the node has devices, and all of them only check something. Another rule reports that.
+fn has_only_heuristics(fencing: &NodeFencing<'_, '_>) -> bool {
     let mut devices = fencing.steps.iter().flat_map(|step| &step.devices);
-    let only_heuristics = devices
-        .clone()
-        .all(|device| device.is_heuristic() && device.is_usable() != Some(false));
-    devices.any(has_error) || only_heuristics && !fencing.steps.is_empty()
+    !fencing.steps.is_empty()
+        && devices.all(|device| device.is_heuristic() && device.is_usable() != Some(false))
 }
 
 /// Returns the problem and the help for a node whose devices can run only on itself.
