@@ -1,4 +1,5 @@
-//! The list of all rules: a rule is one file in the folder of its area, and its two lines here.
+//! The list of all rules. To add one, create its file in the folder of its area, declare the module here, and add it to
+//! [`ALL`].
 
 use crate::rule::Rule;
 
@@ -572,9 +573,9 @@ mod tickets {
     pub(super) mod ticket_time_invalid;
 }
 
-/// The ids of [`ALL`].
-// The compiler writes statics in the order of their mangled names, and so this one first. The ids then lie side by side in the
-// program, and who reads them does not load the long texts of the rules.
+/// The ids of the rules in [`ALL`], in the same order.
+// The compiler emits statics in the order of their mangled names, so this one comes first. The ids are then contiguous
+// in the binary, and looking one up does not page in the long texts of the rules.
 static IDS_OF_RULES: [&str; ALL.len()] = {
     let mut ids = [""; ALL.len()];
     let mut at = 0;
@@ -586,8 +587,8 @@ static IDS_OF_RULES: [&str; ALL.len()] = {
 };
 
 /// All rules, ordered by id.
-// Rules are constants, so that their texts stand here, apart from the code that every check loads. Only those that are also
-// named below are statics, to have one address.
+// Rules are constants so that their texts are emitted here, away from the code that every run pages in. Only the rules
+// that are also exported below are statics, so that each has a single address.
 pub static ALL: &[&Rule] = &[
     &colocation::accessory_moves_service::RULE,
     &acls::acl_old_syntax::RULE,
@@ -1095,29 +1096,29 @@ pub static ALL: &[&Rule] = &[
     &schema::xml_syntax::RULE,
 ];
 
-/// A comment for cib-lint accepts nothing.
+/// The rule for a `cib-lint` allow comment that suppresses no finding.
 pub static ALLOW_WITHOUT_EFFECT: &Rule = &schema::allow_without_effect::RULE;
 
-/// The document is not well-formed XML.
+/// The rule for a document that is not well-formed XML.
 pub static XML_SYNTAX: &Rule = &schema::xml_syntax::RULE;
 
-/// A line of a configuration in the words of another tool cannot be read.
+/// The rule for a line of crm or pcs text that cannot be parsed.
 pub static LINE_UNREADABLE: &Rule = &schema::line_unreadable::RULE;
 
-/// Such a configuration was damaged.
+/// The rule for crm or pcs text that was damaged, for example by copying and pasting.
 pub static TEXT_DAMAGED: &Rule = &schema::text_damaged::RULE;
 
-/// The document is XML, but no cluster configuration.
+/// The rule for an XML document that is not a cluster configuration.
 pub static FOREIGN_DOCUMENT: &Rule = &schema::foreign_document::RULE;
 
-/// Earlier ids of rules, which users may have written down, with today's.
+/// Former rule ids that may still be in users' settings, each with its current id.
 const FORMER_IDS: [(&str, &str); 3] = [
     ("fence-parameter-missing", "parameter-missing"),
     ("reboot-method-ignored", "parameter-unknown"),
     ("reset-method-invalid", "parameter-value-invalid"),
 ];
 
-/// The rule of that id, or the one that has taken its place.
+/// Returns the rule with this id. A former id returns the rule that replaced it.
 ///
 /// ```
 /// let rule = cib_rules::find("xml-syntax").unwrap();

@@ -14,70 +14,70 @@ use crate::fix::Fix;
 use crate::rule::{Example, Rule};
 use crate::severity::Severity;
 
-/// One problem at one place.
+/// One problem at one location, in the form that earlier versions exported.
 #[doc(hidden)]
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Finding {
-    /// What is wrong with this object: lower case, no full stop, names and values in backticks.
+    /// The description of the problem: lower case, no full stop, names and values in backticks.
     pub message: String,
-    /// The smallest wrong thing.
+    /// The location of the problem, as narrow as possible.
     pub primary: Label,
-    /// Other places that have to do with it.
+    /// Other locations that help to explain the problem.
     pub related: Vec<Label>,
-    /// What to do about this one.
+    /// Advice on how to fix the problem.
     pub help: Option<String>,
-    /// What the finding is about, whatever the lines.
+    /// The object that the finding is about, identified without line numbers.
     pub subject: Subject,
-    /// How bad this one is, where that is not how bad the rule is: it may depend on the release.
+    /// The severity, if it overrides that of the rule. It may depend on the Pacemaker release.
     pub severity: Option<Severity>,
-    /// What would mend it, where that is mechanical.
+    /// The text edits that fix the problem, if it has a mechanical fix.
     pub fix: Option<Fix>,
 }
 
 impl Finding {
-    /// A finding at `span` of the CIB.
+    /// Creates a finding at `span` in the CIB.
     pub fn new(subject: Subject, span: Span, message: impl Into<String>) -> Self {
         finding::Finding::new(subject, span, message).into()
     }
 
-    /// Says a few words at the place itself.
+    /// Sets the short text that is shown at the primary span.
     #[must_use]
     pub fn label(self, text: impl Into<String>) -> Self {
         finding::Finding::from(self).label(text).into()
     }
 
-    /// Says that the place is not in the CIB, but in this file.
+    /// Sets the file that contains the primary span. The default is the CIB.
     #[must_use]
     pub fn in_file(self, file: FileId) -> Self {
         finding::Finding::from(self).in_file(file).into()
     }
 
-    /// Names another place in the same file. One that stands in no text is left out.
+    /// Adds a related location in the same file. [`Span::NONE`] is ignored.
     #[must_use]
     pub fn related(self, span: Span, text: impl Into<String>) -> Self {
         finding::Finding::from(self).related(span, text).into()
     }
 
-    /// Names a place in another file. One that stands in no text is left out.
+    /// Adds a related location in another file. [`Span::NONE`] is ignored.
     #[must_use]
     pub fn related_in(self, file: FileId, span: Span, text: impl Into<String>) -> Self {
         let finding = finding::Finding::from(self);
         finding.related_in(file, span, text).into()
     }
 
-    /// Says how bad this one is.
+    /// Overrides the rule's severity for this finding.
     #[must_use]
     pub fn severity(self, severity: Severity) -> Self {
         finding::Finding::from(self).severity(severity).into()
     }
 
-    /// Offers to mend it.
+    /// Attaches a fix.
     #[must_use]
     pub fn fix(self, fix: Fix) -> Self {
         finding::Finding::from(self).fix(fix).into()
     }
 
-    /// Says what to do.
+    /// Sets the advice on how to fix the problem.
     #[must_use]
     pub fn help(self, help: impl Into<String>) -> Self {
         finding::Finding::from(self).help(help).into()
@@ -126,8 +126,8 @@ impl Context<'_> {
         self.fork()
     }
 
-    /// Whether a rule finds nothing for sure, because each of its bad examples has something that is missing here: another
-    /// file, or a profile. Only rules of the catalogue promise that.
+    /// Returns whether the rule can be skipped because all its bad examples need a related file or a profile, and this
+    /// context has none. Only rules of the catalogue guarantee this.
     pub fn is_idle(&self, rule: &Rule) -> bool {
         let lacks_something = |example: &Example| {
             !example.files.is_empty() && self.companions.is_empty()

@@ -12,37 +12,37 @@ use cib_model::input::Companions;
 use cib_model::schema::ValidationReport;
 use cib_model::value::DateTime;
 
-use crate::context::cache::Answers;
+use crate::context::cache::QueryCache;
 use crate::finding::Finding;
 
-/// What a rule sees, and where it leaves what it finds.
+/// The input of a rule's check function, and the collector of its findings.
 #[derive(Debug)]
 pub struct Context<'c> {
-    /// The configuration as Pacemaker understands it.
+    /// The configuration as Pacemaker interprets it.
     pub cluster: &'c Cluster<'c>,
-    /// What the schema says against it.
+    /// The result of schema validation.
     pub judgement: &'c ValidationReport<'c>,
-    /// The files that stand beside it.
+    /// The related files, such as `corosync.conf`.
     pub companions: &'c Companions<'c>,
-    /// The upgrade that is planned, where that is the question.
+    /// The planned upgrade, if the user asked for an upgrade check.
     pub upgrade: Option<Upgrade>,
-    /// What the clock says; where it is not known, nothing is said that depends on it.
+    /// The current time. If it is `None`, rules report nothing that depends on the time.
     pub now: Option<DateTime>,
-    /// The kinds of cluster whose vendors' advice is to be held.
+    /// The profiles whose vendor recommendations are checked.
     pub profiles: &'c [&'static Profile],
-    /// Whether the fire drill is done however large the cluster is.
+    /// Whether rules simulate failures even in large clusters.
     pub drills_all: bool,
-    /// Whether anybody reads more of a finding than its place, severity and message. If not, rules may leave out the rest.
+    /// Whether the output uses more of a finding than its span, severity and message. If not, rules may omit the rest.
     pub advises: bool,
-    /// Whether the help shows commands of crmsh or pcs. If not, rules may leave out the changes that only a command shows.
+    /// Whether the help shows crmsh or pcs commands. If not, rules may omit [`Finding::changes`].
     pub shows_commands: bool,
     findings: Vec<Finding>,
-    /// What one rule after the other asks.
-    pub(crate) answers: Arc<Answers<'c>>,
+    /// Cached results of queries that several rules make.
+    pub(crate) cache: Arc<QueryCache<'c>>,
 }
 
 impl<'c> Context<'c> {
-    /// A context without findings, in which nobody asks for more than what is wrong.
+    /// Creates a context with no findings, upgrade, time or profiles.
     pub fn new(
         cluster: &'c Cluster<'c>,
         judgement: &'c ValidationReport<'c>,
@@ -59,61 +59,61 @@ impl<'c> Context<'c> {
             advises: true,
             shows_commands: true,
             findings: Vec::new(),
-            answers: Arc::default(),
+            cache: Arc::default(),
         }
     }
 
-    /// A context without findings for the same question. What rules work out with one of them, the others know.
+    /// Returns a context with the same input and no findings. Both contexts share one query cache.
     #[must_use]
     pub fn fork(&self) -> Self {
         Self {
             findings: Vec::new(),
-            answers: Arc::clone(&self.answers),
+            cache: Arc::clone(&self.cache),
             ..*self
         }
     }
 
-    /// Keeps a finding.
+    /// Records a finding.
     pub fn report(&mut self, finding: impl Into<Finding>) {
         self.findings.push(finding.into());
     }
 
-    /// Keeps a finding with its other places, help and fix, which are worked out only if somebody reads them. For rules that
-    /// may report every element of a large configuration.
+    /// Records a finding, and calls `add_details` for its related locations, help and fix only if the output uses them.
+    /// This saves time in rules that may report every element of a large configuration.
     pub(crate) fn report_advised(
         &mut self,
         finding: Finding,
-        advise: impl FnOnce(Finding) -> Finding,
+        add_details: impl FnOnce(Finding) -> Finding,
     ) {
         let finding = if self.advises {
-            advise(finding)
+            add_details(finding)
         } else {
             finding
         };
         self.findings.push(finding);
     }
 
-    /// Keeps what is found in each operation in use. Whether there is a finding may depend only on what
-    /// [`Cluster::operations_where`] allows.
+    /// Calls `find` for each operation in use, and records its findings. Whether `find` returns a finding may depend
+    /// only on what [`Cluster::operations_where`] allows.
     pub(crate) fn report_operations(
         &mut self,
         find: fn(&Cluster<'c>, &ResolvedPrimitive<'c>, &'c Operation<'c>) -> Option<Finding>,
     ) {
         let cluster = self.cluster;
-        let wrong =
-            cluster.operations_where(&|of, operation| find(cluster, of, operation).is_some());
+        let wrong = cluster.operations_where(&|primitive, operation| {
+            find(cluster, primitive, operation).is_some()
+        });
         for (primitive, operation) in wrong {
             self.report_if(find(cluster, primitive, operation));
         }
     }
 
-    /// Keeps a finding, if there is one.
+    /// Records a finding, if there is one.
     pub(crate) fn report_if(&mut self, finding: Option<Finding>) {
         self.findings.extend(finding);
     }
 
-    /// What was found since the last time. The next rule with the same context need not work out again what the rules
-    /// before it have asked for.
+    /// Removes and returns the findings recorded so far. The query cache is kept for the next rule.
     pub fn take_findings(&mut self) -> Vec<Finding> {
         std::mem::take(&mut self.findings)
     }

@@ -23,50 +23,50 @@ use cib_model::{Cluster, Span, facts};
 use crate::fix::{Fix, Safety};
 use crate::severity::Severity;
 
-/// One problem at one place, and what to change there.
+/// One problem at one location, with advice on how to fix it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Finding {
-    /// What is wrong with this object: lower case, no full stop, names and values in backticks.
+    /// The description of the problem: lower case, no full stop, names and values in backticks.
     pub message: String,
-    /// The smallest wrong thing.
+    /// The location of the problem, as narrow as possible.
     pub primary: Label,
-    /// Other places that have to do with it.
+    /// Other locations that help to explain the problem.
     pub related: Vec<Label>,
-    /// What to do about this one.
+    /// Advice on how to fix the problem.
     pub help: Option<String>,
-    /// What the finding is about, whatever the lines.
+    /// The object that the finding is about, identified without line numbers.
     pub subject: Subject,
-    /// How bad this one is, where that is not how bad the rule is: it may depend on the release.
+    /// The severity, if it overrides that of the rule. It may depend on the Pacemaker release.
     pub severity: Option<Severity>,
-    /// What to change, for the command that the help shows. Where there is none, the edits of the fix tell.
+    /// The changes that the help shows as a crmsh or pcs command. If empty, they are derived from the edits of the fix.
     pub changes: Vec<Change>,
-    /// What would mend it, where that is mechanical.
+    /// The text edits that fix the problem, if it has a mechanical fix.
     pub fix: Option<Fix>,
 }
 
-/// A place and what to say of it.
+/// A source location with an optional annotation.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Label {
-    /// The file that the place is in.
+    /// The file that contains the span.
     pub file: FileId,
-    /// The place.
+    /// The byte range in the file.
     pub span: Span,
-    /// A few words, or none.
+    /// A short annotation, which may be empty.
     pub text: String,
 }
 
-/// What a finding is about: stable when lines move.
+/// The object that a finding is about. Unlike a span, it stays the same when lines move.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Subject {
-    /// `primitive`, `node`, `option`, ...
+    /// The kind of object, such as `primitive`, `node` or `option`.
     pub kind: &'static str,
-    /// Its id or name; empty where it has none.
+    /// The id or name of the object; empty if it has none.
     pub id: String,
 }
 
 impl Finding {
-    /// A finding at `span` of the CIB.
+    /// Creates a finding at `span` in the CIB.
     pub fn new(subject: Subject, span: Span, message: impl Into<String>) -> Self {
         Self {
             message: message.into(),
@@ -84,8 +84,8 @@ impl Finding {
         }
     }
 
-    /// A finding about a fence device.
-    pub(crate) fn of_device(
+    /// Creates a finding about a fence device.
+    pub(crate) fn for_device(
         device: &FenceDevice<'_>,
         span: Span,
         message: impl Into<String>,
@@ -93,8 +93,8 @@ impl Finding {
         Self::new(Subject::new("primitive", device.id()), span, message)
     }
 
-    /// A finding about an operation.
-    pub(crate) fn of_operation(
+    /// Creates a finding about an operation.
+    pub(crate) fn for_operation(
         operation: &Operation<'_>,
         span: Span,
         message: impl Into<String>,
@@ -102,17 +102,17 @@ impl Finding {
         Self::new(Subject::new("op", operation.id()), span, message)
     }
 
-    /// A finding about a resource, whatever it is.
-    pub(crate) fn of_resource(
+    /// Creates a finding about a resource of any kind.
+    pub(crate) fn for_resource(
         resource: &ClusterResource<'_>,
         span: Span,
         message: impl Into<String>,
     ) -> Self {
-        Self::new(Subject::of_resource(resource), span, message)
+        Self::new(Subject::for_resource(resource), span, message)
     }
 
-    /// A finding about the value of a cluster option.
-    pub(crate) fn of_option(setting: &Setting<'_>, message: impl Into<String>) -> Self {
+    /// Creates a finding about the value of a cluster option.
+    pub(crate) fn for_option(setting: &Setting<'_>, message: impl Into<String>) -> Self {
         Self::new(
             Subject::new("option", setting.name),
             setting.value.span(),
@@ -120,45 +120,45 @@ impl Finding {
         )
     }
 
-    /// A finding about the name of a pair.
-    pub(crate) fn of_name(
+    /// Creates a finding about the name of an `nvpair`.
+    pub(crate) fn for_pair_name(
         held: ScopedSet<'_>,
         pair: &NvPair<'_>,
         message: impl Into<String>,
     ) -> Self {
         let name = pair.name.as_ref();
         let place = name.map_or(pair.place.tag, Attr::span);
-        Self::of_set(held, place, message)
+        Self::for_nvset(held, place, message)
     }
 
-    /// A finding in a set of names and values.
-    pub(crate) fn of_set(held: ScopedSet<'_>, span: Span, message: impl Into<String>) -> Self {
+    /// Creates a finding at `span` in an nvset. Its subject is the owner of the set.
+    pub(crate) fn for_nvset(held: ScopedSet<'_>, span: Span, message: impl Into<String>) -> Self {
         let subject = Subject::new(held.holder.tag(), held.holder.id());
         Self::new(subject, span, message)
     }
 
-    /// Says a few words at the place itself.
+    /// Sets the short text that is shown at the primary span.
     #[must_use]
     pub fn label(mut self, text: impl Into<String>) -> Self {
         self.primary.text = text.into();
         self
     }
 
-    /// Says that the place is not in the CIB, but in this file.
+    /// Sets the file that contains the primary span. The default is the CIB.
     #[must_use]
     pub fn in_file(mut self, file: FileId) -> Self {
         self.primary.file = file;
         self
     }
 
-    /// Names another place in the same file. One that stands in no text is left out.
+    /// Adds a related location in the same file. [`Span::NONE`] is ignored.
     #[must_use]
     pub fn related(self, span: Span, text: impl Into<String>) -> Self {
         let file = self.primary.file;
         self.related_in(file, span, text)
     }
 
-    /// Names a place in another file. One that stands in no text is left out.
+    /// Adds a related location in another file. [`Span::NONE`] is ignored.
     #[must_use]
     pub fn related_in(mut self, file: FileId, span: Span, text: impl Into<String>) -> Self {
         if !span.is_none() {
@@ -168,28 +168,28 @@ impl Finding {
         self
     }
 
-    /// Says how bad this one is.
+    /// Overrides the rule's severity for this finding.
     #[must_use]
     pub fn severity(mut self, severity: Severity) -> Self {
         self.severity = Some(severity);
         self
     }
 
-    /// Offers to mend it.
+    /// Attaches a fix.
     #[must_use]
     pub fn fix(mut self, fix: Fix) -> Self {
         self.fix = Some(fix);
         self
     }
 
-    /// Says what to change: the help then shows the command for it. Several changes are made together.
+    /// Adds a change that the help shows as a crmsh or pcs command. Several changes are applied together.
     #[must_use]
     pub fn change(mut self, change: Change) -> Self {
         self.changes.push(change);
         self
     }
 
-    /// Says what to do.
+    /// Sets the advice on how to fix the problem.
     #[must_use]
     pub fn help(mut self, help: impl Into<String>) -> Self {
         self.help = Some(help.into());
@@ -198,7 +198,7 @@ impl Finding {
 }
 
 impl Finding {
-    /// Offers to take a pair out, unless something refers to it.
+    /// Attaches a fix that removes the `nvpair`, unless another element refers to it.
     #[must_use]
     pub(crate) fn fix_by_removing(
         self,
@@ -220,7 +220,7 @@ impl Finding {
         ))
     }
 
-    /// Offers to take an attribute out.
+    /// Attaches a fix that removes the XML attribute.
     #[must_use]
     pub(crate) fn fix_by_removing_attribute<T>(
         self,
@@ -235,8 +235,8 @@ impl Finding {
 }
 
 impl Subject {
-    /// A resource, whatever it is. Both elements of clones are one kind.
-    pub(crate) fn of_resource(resource: &ClusterResource<'_>) -> Self {
+    /// Creates the subject for a resource. `<clone>` and `<master>` both get the kind `clone`.
+    pub(crate) fn for_resource(resource: &ClusterResource<'_>) -> Self {
         let kind = if resource.is_clone() {
             "clone"
         } else {
@@ -245,7 +245,7 @@ impl Subject {
         Self::new(kind, resource.id())
     }
 
-    /// The object of that kind and id.
+    /// Creates a subject from the kind and id of an object.
     pub fn new(kind: &'static str, id: impl Into<String>) -> Self {
         let id = id.into();
         Self { kind, id }
@@ -262,9 +262,9 @@ impl fmt::Display for Subject {
     }
 }
 
-/// The value of a name that anybody may have chosen: like [`quote_value`], but for the value of a secret only that it is one. A
-/// password that stands in another value (`http://root:hunter2@host/`, `password=hunter2`) is hidden, as it is in excerpts.
-pub(crate) fn shown_of(name: &str, value: &str) -> String {
+/// Quotes the value of a setting like [`quote_value`], but masks it if `name` denotes a secret. A password inside
+/// another value (`http://root:hunter2@host/`, `password=hunter2`) is masked too, as in source excerpts.
+pub(crate) fn quote_masked(name: &str, value: &str) -> String {
     if facts::is_secret(name) {
         "`****`".to_owned()
     } else {
@@ -272,8 +272,8 @@ pub(crate) fn shown_of(name: &str, value: &str) -> String {
     }
 }
 
-/// What a set belongs to, as a message names it.
-pub(crate) fn shown_holder(holder: Scope<'_>) -> String {
+/// Describes the owner of an nvset for a message, such as "the resource defaults".
+pub(crate) fn describe_scope(holder: Scope<'_>) -> String {
     match holder {
         Scope::Cluster => "the cluster".to_owned(),
         Scope::RscDefaults => "the resource defaults".to_owned(),
@@ -286,30 +286,29 @@ pub(crate) fn shown_holder(holder: Scope<'_>) -> String {
     }
 }
 
-/// A name in a command that people copy: as it is where no shell could take it for anything else, and `otherwise` where
-/// it could.
-pub(crate) fn in_command<'n>(name: &'n str, otherwise: &'static str) -> &'n str {
+/// Returns `name` if it is safe to paste into a shell unquoted, and `placeholder` otherwise.
+pub(crate) fn shell_safe_or<'n>(name: &'n str, placeholder: &'static str) -> &'n str {
     const LONGEST: usize = 100;
     let is_plain = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.' | ':');
     let starts_well = !name.starts_with('-') && !name.is_empty() && name.len() <= LONGEST;
     if starts_well && name.chars().all(is_plain) {
         name
     } else {
-        otherwise
+        placeholder
     }
 }
 
-/// A URI as a message shows it: like [`quote_value`], without the password that should not be in it.
+/// Quotes a URI for a message like [`quote_value`], and masks any password in it.
 ///
 /// ```
 /// assert_eq!(cib_rules::finding::shown_uri("lxc+ssh://root:hunter2@host/"), "`lxc+ssh://root:****@host/`");
 /// ```
 pub fn shown_uri(uri: &str) -> String {
-    shown_uri_part(uri, &(0..uri.len()))
+    quote_uri_part(uri, &(0..uri.len()))
 }
 
-/// Some bytes of a URI as a message shows them. What is a password can only be told from the whole.
-pub(crate) fn shown_uri_part(uri: &str, part: &Range<usize>) -> String {
+/// Quotes a byte range of a URI for a message, and masks any password in it. Finding the password needs the whole URI.
+pub(crate) fn quote_uri_part(uri: &str, part: &Range<usize>) -> String {
     let within = |at: usize| at.clamp(part.start, part.end);
     match password_in_uri(uri) {
         Some(password) if password.start < part.end && part.start < password.end => {

@@ -1,25 +1,25 @@
-//! What would mend a finding.
+//! Automatic fixes for findings.
 
 use std::fmt;
 
 use cib_model::cib::Edits;
 use cib_model::text::Edit;
 
-/// Edits of the text after which a finding is gone.
+/// Text edits that resolve a finding.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Fix {
-    /// What it does: imperative, lower case, no full stop.
+    /// The description of the fix: imperative, lower case, no full stop.
     pub title: String,
-    /// What it changes for the cluster.
+    /// Whether the fix can change the behaviour of the cluster.
     pub safety: Safety,
-    /// What it changes in the text, in order and without overlap.
+    /// The text edits, sorted and without overlap.
     pub edits: Vec<Edit>,
 }
 
-/// What a fix changes for the cluster.
+/// The risk of applying a fix, which decides whether it is applied automatically.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Safety {
-    /// A person has to decide: it is shown and never applied.
+    /// The user has to decide: the fix is shown but never applied.
     Manual,
     /// The cluster may behave differently afterwards.
     Unsafe,
@@ -28,7 +28,7 @@ pub enum Safety {
 }
 
 impl Fix {
-    /// These edits, under this title.
+    /// Creates a fix from a title and text edits.
     pub fn new(safety: Safety, title: impl Into<String>, edits: Edits<'_>) -> Self {
         Self {
             title: title.into(),
@@ -39,7 +39,7 @@ impl Fix {
 }
 
 impl Safety {
-    /// The name in lower case.
+    /// Returns the name in lower case.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Manual => "manual",

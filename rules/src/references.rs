@@ -1,6 +1,6 @@
-//! The pages that rules refer to.
+//! URLs of the documentation and source code that rules cite.
 
-macro_rules! explained {
+macro_rules! pacemaker_explained {
     ($page:literal) => {
         concat!(
             "https://clusterlabs.org/projects/pacemaker/doc/3.0/Pacemaker_Explained/html/",
@@ -10,22 +10,22 @@ macro_rules! explained {
     };
 }
 
-pub(crate) const FENCING: &str = explained!("fencing");
-pub(crate) const CLUSTER_OPTIONS: &str = explained!("cluster-options");
-pub(crate) const NODES: &str = explained!("nodes");
-pub(crate) const RESOURCES: &str = explained!("resources");
-pub(crate) const OPERATIONS: &str = explained!("operations");
-pub(crate) const CONSTRAINTS: &str = explained!("constraints");
+pub(crate) const FENCING: &str = pacemaker_explained!("fencing");
+pub(crate) const CLUSTER_OPTIONS: &str = pacemaker_explained!("cluster-options");
+pub(crate) const NODES: &str = pacemaker_explained!("nodes");
+pub(crate) const RESOURCES: &str = pacemaker_explained!("resources");
+pub(crate) const OPERATIONS: &str = pacemaker_explained!("operations");
+pub(crate) const CONSTRAINTS: &str = pacemaker_explained!("constraints");
 pub(crate) const REMOTE: &str =
     "https://clusterlabs.org/projects/pacemaker/doc/3.0/Pacemaker_Remote/html/options.html";
-pub(crate) const CLONES: &str = explained!("collective");
-pub(crate) const RULES: &str = explained!("rules");
-pub(crate) const UTILIZATION: &str = explained!("utilization");
-pub(crate) const MULTI_SITE: &str = explained!("multi-site-clusters");
-pub(crate) const REUSING: &str = explained!("reusing-configuration");
-pub(crate) const ACLS: &str = explained!("acls");
-pub(crate) const TEMPLATES: &str = explained!("reusing-configuration");
-pub(crate) const ALERTS: &str = explained!("alerts");
+pub(crate) const CLONES: &str = pacemaker_explained!("collective");
+pub(crate) const RULES: &str = pacemaker_explained!("rules");
+pub(crate) const UTILIZATION: &str = pacemaker_explained!("utilization");
+pub(crate) const MULTI_SITE: &str = pacemaker_explained!("multi-site-clusters");
+pub(crate) const REUSING: &str = pacemaker_explained!("reusing-configuration");
+pub(crate) const ACLS: &str = pacemaker_explained!("acls");
+pub(crate) const TEMPLATES: &str = pacemaker_explained!("reusing-configuration");
+pub(crate) const ALERTS: &str = pacemaker_explained!("alerts");
 
 pub(crate) const AGENT_API: &str =
     "https://github.com/ClusterLabs/OCF-spec/blob/main/ra/1.1/resource-agent-api.md";

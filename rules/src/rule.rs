@@ -1,4 +1,4 @@
-//! What a rule is: plain data and one function.
+//! The definition of a lint rule: plain data and one check function.
 
 use std::fmt;
 
@@ -8,68 +8,67 @@ use cib_model::value::DateTime;
 use crate::context::Context;
 use crate::severity::Severity;
 
-/// One thing that can be wrong with a configuration.
+/// A lint rule, which detects one kind of problem in a configuration.
 ///
-/// Everything that a person or a machine is told about the rule comes from this value: its page, its entry in the
-/// catalogue, its SARIF metadata, its tests.
+/// The rule's manual page, catalogue entry, SARIF metadata and tests are all generated from this value.
 #[derive(Debug)]
 pub struct Rule {
-    /// The name of the problem, in kebab case. It reads well behind "allow".
+    /// The name of the problem, in kebab case. It should read well after "allow".
     pub id: &'static str,
-    /// Where in a cluster.
+    /// The part of the configuration that the rule checks.
     pub area: Area,
-    /// What kind of harm.
+    /// The kind of harm that the problem causes.
     pub category: Category,
-    /// How bad, unless the user says otherwise.
+    /// The default severity, which the user can override.
     pub severity: Severity,
-    /// The version of cib-lint that first had the rule.
+    /// The version of cib-lint that introduced the rule.
     pub since: &'static str,
-    /// One line without a full stop.
+    /// A description of the problem in one line, without a full stop.
     pub summary: &'static str,
-    /// What happens if nothing is done, in Markdown.
+    /// The consequences of the problem, in Markdown.
     pub why: &'static str,
-    /// What to do, in Markdown.
+    /// Advice on how to fix the problem, in Markdown.
     pub remedy: &'static str,
-    /// Pages that say so.
+    /// URLs of the sources that support the rule.
     pub references: &'static [&'static str],
-    /// Configurations in which the rule finds something.
+    /// Example configurations that trigger the rule.
     pub bad: &'static [Example],
-    /// Their neighbours in which it does not.
+    /// Similar configurations that do not trigger the rule.
     pub good: &'static [Example],
-    /// Finds it.
+    /// The function that looks for the problem and reports findings.
     pub check: fn(&mut Context<'_>),
 }
 
 impl Rule {
-    /// Whether the rule finds something only for who asks for a profile.
+    /// Returns whether the rule reports findings only if a profile is selected.
     pub fn is_of_profiles(&self) -> bool {
         self.bad.iter().all(|example| !example.profiles.is_empty())
     }
 }
 
-/// A configuration that shows a rule.
+/// An example configuration that documents and tests a rule.
 #[derive(Debug)]
 pub struct Example {
-    /// What it shows.
+    /// A short description of the example.
     pub title: &'static str,
-    /// The configuration, or a section of it. In a bad example `«` and `»` stand around what the rule points at.
+    /// The configuration, or a section of it. In a bad example, `«` and `»` mark the span of the expected finding.
     pub xml: &'static str,
-    /// The files beside it, each with its name; one of them may have the marks instead.
+    /// Related files as pairs of name and content. The `«»` markers may be in one of them instead of `xml`.
     pub files: &'static [(&'static str, &'static str)],
-    /// The release to judge it for, where that matters.
+    /// The Pacemaker release to check the example for, if it matters.
     pub pacemaker: Option<Version>,
-    /// The release that the cluster is to be upgraded to, where that is the question.
+    /// The Pacemaker release to upgrade to, in an example of an upgrade check.
     pub target: Option<Version>,
-    /// The platform that it is to be upgraded to, by name.
+    /// The name of the platform to upgrade to, in an example of an upgrade check.
     pub platform: Option<&'static str>,
-    /// What the clock says, where that matters.
+    /// The current time, if it matters.
     pub now: Option<DateTime>,
-    /// The profiles that are asked for, by name.
+    /// The names of the selected profiles.
     pub profiles: &'static [&'static str],
 }
 
 impl Example {
-    /// A configuration that is the same for every release.
+    /// Creates an example that applies to every release.
     pub const fn new(title: &'static str, xml: &'static str) -> Self {
         Self {
             title,
@@ -83,8 +82,8 @@ impl Example {
         }
     }
 
-    /// A configuration and the files beside it, each with its name. The configuration may be empty: then there is
-    /// none.
+    /// Creates an example with related files, given as pairs of name and content. An empty `xml` means that there is no
+    /// CIB.
     pub const fn with_files(
         title: &'static str,
         xml: &'static str,
@@ -96,13 +95,13 @@ impl Example {
         }
     }
 
-    /// All texts with their names, the configuration first.
+    /// Returns the name and content of every file, starting with the CIB.
     pub fn texts(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
         let cib = (!self.xml.is_empty()).then_some(("cib.xml", self.xml));
         cib.into_iter().chain(self.files.iter().copied())
     }
 
-    /// The same configuration as this release of Pacemaker reads it.
+    /// Sets the Pacemaker release that the example is checked for.
     #[must_use]
     pub const fn for_pacemaker(self, version: Version) -> Self {
         Self {
@@ -111,7 +110,7 @@ impl Example {
         }
     }
 
-    /// The same configuration at that time.
+    /// Sets the time at which the example is checked.
     #[must_use]
     pub const fn at(self, now: DateTime) -> Self {
         Self {
@@ -120,7 +119,7 @@ impl Example {
         }
     }
 
-    /// The same configuration before an upgrade to this release of Pacemaker.
+    /// Sets the Pacemaker release to upgrade to.
     #[must_use]
     pub const fn for_target(self, version: Version) -> Self {
         Self {
@@ -129,7 +128,7 @@ impl Example {
         }
     }
 
-    /// The same configuration before an upgrade to this platform.
+    /// Sets the platform to upgrade to.
     #[must_use]
     pub const fn for_platform(self, name: &'static str) -> Self {
         Self {
@@ -138,24 +137,24 @@ impl Example {
         }
     }
 
-    /// The same configuration for whoever asks for these profiles.
+    /// Selects the profiles that the example is checked with.
     #[must_use]
     pub const fn for_profiles(self, profiles: &'static [&'static str]) -> Self {
         Self { profiles, ..self }
     }
 }
 
-macro_rules! named {
+macro_rules! named_enum {
     ($(#[$doc:meta])* $name:ident { $( $(#[$variant_doc:meta])* $variant:ident = $text:literal, )* }) => {
         $(#[$doc])*
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum $name { $( $(#[$variant_doc])* $variant, )* }
 
         impl $name {
-            /// All of them, in order.
+            /// All variants, in declaration order.
             pub const ALL: &[Self] = &[$( Self::$variant, )*];
 
-            /// The name in kebab case.
+            /// Returns the name in kebab case.
             pub const fn name(self) -> &'static str {
                 match self { $( Self::$variant => $text, )* }
             }
@@ -169,74 +168,74 @@ macro_rules! named {
     };
 }
 
-named! {
-    /// Where in a cluster a rule looks; also the folder that its file is in.
+named_enum! {
+    /// The part of the configuration that a rule checks. It is also the folder of the rule's source file.
     Area {
         /// Access control lists.
         Acls = "acls",
-        /// Programs that are told of events.
+        /// Alert agents and their recipients.
         Alerts = "alerts",
-        /// Containers.
+        /// Bundles, which run resources in containers.
         Bundles = "bundles",
         /// Clones, promotable or not.
         Clones = "clones",
-        /// Options of the cluster as a whole.
+        /// Cluster-wide options.
         ClusterOptions = "cluster-options",
-        /// Who runs with whom.
+        /// Colocation constraints.
         Colocation = "colocation",
-        /// The membership layer.
+        /// Corosync, the membership layer.
         Corosync = "corosync",
         /// Fence devices.
         Fencing = "fencing",
-        /// The order in which fence devices are tried.
+        /// Fencing levels, which set the order in which fence devices are tried.
         FencingTopology = "fencing-topology",
-        /// Groups.
+        /// Resource groups.
         Groups = "groups",
-        /// Who runs where.
+        /// Location constraints.
         Location = "location",
-        /// Nodes.
+        /// Nodes and their attributes.
         Nodes = "nodes",
-        /// Operations.
+        /// Resource operations, such as monitors.
         Operations = "operations",
-        /// What comes before what.
+        /// Order constraints.
         Ordering = "ordering",
-        /// Primitives.
+        /// Primitive resources, their agents and their settings.
         Primitives = "primitives",
-        /// What happens without a majority.
+        /// Quorum settings, and the reaction to quorum loss.
         Quorum = "quorum",
         /// Remote and guest nodes.
         Remote = "remote",
-        /// Rules and dates.
+        /// Pacemaker's rule expressions, including dates.
         Rules = "rules",
-        /// The document as such.
+        /// XML syntax and schema validity.
         Schema = "schema",
-        /// What the cluster was last seen to be.
+        /// The status section, which records the last known state of the cluster.
         Status = "status",
         /// Tags and templates.
         Tags = "tags",
-        /// Tickets.
+        /// Tickets of multi-site clusters.
         Tickets = "tickets",
     }
 }
 
-named! {
-    /// What kind of harm a problem does.
+named_enum! {
+    /// The kind of harm that a problem causes.
     Category {
-        /// Pacemaker rejects it.
+        /// Pacemaker rejects the configuration.
         Schema = "schema",
-        /// Data is at risk: a split brain, fencing that lies.
+        /// Data is at risk, for example from a split brain or from fencing that falsely reports success.
         Safety = "safety",
-        /// It fails when it is needed.
+        /// A service or its recovery fails when it is needed.
         Availability = "availability",
-        /// It is ignored, or read otherwise than meant.
+        /// A setting is ignored, or interpreted differently than intended.
         Correctness = "correctness",
-        /// Somebody else may read or do it.
+        /// Unauthorized users may read secrets or make changes.
         Security = "security",
-        /// Something was left on.
+        /// A temporary state, such as maintenance mode, is still in effect.
         State = "state",
-        /// The next release reads it differently.
+        /// A later release interprets the configuration differently.
         Upgrade = "upgrade",
-        /// It could be said better.
+        /// The configuration works, but could be clearer.
         Style = "style",
     }
 }

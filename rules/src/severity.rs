@@ -1,23 +1,23 @@
-//! How serious a finding is.
+//! The severity levels of findings.
 
 use std::fmt;
 
-/// How bad a finding is.
+/// The severity of a finding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Severity {
-    /// Advice.
+    /// A recommendation or a hint.
     Info,
-    /// It will not do what is written, or fails when it is needed.
+    /// The configuration does not work as written, or fails when it is needed.
     Warning,
-    /// Pacemaker rejects it, or data is at risk.
+    /// Pacemaker rejects the configuration, or data is at risk.
     Error,
 }
 
 impl Severity {
-    /// All of them, the mildest first.
+    /// All severities, from lowest to highest.
     pub const ALL: &[Self] = &[Self::Info, Self::Warning, Self::Error];
 
-    /// The name in lower case.
+    /// Returns the name in lower case.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Info => "info",

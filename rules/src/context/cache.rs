@@ -1,4 +1,4 @@
-//! What several rules ask of the same configuration and takes long to work out: answered once.
+//! Caches the results of expensive queries that several rules make.
 
 use std::sync::{Arc, OnceLock};
 
@@ -15,75 +15,77 @@ use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
 use crate::context::Context;
 
-/// A list that several rules read. For an `Arc<[T]>` it would be copied when it is made.
-type Shared<T> = Arc<Vec<T>>;
+/// A list that several rules read. Unlike `Arc<[T]>`, it is built from a `Vec` without copying.
+type SharedList<T> = Arc<Vec<T>>;
 
 /// A fence device, its only target, and whether it may run there.
-type OnTarget<'c> = (&'c FenceDevice<'c>, Target<'c>, OnOwnTarget<'c>);
+type SingleTargetDevice<'c> = (&'c FenceDevice<'c>, Target<'c>, OnOwnTarget<'c>);
 
 /// A fence device, one of its parameters, and a defect in that parameter.
 type DeviceDefect<'c> = (&'c FenceDevice<'c>, Setting<'c>, Defect);
 
-/// A primitive, and its parameters that its agent knows.
-type WithParameters<'c> = (&'c ResolvedPrimitive<'c>, Vec<KnownParameter<'c, 'c>>);
+/// A primitive, and those of its parameters that its agent declares.
+type PrimitiveParameters<'c> = (&'c ResolvedPrimitive<'c>, Vec<KnownParameter<'c, 'c>>);
 
-/// An order constraint, and what it says; none where that is not known.
-type WithOrderings<'c> = (&'c Order<'c>, Option<Vec<Ordering<'c, 'c>>>);
+/// An order constraint and the orderings that it expands to, or `None` if they are unknown.
+type ExpandedOrder<'c> = (&'c Order<'c>, Option<Vec<Ordering<'c, 'c>>>);
 
-/// The answers that are known by now.
+/// Query results that are computed on first use.
 #[derive(Debug, Default)]
-pub(crate) struct Answers<'c> {
-    colocations: OnceLock<Shared<ColocatedPair<'c, 'c>>>,
+pub(crate) struct QueryCache<'c> {
+    colocations: OnceLock<SharedList<ColocatedPair<'c, 'c>>>,
     conflicts: OnceLock<Vec<ColocationConflict<'c, 'c>>>,
-    stranded: OnceLock<Vec<UnplaceableResource<'c, 'c>>>,
-    agents_meant: OnceLock<Shared<Used<'c, 'c>>>,
-    on_own_targets: OnceLock<Shared<OnTarget<'c>>>,
-    connection_defects: OnceLock<Shared<DeviceDefect<'c>>>,
+    unplaceable: OnceLock<Vec<UnplaceableResource<'c, 'c>>>,
+    misspelt_agents: OnceLock<SharedList<MisspeltAgent<'c, 'c>>>,
+    single_target_devices: OnceLock<SharedList<SingleTargetDevice<'c>>>,
+    connection_defects: OnceLock<SharedList<DeviceDefect<'c>>>,
     has_unfenceable_node: OnceLock<bool>,
-    needs: OnceLock<Shared<Need<'c, 'c>>>,
-    orders: OnceLock<Shared<WithOrderings<'c>>>,
-    with_old_names: OnceLock<Shared<WithParameters<'c>>>,
+    needs: OnceLock<SharedList<Need<'c, 'c>>>,
+    orders: OnceLock<SharedList<ExpandedOrder<'c>>>,
+    with_old_names: OnceLock<SharedList<PrimitiveParameters<'c>>>,
     shared_parameters: OnceLock<HashSet<&'c str>>,
     parameters_in_rules: OnceLock<HashSet<&'c str>>,
     drill: OnceLock<Arc<Drill<'c, 'c>>>,
 }
 
-/// What is in a list, for a rule that reports in the meantime.
-fn each<T: Copy>(list: &Shared<T>) -> impl Iterator<Item = T> + use<T> {
+/// Iterates over a shared list without borrowing the context, so that a rule can report findings in the loop.
+fn iter_shared<T: Copy>(list: &SharedList<T>) -> impl Iterator<Item = T> + use<T> {
     let list = Arc::clone(list);
     (0..list.len()).filter_map(move |at| list.get(at).copied())
 }
 
 impl<'c> Context<'c> {
-    /// [`Cluster::colocations`].
+    /// Returns the cached result of [`Cluster::colocations`].
     pub(crate) fn colocations(&self) -> impl Iterator<Item = ColocatedPair<'c, 'c>> + use<'c> {
-        let known = &self.answers.colocations;
-        each(known.get_or_init(|| self.cluster.colocations().into()))
+        let known = &self.cache.colocations;
+        iter_shared(known.get_or_init(|| self.cluster.colocations().into()))
     }
 
-    /// [`Cluster::colocation_conflicts`].
+    /// Returns the cached result of [`Cluster::colocation_conflicts`].
     pub(crate) fn colocation_conflicts(&self) -> Vec<ColocationConflict<'c, 'c>> {
-        let known = &self.answers.conflicts;
+        let known = &self.cache.conflicts;
         let find = || self.cluster.colocation_conflicts();
         known.get_or_init(find).clone()
     }
 
-    /// [`Cluster::resources_without_node`].
+    /// Returns the cached result of [`Cluster::resources_without_node`].
     pub(crate) fn resources_without_node(&self) -> Vec<UnplaceableResource<'c, 'c>> {
-        let known = &self.answers.stranded;
+        let known = &self.cache.unplaceable;
         let find = || self.cluster.resources_without_node();
         known.get_or_init(find).clone()
     }
 
-    /// [`agents_meant`].
-    pub(crate) fn agents_meant(&self) -> Shared<Used<'c, 'c>> {
-        let known = &self.answers.agents_meant;
-        Arc::clone(known.get_or_init(|| agents_meant(self.cluster).into()))
+    /// Returns the cached result of [`misspelt_agents`].
+    pub(crate) fn misspelt_agents(&self) -> SharedList<MisspeltAgent<'c, 'c>> {
+        let known = &self.cache.misspelt_agents;
+        Arc::clone(known.get_or_init(|| misspelt_agents(self.cluster).into()))
     }
 
-    /// [`Cluster::on_own_target`], for all devices.
-    pub(crate) fn on_own_targets(&self) -> impl Iterator<Item = OnTarget<'c>> + use<'c> {
-        let known = self.answers.on_own_targets.get_or_init(|| {
+    /// Returns the cached results of [`Cluster::on_own_target`] for all fence devices.
+    pub(crate) fn single_target_devices(
+        &self,
+    ) -> impl Iterator<Item = SingleTargetDevice<'c>> + use<'c> {
+        let known = self.cache.single_target_devices.get_or_init(|| {
             let devices = self.cluster.fence_devices().iter();
             let on_target = devices.filter_map(|device| {
                 let (target, relation) = self.cluster.on_own_target(device)?;
@@ -91,11 +93,11 @@ impl<'c> Context<'c> {
             });
             on_target.collect::<Vec<_>>().into()
         });
-        each(known)
+        iter_shared(known)
     }
 
-    /// [`Cluster::connection_defects`], for all devices.
-    pub(crate) fn connection_defects(&self) -> Shared<DeviceDefect<'c>> {
+    /// Returns the cached results of [`Cluster::connection_defects`] for all fence devices.
+    pub(crate) fn connection_defects(&self) -> SharedList<DeviceDefect<'c>> {
         let find = || {
             let devices = self.cluster.fence_devices().iter();
             let defects = devices.flat_map(|device| {
@@ -104,10 +106,10 @@ impl<'c> Context<'c> {
             });
             defects.collect::<Vec<_>>().into()
         };
-        Arc::clone(self.answers.connection_defects.get_or_init(find))
+        Arc::clone(self.cache.connection_defects.get_or_init(find))
     }
 
-    /// Whether [`Cluster::unfenceable_nodes`] has any.
+    /// Returns whether [`Cluster::unfenceable_nodes`] finds any node.
     pub(crate) fn has_unfenceable_node(&self) -> bool {
         let find = || {
             self.cluster
@@ -115,33 +117,33 @@ impl<'c> Context<'c> {
                 .next()
                 .is_some()
         };
-        *self.answers.has_unfenceable_node.get_or_init(find)
+        *self.cache.has_unfenceable_node.get_or_init(find)
     }
 
-    /// [`Cluster::needs`].
-    pub(crate) fn needs(&self) -> Shared<Need<'c, 'c>> {
-        let known = &self.answers.needs;
+    /// Returns the cached result of [`Cluster::needs`].
+    pub(crate) fn needs(&self) -> SharedList<Need<'c, 'c>> {
+        let known = &self.cache.needs;
         Arc::clone(known.get_or_init(|| self.cluster.needs().into()))
     }
 
-    /// [`Cluster::orderings_of`] all order constraints.
-    pub(crate) fn orders(&self) -> Shared<WithOrderings<'c>> {
+    /// Returns the cached results of [`Cluster::orderings_of`] for all order constraints.
+    pub(crate) fn orders(&self) -> SharedList<ExpandedOrder<'c>> {
         let find = || {
             let orders = self.cluster.cib.orders();
             let with_orderings = orders.map(|order| (order, self.cluster.orderings_of(order)));
             with_orderings.collect::<Vec<_>>().into()
         };
-        Arc::clone(self.answers.orders.get_or_init(find))
+        Arc::clone(self.cache.orders.get_or_init(find))
     }
 
-    /// The fire drill, which knows what runs after the start once somebody has asked.
+    /// Returns the shared failure simulator, which computes the initial placement only once.
     pub(crate) fn drill(&self) -> Arc<Drill<'c, 'c>> {
-        let known = &self.answers.drill;
+        let known = &self.cache.drill;
         Arc::clone(known.get_or_init(|| Arc::new(Drill::new(self.cluster))))
     }
 
-    /// [`Cluster::known_parameters`] of the primitives that have some under an old name.
-    pub(crate) fn primitives_with_old_names(&self) -> Shared<WithParameters<'c>> {
+    /// Returns [`Cluster::known_parameters`] for each primitive that sets a parameter under a deprecated name.
+    pub(crate) fn primitives_with_old_names(&self) -> SharedList<PrimitiveParameters<'c>> {
         let is_old = |primitive: &ResolvedPrimitive<'_>, name: &str| {
             let written = primitive
                 .known_agent()
@@ -161,12 +163,12 @@ impl<'c> Context<'c> {
             let with_old_names = all.filter(|(_, known)| known.iter().any(has_old));
             with_old_names.collect::<Vec<_>>().into()
         };
-        Arc::clone(self.answers.with_old_names.get_or_init(find))
+        Arc::clone(self.cache.with_old_names.get_or_init(find))
     }
 
-    /// Whether one value of a parameter of that name is given to several resources.
+    /// Returns whether a setting of this parameter is shared by several resources.
     pub(crate) fn is_shared_parameter(&self, name: &str) -> bool {
-        let shared = self.answers.shared_parameters.get_or_init(|| {
+        let shared = self.cache.shared_parameters.get_or_init(|| {
             let all = self.cluster.given_parameters();
             let shared = all.iter().filter(|given| given.to.len() != 1);
             shared.map(|given| given.setting.name).collect()
@@ -174,25 +176,25 @@ impl<'c> Context<'c> {
         shared.contains(name)
     }
 
-    /// Whether rules compare node attributes with a parameter of that name.
+    /// Returns whether a Pacemaker rule compares a node attribute with this parameter.
     pub(crate) fn is_parameter_in_rules(&self, name: &str) -> bool {
         let find = || HashSet::from_iter(self.cluster.parameters_in_rules());
-        let known = self.answers.parameters_in_rules.get_or_init(find);
+        let known = self.cache.parameters_in_rules.get_or_init(find);
         known.contains(name)
     }
 }
 
-/// A use of an unknown agent that was probably meant to be a known one.
+/// An unknown agent whose name is probably a misspelling of a known one.
 #[derive(Debug)]
-pub(crate) struct Used<'v, 'c> {
-    /// The first resource, if several are made from one template.
+pub(crate) struct MisspeltAgent<'v, 'c> {
+    /// The resource that uses the agent; the first one, if several share a template.
     pub(crate) primitive: &'v ResolvedPrimitive<'c>,
     pub(crate) meant: AgentSuggestion,
 }
 
-/// The unknown agents whose names are similar to known ones. An agent of a template is listed once.
-fn agents_meant<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Used<'v, 'c>> {
-    // A name is compared with all known ones, and many resources have the same.
+/// Returns the unknown agents whose names are similar to known ones. The agent of a template is listed once.
+fn misspelt_agents<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<MisspeltAgent<'v, 'c>> {
+    // Cache the suggestions: each search scans all known names, and many resources use the same agent.
     let mut by_name = HashMap::new();
     let mut seen = HashSet::new();
     let primitives = cluster.primitives().iter();
@@ -205,7 +207,7 @@ fn agents_meant<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Used<'v, 'c>> {
         let meant = by_name.entry(primitive.agent_name());
         let meant = meant.or_insert_with_key(|name| AgentSuggestion::by(name));
         let meant = meant.clone()?;
-        Some(Used { primitive, meant })
+        Some(MisspeltAgent { primitive, meant })
     });
     used.collect()
 }

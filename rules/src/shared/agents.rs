@@ -1,4 +1,4 @@
-//! What the rules about agents share.
+//! Message helpers for the rules about agents.
 
 use cib_model::cib::Attr;
 use cib_model::cluster::ResolvedPrimitive;
@@ -6,14 +6,14 @@ use cib_model::text::quote_value;
 
 use crate::finding::Subject;
 
-/// The agent and its resource or template, as a message names them.
-pub(crate) fn of(primitive: &ResolvedPrimitive<'_>) -> String {
+/// Describes the agent and its resource or template for a message: "the agent `x` of `y`".
+pub(crate) fn describe_agent(primitive: &ResolvedPrimitive<'_>) -> String {
     let (agent, id) = (primitive.agent_name(), subject(primitive).id);
     format!("the agent {} of {}", quote_value(&agent), quote_value(&id))
 }
 
-/// A resource as a message names it.
-pub(crate) fn named(primitive: &ResolvedPrimitive<'_>) -> String {
+/// Describes a primitive for a message: "the resource `x`" or "the fence device `x`".
+pub(crate) fn describe_resource(primitive: &ResolvedPrimitive<'_>) -> String {
     let kind = match primitive.class() {
         "stonith" => "fence device",
         _ => "resource",
@@ -21,7 +21,7 @@ pub(crate) fn named(primitive: &ResolvedPrimitive<'_>) -> String {
     format!("the {kind} {}", quote_value(primitive.id()))
 }
 
-/// The element that names the agent: the primitive or its template.
+/// Returns the subject for the element that specifies the agent: the primitive or its template.
 pub(crate) fn subject(primitive: &ResolvedPrimitive<'_>) -> Subject {
     match primitive.template {
         Some(template) if primitive.primitive.kind.is_none() => {

@@ -3,18 +3,18 @@
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, NodeKind, Targets};
 
-/// Whether no node can use the device, and no node that joins later is meant to.
+/// Returns whether no node can use the device, and it is not intended for a node that joins later.
 pub(crate) fn is_banned_everywhere<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> bool {
     let mut runners = cluster.runners(device).peekable();
     cluster.knows_constraints()
         && runners.peek().is_some()
         && runners.all(|(_, may)| may == Some(false))
-        && !waits_for_members(cluster, device)
+        && !is_for_future_members(cluster, device)
 }
 
-/// Whether the device is only for the single member of the cluster, from which it must be banned: the next member can use
-/// it. Remote nodes cannot use it, and need it now.
-fn waits_for_members(cluster: &Cluster<'_>, device: &FenceDevice<'_>) -> bool {
+/// Returns whether the device targets only the single member of the cluster. It must be banned from that node, and the
+/// next member to join can use it. Remote nodes cannot run the device, but need fencing now.
+fn is_for_future_members(cluster: &Cluster<'_>, device: &FenceDevice<'_>) -> bool {
     let members = cluster.members().unwrap_or_default();
     let [only] = members[..] else {
         return false;

@@ -25,7 +25,7 @@ pub(crate) fn report_defects(cx: &mut Context<'_>, kind: DefectKind) {
         } else {
             Severity::Warning
         };
-        let mut finding = Finding::of_device(device, setting.value.part(&defect.range), message)
+        let mut finding = Finding::for_device(device, setting.value.part(&defect.range), message)
             .severity(severity)
             .help(&defect.help);
         if let Some(replacement) = &defect.replacement {

@@ -1,4 +1,4 @@
-//! What the rules about unmet needs of resources have in common: which finding says it, and in which words.
+//! Helpers for the rules about dependencies between resources that no constraint enforces.
 
 use cib_model::Cluster;
 use cib_model::cluster::{ClusterResource, Need, NeedOrder, NeedPlace};
@@ -8,38 +8,40 @@ use foldhash::{HashSet, HashSetExt as _};
 use crate::context::Context;
 use crate::finding::Finding;
 
-/// What the finding about a need is about.
+/// The aspect of a dependency that no constraint enforces.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Unmet {
-    /// Where the resource runs.
-    Place,
-    /// When it starts and stops.
+pub(crate) enum MissingConstraint {
+    /// The resources may run on different nodes.
+    Colocation,
+    /// The resources may start or stop in the wrong order.
     Order,
 }
 
-/// The needs that the constraints do not see to. What one missing constraint leaves open is one need.
-pub(crate) fn unmet<'c>(cx: &Context<'c>, what: Unmet) -> Vec<Need<'c, 'c>> {
+/// Returns the dependencies that lack this kind of constraint. Those that one constraint would fix are returned once.
+pub(crate) fn unmet_needs<'c>(cx: &Context<'c>, what: MissingConstraint) -> Vec<Need<'c, 'c>> {
     let cluster = cx.cluster;
-    let mut said = HashSet::new();
+    let mut seen = HashSet::new();
     let needs = cx.needs();
-    let unmet = needs.iter().filter(|need| first_gap(need) == Some(what));
+    let unmet = needs
+        .iter()
+        .filter(|need| missing_constraint(need) == Some(what));
     unmet
-        .filter(|need| said.insert(ends(cluster, need).map(ClusterResource::id)))
+        .filter(|need| seen.insert(constraint_ends(cluster, need).map(ClusterResource::id)))
         .cloned()
         .collect()
 }
 
-/// What is missing first.
-fn first_gap(need: &Need<'_, '_>) -> Option<Unmet> {
+/// Returns the constraint that a dependency lacks. A missing colocation takes precedence over a missing order.
+fn missing_constraint(need: &Need<'_, '_>) -> Option<MissingConstraint> {
     match (need.place, need.order) {
-        (NeedPlace::Missing | NeedPlace::AnyRole(_), _) => Some(Unmet::Place),
+        (NeedPlace::Missing | NeedPlace::AnyRole(_), _) => Some(MissingConstraint::Colocation),
         (NeedPlace::Ensured, NeedOrder::Ensured) => None,
-        (NeedPlace::Ensured, _) => Some(Unmet::Order),
+        (NeedPlace::Ensured, _) => Some(MissingConstraint::Order),
     }
 }
 
-/// The resources that a constraint between the two would name: what needs, and what provides.
-pub(crate) fn ends<'v, 'c>(
+/// Returns the resources that a constraint for this dependency would name: the dependent, then the provider.
+pub(crate) fn constraint_ends<'v, 'c>(
     cluster: &'v Cluster<'c>,
     need: &Need<'v, 'c>,
 ) -> [&'v ClusterResource<'c>; 2] {
@@ -49,33 +51,37 @@ pub(crate) fn ends<'v, 'c>(
     };
     let (taker, giver) = (outermost(need.taker), outermost(need.giver));
     if taker.is(giver) {
-        // A group that has both: the order of its members counts.
+        // Both are in one group, where the order of the members matters.
         [taker, need.giver]
     } else {
         [taker, giver]
     }
 }
 
-/// What to say where only a promoted instance provides what is needed, and there never is one: no constraint cures that.
-pub(crate) fn never_promoted(cluster: &Cluster<'_>, need: &Need<'_, '_>) -> Option<Finding> {
+/// Returns a finding if the dependency needs a promoted instance, but the provider is not promotable. No constraint can
+/// fix that.
+pub(crate) fn never_promoted_finding(
+    cluster: &Cluster<'_>,
+    need: &Need<'_, '_>,
+) -> Option<Finding> {
     if !need.is_promoted || cluster.is_promotable(need.giver) != Some(false) {
         return None;
     }
-    let giver = quote_value(ends(cluster, need)[1].id());
+    let giver = quote_value(constraint_ends(cluster, need)[1].id());
     let finding = finding(need, "that is never promoted");
     Some(finding.help(format!("make {giver} a promotable clone")))
 }
 
-/// A finding about a need: what is needed of whom, and what is wrong with that.
-pub(crate) fn finding(need: &Need<'_, '_>, but: &str) -> Finding {
+/// Creates a finding with the message "`a` needs ... from `b`, but `problem`".
+pub(crate) fn finding(need: &Need<'_, '_>, problem: &str) -> Finding {
     let (taker, giver) = (need.taker, need.giver);
     let message = format!(
-        "{} needs {} from {}, but {but}",
+        "{} needs {} from {}, but {problem}",
         quote_value(taker.id()),
         need.title(quote_value),
         quote_value(giver.id())
     );
-    let finding = Finding::of_resource(taker, taker.span(), message);
+    let finding = Finding::for_resource(taker, taker.span(), message);
     let provides = format!("provides {}", need.title(quote_value));
     finding.related(giver.span(), provides)
 }

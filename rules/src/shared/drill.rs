@@ -1,4 +1,4 @@
-//! What the rules about the fire drill have in common.
+//! Helpers for the rules that simulate failures.
 
 use std::sync::Arc;
 
@@ -6,24 +6,25 @@ use cib_model::drill::{Drill, Event, InstanceRole, Placement};
 
 use crate::context::Context;
 
-/// A drill of more pairs of a node and a primitive is only done where it is asked for.
-const MOST_PAIRS: usize = 600;
+/// The largest product of nodes and primitives for which rules simulate failures by default.
+const MAX_NODE_PRIMITIVE_PAIRS: usize = 600;
 
-/// The drill of a cluster, unless that would take too long for a rule. Where nothing can start, no constraint is to blame.
+/// Returns the failure simulator, unless simulating would take too long. Also returns `None` if missing fencing
+/// prevents all starts, since no constraint is at fault then.
 pub(crate) fn drill<'c>(cx: &Context<'c>) -> Option<Arc<Drill<'c, 'c>>> {
-    (is_affordable(cx) && !cx.cluster.lacks_fencing()).then(|| cx.drill())
+    (should_simulate(cx) && !cx.cluster.lacks_fencing()).then(|| cx.drill())
 }
 
-/// Whether the members are known, and the cluster is small or the drill is asked for.
-pub(crate) fn is_affordable(cx: &Context<'_>) -> bool {
+/// Returns whether the members are known, and the cluster is small or the user asked for the simulation.
+pub(crate) fn should_simulate(cx: &Context<'_>) -> bool {
     cx.cluster.members().is_some_and(|members| {
         let pairs = members.len().saturating_mul(cx.cluster.primitives().len());
-        cx.drills_all || pairs <= MOST_PAIRS
+        cx.drills_all || pairs <= MAX_NODE_PRIMITIVE_PAIRS
     })
 }
 
-/// Whether what is true after an event with the assumed promotion scores is true with other scores too.
-pub(crate) fn is_certain<'c>(
+/// Returns whether `is_true` applies after `event` with each alternative to the assumed promotion scores.
+pub(crate) fn is_true_for_all_scores<'c>(
     drill: &Drill<'c, '_>,
     event: &Event<'c>,
     is_true: impl Fn(&Placement<'c>) -> bool,
@@ -35,12 +36,15 @@ pub(crate) fn is_certain<'c>(
         .all(|it| is_true(&it.after))
 }
 
-/// What runs after an event with the assumed promotion scores, if that is known.
-pub(crate) fn after<'c>(drill: &Drill<'c, '_>, event: &Event<'c>) -> Option<Placement<'c>> {
+/// Returns the placement after `event` with the assumed promotion scores, if it can be computed.
+pub(crate) fn placement_after<'c>(
+    drill: &Drill<'c, '_>,
+    event: &Event<'c>,
+) -> Option<Placement<'c>> {
     drill.placement_after(event).ok()
 }
 
-/// Where a primitive runs, promoted instances first.
+/// Returns the nodes and roles of a primitive's running instances, promoted ones first.
 pub(crate) fn nodes_of<'c>(
     placement: &Placement<'c>,
     resource: &str,

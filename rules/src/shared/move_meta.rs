@@ -1,4 +1,4 @@
-//! Meta-attributes on a member of the resource for which they are meant: a fix moves them there, where they take effect.
+//! Builds fixes that move meta-attributes from a member to its parent resource, where they take effect.
 
 use cib_model::Cluster;
 use cib_model::cib::{Attr, AttributeSet, ScopedMeta};
@@ -7,8 +7,8 @@ use cib_model::text::quote_value;
 
 use crate::fix::{Fix, Safety};
 
-/// Whether a meta-attribute can move from a member to its container, if that has none of its own: it must be a plain
-/// value, without a rule or a reference to it.
+/// Returns whether a meta-attribute can be moved to a parent that does not set it. It must be a plain value that has no
+/// rule and is not referenced.
 pub(crate) fn may_move(cluster: &Cluster<'_>, meta: &ScopedMeta<'_>) -> bool {
     let (set, pair) = (meta.held.set, meta.setting.pair);
     let mut ids = [&set.id, &pair.id].into_iter().flatten();
@@ -16,8 +16,8 @@ pub(crate) fn may_move(cluster: &Cluster<'_>, meta: &ScopedMeta<'_>) -> bool {
     !is_shared && set.rules.is_empty() && pair.value.is_some()
 }
 
-/// Moves meta-attributes of one set, each of which may move.
-pub(crate) fn move_to(
+/// Returns a fix that moves meta-attributes of one set to the resource `to`. Each must pass [`may_move`].
+pub(crate) fn move_metas_fix(
     cluster: &Cluster<'_>,
     to: &ClusterResource<'_>,
     metas: &[ScopedMeta<'_>],
@@ -26,7 +26,7 @@ pub(crate) fn move_to(
     let pairs: Vec<_> = metas.iter().map(|meta| meta.setting.pair).collect();
     let mut edits = cluster.edits();
     if pairs.len() == set.pairs.len() {
-        // An empty set has no effect.
+        // Remove the whole set, which would be left empty.
         edits.remove(set.place);
     } else {
         for pair in &pairs {
@@ -34,7 +34,7 @@ pub(crate) fn move_to(
         }
     }
     let mut sets = to.meta_attributes().iter();
-    if let Some(set) = sets.find(|set| is_plain(cluster, set)) {
+    if let Some(set) = sets.find(|set| is_unconditional_and_unshared(cluster, set)) {
         for pair in &pairs {
             edits.append(set.place, pair.to_xml("nvpair"));
         }
@@ -53,8 +53,8 @@ pub(crate) fn move_to(
     Some(Fix::new(Safety::Unsafe, title, edits))
 }
 
-/// Whether a pair that is added to the set always applies, and applies only there.
-fn is_plain(cluster: &Cluster<'_>, set: &AttributeSet<'_>) -> bool {
+/// Returns whether a pair added to this set would apply unconditionally, and only to the set's owner.
+fn is_unconditional_and_unshared(cluster: &Cluster<'_>, set: &AttributeSet<'_>) -> bool {
     let id = set.id.as_ref();
     let is_shared = id.is_some_and(|id| cluster.refers_to(id.as_str()));
     set.rules.is_empty() && set.id_ref.is_none() && !is_shared

@@ -8,12 +8,12 @@ use crate::context::Context;
 use crate::finding::{Finding, Subject};
 use crate::fix::Safety;
 
-/// Where a node attribute is set.
+/// The lifetime of a node attribute.
 #[derive(Clone, Copy)]
 pub(crate) enum Lifetime {
-    /// In the configuration.
+    /// Set in the configuration section.
     Permanent,
-    /// In the status section, until the node restarts.
+    /// Set in the status section, until the node restarts.
     Transient,
 }
 

@@ -1,4 +1,4 @@
-//! What the rules about parameters that are unknown or missing have in common.
+//! Helpers for the rules about unknown and missing parameters.
 
 use cib_model::cib::Attr;
 use cib_model::cluster::ResolvedPrimitive;
@@ -6,12 +6,12 @@ use cib_model::{Version, facts};
 
 use crate::context::Context;
 
-/// The oldest agents that are known came with Pacemaker 2.0. Those of older releases read what later ones do not, and so
-/// did Pacemaker 1.1 (`priority` of a fence device) and its predecessors (`target_role` among the parameters): before 2.0
-/// only a slip is one for certain.
-pub(crate) const OF_KNOWN_AGENTS: Version = Version::new(2, 0, 0);
+/// The Pacemaker release that the oldest known agent metadata dates from. Older agents read parameters that later ones
+/// do not, and so did Pacemaker 1.1 (`priority` of a fence device) and its predecessors (`target_role` as a parameter).
+/// Before 2.0, only an evident typo is therefore certain to be a mistake.
+pub(crate) const KNOWN_AGENTS_SINCE: Version = Version::new(2, 0, 0);
 
-/// Whether the name is of a kind that has rules of its own.
+/// Returns whether a more specific rule covers this parameter name.
 pub(crate) fn has_own_rule(primitive: &ResolvedPrimitive<'_>, name: &str) -> bool {
     let agent = primitive.agent().map_or("", Attr::as_str);
     facts::is_meta_attribute_alone(name)
@@ -20,9 +20,9 @@ pub(crate) fn has_own_rule(primitive: &ResolvedPrimitive<'_>, name: &str) -> boo
                 || facts::ignored_fence_parameter(name, agent).is_some())
 }
 
-/// The one name that nobody reads among the parameters of a primitive, and the one parameter that it has not and cannot
-/// work without: `adress` stands for `ip`, which no count of letters finds out. None where it is not one of each.
-pub(crate) fn in_its_place<'c>(
+/// Returns the unknown and the missing required parameter, if the primitive has exactly one of each. The first is then
+/// probably meant as the second, such as `adress` for `ip`, which edit distance cannot detect.
+pub(crate) fn misnamed_required_parameter<'c>(
     cx: &Context<'c>,
     primitive: &'c ResolvedPrimitive<'c>,
 ) -> Option<(&'c str, &'c str)> {
@@ -49,8 +49,8 @@ pub(crate) fn in_its_place<'c>(
         || facts::meta_attribute(name).is_some()
         || facts::former_meta_attribute(name).is_some()
         || facts::is_option_of_operations(name);
-    // Where it is written for others as well, nothing may be said of it, or is said of another.
-    let counts = cluster.version >= OF_KNOWN_AGENTS
+    // A shared parameter may go unreported, or be reported for another resource.
+    let counts = cluster.version >= KNOWN_AGENTS_SINCE
         && !is_something_else
         && !cx.is_shared_parameter(name)
         && !cx.is_parameter_in_rules(name);

@@ -1,4 +1,4 @@
-//! What the rules about the recommendations of vendors share.
+//! Helpers for the rules about vendor recommendations.
 //!
 //! If several profiles have a recommendation for the same setting, only one applies: the platform takes precedence over the
 //! workload, and the workload over the fencing method.
@@ -17,21 +17,21 @@ use crate::context::Context;
 use crate::finding::{Finding, Subject};
 
 /// The recommendations that apply to a cluster.
-pub(crate) struct Advised<'c> {
+pub(crate) struct Recommendations<'c> {
     cluster: &'c Cluster<'c>,
     names: Vec<&'static str>,
     by_agent: HashMap<String, Vec<ClusterResource<'c>>>,
 }
 
 /// A recommendation, the kind of resource that it is for, and its profile.
-pub(crate) struct InForce<T: 'static> {
-    pub(crate) it: &'static T,
-    pub(crate) of: &'static str,
+pub(crate) struct Recommendation<T: 'static> {
+    pub(crate) row: &'static T,
+    pub(crate) selector: &'static str,
     pub(crate) profile: &'static str,
 }
 
-impl<'c> Advised<'c> {
-    /// None without a profile.
+impl<'c> Recommendations<'c> {
+    /// Returns `None` if no profile is selected.
     pub(crate) fn new(cx: &Context<'c>) -> Option<Self> {
         let names: Vec<_> = cx.profiles.iter().map(|profile| profile.name).collect();
         if names.is_empty() {
@@ -51,23 +51,28 @@ impl<'c> Advised<'c> {
         })
     }
 
-    /// The recommendations about a topic: of several rows for the same setting, only the most specific one.
-    pub(crate) fn about(&self, topic: Topic) -> Vec<InForce<Advice>> {
+    /// Returns the recommendations about a topic. If several cover the same setting, only the most specific one is
+    /// kept.
+    pub(crate) fn for_topic(&self, topic: Topic) -> Vec<Recommendation<Advice>> {
         let rows = facts::advice().iter().filter(|row| row.topic == topic);
-        let mut best: BTreeMap<_, (_, usize, InForce<Advice>)> = BTreeMap::new();
+        let mut best: BTreeMap<_, (_, usize, Recommendation<Advice>)> = BTreeMap::new();
         for (at, row) in rows.enumerate() {
-            let Some((rank, profile)) = self.holds(&row.given) else {
+            let Some((rank, profile)) = self.precedence(&row.given) else {
                 continue;
             };
-            let whose = if row.of.is_empty() { &[""] } else { row.of };
-            for of in whose {
-                let key = (*of, row.name, row.field.map(facts::OperationField::name));
+            let selectors = if row.of.is_empty() { &[""] } else { row.of };
+            for selector in selectors {
+                let key = (
+                    *selector,
+                    row.name,
+                    row.field.map(facts::OperationField::name),
+                );
                 let new = (
                     rank,
                     at,
-                    InForce {
-                        it: row,
-                        of,
+                    Recommendation {
+                        row,
+                        selector,
                         profile,
                     },
                 );
@@ -85,27 +90,27 @@ impl<'c> Advised<'c> {
         best.into_iter().map(|(_, _, row)| row).collect()
     }
 
-    /// The constraints that are recommended, or advised against.
+    /// Returns the constraints of this kind that the profiles recommend or advise against.
     pub(crate) fn constraints(
         &self,
         kind: facts::ConstraintKind,
-    ) -> Vec<InForce<AdvisedConstraint>> {
+    ) -> Vec<Recommendation<AdvisedConstraint>> {
         let rows = facts::advised_constraints().iter();
         let rows = rows.filter(|row| row.kind == kind);
         let holding = rows.filter_map(|row| {
-            let (_, profile) = self.holds(&row.given)?;
-            let of = "";
-            Some(InForce {
-                it: row,
-                of,
+            let (_, profile) = self.precedence(&row.given)?;
+            let selector = "";
+            Some(Recommendation {
+                row,
+                selector,
                 profile,
             })
         });
         holding.collect()
     }
 
-    /// How specific a row is, and its profile, if it applies to this cluster.
-    fn holds(&self, given: &Given) -> Option<((Layer, bool, usize), &'static str)> {
+    /// Returns the precedence and the profile of a recommendation, if its conditions apply to this cluster.
+    fn precedence(&self, given: &Given) -> Option<((Layer, bool, usize), &'static str)> {
         let asked = given
             .profiles
             .iter()
@@ -113,11 +118,11 @@ impl<'c> Advised<'c> {
         let profiles = asked.filter_map(|name| facts::profile(name));
         let profile = profiles.max_by_key(|profile| profile.layer)?;
         let together = given.with.is_none_or(|other| self.names.contains(&other));
-        let is_so = |what: &&str| match *what {
+        let is_met = |selector: &&str| match *selector {
             "two-nodes" => self.cluster.two_members().is_some(),
             agent => self.by_agent.contains_key(agent),
         };
-        let conditions = given.when.iter().all(is_so) && !given.unless.iter().any(is_so);
+        let conditions = given.when.iter().all(is_met) && !given.unless.iter().any(is_met);
         let rank = (
             profile.layer,
             given.with.is_some(),
@@ -126,19 +131,19 @@ impl<'c> Advised<'c> {
         (together && conditions).then_some((rank, profile.name))
     }
 
-    /// The resources that a recommendation is for.
-    pub(crate) fn resources(&self, what: &str) -> Vec<ClusterResource<'c>> {
-        if let Some(inner) = what.strip_prefix("clone of ") {
+    /// Returns the resources that match a selector, such as `ascs` or `clone of ocf:SAPHana`.
+    pub(crate) fn resources(&self, selector: &str) -> Vec<ClusterResource<'c>> {
+        if let Some(inner) = selector.strip_prefix("clone of ") {
             let is_clone = |it: &ClusterResource<'_>| it.is_clone();
-            return self.outside(inner, is_clone);
+            return self.ancestors_of(inner, is_clone);
         }
-        if let Some(inner) = what.strip_prefix("group of ") {
-            return self.outside(inner, ClusterResource::is_group);
+        if let Some(inner) = selector.strip_prefix("group of ") {
+            return self.ancestors_of(inner, ClusterResource::is_group);
         }
-        if let Some(inner) = what.strip_suffix(" group") {
-            return self.outside(inner, ClusterResource::is_group);
+        if let Some(inner) = selector.strip_suffix(" group") {
+            return self.ancestors_of(inner, ClusterResource::is_group);
         }
-        let role = match what {
+        let role = match selector {
             "ascs" => SapRole::CentralServices,
             "ers" => SapRole::Replication,
             agent => return self.by_agent.get(agent).cloned().unwrap_or_default(),
@@ -148,8 +153,8 @@ impl<'c> Advised<'c> {
         those.copied().collect()
     }
 
-    /// The containers of the resources, each once.
-    fn outside(
+    /// Returns the ancestors that satisfy `wanted` of the resources that match `inner`, without duplicates.
+    fn ancestors_of(
         &self,
         inner: &str,
         wanted: impl Fn(&ClusterResource<'c>) -> bool,
@@ -168,7 +173,7 @@ impl<'c> Advised<'c> {
         found
     }
 
-    /// The agent of a resource, `class:type`.
+    /// Returns the agent of a resource as `class:type`.
     pub(crate) fn agent_of(&self, resource: &ClusterResource<'c>) -> Option<String> {
         agent_of(self.cluster, resource)
     }
@@ -183,14 +188,14 @@ fn agent_of(cluster: &Cluster<'_>, resource: &ClusterResource<'_>) -> Option<Str
     ))
 }
 
-impl InForce<Advice> {
-    /// Whether a value is the recommended one. An invalid value is not.
+impl Recommendation<Advice> {
+    /// Returns whether `value` meets the recommendation. An invalid value does not.
     pub(crate) fn is_met_by(&self, value: &str) -> bool {
-        let row = self.it;
+        let row = self.row;
         let equal = |expected: &&&str| match row.kind {
-            AdvisedKind::Boolean => same::<Boolean>(value, expected),
-            AdvisedKind::Time => same::<Duration>(value, expected),
-            AdvisedKind::Number => same::<Integer>(value, expected),
+            AdvisedKind::Boolean => values_equal::<Boolean>(value, expected),
+            AdvisedKind::Time => values_equal::<Duration>(value, expected),
+            AdvisedKind::Number => values_equal::<Integer>(value, expected),
             AdvisedKind::Word => value.eq_ignore_ascii_case(expected),
         };
         let is_one = row.is.is_empty() || row.is.iter().any(|it| equal(&it));
@@ -202,21 +207,21 @@ impl InForce<Advice> {
             && !row.unset
     }
 
-    /// Whether it must be set, because the default is not recommended.
-    pub(crate) fn is_missed(&self) -> bool {
-        let default = self.it.default;
-        self.it.required && !default.is_some_and(|default| self.is_met_by(default))
+    /// Returns whether the setting must be set explicitly, because its default does not meet the recommendation.
+    pub(crate) fn must_be_set(&self) -> bool {
+        let default = self.row.default;
+        self.row.required && !default.is_some_and(|default| self.is_met_by(default))
     }
 
-    /// Whether a value that is set differs from the recommendation. Unknown values do not.
-    pub(crate) fn objects_to(&self, setting: &Setting<'_>) -> bool {
+    /// Returns whether a setting violates the recommendation. A hidden or conditional value does not.
+    pub(crate) fn is_violated_by(&self, setting: &Setting<'_>) -> bool {
         let known = !setting.is_hidden() && !setting.conditional;
         known && !self.is_met_by(setting.value.as_str())
     }
 
-    /// The recommended value, as a message names it.
-    pub(crate) fn wanted(&self) -> String {
-        let row = self.it;
+    /// Describes the recommended value for a message, such as "at least `60s`".
+    pub(crate) fn describe_value(&self) -> String {
+        let row = self.row;
         if row.unset {
             return "leaving it unset".to_owned();
         }
@@ -230,18 +235,18 @@ impl InForce<Advice> {
         }
     }
 
-    /// What to do, imperative.
-    fn cure(&self, name: &str) -> String {
-        if self.it.unset {
+    /// Returns the help text: set the value, or remove the setting.
+    fn help_text(&self, name: &str) -> String {
+        if self.row.unset {
             return format!("remove {name}");
         }
-        let value = self.it.least.or(self.it.most);
-        let value = value.or(self.it.is.first().copied()).unwrap_or_default();
+        let value = self.row.least.or(self.row.most);
+        let value = value.or(self.row.is.first().copied()).unwrap_or_default();
         format!("set {name} to {}", quote_value(value))
     }
 
-    /// A finding about a value.
-    pub(crate) fn finding_of(
+    /// Creates a finding about a value that violates the recommendation.
+    pub(crate) fn violation_finding(
         &self,
         subject: Subject,
         name: &str,
@@ -252,38 +257,46 @@ impl InForce<Advice> {
             "{name} is {}: the profile `{}` recommends {} ({})",
             quote_value(value),
             self.profile,
-            self.wanted(),
-            advisors(&self.it.given)
+            self.describe_value(),
+            vendor_names(&self.row.given)
         );
-        let help = format!("{}; see {}", self.cure(name), pages(&self.it.given));
+        let help = format!(
+            "{}; see {}",
+            self.help_text(name),
+            source_url(&self.row.given)
+        );
         Finding::new(subject, span, message).help(help)
     }
 
-    /// A finding about something that is not set.
-    pub(crate) fn missing(&self, subject: Subject, name: &str, span: Span) -> Finding {
+    /// Creates a finding about a recommended setting that is not set.
+    pub(crate) fn unset_finding(&self, subject: Subject, name: &str, span: Span) -> Finding {
         let message = format!(
             "{name} is not set: the profile `{}` recommends {} ({})",
             self.profile,
-            self.wanted(),
-            advisors(&self.it.given)
+            self.describe_value(),
+            vendor_names(&self.row.given)
         );
-        let help = format!("{}; see {}", self.cure(name), pages(&self.it.given));
+        let help = format!(
+            "{}; see {}",
+            self.help_text(name),
+            source_url(&self.row.given)
+        );
         Finding::new(subject, span, message).help(help)
     }
 }
 
-/// The vendors that recommend it.
-pub(crate) fn advisors(given: &Given) -> String {
+/// Returns the names of the recommending vendors, separated by commas.
+pub(crate) fn vendor_names(given: &Given) -> String {
     let names: Vec<_> = given.by.iter().map(|it| it.name).collect();
     names.join(", ")
 }
 
-/// The page with the recommendation.
-pub(crate) fn pages(given: &Given) -> &'static str {
+/// Returns the URL of the first source of the recommendation.
+pub(crate) fn source_url(given: &Given) -> &'static str {
     given.by.first().map_or("", |it| it.page)
 }
 
-fn same<T: cib_model::value::Scalar<Value: PartialEq>>(one: &str, other: &str) -> bool {
+fn values_equal<T: cib_model::value::Scalar<Value: PartialEq>>(one: &str, other: &str) -> bool {
     matches!((T::read(one), T::read(other)), (Ok(one), Ok(other)) if one == other)
 }
 

@@ -1,4 +1,4 @@
-//! Shared by the rules about cluster options that are renamed, deprecated or removed.
+//! Helper for the rules about renamed, deprecated and removed cluster options.
 
 use cib_model::cluster::RetiredOption;
 use foldhash::HashSet;
@@ -6,9 +6,10 @@ use foldhash::HashSet;
 use crate::context::Context;
 
 impl<'c> Context<'c> {
-    /// The cluster options that the planned upgrade changes. Without an upgrade, those that the running release ignores or
-    /// warns about, except those that the schema rejects, and those that another value hides: Pacemaker does not warn
-    /// about them.
+    /// Returns the cluster options that the planned upgrade affects.
+    ///
+    /// Without an upgrade, returns those that the running release ignores or warns about. Options that the schema
+    /// rejects or that another value overrides are omitted, because Pacemaker does not warn about them.
     pub(crate) fn retired_options(&self) -> Vec<RetiredOption<'c>> {
         let mut options = self.cluster.retired_options(self.upgrade);
         if self.upgrade.is_none() && !options.is_empty() {

@@ -1,4 +1,4 @@
-//! Shared by the rules about the schema: turns violations into findings.
+//! Turns schema violations into findings.
 
 use cib_model::Version;
 use cib_model::facts::{self, Schema};
@@ -11,7 +11,7 @@ use crate::finding::{Finding, Subject};
 /// The first release that rejects a document without a schema.
 pub(crate) const REQUIRED_SINCE: Version = Version::new(3, 0, 0);
 
-/// What happens with a document that its schema does not accept.
+/// The `why` text of the schema rules: the consequence of a violation.
 ///
 /// Source: `readCibXmlFile()` and `cib_process_request()` in Pacemaker's `daemons/based/`.
 pub(crate) const REJECTED: &str = "Pacemaker rejects a configuration that does not match its \
@@ -20,20 +20,20 @@ pub(crate) const REJECTED: &str = "Pacemaker rejects a configuration that does n
                                    node refuses all requests until the file is corrected and \
                                    Pacemaker restarted.";
 
-/// What to do with a document that no schema accepts.
-pub(crate) const FITS_NONE: &str = "correct the configuration first: no schema accepts it, and \
+/// The help text for a document that no schema accepts.
+pub(crate) const NO_SCHEMA_FITS_HELP: &str = "correct the configuration first: no schema accepts it, and \
                                     `--schema pacemaker-3.9` shows the mistakes";
 
 /// Reports every violation for which `describe` returns a message and a help.
-pub(crate) fn report<'c>(
+pub(crate) fn report_problems<'c>(
     cx: &mut Context<'c>,
     describe: impl Fn(&Problem<'c>) -> Option<(String, String)>,
 ) {
-    report_all(cx, |violation| describe(&violation.problem));
+    report_violations(cx, |violation| describe(&violation.problem));
 }
 
-/// The same if the message depends on the related places, too.
-pub(crate) fn report_all<'c>(
+/// Like [`report_problems`], but `describe` gets the whole violation, including its related locations.
+pub(crate) fn report_violations<'c>(
     cx: &mut Context<'c>,
     describe: impl Fn(&Violation<'c>) -> Option<(String, String)>,
 ) {
@@ -45,7 +45,7 @@ pub(crate) fn report_all<'c>(
     }
 }
 
-/// A finding at the place of a violation, with the related places.
+/// Creates a finding at the span of a violation, with its related locations.
 pub(crate) fn finding(violation: &Violation<'_>, message: impl Into<String>) -> Finding {
     let owner = &violation.owner;
     let kind = if owner.name.is_empty() {
@@ -61,7 +61,7 @@ pub(crate) fn finding(violation: &Violation<'_>, message: impl Into<String>) -> 
             RelatedRole::Other => "conflicts with this",
             RelatedRole::Reference => "referenced here",
             RelatedRole::Missed => "missing here",
-            // The message counts them.
+            // The message gives the number of these instead.
             RelatedRole::Copy | RelatedRole::Alike => continue,
         };
         finding = finding.related(related.span, text);
@@ -69,8 +69,8 @@ pub(crate) fn finding(violation: &Violation<'_>, message: impl Into<String>) -> 
     finding
 }
 
-/// A range of schema versions in words.
-pub(crate) fn versions(range: SchemaRange) -> String {
+/// Describes a range of schema versions, such as "2.10 or later".
+pub(crate) fn describe_range(range: SchemaRange) -> String {
     let schemas = facts::schemas();
     let is_first = schemas
         .first()
@@ -78,7 +78,7 @@ pub(crate) fn versions(range: SchemaRange) -> String {
     let is_last = schemas
         .last()
         .is_some_and(|last| last.version == range.last.version);
-    let (first, last) = (number(range.first), number(range.last));
+    let (first, last) = (version_number(range.first), version_number(range.last));
     match (is_first, is_last) {
         (true, true) => "every version".to_owned(),
         (true, false) => format!("{last} or earlier"),
@@ -88,23 +88,23 @@ pub(crate) fn versions(range: SchemaRange) -> String {
     }
 }
 
-/// Names in backticks, with `word` before the last one.
-pub(crate) fn listed(names: &[&str], word: &str) -> String {
+/// Quotes and joins names, with `word` ("and", "or") before the last one.
+pub(crate) fn quote_list(names: &[&str], word: &str) -> String {
     prose_list(names.iter().map(|name| quote_value(name)), word)
 }
 
-/// `2.10` of `pacemaker-2.10`.
-pub(crate) fn number(schema: &Schema) -> String {
+/// Returns the version number of a schema, such as `2.10` for `pacemaker-2.10`.
+pub(crate) fn version_number(schema: &Schema) -> String {
     format!("{}.{}", schema.version.major, schema.version.minor)
 }
 
-/// Whether this value of `validate-with` disables validation, in upper or lower case.
-pub(crate) fn is_none(named: &str) -> bool {
+/// Returns whether this value of `validate-with` disables validation. The comparison ignores case.
+pub(crate) fn disables_validation(named: &str) -> bool {
     named.eq_ignore_ascii_case("none")
 }
 
-/// The newest schema that accepts the document and that its release knows.
-pub(crate) fn fitting(cx: &Context<'_>) -> Option<&'static str> {
+/// Returns the newest schema that accepts the document and that the cluster's release supports.
+pub(crate) fn newest_accepting_schema(cx: &Context<'_>) -> Option<&'static str> {
     let release = cx.cluster.version;
     let known = cx
         .judgement

@@ -1,20 +1,20 @@
-//! Clusters of one node: no split, and no other node to fence this one or to take over.
+//! Detects single-node clusters, which cannot split and have no peer to fence or to take over.
 
 use crate::context::Context;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
-/// Whether the cluster has one node, according to its configuration and every corosync.conf beside it.
-pub(crate) fn is_alone(cx: &Context<'_>) -> bool {
-    cx.cluster.has_one_node() && no_conf_has_more(cx)
+/// Returns whether the CIB and every related `corosync.conf` agree that the cluster has one node.
+pub(crate) fn is_single_node(cx: &Context<'_>) -> bool {
+    cx.cluster.has_one_node() && corosync_has_at_most_one_node(cx)
 }
 
-/// Whether only one node has a vote, according to the same files. Remote and guest nodes have no vote, and form no
-/// partition.
+/// Returns whether the CIB and every related `corosync.conf` agree that only one node has a vote. Remote and guest
+/// nodes have no vote, and form no partition.
 pub(crate) fn has_one_vote(cx: &Context<'_>) -> bool {
-    cx.cluster.has_one_member() && no_conf_has_more(cx)
+    cx.cluster.has_one_member() && corosync_has_at_most_one_node(cx)
 }
 
-fn no_conf_has_more(cx: &Context<'_>) -> bool {
-    let mut confs = confs(cx).into_iter();
-    confs.all(|conf| conf.it.members().len() < 2)
+fn corosync_has_at_most_one_node(cx: &Context<'_>) -> bool {
+    let mut corosync_confs = corosync_confs(cx).into_iter();
+    corosync_confs.all(|conf| conf.it.members().len() < 2)
 }

@@ -1,9 +1,9 @@
-//! Resources that write to a disk which only one node may use.
+//! Recognizes resources that write to a disk which only one node may use at a time.
 
 use cib_model::cluster::ResolvedPrimitive;
 use cib_model::{Cluster, facts};
 
-/// Whether the resource mounts a local file system, or provides devices to one node.
+/// Returns whether the resource mounts a local file system, or provides block devices to one node.
 pub(crate) fn is_storage<'c>(cluster: &Cluster<'c>, primitive: &ResolvedPrimitive<'c>) -> bool {
     let is_volume = || {
         let needs = facts::agent_needs(&primitive.agent_name());

@@ -2,20 +2,20 @@
 
 use std::ops::Range;
 
-/// How many unknown names get a suggestion from one rule: each is compared with all names of the document. A document with
-/// more lacks whole parts, and has no typing errors.
-const MOST: usize = 100;
+/// The maximum number of suggestion searches per rule, since each scans all names in the document. More unknown names
+/// than this indicate missing sections, not typos.
+const MAX_SEARCHES: usize = 100;
 
-/// The suggestions that a rule has left.
+/// The remaining number of "did you mean" searches for one rule.
 #[derive(Debug)]
-pub(crate) struct Suggestions(Range<usize>);
+pub(crate) struct SuggestionBudget(Range<usize>);
 
-impl Suggestions {
+impl SuggestionBudget {
     pub(crate) fn new() -> Self {
-        Self(0..MOST)
+        Self(0..MAX_SEARCHES)
     }
 
-    /// What the search finds, while suggestions are left.
+    /// Runs `search`, or returns `None` if the budget is used up.
     pub(crate) fn find<T>(&mut self, search: impl FnOnce() -> Option<T>) -> Option<T> {
         self.0.next().and_then(|_| search())
     }

@@ -11,8 +11,8 @@ use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
 
-/// The schema with the new syntax, and the first release without the old one.
-const SCHEMA: Version = Version::new(2, 0, 0);
+/// The first schema with the new ACL syntax.
+const NEW_SYNTAX_SCHEMA: Version = Version::new(2, 0, 0);
 const REMOVED: Version = Version::new(3, 0, 0);
 
 const HELP: &str = "run `cibadmin --upgrade`, and check the ACL roles afterwards";
@@ -73,7 +73,8 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    let affected = |upgrade: &Upgrade| upgrade.transforms(SCHEMA) || upgrade.reaches(REMOVED);
+    let affected =
+        |upgrade: &Upgrade| upgrade.transforms(NEW_SYNTAX_SCHEMA) || upgrade.reaches(REMOVED);
     let Some(upgrade) = cx.upgrade.filter(affected) else {
         return;
     };
@@ -83,14 +84,14 @@ fn check(cx: &mut Context<'_>) {
     };
     for role in &acls.roles {
         for (kind, right) in rights(&role.read, &role.write, &role.deny) {
-            cx.report(of_right(upgrade, kind, right));
+            cx.report(permission_finding(upgrade, kind, right));
         }
     }
     for user in &acls.users {
-        cx.report(of_user(upgrade, user));
+        cx.report(user_finding(upgrade, user));
         let own = rights(&user.read, &user.write, &user.deny);
         for (kind, right) in own.filter(|(_, right)| lost_attribute(right).is_some()) {
-            cx.report(of_right(upgrade, kind, right));
+            cx.report(permission_finding(upgrade, kind, right));
         }
     }
 }
@@ -106,10 +107,10 @@ fn rights<'r>(
         .chain(deny.iter().map(|right| ("deny", right)))
 }
 
-/// A user, with its roles and permissions.
-fn of_user(upgrade: Upgrade, user: &AclUser<'_>) -> Finding {
+/// Creates the finding for an `<acl_user>`, with its roles and permissions as related locations.
+fn user_finding(upgrade: Upgrade, user: &AclUser<'_>) -> Finding {
     let id = user.id.as_ref().map_or("", Attr::as_str);
-    let message = if upgrade.transforms(SCHEMA) {
+    let message = if upgrade.transforms(NEW_SYNTAX_SCHEMA) {
         format!(
             "the upgrade replaces the `<acl_user>` {} with an `<acl_target>`",
             quote_value(id)
@@ -132,10 +133,11 @@ fn of_user(upgrade: Upgrade, user: &AclUser<'_>) -> Finding {
     finding
 }
 
-fn of_right(upgrade: Upgrade, kind: &'static str, right: &AclRight<'_>) -> Finding {
+fn permission_finding(upgrade: Upgrade, kind: &'static str, right: &AclRight<'_>) -> Finding {
     let id = right.id.as_ref().map_or("", Attr::as_str);
     let subject = Subject::new(kind, id);
-    if let Some(attribute) = lost_attribute(right).filter(|_| upgrade.transforms(SCHEMA)) {
+    if let Some(attribute) = lost_attribute(right).filter(|_| upgrade.transforms(NEW_SYNTAX_SCHEMA))
+    {
         let message = format!(
             "the upgrade removes `attribute` from the permission {}, which then applies to the whole element {}",
             quote_value(id),
@@ -145,7 +147,7 @@ fn of_right(upgrade: Upgrade, kind: &'static str, right: &AclRight<'_>) -> Findi
             .severity(Severity::Warning)
             .help("before the upgrade, select the attribute with `xpath` instead of `attribute`");
     }
-    let message = if upgrade.transforms(SCHEMA) {
+    let message = if upgrade.transforms(NEW_SYNTAX_SCHEMA) {
         format!(
             "the upgrade replaces the permission {} with an `<acl_permission>`",
             quote_value(id)
@@ -161,7 +163,7 @@ fn of_right(upgrade: Upgrade, kind: &'static str, right: &AclRight<'_>) -> Findi
         .help(HELP)
 }
 
-/// The attribute that the upgrade removes, because the new syntax does not allow it with a reference.
+/// Returns the `attribute` that the upgrade drops, because the new syntax does not allow it with a reference.
 fn lost_attribute<'r>(right: &'r AclRight<'r>) -> Option<&'r Attr<'r>> {
     right
         .attribute
@@ -170,7 +172,7 @@ fn lost_attribute<'r>(right: &'r AclRight<'r>) -> Option<&'r Attr<'r>> {
 }
 
 fn severity(upgrade: Upgrade) -> Severity {
-    if upgrade.transforms(SCHEMA) {
+    if upgrade.transforms(NEW_SYNTAX_SCHEMA) {
         Severity::Info
     } else {
         Severity::Error

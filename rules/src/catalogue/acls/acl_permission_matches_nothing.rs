@@ -63,13 +63,13 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
     let permissions = acls.roles.iter().flat_map(|role| &role.permissions);
-    let findings: Vec<_> = permissions.filter_map(wrong).collect();
+    let findings: Vec<_> = permissions.filter_map(check_permission).collect();
     for finding in findings {
         cx.report(finding);
     }
 }
 
-fn wrong(permission: &AclPermission<'_>) -> Option<Finding> {
+fn check_permission(permission: &AclPermission<'_>) -> Option<Finding> {
     let id = permission.id.as_ref().map_or("", Attr::as_str);
     let subject = Subject::new("acl_permission", id);
     // Another rule reports permissions with two selectors.
@@ -81,7 +81,7 @@ fn wrong(permission: &AclPermission<'_>) -> Option<Finding> {
                 "no element has the name {}: the ACL permission has no effect",
                 quote_value(name)
             );
-            Finding::new(subject, kind.span(), message).help(meant(name))
+            Finding::new(subject, kind.span(), message).help(element_name_help(name))
         });
     }
     let xpath = permission.xpath.as_ref()?;
@@ -103,10 +103,10 @@ fn wrong(permission: &AclPermission<'_>) -> Option<Finding> {
         "no element has the name {}: the ACL permission has no effect",
         quote_value(name)
     );
-    Some(Finding::new(subject, xpath.part(&part), message).help(meant(name)))
+    Some(Finding::new(subject, xpath.part(&part), message).help(element_name_help(name)))
 }
 
-fn meant(name: &str) -> String {
+fn element_name_help(name: &str) -> String {
     match suggest(name, element_names()) {
         Some(known) => format!("did you mean {}?", quote_value(known)),
         None => "name an element of the configuration".to_owned(),

@@ -95,7 +95,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// What a permission applies to.
+/// Returns the attributes that select the elements that a permission applies to.
 fn selector<'p>(it: &'p AclPermission<'_>) -> [Option<&'p str>; 4] {
     let text = |attr: &'p Option<Attr<'_>>| attr.as_ref().map(Attr::as_str);
     let reference = it.reference.as_ref().map(Attr::as_str);

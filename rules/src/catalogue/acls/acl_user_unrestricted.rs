@@ -9,7 +9,7 @@ use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
 
-/// The users that ACLs do not restrict (`lib/common/acl.c`; tried with `cibadmin --show-access`).
+/// The users that ACLs do not restrict (`lib/common/acl.c`; tested with `cibadmin --show-access`).
 const UNRESTRICTED: [&str; 2] = ["root", "hacluster"];
 
 pub(crate) const RULE: Rule = Rule {

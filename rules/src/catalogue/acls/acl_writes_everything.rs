@@ -11,9 +11,9 @@ use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
 
-/// Elements whose write access gives root access to every node: resources run agents as root, and ACLs give any other
-/// permission.
-const AS_GOOD_AS_ROOT: [&str; 5] = ["cib", "configuration", "resources", "acls", "*"];
+/// Elements for which write access amounts to root access on every node: resource agents run as root, and ACLs can
+/// grant any other permission.
+const ROOT_EQUIVALENT_ELEMENTS: [&str; 5] = ["cib", "configuration", "resources", "acls", "*"];
 
 pub(crate) const RULE: Rule = Rule {
     id: "acl-writes-everything",
@@ -83,9 +83,9 @@ fn check(cx: &mut Context<'_>) {
         let Some(user) = users.get(id.as_str()) else {
             continue;
         };
-        let denied = denied(role);
+        let denied = denied_elements(role);
         for permission in &role.permissions {
-            let Some(what) = written(permission) else {
+            let Some(what) = root_equivalent_write(permission) else {
                 continue;
             };
             let is_kept = denied.contains("resources") && denied.contains("acls");
@@ -113,8 +113,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// What a permission allows to write, if this gives root access, and the name of the element.
-fn written<'c>(permission: &'c AclPermission<'_>) -> Option<(&'c Attr<'c>, &'c str)> {
+/// Returns the selector and the element name if the permission grants write access that amounts to root access.
+fn root_equivalent_write<'c>(permission: &'c AclPermission<'_>) -> Option<(&'c Attr<'c>, &'c str)> {
     let kind = permission.kind.as_ref()?;
     if kind.as_str() != "write" || permission.attribute.is_some() {
         return None;
@@ -123,12 +123,14 @@ fn written<'c>(permission: &'c AclPermission<'_>) -> Option<(&'c Attr<'c>, &'c s
         .xpath
         .as_ref()
         .or(permission.object_type.as_ref())?;
-    let what = element(permission)?;
-    AS_GOOD_AS_ROOT.contains(&what).then_some((named, what))
+    let what = target_element(permission)?;
+    ROOT_EQUIVALENT_ELEMENTS
+        .contains(&what)
+        .then_some((named, what))
 }
 
-/// The element that a permission applies to; `*` for the root.
-fn element<'c>(permission: &'c AclPermission<'_>) -> Option<&'c str> {
+/// Returns the name of the element that a permission applies to, or `*` for the root.
+fn target_element<'c>(permission: &'c AclPermission<'_>) -> Option<&'c str> {
     if let Some(kind) = &permission.object_type {
         return Some(kind.as_str());
     }
@@ -136,8 +138,8 @@ fn element<'c>(permission: &'c AclPermission<'_>) -> Option<&'c str> {
     Some(steps.last().map_or("*", |(step, _)| *step))
 }
 
-fn denied<'c>(role: &'c AclRole<'_>) -> HashSet<&'c str> {
+fn denied_elements<'c>(role: &'c AclRole<'_>) -> HashSet<&'c str> {
     let permissions = role.permissions.iter();
     let denied = permissions.filter(|it| it.kind.as_ref().is_some_and(|it| it.as_str() == "deny"));
-    denied.filter_map(element).collect()
+    denied.filter_map(target_element).collect()
 }

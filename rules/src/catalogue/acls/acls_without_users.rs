@@ -78,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
     let message = "`enable-acl` is `true`, but no user has an ACL role: only `root` and `hacluster` can \
                    still read the configuration";
     cx.report(
-        Finding::of_option(&option, message).help(
+        Finding::for_option(&option, message).help(
             "add an `<acl_target>` with a role for each user, or set `enable-acl` to `false`",
         ),
     );

@@ -80,7 +80,7 @@ fn check(cx: &mut Context<'_>) {
                 "{} is not a meta-attribute of alerts: Pacemaker ignores it",
                 quote_value(name.as_str())
             );
-            cx.report(Finding::of_name(held, pair, message).help(help));
+            cx.report(Finding::for_pair_name(held, pair, message).help(help));
         }
     }
 }

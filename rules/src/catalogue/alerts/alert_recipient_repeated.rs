@@ -47,7 +47,7 @@ fn check(cx: &mut Context<'_>) {
     for alert in cx.cluster.cib.alerts() {
         let mut seen = HashMap::new();
         for recipient in &alert.recipients {
-            // An entry with options of its own does not repeat another one.
+            // A recipient with its own options is not a duplicate.
             let is_plain =
                 recipient.meta_attributes.is_empty() && recipient.instance_attributes.is_empty();
             let value = recipient.value.as_ref().filter(|_| is_plain);

@@ -58,12 +58,15 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     for alert in cx.cluster.cib.alerts() {
         for set in alert.meta_sets() {
-            cx.report_if(unread(set, alert.id.as_ref().map_or("", Attr::as_str)));
+            cx.report_if(check_timeout(
+                set,
+                alert.id.as_ref().map_or("", Attr::as_str),
+            ));
         }
     }
 }
 
-fn unread(set: &AttributeSet<'_>, alert: &str) -> Option<Finding> {
+fn check_timeout(set: &AttributeSet<'_>, alert: &str) -> Option<Finding> {
     let value = set.pair("timeout")?.value.as_ref()?;
     if Duration::read(value.as_str()).is_ok_and(|timeout| timeout > Duration::ZERO) {
         return None;

@@ -56,12 +56,15 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     for alert in cx.cluster.cib.alerts() {
         for set in alert.meta_sets() {
-            cx.report_if(timeless(set, alert.id.as_ref().map_or("", Attr::as_str)));
+            cx.report_if(check_timestamp_format(
+                set,
+                alert.id.as_ref().map_or("", Attr::as_str),
+            ));
         }
     }
 }
 
-fn timeless(set: &AttributeSet<'_>, alert: &str) -> Option<Finding> {
+fn check_timestamp_format(set: &AttributeSet<'_>, alert: &str) -> Option<Finding> {
     let value = set.pair("timestamp-format")?.value.as_ref()?;
     let text = value.as_str();
     // Two percent signs mean a literal one.

@@ -1,4 +1,4 @@
-//! `bundle-address-invalid`: an invalid range of addresses
+//! `bundle-address-invalid`: the IP range of a bundle is invalid
 
 use std::net::Ipv4Addr;
 
@@ -62,8 +62,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-/// The highest last number of an address that Pacemaker uses (`lib/pengine/bundle.c`; tried with `crm_simulate`).
-const LAST: i64 = 254;
+/// The highest last octet that Pacemaker assigns (`lib/pengine/bundle.c`; tested with `crm_simulate`).
+const MAX_LAST_OCTET: i64 = 254;
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
@@ -72,9 +72,9 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         if let Some(start) = &network.ip_range_start
-            && let Some(message) = complaint(resource.id(), start.as_str(), bundle)
+            && let Some(message) = ip_range_problem(resource.id(), start.as_str(), bundle)
         {
-            cx.report(Finding::of_resource(resource, start.span(), message).help(
+            cx.report(Finding::for_resource(resource, start.span(), message).help(
                 "write an IPv4 address that is followed by enough free addresses for all containers",
             ));
         }
@@ -87,14 +87,14 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(resource.id())
             );
             cx.report(
-                Finding::of_resource(resource, mask.span(), message)
+                Finding::for_resource(resource, mask.span(), message)
                     .help("write a number of bits from 1 to 32"),
             );
         }
     }
 }
 
-fn complaint(id: &str, start: &str, bundle: &Bundle<'_>) -> Option<String> {
+fn ip_range_problem(id: &str, start: &str, bundle: &Bundle<'_>) -> Option<String> {
     let id = quote_value(id);
     let replicas = bundle.replicas();
     let Ok(address) = start.parse::<Ipv4Addr>() else {
@@ -109,7 +109,7 @@ fn complaint(id: &str, start: &str, bundle: &Bundle<'_>) -> Option<String> {
         ));
     };
     let [.., last] = address.octets();
-    let room = LAST - i64::from(last) + 1;
+    let room = MAX_LAST_OCTET - i64::from(last) + 1;
     (replicas > room.max(1)).then(|| {
         format!(
             "the IP range of the bundle {id} from {} has addresses for only {} of {replicas} \

@@ -1,4 +1,4 @@
-//! `bundle-control-port-shared`: two programs that listen on the same port of a node
+//! `bundle-control-port-shared`: two bundles use the same control port
 
 use cib_model::cluster::ClusterResource;
 use cib_model::text::quote_value;
@@ -63,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let apart = kept_apart(cluster);
+    let apart = anti_colocated_pairs(cluster);
     let mut taken: HashMap<i64, &ClusterResource<'_>> = HashMap::new();
     for (resource, bundle) in cluster.bundles() {
         let Some(network) = bundle
@@ -93,7 +93,7 @@ fn check(cx: &mut Context<'_>) {
             (other, message)
         } else {
             taken.insert(port, resource);
-            let Some(remote) = remote_that_may_run(cluster, resource)
+            let Some(remote) = allowed_remote_node(cluster, resource)
                 .filter(|_| port == i64::from(facts::control_port()))
             else {
                 continue;
@@ -105,15 +105,15 @@ fn check(cx: &mut Context<'_>) {
             (remote, message)
         };
         cx.report(
-            Finding::of_resource(resource, attr.span(), message)
+            Finding::for_resource(resource, attr.span(), message)
                 .related(other.span(), "listens on the same port")
                 .help("set another `control-port`, or set `ip-range-start`"),
         );
     }
 }
 
-/// The pairs of resources that colocations keep on different nodes, in both orders.
-fn kept_apart<'c>(cluster: &Cluster<'c>) -> HashSet<(&'c str, &'c str)> {
+/// Returns the pairs of resources that colocations keep on different nodes, in both orders.
+fn anti_colocated_pairs<'c>(cluster: &Cluster<'c>) -> HashSet<(&'c str, &'c str)> {
     let bans = cluster.cib.colocations().filter(|it| {
         let score = it.score.as_ref().and_then(|score| score.get().ok());
         score.is_some_and(Score::is_ban)
@@ -125,8 +125,8 @@ fn kept_apart<'c>(cluster: &Cluster<'c>) -> HashSet<(&'c str, &'c str)> {
         .collect()
 }
 
-/// A remote node that location constraints let the bundle run on.
-fn remote_that_may_run<'v, 'c>(
+/// Returns a remote node on which location constraints allow the bundle to run.
+fn allowed_remote_node<'v, 'c>(
     cluster: &'v Cluster<'c>,
     bundle: &ClusterResource<'c>,
 ) -> Option<&'v ClusterResource<'c>> {

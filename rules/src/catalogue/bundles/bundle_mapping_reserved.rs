@@ -1,4 +1,4 @@
-//! `bundle-mapping-reserved`: a mapping that Pacemaker adds itself
+//! `bundle-mapping-reserved`: a bundle maps a port or directory that Pacemaker maps itself
 
 use cib_model::text::quote_value;
 use cib_model::{Span, facts};
@@ -72,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(port.as_str())
             );
             cx.report(
-                Finding::of_resource(resource, port.span(), message)
+                Finding::for_resource(resource, port.span(), message)
                     .help("remove the mapping, or set another `control-port`"),
             );
         }
@@ -97,7 +97,7 @@ fn check(cx: &mut Context<'_>) {
                 continue;
             };
             let mut finding =
-                Finding::of_resource(resource, target.span(), message).help("remove the mapping");
+                Finding::for_resource(resource, target.span(), message).help("remove the mapping");
             if let Some(first) = taken.get(dir) {
                 finding = finding.related(*first, "the first mapping");
             }

@@ -12,11 +12,11 @@ use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
 
-/// The release that introduced `promoted-max` and deprecated `masters`, and its schema.
-const RENAMED: Version = Version::new(2, 0, 0);
+/// The release that introduced `promoted-max` and deprecated `masters`.
+const RENAMED_IN: Version = Version::new(2, 0, 0);
 const RENAMED_SCHEMA: Version = Version::new(3, 0, 0);
-/// The schema without `masters`.
-const SCHEMA: Version = Version::new(4, 0, 0);
+/// The first schema without `masters`.
+const REMOVED_IN_SCHEMA: Version = Version::new(4, 0, 0);
 
 pub(crate) const RULE: Rule = Rule {
     id: "bundle-masters",
@@ -67,7 +67,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    let Some(upgrade) = cx.upgrade.filter(|upgrade| upgrade.reaches(RENAMED)) else {
+    let Some(upgrade) = cx.upgrade.filter(|upgrade| upgrade.reaches(RENAMED_IN)) else {
         return;
     };
     for resource in cx.cluster.cib.resources() {
@@ -82,7 +82,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The containers that the upgrade keeps: it removes those of rkt with their bundle.
+/// Returns the containers that survive the upgrade, which removes rkt bundles entirely.
 fn containers<'b>(bundle: &'b Bundle<'b>) -> impl Iterator<Item = &'b Container<'b>> {
     bundle.docker.iter().chain(&bundle.podman)
 }
@@ -95,7 +95,7 @@ fn finding(
 ) -> Option<Finding> {
     let masters = container.masters.as_ref()?;
     let id = bundle.id.as_ref().map_or("", Attr::as_str);
-    let message = if upgrade.transforms(SCHEMA) {
+    let message = if upgrade.transforms(REMOVED_IN_SCHEMA) {
         format!(
             "the upgrade renames `masters` of the bundle {} to `promoted-max`",
             quote_value(id)
@@ -117,7 +117,7 @@ fn finding(
     }
     let mut edits = cluster.edits();
     edits.rename_attribute(masters, "promoted-max");
-    let safety = if cluster.surely_runs(RENAMED) {
+    let safety = if cluster.surely_runs(RENAMED_IN) {
         Safety::Safe
     } else {
         Safety::Unsafe

@@ -1,4 +1,4 @@
-//! `bundle-network-unused`: settings for addresses that the containers do not have
+//! `bundle-network-unused`: a bundle has address settings, but no `ip-range-start`
 
 use cib_model::text::quote_value;
 
@@ -74,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(resource.id())
         );
         cx.report(
-            Finding::of_resource(resource, span, message)
+            Finding::for_resource(resource, span, message)
                 .help(format!("set `ip-range-start`, or remove `{name}`")),
         );
     }

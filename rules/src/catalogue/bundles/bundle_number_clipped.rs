@@ -1,4 +1,4 @@
-//! `bundle-number-clipped`: a number of containers that Pacemaker replaces
+//! `bundle-number-clipped`: a container count of a bundle is out of range
 
 use cib_model::cib::Attr;
 use cib_model::text::quote_value;
@@ -80,7 +80,7 @@ fn check(cx: &mut Context<'_>) {
                     quote_value(attr.as_str())
                 );
                 cx.report(
-                    Finding::of_resource(resource, attr.span(), message)
+                    Finding::for_resource(resource, attr.span(), message)
                         .help("write the intended number"),
                 );
             }
@@ -101,7 +101,7 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(resource.id())
             );
             cx.report(
-                Finding::of_resource(resource, attr.span(), message)
+                Finding::for_resource(resource, attr.span(), message)
                     .help("lower `promoted-max`, or raise `replicas`"),
             );
         }

@@ -62,7 +62,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(resource.id())
         );
         cx.report(
-            Finding::of_resource(resource, set.place.tag, message)
+            Finding::for_resource(resource, set.place.tag, message)
                 .help("set the parameters on the primitive in the bundle"),
         );
     }

@@ -66,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
             }
         }
         for range in mappings.filter_map(|it| it.range.as_ref()) {
-            if !is_range(range.as_str()) {
+            if !is_port_range(range.as_str()) {
                 cx.report(finding(
                     resource,
                     range.span(),
@@ -84,7 +84,7 @@ fn finding(resource: &ClusterResource<'_>, span: Span, text: &str, what: &str) -
         quote_value(text),
         quote_value(resource.id())
     );
-    Finding::of_resource(resource, span, message)
+    Finding::for_resource(resource, span, message)
         .help("write ports from 1 to 65535, in a range with the smaller number first")
 }
 
@@ -92,8 +92,8 @@ fn is_port(number: i64) -> bool {
     (1..=65535).contains(&number)
 }
 
-/// A port, or two with a hyphen between, the smaller one first.
-fn is_range(text: &str) -> bool {
+/// Returns whether `text` is a port, or an ascending range such as `8000-8010`.
+fn is_port_range(text: &str) -> bool {
     let port = |text: &str| text.parse().ok().filter(|number| is_port(*number));
     match text.split_once('-') {
         Some((first, last)) => {

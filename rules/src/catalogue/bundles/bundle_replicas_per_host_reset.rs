@@ -1,4 +1,4 @@
-//! `bundle-replicas-per-host-reset`: several containers on a node that share one port
+//! `bundle-replicas-per-host-reset`: a bundle cannot run several containers per node without addresses
 
 use cib_model::text::quote_value;
 
@@ -66,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(resource.id())
         );
         cx.report(
-            Finding::of_resource(resource, per_host.span(), message)
+            Finding::for_resource(resource, per_host.span(), message)
                 .help("set `ip-range-start`, or remove `replicas-per-host`"),
         );
     }

@@ -1,4 +1,4 @@
-//! `bundle-rkt`: a bundle in containers that are no longer supported
+//! `bundle-rkt`: a bundle uses rkt, which Pacemaker 3.0 removed
 
 use cib_model::Version;
 use cib_model::cib::{Attr, Resource};

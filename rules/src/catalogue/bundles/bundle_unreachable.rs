@@ -70,7 +70,7 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(resource.id())
             );
             cx.report(
-                Finding::of_resource(resource, resource.span(), message).help(
+                Finding::for_resource(resource, resource.span(), message).help(
                     "set `ip-range-start` or `control-port` in the `<network>` of the bundle",
                 ),
             );
@@ -83,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(resource.id())
             );
             cx.report(
-                Finding::of_resource(resource, network.span(), message)
+                Finding::for_resource(resource, network.span(), message)
                     .severity(Severity::Warning)
                     .help("remove `network`, or name a network that the node can reach"),
             );

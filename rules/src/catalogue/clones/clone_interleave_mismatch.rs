@@ -1,4 +1,4 @@
-//! `clone-interleave-mismatch`: clones whose instances cannot be paired
+//! `clone-interleave-mismatch`: interleaved clones have different numbers of instances per node
 
 use cib_model::Cluster;
 use cib_model::cluster::ClusterResource;
@@ -83,8 +83,10 @@ fn check(cx: &mut Context<'_>) {
         let Some((true, interleave)) = cluster.meta_flag(dependent, "interleave") else {
             continue;
         };
-        let (Some(own), Some(other)) = (a_node(cluster, dependent), a_node(cluster, primary))
-        else {
+        let (Some(own), Some(other)) = (
+            instances_per_node(cluster, dependent),
+            instances_per_node(cluster, primary),
+        ) else {
             continue;
         };
         if own == other {
@@ -96,7 +98,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(primary.id())
         );
         cx.report(
-            Finding::of_resource(dependent, name.span(), message)
+            Finding::for_resource(dependent, name.span(), message)
                 .related(interleave.value.span(), "interleaved")
                 .related(primary.span(), format!("{other} per node"))
                 .help("set the same `clone-node-max` on both clones, or remove `interleave`"),
@@ -104,8 +106,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// How many instances may run on a node: one if the clone is anonymous.
-fn a_node(cluster: &Cluster<'_>, clone: &ClusterResource<'_>) -> Option<i64> {
+/// Returns the effective `clone-node-max`, which is at most 1 for an anonymous clone.
+fn instances_per_node(cluster: &Cluster<'_>, clone: &ClusterResource<'_>) -> Option<i64> {
     let number = cluster.clone_number(clone, "clone-node-max");
     match number {
         Some((number, _)) if number > 1 => cluster

@@ -50,8 +50,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-/// The limits that must not exceed another one: the name, its old name, the other name and its default.
-const PAIRS: [(&str, &str, &str, Option<i64>); 3] = [
+/// Limits that must not exceed another limit, as (name, former name, other limit, default of the other limit).
+const LIMIT_PAIRS: [(&str, &str, &str, Option<i64>); 3] = [
     ("clone-min", "clone-min", "clone-max", None),
     (
         "promoted-node-max",
@@ -66,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for resource in cluster.resources().iter().filter(|it| it.is_clone()) {
         let is_promotable = cluster.is_promotable(resource) == Some(true);
-        for (name, old, limit, default) in PAIRS {
+        for (name, old, limit, default) in LIMIT_PAIRS {
             let number = cluster.clone_number(resource, name);
             let Some((number, setting)) = number.or_else(|| cluster.clone_number(resource, old))
             else {
@@ -88,7 +88,7 @@ fn check(cx: &mut Context<'_>) {
                 setting.name,
                 quote_value(resource.id())
             );
-            let mut finding = Finding::of_resource(resource, setting.value.span(), message)
+            let mut finding = Finding::for_resource(resource, setting.value.span(), message)
                 .help(format!("lower `{}`, or raise `{limit}`", setting.name));
             if let Some((_, found)) = found {
                 finding = finding.related(found.value.span(), "the limit");

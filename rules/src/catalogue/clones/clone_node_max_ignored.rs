@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
             "the clone {} is anonymous{whenever}: Pacemaker treats its `clone-node-max` as 1",
             quote_value(resource.id())
         );
-        let mut finding = Finding::of_resource(resource, setting.value.span(), message)
+        let mut finding = Finding::for_resource(resource, setting.value.span(), message)
             .help("set `globally-unique=true`, or remove `clone-node-max`");
         if let Some(unique) = unique {
             finding = finding.related(

@@ -1,4 +1,4 @@
-//! `clone-not-interleaved`: instances that wait for those on all nodes
+//! `clone-not-interleaved`: a clone is ordered after another clone, but is not interleaved
 
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cib::Order;
@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let mut told = HashSet::new();
+    let mut reported = HashSet::new();
     for order in cluster.cib.orders() {
         let (Some(first), Some(then)) = (&order.first, &order.then) else {
             continue;
@@ -75,8 +75,11 @@ fn check(cx: &mut Context<'_>) {
         let (Some(before), Some(clone)) = (clone(first.as_str()), clone(then.as_str())) else {
             continue;
         };
-        let needs_all = needs_all(order) && cluster.meta_of(before, "clone-min").is_none();
-        if !needs_all || cluster.meta_of(clone, "interleave").is_some() || !told.insert(clone.id())
+        let needs_all =
+            waits_for_all_instances(order) && cluster.meta_of(before, "clone-min").is_none();
+        if !needs_all
+            || cluster.meta_of(clone, "interleave").is_some()
+            || !reported.insert(clone.id())
         {
             continue;
         }
@@ -86,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(before.id())
         );
         cx.report(
-            Finding::of_resource(clone, then.span(), message)
+            Finding::for_resource(clone, then.span(), message)
                 .related(clone.span(), "has no `interleave`")
                 .help("set `interleave=true`, or `interleave=false` if this is intended")
                 .change(Change::set(
@@ -98,8 +101,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether the order is mandatory, and for all instances.
-fn needs_all(order: &Order<'_>) -> bool {
+/// Returns whether the order is mandatory and waits for all instances.
+fn waits_for_all_instances(order: &Order<'_>) -> bool {
     let kind = order.kind.as_ref();
     let score = order.score.as_ref().and_then(|score| score.get().ok());
     let is_mandatory = match kind {

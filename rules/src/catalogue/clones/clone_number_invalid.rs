@@ -6,7 +6,7 @@ use cib_model::text::quote_value;
 use cib_model::value::{Integer, Scalar as _};
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_holder};
+use crate::finding::{Finding, describe_scope};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -74,22 +74,22 @@ fn check(cx: &mut Context<'_>) {
             let is_number = numbers.iter().any(|known| known.name == name.as_str());
             let digits = text.trim_start().trim_start_matches('+');
             let is_plain = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
-            if !is_number || is_plain || text.ends_with("INFINITY") || is_blank(text) {
+            if !is_number || is_plain || text.ends_with("INFINITY") || is_default_or_masked(text) {
                 continue;
             }
             let read = Integer::read(text).unwrap_or(0).max(0);
             let message = format!(
                 "`{}` of {} is {}: Pacemaker reads it as {read}",
                 name.as_str(),
-                shown_holder(held.holder),
+                describe_scope(held.holder),
                 quote_value(text)
             );
-            cx.report(Finding::of_set(held, value.span(), message).help("write a whole number"));
+            cx.report(Finding::for_nvset(held, value.span(), message).help("write a whole number"));
         }
     }
 }
 
-/// Whether the value means "not set", or is hidden.
-fn is_blank(text: &str) -> bool {
+/// Returns whether the value is `#default`, empty, or masked with asterisks.
+fn is_default_or_masked(text: &str) -> bool {
     text == "#default" || text.bytes().all(|byte| byte == b'*')
 }

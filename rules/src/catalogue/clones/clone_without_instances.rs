@@ -80,7 +80,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(setting.value.as_str())
         );
         cx.report(
-            Finding::of_resource(resource, setting.value.span(), message).help(format!(
+            Finding::for_resource(resource, setting.value.span(), message).help(format!(
                 "remove `{}`, or write the intended number",
                 setting.name
             )),

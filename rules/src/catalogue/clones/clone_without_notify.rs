@@ -87,7 +87,7 @@ fn check(cx: &mut Context<'_>) {
             .meta_of(resource, "notify")
             .map(|setting| setting.value.span());
         cx.report(
-            Finding::of_resource(resource, span.unwrap_or(resource.span()), message)
+            Finding::for_resource(resource, span.unwrap_or(resource.span()), message)
                 .related(member.span(), "requires `notify=true`")
                 .help("set `notify=true` on the clone")
                 .change(Change::set(

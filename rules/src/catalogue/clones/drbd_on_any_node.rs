@@ -18,7 +18,7 @@ pub(crate) const RULE: Rule = Rule {
     id: "drbd-on-any-node",
     area: Area::Clones,
     category: Category::Availability,
-    // Only the files of DRBD tell which nodes have the resource.
+    // Only DRBD's own configuration specifies which nodes have the resource.
     severity: Severity::Info,
     since: "0.1.0",
     summary: "A DRBD clone is allowed on more nodes than it has instances",
@@ -83,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.knows_constraints() {
         return;
     }
-    let placed_otherwise = LazyCell::new(|| placed_otherwise(cluster));
+    let placed_otherwise = LazyCell::new(|| indirectly_placed_resources(cluster));
     let members = LazyCell::new(|| {
         let mut members = cluster.members().unwrap_or_default();
         members.retain(|node| !is_in_standby(cluster, node));
@@ -112,22 +112,22 @@ fn check(cx: &mut Context<'_>) {
             quote_value(clone.id())
         );
         cx.report(
-            Finding::of_resource(clone, setting.value.span(), message)
+            Finding::for_resource(clone, setting.value.span(), message)
                 .help("ban the clone from the nodes that do not have the DRBD resource"),
         );
     }
 }
 
-/// Whether the node runs nothing, or perhaps nothing, also after its next restart.
+/// Returns whether the node is permanently in standby, or may be because of a rule.
 fn is_in_standby(cluster: &Cluster<'_>, node: &ClusterNode<'_>) -> bool {
     let standby = cluster.node_attribute(node, "standby");
     standby.is_some_and(|it| it.conditional || Boolean::read(it.value.as_str()) == Ok(true))
 }
 
-/// The outermost resources that may be kept off nodes in other ways: a colocation places them by another resource, or a location
-/// constraint names what is in them. Pacemaker applies that to the whole clone as soon as a node has a history of the resource
-/// (tried with `crm_simulate`).
-fn placed_otherwise(cluster: &Cluster<'_>) -> HashSet<usize> {
+/// Returns the top-level resources whose placement may be restricted indirectly: by a colocation, or by a location
+/// constraint on one of their members. Pacemaker applies the latter to the whole clone as soon as a node has a history
+/// of the resource (tested with `crm_simulate`).
+fn indirectly_placed_resources(cluster: &Cluster<'_>) -> HashSet<usize> {
     let names = cluster.cib.named_by_constraints().into_iter();
     let located = names.filter(|named| named.tag == "rsc_location");
     let located = located.filter_map(|named| cluster.resource(named.name.as_str()));

@@ -1,4 +1,4 @@
-//! `globally-unique-ignored`: instances that the agent cannot distinguish
+//! `globally-unique-ignored`: `globally-unique` is set, but the agent cannot distinguish instances
 
 use cib_model::text::quote_value;
 
@@ -66,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(class)
         );
         cx.report(
-            Finding::of_resource(resource, setting.value.span(), message)
+            Finding::for_resource(resource, setting.value.span(), message)
                 .related(member.span(), "cannot distinguish its instances")
                 .help("remove `globally-unique`"),
         );

@@ -1,4 +1,4 @@
-//! `local-filesystem-cloned`: a file system for one node is in a clone
+//! `local-filesystem-cloned`: a clone contains a file system that only one node may mount
 
 use cib_model::Cluster;
 use cib_model::cluster::ResolvedPrimitive;
@@ -66,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(kind) = cluster.local_filesystem(primitive) else {
             continue;
         };
-        if is_forced(cluster, primitive) {
+        if may_force_clones(cluster, primitive) {
             continue;
         }
         let message = format!(
@@ -76,14 +76,14 @@ fn check(cx: &mut Context<'_>) {
             quote_value(clone.id())
         );
         cx.report(
-            Finding::of_resource(resource, kind.value.span(), message)
+            Finding::for_resource(resource, kind.value.span(), message)
                 .help("take the resource out of the clone, or use a cluster file system"),
         );
     }
 }
 
-/// Whether the agent is told to mount it all the same, or may be.
-fn is_forced<'c>(cluster: &Cluster<'c>, primitive: &ResolvedPrimitive<'c>) -> bool {
+/// Returns whether `force_clones` may be enabled, which makes the agent mount the file system anyway.
+fn may_force_clones<'c>(cluster: &Cluster<'c>, primitive: &ResolvedPrimitive<'c>) -> bool {
     let force = cluster.parameter(primitive, "force_clones");
     force.is_some_and(|it| it.conditional || Boolean::read(it.value.as_str()) != Ok(false))
 }

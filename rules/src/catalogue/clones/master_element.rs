@@ -1,4 +1,4 @@
-//! `master-element`: a promotable clone in its old form
+//! `master-element`: a promotable clone uses the deprecated element `<master>`
 
 use cib_model::cib::{Attr, AttributeSet, CloneResource, ElementSpans, NvPair, Resource};
 use cib_model::text::quote_value;
@@ -13,8 +13,8 @@ use crate::severity::Severity;
 
 /// The release that introduced `promotable` and deprecated `<master>`.
 const DEPRECATED: Version = Version::new(2, 0, 0);
-/// The schema without `<master>`.
-const SCHEMA: Version = Version::new(4, 0, 0);
+/// The first schema without `<master>`.
+const REMOVED_IN_SCHEMA: Version = Version::new(4, 0, 0);
 
 pub(crate) const RULE: Rule = Rule {
     id: "master-element",
@@ -83,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let id = master.id.as_ref().map_or("", Attr::as_str);
-        let message = if upgrade.transforms(SCHEMA) {
+        let message = if upgrade.transforms(REMOVED_IN_SCHEMA) {
             format!(
                 "the upgrade replaces the `<master>` {} with a promotable `<clone>`",
                 quote_value(id)
@@ -96,15 +96,19 @@ fn check(cx: &mut Context<'_>) {
         };
         let mut finding = Finding::new(Subject::new("master", id), master.place.tag, message)
             .help("write `<clone>` with the meta-attribute `promotable=\"true\"`");
-        if let Some(fix) = fix(cx.cluster, master, id) {
+        if let Some(fix) = promotable_clone_fix(cx.cluster, master, id) {
             finding = finding.fix(fix);
         }
         cx.report(finding);
     }
 }
 
-/// None if there is no member that could be promoted.
-fn fix(cluster: &Cluster<'_>, master: &CloneResource<'_>, id: &str) -> Option<Fix> {
+/// Builds the fix that turns `<master>` into a promotable `<clone>`. Returns `None` if the element is empty.
+fn promotable_clone_fix(
+    cluster: &Cluster<'_>,
+    master: &CloneResource<'_>,
+    id: &str,
+) -> Option<Fix> {
     let first = first_child(master)?;
     let pair = NvPair {
         id: Some(Attr::new(cluster.free_id(&format!("{id}-promotable")))),
@@ -115,11 +119,13 @@ fn fix(cluster: &Cluster<'_>, master: &CloneResource<'_>, id: &str) -> Option<Fi
     let mut edits = cluster.edits();
     edits.rename_element(master.place, "clone");
     match &master.meta_attributes[..] {
-        [only] if is_plain(cluster, only) => edits.append(only.place, pair.to_xml("nvpair")),
+        [only] if can_add_promotable(cluster, only) => {
+            edits.append(only.place, pair.to_xml("nvpair"))
+        }
         others => {
             let set = AttributeSet {
                 id: Some(Attr::new(cluster.free_id(&format!("{id}-meta_attributes")))),
-                // It has to override the other sets.
+                // The new set must override the existing ones.
                 score: (!others.is_empty()).then(|| Attr::new("INFINITY")),
                 pairs: vec![pair],
                 ..AttributeSet::default()
@@ -135,8 +141,8 @@ fn fix(cluster: &Cluster<'_>, master: &CloneResource<'_>, id: &str) -> Option<Fi
     Some(Fix::new(safety, "write a promotable `<clone>`", edits))
 }
 
-/// Whether a pair that is added to the set always applies, and applies only here.
-fn is_plain(cluster: &Cluster<'_>, set: &AttributeSet<'_>) -> bool {
+/// Returns whether a `promotable` pair added to this set would apply unconditionally, and only to this clone.
+fn can_add_promotable(cluster: &Cluster<'_>, set: &AttributeSet<'_>) -> bool {
     let id = set.id.as_ref();
     set.rules.is_empty()
         && set.id_ref.is_none()
@@ -144,7 +150,7 @@ fn is_plain(cluster: &Cluster<'_>, set: &AttributeSet<'_>) -> bool {
         && !id.is_some_and(|id| cluster.refers_to(id.as_str()))
 }
 
-/// Whether a permission names `master` elements, and would not apply to clones.
+/// Returns whether an ACL permission selects `master` elements, and so would not apply to the `clone`.
 fn has_permission_for_masters(cluster: &Cluster<'_>) -> bool {
     let configuration = cluster.cib.configuration.as_ref();
     let acls = configuration.and_then(|c| c.acls.as_ref());

@@ -7,7 +7,7 @@ use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _};
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_holder};
+use crate::finding::{Finding, describe_scope};
 use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -80,21 +80,21 @@ fn check(cx: &mut Context<'_>) {
             let message = format!(
                 "{} of {} is deprecated: it was renamed to {} in Pacemaker {}",
                 quote_value(old.name),
-                shown_holder(held.holder),
+                describe_scope(held.holder),
                 quote_value(new),
                 old.deprecated
             );
-            let mut finding = Finding::of_set(held, name.span(), message).help(format!(
+            let mut finding = Finding::for_nvset(held, name.span(), message).help(format!(
                 "rename {} to {}",
                 quote_value(old.name),
                 quote_value(new)
             ));
             if held.set.pair(new).is_none() {
-                // Until then, the new name in any other set takes precedence, even with a lower score.
-                let is_alone = *is_unused.entry(new).or_insert_with(|| {
+                // Before the rename, the new name in any other set takes precedence, even with a lower score.
+                let is_single_node = *is_unused.entry(new).or_insert_with(|| {
                     cluster.held_sets().all(|held| held.set.pair(new).is_none())
                 });
-                let safety = if is_alone && cx.cluster.surely_runs(old.deprecated) {
+                let safety = if is_single_node && cx.cluster.surely_runs(old.deprecated) {
                     Safety::Safe
                 } else {
                     Safety::Unsafe

@@ -8,7 +8,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::clone_support::cannot_notify;
+use crate::shared::clone_support::agent_without_notify;
 
 pub(crate) const RULE: Rule = Rule {
     id: "notification-not-supported",
@@ -58,7 +58,7 @@ fn check(cx: &mut Context<'_>) {
         let Some((true, setting)) = cluster.meta_flag(clone, "notify") else {
             continue;
         };
-        let Some(agent) = cannot_notify(cluster, clone) else {
+        let Some(agent) = agent_without_notify(cluster, clone) else {
             continue;
         };
         let message = format!(
@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(&agent.name),
         );
         cx.report(
-            Finding::of_resource(clone, setting.value.span(), message)
+            Finding::for_resource(clone, setting.value.span(), message)
                 .help("remove `notify`")
                 .change(Change::unset(
                     ChangeTarget::MetaAttributes(clone.id().to_owned()),

@@ -72,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(resource.id())
         );
         cx.report(
-            Finding::of_resource(resource, setting.value.span(), message)
+            Finding::for_resource(resource, setting.value.span(), message)
                 .help("remove `collocated` from the group"),
         );
     }

@@ -80,7 +80,7 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(member.id()),
                 quote_value(class)
             );
-            let mut finding = Finding::of_resource(member, member.span(), message)
+            let mut finding = Finding::for_resource(member, member.span(), message)
                 .help("remove `promotable`, or use an OCF agent");
             if let Some(setting) = cluster.meta_of(resource, "promotable") {
                 finding = finding.related(setting.value.span(), "the clone is promotable");

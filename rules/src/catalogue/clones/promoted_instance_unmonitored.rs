@@ -61,8 +61,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-/// The release that has the new names of the roles.
-const PROMOTED: Version = Version::new(2, 1, 0);
+/// The release that introduced the role names `Promoted` and `Unpromoted`.
+const NEW_ROLE_NAMES_SINCE: Version = Version::new(2, 1, 0);
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
@@ -79,7 +79,8 @@ fn check(cx: &mut Context<'_>) {
         };
         let promotes_none = cluster.clone_number(&outermost, "promoted-max");
         let operations = cluster.operations(primitive);
-        if promotes_none.is_some_and(|(number, _)| number == 0) || operations.into_iter().any(looks)
+        if promotes_none.is_some_and(|(number, _)| number == 0)
+            || operations.into_iter().any(may_monitor_promoted)
         {
             continue;
         }
@@ -87,13 +88,13 @@ fn check(cx: &mut Context<'_>) {
             "the resource {} has no monitor for the role Promoted: its promoted instance is not monitored",
             quote_value(resource.id())
         );
-        let role = if cluster.version < PROMOTED {
+        let role = if cluster.version < NEW_ROLE_NAMES_SINCE {
             "Master"
         } else {
             "Promoted"
         };
         cx.report(
-            Finding::of_resource(resource, resource.span(), message)
+            Finding::for_resource(resource, resource.span(), message)
                 .related(monitor.place.tag, "runs only for unpromoted instances")
                 .help("add a monitor for this role, with its own interval")
                 .change(Change::Monitor {
@@ -106,8 +107,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether the operation monitors a promoted instance, or may be meant to: its role may be invalid.
-fn looks(operation: &Operation<'_>) -> bool {
+/// Returns whether the operation monitors a promoted instance, or has an invalid role that may mean `Promoted`.
+fn may_monitor_promoted(operation: &Operation<'_>) -> bool {
     operation.action() == "monitor"
         && operation.role.is_some()
         && operation

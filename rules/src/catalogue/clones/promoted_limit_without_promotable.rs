@@ -84,7 +84,7 @@ fn check(cx: &mut Context<'_>) {
             .name
             .as_ref()
             .map_or(setting.pair.place.tag, Attr::span);
-        cx.report(Finding::of_resource(resource, span, message).help(format!(
+        cx.report(Finding::for_resource(resource, span, message).help(format!(
             "set `promotable=true`, or remove `{}`",
             setting.name
         )));

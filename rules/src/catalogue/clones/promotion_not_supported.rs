@@ -8,7 +8,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::clone_support::cannot_promote;
+use crate::shared::clone_support::agent_without_promote;
 
 pub(crate) const RULE: Rule = Rule {
     id: "promotion-not-supported",
@@ -58,7 +58,7 @@ fn check(cx: &mut Context<'_>) {
         if is_inner || cluster.is_promotable(clone) != Some(true) {
             continue;
         }
-        let Some(agent) = cannot_promote(cluster, clone) else {
+        let Some(agent) = agent_without_promote(cluster, clone) else {
             continue;
         };
         let message = format!(
@@ -69,7 +69,7 @@ fn check(cx: &mut Context<'_>) {
         );
         let setting = cluster.meta_of(clone, "promotable");
         let span = setting.map_or(clone.span(), |setting| setting.value.span());
-        let mut finding = Finding::of_resource(clone, span, message)
+        let mut finding = Finding::for_resource(clone, span, message)
             .help("remove `promotable`, or use an agent that can be promoted")
             .change(Change::unset(
                 ChangeTarget::MetaAttributes(clone.id().to_owned()),

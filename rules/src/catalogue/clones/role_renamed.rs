@@ -59,8 +59,8 @@ pub(crate) const RULE: Rule = Rule {
 const RELEASE: Version = Version::new(2, 1, 0);
 const SCHEMA: Version = Version::new(3, 7, 0);
 
-/// A role, and whether the schema restricts its spelling.
-struct Place<'c> {
+/// One occurrence of a role name, and whether the schema restricts its spelling there.
+struct RoleOccurrence<'c> {
     role: &'c str,
     span: Span,
     subject: (&'static str, &'c str),
@@ -71,9 +71,9 @@ fn check(cx: &mut Context<'_>) {
     let Some(upgrade) = cx.upgrade.filter(|upgrade| upgrade.reaches(RELEASE)) else {
         return;
     };
-    for place in in_attributes(cx.cluster.cib)
+    for place in roles_in_attributes(cx.cluster.cib)
         .into_iter()
-        .chain(in_sets(cx.cluster.cib))
+        .chain(roles_in_nvsets(cx.cluster.cib))
     {
         let new = match place.role.to_ascii_lowercase().as_str() {
             "master" => "Promoted",
@@ -108,14 +108,18 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The roles that are attributes of elements.
-fn in_attributes<'c>(cib: &'c Cib<'c>) -> Vec<Place<'c>> {
+/// Returns the roles that are set in XML attributes, such as `rsc-role`.
+fn roles_in_attributes<'c>(cib: &'c Cib<'c>) -> Vec<RoleOccurrence<'c>> {
     let mut all = Vec::new();
     for (_, operation) in cib.held_operations() {
-        all.extend(place("op", operation.id.as_ref(), operation.role.as_ref()));
+        all.extend(occurrence(
+            "op",
+            operation.id.as_ref(),
+            operation.role.as_ref(),
+        ));
     }
     for location in cib.locations() {
-        all.extend(place(
+        all.extend(occurrence(
             "rsc_location",
             location.id.as_ref(),
             location.role.as_ref(),
@@ -123,37 +127,45 @@ fn in_attributes<'c>(cib: &'c Cib<'c>) -> Vec<Place<'c>> {
     }
     for held in cib.held_rules() {
         let rule = held.rule();
-        all.extend(place("rule", rule.id.as_ref(), rule.role.as_ref()));
+        all.extend(occurrence("rule", rule.id.as_ref(), rule.role.as_ref()));
     }
     for colocation in cib.colocations() {
         let id = colocation.id.as_ref();
-        all.extend(place("rsc_colocation", id, colocation.rsc_role.as_ref()));
-        all.extend(place(
+        all.extend(occurrence(
+            "rsc_colocation",
+            id,
+            colocation.rsc_role.as_ref(),
+        ));
+        all.extend(occurrence(
             "rsc_colocation",
             id,
             colocation.with_rsc_role.as_ref(),
         ));
     }
     for ticket in cib.tickets() {
-        all.extend(place(
+        all.extend(occurrence(
             "rsc_ticket",
             ticket.id.as_ref(),
             ticket.rsc_role.as_ref(),
         ));
     }
     for set in cib.resource_sets() {
-        all.extend(place("resource_set", set.id.as_ref(), set.role.as_ref()));
+        all.extend(occurrence(
+            "resource_set",
+            set.id.as_ref(),
+            set.role.as_ref(),
+        ));
     }
     all
 }
 
-fn place<'c, T>(
+fn occurrence<'c, T>(
     kind: &'static str,
     id: Option<&'c Attr<'c, Id>>,
     role: Option<&'c Attr<'c, T>>,
-) -> Option<Place<'c>> {
+) -> Option<RoleOccurrence<'c>> {
     let role = role?;
-    Some(Place {
+    Some(RoleOccurrence {
         role: role.as_str(),
         span: role.span(),
         subject: (kind, id.map_or("", Attr::as_str)),
@@ -161,8 +173,8 @@ fn place<'c, T>(
     })
 }
 
-/// The roles that are values of pairs.
-fn in_sets<'c>(cib: &'c Cib<'c>) -> Vec<Place<'c>> {
+/// Returns the roles that are set as `target-role` meta-attributes.
+fn roles_in_nvsets<'c>(cib: &'c Cib<'c>) -> Vec<RoleOccurrence<'c>> {
     let mut all = Vec::new();
     for held in cib.held_sets() {
         if held.kind != SetKind::Meta || !held.holder.is_resource() {
@@ -174,7 +186,7 @@ fn in_sets<'c>(cib: &'c Cib<'c>) -> Vec<Place<'c>> {
             .iter()
             .filter(|pair| pair.is_named("target-role"))
         {
-            all.extend(pair.value.as_ref().map(|value| Place {
+            all.extend(pair.value.as_ref().map(|value| RoleOccurrence {
                 role: value.as_str(),
                 span: value.span(),
                 subject: (held.holder.tag(), held.holder.id()),

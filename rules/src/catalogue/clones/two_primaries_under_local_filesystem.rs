@@ -1,4 +1,4 @@
-//! `two-primaries-under-local-filesystem`: DRBD is promoted on two nodes for a file system that works on one
+//! `two-primaries-under-local-filesystem`: DRBD is promoted on two nodes under a single-node file system
 
 use cib_model::text::quote_value;
 use foldhash::{HashSet, HashSetExt as _};
@@ -80,7 +80,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let mut said = HashSet::new();
+    let mut reported = HashSet::new();
     for need in cx.needs().iter().filter(|need| need.is_promoted) {
         let clone = cluster.outermost(need.giver);
         let several = ["promoted-max", "master-max"].into_iter();
@@ -94,7 +94,7 @@ fn check(cx: &mut Context<'_>) {
         let (Some(several), Some(kind)) = (several, kind) else {
             continue;
         };
-        if !said.insert(clone.id()) {
+        if !reported.insert(clone.id()) {
             continue;
         }
         let message = format!(
@@ -104,7 +104,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(kind.value.as_str())
         );
         cx.report(
-            Finding::of_resource(&clone, several.value.span(), message)
+            Finding::for_resource(&clone, several.value.span(), message)
                 .related(kind.value.span(), "for one node at a time")
                 .help(format!("set `{}` to 1", several.name)),
         );

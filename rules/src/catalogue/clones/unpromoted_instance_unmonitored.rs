@@ -85,7 +85,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(resource.id())
         );
         cx.report(
-            Finding::of_resource(resource, resource.span(), message)
+            Finding::for_resource(resource, resource.span(), message)
                 .related(first.place.tag, "runs only for the promoted instance")
                 .help("add a monitor without a role and with its own interval"),
         );

@@ -55,7 +55,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
     cx.report(
-        Finding::of_option(
+        Finding::for_option(
             &setting,
             "`stop-all-resources` is on: the cluster stops all resources and starts none",
         )

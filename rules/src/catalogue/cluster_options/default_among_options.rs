@@ -61,7 +61,7 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for pair in cluster.cib.property_sets().flat_map(|set| &set.pairs) {
         let Some(name) = &pair.name else { continue };
-        let Some((effect, help)) = unread(cluster, name.as_str()) else {
+        let Some((effect, help)) = describe_misplaced_default(cluster, name.as_str()) else {
             continue;
         };
         let message = format!(
@@ -73,8 +73,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The value that applies instead of the misplaced one, and the section to which that belongs.
-fn unread(cluster: &Cluster<'_>, name: &str) -> Option<(String, String)> {
+/// If `name` is a misplaced resource or operation default, returns the consequence and a help text.
+fn describe_misplaced_default(cluster: &Cluster<'_>, name: &str) -> Option<(String, String)> {
     if let Some(meta) = cluster.default_meant(name) {
         let set = cluster.default_meta(meta.name);
         let value = match set.filter(|set| !set.is_hidden()) {
@@ -87,7 +87,7 @@ fn unread(cluster: &Cluster<'_>, name: &str) -> Option<(String, String)> {
         };
         return Some((effect, format!("set `{}` in `rsc_defaults`", meta.name)));
     }
-    // The other attributes of operations tell one from another, and have no defaults.
+    // The remaining operation attributes identify an operation, and cannot have defaults.
     let option = facts::operation_option(name).filter(|option| !option.only_attribute)?;
     let effect = option.unset.unwrap_or("it changes no operation");
     Some((effect.to_owned(), format!("set `{name}` in `op_defaults`")))

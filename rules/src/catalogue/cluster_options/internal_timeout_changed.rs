@@ -1,4 +1,4 @@
-//! `internal-timeout-changed`: a timeout that users rarely need to change
+//! `internal-timeout-changed`: an internal timeout of the controller differs from its default
 
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::facts;
@@ -79,7 +79,7 @@ fn check(cx: &mut Context<'_>) {
         let help = format!("remove {name}, unless the support of your distribution asked for it");
         let change = Change::unset(ChangeTarget::ClusterOptions, setting.name);
         cx.report(
-            Finding::of_option(&setting, message)
+            Finding::for_option(&setting, message)
                 .help(help)
                 .change(change),
         );

@@ -1,4 +1,4 @@
-//! `maintenance-mode-left-on`: the cluster manages no resources
+//! `maintenance-mode-left-on`: the whole cluster is in maintenance mode
 
 use cib_model::change::{Change, ChangeTarget};
 
@@ -58,7 +58,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
     cx.report(
-        Finding::of_option(
+        Finding::for_option(
             &setting,
             "the cluster is in maintenance mode: it monitors and recovers no resource",
         )

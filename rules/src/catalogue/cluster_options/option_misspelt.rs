@@ -1,4 +1,4 @@
-//! `option-misspelt`: a name that is almost that of an option
+//! `option-misspelt`: the name of a cluster option is misspelt
 
 use cib_model::text::quote_value;
 
@@ -81,7 +81,7 @@ fn check(cx: &mut Context<'_>) {
         let mut finding = Finding::new(subject, name.span(), message)
             .help(format!("did you mean `{}`?", meant.name));
         if setting.is_none() {
-            // What had no effect until now may stop fencing, or everything: a person has to decide.
+            // Activating the ignored value could disable fencing or stop all resources, so the user must decide.
             let mut edits = cluster.edits();
             edits.set(name, meant.name);
             let title = format!("write `{}`", meant.name);

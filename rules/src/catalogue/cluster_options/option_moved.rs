@@ -71,26 +71,26 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-/// Where the upgrade moves a default to.
+/// The defaults section and name that the upgrade moves a cluster option to.
 struct Destination<'c> {
     section: &'static str,
     name: &'static str,
     value: &'c str,
-    /// The place of the section and its sets; none where the document does not have it.
+    /// The spans and nvsets of the section, or `None` if the document lacks it.
     present: Option<(ElementSpans, &'c [AttributeSet<'c>])>,
 }
 
 fn check(cx: &mut Context<'_>) {
     let mut created = Vec::new();
     for option in cx.retired_options() {
-        let Some(destination) = Destination::of(cx.cluster, &option) else {
+        let Some(destination) = Destination::for_retired_option(cx.cluster, &option) else {
             continue;
         };
         let mut finding = finding(&option, &destination);
-        // Of several that need a new set only the first brings it.
-        let brings_set = destination.plain_sets().next().is_none();
+        // If several options need a new set, only the first gets a fix, so that the set is created once.
+        let brings_set = destination.unconditional_sets().next().is_none();
         let is_first = !(brings_set && created.contains(&destination.section));
-        let fix = fix(cx.cluster, &option, &destination);
+        let fix = move_option_fix(cx.cluster, &option, &destination);
         if let Some(fix) = fix.filter(|_| is_first) {
             finding = finding.fix(fix);
         }
@@ -104,7 +104,7 @@ fn check(cx: &mut Context<'_>) {
 fn finding(option: &RetiredOption<'_>, to: &Destination<'_>) -> Finding {
     let old = quote_value(option.name.as_str());
     let (section, name) = (to.section, to.name);
-    let present = to.plain_sets().find_map(|set| set.pair(name));
+    let present = to.unconditional_sets().find_map(|set| set.pair(name));
     let (severity, message) = match option.fate {
         UpgradeEffect::Unread(release) | UpgradeEffect::Deprecated(release) => (
             Severity::Warning,
@@ -117,7 +117,9 @@ fn finding(option: &RetiredOption<'_>, to: &Destination<'_>) -> Finding {
             Severity::Warning,
             format!("the upgrade removes {old}: `{section}` already has `{name}`"),
         ),
-        UpgradeEffect::Rewritten(_) if to.present.is_some() && to.plain_sets().next().is_none() => {
+        UpgradeEffect::Rewritten(_)
+            if to.present.is_some() && to.unconditional_sets().next().is_none() =>
+        {
             (
                 Severity::Warning,
                 format!("the upgrade removes {old}: `{section}` has only sets with rules"),
@@ -142,14 +144,21 @@ fn finding(option: &RetiredOption<'_>, to: &Destination<'_>) -> Finding {
     }
 }
 
-/// None where a person has to decide what to do with the rule.
-fn fix(cluster: &Cluster<'_>, option: &RetiredOption<'_>, to: &Destination<'_>) -> Option<Fix> {
+/// Builds the fix that moves the option. Returns `None` if its set has a rule, which the user must handle.
+fn move_option_fix(
+    cluster: &Cluster<'_>,
+    option: &RetiredOption<'_>,
+    to: &Destination<'_>,
+) -> Option<Fix> {
     if !option.set.rules.is_empty() {
         return None;
     }
     let mut edits = cluster.edits();
     edits.remove(option.pair.place);
-    if to.plain_sets().any(|set| set.pair(to.name).is_some()) {
+    if to
+        .unconditional_sets()
+        .any(|set| set.pair(to.name).is_some())
+    {
         return Some(Fix::new(Safety::Unsafe, "remove the option", edits));
     }
     let pair = NvPair {
@@ -158,7 +167,7 @@ fn fix(cluster: &Cluster<'_>, option: &RetiredOption<'_>, to: &Destination<'_>) 
         value: Some(Attr::new(to.value)),
         ..NvPair::default()
     };
-    match to.plain_sets().next() {
+    match to.unconditional_sets().next() {
         Some(set) => edits.append(set.place, pair.to_xml("nvpair")),
         None => to.append_set(cluster, pair, &mut edits)?,
     }
@@ -176,7 +185,7 @@ fn fix(cluster: &Cluster<'_>, option: &RetiredOption<'_>, to: &Destination<'_>) 
 }
 
 impl<'c> Destination<'c> {
-    fn of(cluster: &Cluster<'c>, option: &RetiredOption<'c>) -> Option<Self> {
+    fn for_retired_option(cluster: &Cluster<'c>, option: &RetiredOption<'c>) -> Option<Self> {
         let configuration = cluster.cib.configuration.as_ref()?;
         let section = option.retired.section?;
         let written = option.pair.value.as_ref()?.as_str();
@@ -195,13 +204,13 @@ impl<'c> Destination<'c> {
         })
     }
 
-    /// The sets without a rule.
-    fn plain_sets(&self) -> impl Iterator<Item = &'c AttributeSet<'c>> {
+    /// Returns the sets of the section that have no rule and are not references.
+    fn unconditional_sets(&self) -> impl Iterator<Item = &'c AttributeSet<'c>> {
         let sets = self.present.into_iter().flat_map(|(_, sets)| sets);
         sets.filter(|set| set.rules.is_empty() && set.id_ref.is_none())
     }
 
-    /// A new set with that pair. None where the document is a section that has no place for it.
+    /// Appends a new set that contains `pair`. Returns `None` if the document is a fragment that cannot contain it.
     fn append_set(
         &self,
         cluster: &Cluster<'c>,

@@ -80,7 +80,7 @@ fn check(cx: &mut Context<'_>) {
 
 fn finding(cx: &Context<'_>, option: &RetiredOption<'_>, new: &str) -> Finding {
     let old = quote_value(option.name.as_str());
-    let overtaken = overtaken(option, new);
+    let overtaken = later_pair_with_new_name(option, new);
     let (severity, message) = match (option.fate, overtaken) {
         (UpgradeEffect::Rewritten(_), Some(_)) => (
             Severity::Warning,
@@ -110,11 +110,11 @@ fn finding(cx: &Context<'_>, option: &RetiredOption<'_>, new: &str) -> Finding {
     if let Some(name) = overtaken.and_then(|pair| pair.name.as_ref()) {
         finding = finding.related(name.span(), "this value is used until the upgrade");
     }
-    mended(cx, option, new, finding)
+    add_help_and_fix(cx, option, new, finding)
 }
 
-/// The pair with the new name that follows the old one in the same set.
-fn overtaken<'c>(option: &RetiredOption<'c>, new: &str) -> Option<&'c NvPair<'c>> {
+/// Returns the pair with the new name, if it follows the old name in the same set.
+fn later_pair_with_new_name<'c>(option: &RetiredOption<'c>, new: &str) -> Option<&'c NvPair<'c>> {
     let behind = option
         .set
         .pairs
@@ -123,7 +123,12 @@ fn overtaken<'c>(option: &RetiredOption<'c>, new: &str) -> Option<&'c NvPair<'c>
     behind.skip(1).find(|pair| pair.is_named(new))
 }
 
-fn mended(cx: &Context<'_>, option: &RetiredOption<'_>, new: &str, finding: Finding) -> Finding {
+fn add_help_and_fix(
+    cx: &Context<'_>,
+    option: &RetiredOption<'_>,
+    new: &str,
+    finding: Finding,
+) -> Finding {
     let mut with_new = cx
         .cluster
         .cib
@@ -139,7 +144,7 @@ fn mended(cx: &Context<'_>, option: &RetiredOption<'_>, new: &str, finding: Find
             let title = format!("remove the old name: `{new}` is set, too");
             finding
                 .help(format!("remove the old name: `{new}` is set, too"))
-                .fix(Fix::new(safety(cx, option, new), title, edits))
+                .fix(Fix::new(rename_safety(cx, option, new), title, edits))
         }
         None => {
             edits.set(option.name, new);
@@ -148,7 +153,7 @@ fn mended(cx: &Context<'_>, option: &RetiredOption<'_>, new: &str, finding: Find
                     "after all nodes are upgraded, rename the option to `{new}`"
                 ))
                 .fix(Fix::new(
-                    safety(cx, option, new),
+                    rename_safety(cx, option, new),
                     format!("rename the option to `{new}`"),
                     edits,
                 ))
@@ -156,14 +161,14 @@ fn mended(cx: &Context<'_>, option: &RetiredOption<'_>, new: &str, finding: Find
     }
 }
 
-/// The new name changes nothing where the release that runs now reads both. Where it does not read the new one, the
-/// option may only be renamed together with the upgrade.
-fn safety(cx: &Context<'_>, option: &RetiredOption<'_>, new: &str) -> Safety {
+/// Returns the safety of renaming the option. It is safe if the running release reads both names. If that release does
+/// not read the new name, the rename must wait for the upgrade.
+fn rename_safety(cx: &Context<'_>, option: &RetiredOption<'_>, new: &str) -> Safety {
     let running = cx.cluster.version;
     let since = facts::cluster_option(new).map(|option| option.since);
     let reads_new = since.is_some_and(|since| cx.cluster.surely_runs(since));
     if since.is_some_and(|since| running < since) {
-        // It would be as if the option were not set.
+        // The running release would ignore the renamed option.
         return Safety::Manual;
     }
     let reads_old = option

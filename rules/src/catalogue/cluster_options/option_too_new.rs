@@ -68,8 +68,8 @@ fn check(cx: &mut Context<'_>) {
         let Some(option) = option.filter(|option| !option.is_known_to(cluster.version)) else {
             continue;
         };
-        let former = former(cluster, option);
-        if former.is_none() && may_be_known(option, cluster.version) {
+        let former = former_option(cluster, option);
+        if former.is_none() && may_be_supported(option, cluster.version) {
             continue;
         }
         let set = former.and_then(|former| cluster.option(former.name));
@@ -93,7 +93,7 @@ fn check(cx: &mut Context<'_>) {
             cluster.version,
             option.since
         );
-        // Distributions add options to older releases, but not the new names of old ones.
+        // Distributions backport new options to older releases, but not the new names of existing ones.
         let severity = former.map_or(Severity::Info, |_| Severity::Warning);
         let subject = Subject::new("option", name.as_str());
         let mut finding = Finding::new(subject, name.span(), message)
@@ -103,7 +103,7 @@ fn check(cx: &mut Context<'_>) {
                 None => "remove the option, or upgrade Pacemaker on all nodes".to_owned(),
             });
         if let (Some(former), None) = (former, set) {
-            // What had no effect until now may stop fencing, or everything: a person has to decide.
+            // Activating the ignored value could disable fencing or stop all resources, so the user must decide.
             let mut edits = cluster.edits();
             edits.set(name, former.name);
             let title = format!("write `{}`", former.name);
@@ -119,14 +119,14 @@ fn value_of<'c>(pair: &'c cib_model::cib::NvPair<'_>) -> Option<&'c str> {
     pair.value.as_ref().map(cib_model::cib::Attr::as_str)
 }
 
-/// Whether a cluster may know an option although its release is too old: Pacemaker wrote the option itself, or the option
-/// is new in the next release, since a build between two releases has the number of the first.
-fn may_be_known(option: &ClusterOption, release: Version) -> bool {
+/// Returns whether a cluster may support an option although its release is too old: Pacemaker wrote the option itself,
+/// or the option is new in the next release (a build between two releases reports the earlier version).
+fn may_be_supported(option: &ClusterOption, release: Version) -> bool {
     let patch = release.patch.saturating_add(1);
     option.by_cluster || option.since <= Version::new(release.major, release.minor, patch)
 }
 
-/// The option under the name that the release knows.
-fn former(cluster: &Cluster<'_>, option: &ClusterOption) -> Option<&'static ClusterOption> {
+/// Returns the equivalent option under a name that the cluster's release supports.
+fn former_option(cluster: &Cluster<'_>, option: &ClusterOption) -> Option<&'static ClusterOption> {
     facts::spellings(option.name, cluster.version).next()
 }

@@ -1,4 +1,4 @@
-//! `option-value-hidden`: a value that never takes effect
+//! `option-value-hidden`: another value of a cluster option always overrides this one
 
 use cib_model::Version;
 use cib_model::cib::Setting;
@@ -65,15 +65,18 @@ fn check(cx: &mut Context<'_>) {
         };
         // Two references to one pair are one value. Another rule reports options that Pacemaker writes.
         let is_same = std::ptr::eq(winner.pair, value.setting.pair);
-        if is_same || value.option.by_cluster || means_the_same(&value, &winner, cluster.version) {
+        if is_same
+            || value.option.by_cluster
+            || is_equivalent_value(&value, &winner, cluster.version)
+        {
             continue;
         }
         let name = quote_value(value.setting.name);
-        let (of_name, in_set) = (
+        let (is_same_name, is_same_set) = (
             winner.name == value.setting.name,
             std::ptr::eq(winning_set, value.set),
         );
-        if is_said_of_upgrade(cx, of_name, in_set) {
+        if is_reported_by_upgrade_rule(cx, is_same_name, is_same_set) {
             continue;
         }
         let id = winning_set.id.as_ref().map_or("", |id| id.as_str());
@@ -85,7 +88,7 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(value.setting.value.as_str())
             )
         };
-        let message = match (of_name, in_set) {
+        let message = match (is_same_name, is_same_set) {
             (false, _) => format!(
                 "{what} has no effect: {} is set, too",
                 quote_value(winner.name)
@@ -98,14 +101,14 @@ fn check(cx: &mut Context<'_>) {
             (true, false) => format!("{what} has no effect: the set {} wins", quote_value(id)),
         };
         cx.report(
-            Finding::of_option(&value.setting, message)
+            Finding::for_option(&value.setting, message)
                 .related(winner.value.span(), "this value is used")
                 .help("keep only one value"),
         );
     }
 }
 
-fn means_the_same(value: &OptionSetting<'_>, winner: &Setting<'_>, release: Version) -> bool {
+fn is_equivalent_value(value: &OptionSetting<'_>, winner: &Setting<'_>, release: Version) -> bool {
     let (hidden, winning) = (value.setting.value.as_str(), winner.value.as_str());
     let option = value.option;
     let read = |text: &str| {
@@ -116,13 +119,13 @@ fn means_the_same(value: &OptionSetting<'_>, winner: &Setting<'_>, release: Vers
     hidden == winning || read(hidden) == read(winning)
 }
 
-/// Whether a rule about the planned upgrade reports it.
-fn is_said_of_upgrade(cx: &Context<'_>, of_name: bool, in_set: bool) -> bool {
+/// Returns whether an upgrade rule already reports the overridden value.
+fn is_reported_by_upgrade_rule(cx: &Context<'_>, is_same_name: bool, is_same_set: bool) -> bool {
     let Some(upgrade) = cx.upgrade else {
         return false;
     };
-    if of_name {
-        in_set && upgrade.transforms(Version::new(4, 0, 0))
+    if is_same_name {
+        is_same_set && upgrade.transforms(Version::new(4, 0, 0))
     } else {
         upgrade.reaches(Version::new(3, 0, 2))
     }

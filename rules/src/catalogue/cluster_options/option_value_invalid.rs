@@ -60,8 +60,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-/// Another rule reports this option, and explains its default.
-const OWN_RULE: &str = "no-quorum-policy";
+/// The option that has its own rule, which also explains its default.
+const OPTION_WITH_OWN_RULE: &str = "no-quorum-policy";
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
@@ -75,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
         let value = setting.value.as_str();
         let is_read = option.read(value, cluster.version).is_some();
         let is_renamed = retired_option_value(option.name, value).is_some();
-        let is_others = is_renamed || option.name == OWN_RULE;
+        let is_others = is_renamed || option.name == OPTION_WITH_OWN_RULE;
         if is_read || is_others || hidden_by.is_some() || setting.is_hidden() {
             continue;
         }
@@ -99,8 +99,8 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(value)
             ),
         };
-        let mut finding = Finding::of_option(&setting, message);
-        let meant = meant(option, value, cluster.version);
+        let mut finding = Finding::for_option(&setting, message);
+        let meant = suggest_value(option, value, cluster.version);
         finding = match &meant {
             Some(meant) => finding.help(format!("did you mean `{meant}`?")),
             None => finding.help(help(option, cluster.version)),
@@ -115,8 +115,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// What was probably meant.
-fn meant(option: &ClusterOption, value: &str, release: Version) -> Option<String> {
+/// Suggests a valid value that is close to the invalid one.
+fn suggest_value(option: &ClusterOption, value: &str, release: Version) -> Option<String> {
     let value = value.trim_ascii();
     let as_it_is = Some(value).filter(|value| option.read(value, release).is_some());
     let nearest = match option.kind {
@@ -124,7 +124,7 @@ fn meant(option: &ClusterOption, value: &str, release: Version) -> Option<String
         OptionKind::Boolean if value.len() > 2 => {
             suggest(value, ["true", "false", "yes", "off"].into_iter())
         }
-        OptionKind::Enum => suggest(value, words(option, release)),
+        OptionKind::Enum => suggest(value, allowed_values(option, release)),
         _ => None,
     };
     let percentage = || {
@@ -134,7 +134,7 @@ fn meant(option: &ClusterOption, value: &str, release: Version) -> Option<String
     as_it_is.or(nearest).map(str::to_owned).or_else(percentage)
 }
 
-fn words(option: &ClusterOption, release: Version) -> impl Iterator<Item = &'static str> {
+fn allowed_values(option: &ClusterOption, release: Version) -> impl Iterator<Item = &'static str> {
     let known = option.values.iter();
     known
         .filter(move |value| value.since <= release)
@@ -149,7 +149,7 @@ fn help(option: &ClusterOption, release: Version) -> String {
         }
         OptionKind::Percentage => "write a percentage such as `80%`".to_owned(),
         OptionKind::Enum => {
-            let words: Vec<_> = words(option, release).collect();
+            let words: Vec<_> = allowed_values(option, release).collect();
             format!("write one of {}", words.join(", "))
         }
         _ if option.lowest().is_some_and(|min| min > 0) => {

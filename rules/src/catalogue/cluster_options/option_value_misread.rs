@@ -75,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(text)
         );
         cx.report(
-            Finding::of_option(&option.setting, message)
+            Finding::for_option(&option.setting, message)
                 .help("write a whole number, with nothing after it except the unit of a time"),
         );
     }

@@ -1,4 +1,4 @@
-//! `option-value-renamed`: a value with an old name
+//! `option-value-renamed`: a cluster option has a value that was renamed
 
 use cib_model::cluster::UpgradeEffect;
 use cib_model::text::quote_value;
@@ -100,10 +100,10 @@ fn check(cx: &mut Context<'_>) {
         };
         let mut edits = cluster.edits();
         edits.set(value, new);
-        let safety = match known_since(name.as_str(), new) {
+        let safety = match supported_since(name.as_str(), new) {
             Some(since) if cluster.surely_runs(since) => Safety::Safe,
             Some(since) if cluster.version >= since => Safety::Unsafe,
-            // The release that runs would use the default instead.
+            // The running release would reject the new value and use the default.
             _ => Safety::Manual,
         };
         cx.report(
@@ -115,8 +115,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The first release that supports the value. The old names of options accept the same values.
-fn known_since(option: &str, value: &str) -> Option<Version> {
+/// Returns the first release that supports the value. The old names of options accept the same values.
+fn supported_since(option: &str, value: &str) -> Option<Version> {
     let option = facts::cluster_option(&option.replace('_', "-"))?;
     let known = option.values.iter().find(|known| known.name == value)?;
     Some(known.since)

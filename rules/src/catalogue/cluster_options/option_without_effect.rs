@@ -93,7 +93,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(at) = &option.setting.pair.name else {
             continue;
         };
-        let mut finding = Finding::of_option(&option.setting, message).help(format!(
+        let mut finding = Finding::for_option(&option.setting, message).help(format!(
             "set `{}` to {}, or remove {name}",
             other.name,
             needs.values.join(" or ")

@@ -8,7 +8,7 @@ use crate::finding::Subject;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::profiles::Advised;
+use crate::shared::profiles::Recommendations;
 
 pub(crate) const RULE: Rule = Rule {
     id: "profile-option-differs",
@@ -61,26 +61,26 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let Some(advised) = Advised::new(cx) else {
+    let Some(recommendations) = Recommendations::new(cx) else {
         return;
     };
-    for advice in advised.about(Topic::Option) {
-        let name = advice.it.name;
+    for advice in recommendations.for_topic(Topic::Option) {
+        let name = advice.row.name;
         let setting = cluster.option(name);
         let setting = setting.or_else(|| cluster.private_option(name));
         let subject = |name: &str| Subject::new("option", name);
         match setting {
-            Some(setting) if advice.objects_to(&setting) => {
+            Some(setting) if advice.is_violated_by(&setting) => {
                 let shown_name = quote_value(setting.name);
                 let value = setting.value;
-                cx.report(advice.finding_of(
+                cx.report(advice.violation_finding(
                     subject(setting.name),
                     &shown_name,
                     value.as_str(),
                     value.span(),
                 ));
             }
-            None if advice.is_missed() => {
+            None if advice.must_be_set() => {
                 let configuration = cluster.cib.configuration.as_ref();
                 let section = configuration.and_then(|it| it.crm_config.as_ref());
                 let Some(section) = section else { continue };
@@ -88,7 +88,7 @@ fn check(cx: &mut Context<'_>) {
                 let set = set.or_else(|| section.property_sets.first());
                 let id = set.and_then(|set| set.id.as_ref());
                 let span = id.map_or(section.place.tag, cib_model::cib::Attr::span);
-                cx.report(advice.missing(subject(name), &quote_value(name), span));
+                cx.report(advice.unset_finding(subject(name), &quote_value(name), span));
             }
             _ => {}
         }

@@ -70,7 +70,7 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(text)
             );
             cx.report(
-                Finding::of_option(&setting, message)
+                Finding::for_option(&setting, message)
                     .help(format!("remove {}", quote_value(setting.name)))
                     .change(Change::unset(ChangeTarget::ClusterOptions, setting.name)),
             );

@@ -40,7 +40,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(port) = &cx.cluster.cib.remote_clear_port else {
         return;
     };
-    // Pacemaker opens a port that is a number above zero (`daemons/based/based_remote.c`).
+    // Pacemaker listens only if the port is a positive number (`daemons/based/based_remote.c`).
     if !port.get().is_ok_and(|number| number > 0) {
         return;
     }

@@ -1,4 +1,4 @@
-//! `start-retried-forever`: a resource that never moves although it cannot start
+//! `start-retried-forever`: the cluster retries a failed start on the same node forever
 
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cluster::ResolvedPrimitive;
@@ -68,7 +68,8 @@ fn check(cx: &mut Context<'_>) {
     let is_unlimited = |primitive: &&ResolvedPrimitive<'_>| {
         let threshold = cluster.meta(primitive, "migration-threshold");
         primitive.class() != "stonith"
-            && threshold.is_none_or(|it| !it.conditional && is_none(it.value.as_str()))
+            && threshold
+                .is_none_or(|it| !it.conditional && allows_unlimited_failures(it.value.as_str()))
     };
     let mut unlimited = cluster.primitives().iter().filter(is_unlimited);
     let Some(first) = unlimited.next() else {
@@ -85,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
         quote_value(first.id())
     );
     let place = first.primitive.id.as_ref().map(cib_model::cib::Attr::span);
-    let mut finding = Finding::of_option(&setting, message)
+    let mut finding = Finding::for_option(&setting, message)
         .help("set `migration-threshold` in the resource defaults, for example to 3")
         .change(Change::set(
             ChangeTarget::ResourceDefaults,
@@ -98,8 +99,8 @@ fn check(cx: &mut Context<'_>) {
     cx.report(finding);
 }
 
-/// Whether a threshold means that any number of failures is allowed.
-fn is_none(threshold: &str) -> bool {
+/// Returns whether a `migration-threshold` allows any number of failures.
+fn allows_unlimited_failures(threshold: &str) -> bool {
     const INFINITY: i64 = 1_000_000;
     Integer::read(threshold).is_ok_and(|number| number == 0 || number >= INFINITY)
 }

@@ -1,4 +1,4 @@
-//! `startup-probes-disabled`: the cluster does not look for active resources
+//! `startup-probes-disabled`: the cluster does not probe for resources that already run
 
 use crate::context::Context;
 use crate::finding::Finding;
@@ -48,5 +48,5 @@ fn check(cx: &mut Context<'_>) {
     };
     let message = "the cluster assumes that all resources on a joining node are stopped: it can \
                    start them twice";
-    cx.report(Finding::of_option(&setting, message).help("remove `enable-startup-probes`"));
+    cx.report(Finding::for_option(&setting, message).help("remove `enable-startup-probes`"));
 }

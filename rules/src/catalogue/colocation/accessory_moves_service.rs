@@ -11,7 +11,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::drill::{after, drill, is_certain, nodes_of};
+use crate::shared::drill::{drill, is_true_for_all_scores, nodes_of, placement_after};
 
 pub(crate) const RULE: Rule = Rule {
     id: "accessory-moves-service",
@@ -75,10 +75,10 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    // Most clusters have none of these, and are not drilled.
+    // Filter first: most clusters have no such colocation, and need no simulation.
     let pairs = cx.colocations().filter(|pair| {
         pair.is_together()
-            && !is_all(cluster, pair.dependent.resource, facts::is_reporter)
+            && !all_agents_match(cluster, pair.dependent.resource, facts::is_reporter)
             && accessories(cluster, pair.dependent.resource)
                 .next()
                 .is_some()
@@ -88,7 +88,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
     let Some(drill) = drill(cx) else { return };
-    let Some(before) = after(&drill, &Event::Now) else {
+    let Some(before) = placement_after(&drill, &Event::Now) else {
         return;
     };
     for pair in pairs {
@@ -100,22 +100,22 @@ fn check(cx: &mut Context<'_>) {
                 instance: None,
                 node,
             };
-            let after = after(&drill, &event)?;
+            let after = placement_after(&drill, &event)?;
             let within = cluster.primitives_within(&cluster.outermost(pair.primary.resource));
             let mut within = within.into_iter();
-            let moved =
-                within.find(|it| is_wanted(cluster, it) && is_moved(it.id(), &before, &after))?;
+            let moved = within.find(|it| {
+                is_user_service(cluster, it) && has_moved_or_stopped(it.id(), &before, &after)
+            })?;
             let follows = match nodes_of(&after, moved.id()).first() {
                 None => "stops with it",
                 Some((_, InstanceRole::Promoted)) => "is promoted on another node then",
                 Some((_, InstanceRole::Unpromoted)) => "is not promoted any more",
                 Some(_) => "moves to another node with it",
             };
-            is_certain(&drill, &event, |it| is_moved(moved.id(), &before, it)).then_some((
-                accessory.id(),
-                node,
-                follows,
-            ))
+            is_true_for_all_scores(&drill, &event, |it| {
+                has_moved_or_stopped(moved.id(), &before, it)
+            })
+            .then_some((accessory.id(), node, follows))
         });
         if let Some((accessory, node, follows)) = culprit {
             cx.report(finding(&pair, accessory, node, follows));
@@ -137,24 +137,28 @@ fn finding(pair: &ColocatedPair<'_, '_>, accessory: &str, node: &str, follows: &
         .help("set `influence=\"false\"`, or use a low score instead of `INFINITY`")
 }
 
-/// The primitives in a resource that people can do without.
+/// Returns the non-essential primitives in a resource, such as consoles and backups.
 fn accessories<'v, 'c>(
     cluster: &'v Cluster<'c>,
     resource: &ClusterResource<'c>,
 ) -> impl Iterator<Item = &'v ClusterResource<'c>> {
     let within = cluster.primitives_within(resource).into_iter();
-    within.filter(|it| is_all(cluster, it, facts::is_accessory))
+    within.filter(|it| all_agents_match(cluster, it, facts::is_accessory))
 }
 
-fn is_all<'c>(cluster: &Cluster<'c>, resource: &ClusterResource<'c>, is: fn(&str) -> bool) -> bool {
+fn all_agents_match<'c>(
+    cluster: &Cluster<'c>,
+    resource: &ClusterResource<'c>,
+    is: fn(&str) -> bool,
+) -> bool {
     let within = cluster.primitives_within(resource);
     let mut agents = within.iter().filter_map(|it| cluster.resolved(it)?.agent());
     agents.all(|it| is(it.as_str()))
 }
 
-/// Whether users need the resource for itself. What only gives others a device, a mount or an address may be there for the
-/// accessory.
-fn is_wanted<'c>(cluster: &Cluster<'c>, resource: &ClusterResource<'c>) -> bool {
+/// Returns whether the resource is a service that users need. A resource that only provides a device, mount or address
+/// may exist just for the accessory.
+fn is_user_service<'c>(cluster: &Cluster<'c>, resource: &ClusterResource<'c>) -> bool {
     let Some(primitive) = cluster.resolved(resource) else {
         return false;
     };
@@ -166,8 +170,9 @@ fn is_wanted<'c>(cluster: &Cluster<'c>, resource: &ClusterResource<'c>) -> bool 
     !is_plumbing && !facts::is_accessory(&name)
 }
 
-/// Whether the resource ran, and runs elsewhere or nowhere now. Of a clone only the promoted instance counts.
-fn is_moved(resource: &str, before: &Placement<'_>, after: &Placement<'_>) -> bool {
+/// Returns whether the resource ran before and has since moved or stopped. For a clone, only the promoted instance
+/// counts.
+fn has_moved_or_stopped(resource: &str, before: &Placement<'_>, after: &Placement<'_>) -> bool {
     let (before, after) = (nodes_of(before, resource), nodes_of(after, resource));
     match before[..] {
         [(node, _)] => !after.iter().any(|(at, _)| *at == node),

@@ -70,7 +70,7 @@ fn check(cx: &mut Context<'_>) {
             "add a colocation constraint: {id} with the promoted instance of {clone}, score `INFINITY`"
         );
         cx.report(
-            Finding::of_resource(address, address.span(), message)
+            Finding::for_resource(address, address.span(), message)
                 .related(promotion.said, "starts after this promotion")
                 .help(help),
         );

@@ -73,7 +73,8 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let is_apart = score.get().is_ok_and(|score| score < Score::ZERO);
-        let Some((one, other)) = free_pair(&colocation.resource_sets).filter(|_| is_apart) else {
+        let Some((one, other)) = unseparated_pair(&colocation.resource_sets).filter(|_| is_apart)
+        else {
             continue;
         };
         let id = colocation.id.as_ref().map_or("", Attr::as_str);
@@ -95,11 +96,11 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-type Name<'c> = &'c Attr<'c, IdRef>;
+type ResourceRef<'c> = &'c Attr<'c, IdRef>;
 
-/// Two members of different sets that are not kept apart.
-fn free_pair<'c>(sets: &'c [ResourceSet<'c>]) -> Option<(Name<'c>, Name<'c>)> {
-    let members = |set: &'c ResourceSet<'c>| -> Vec<Name<'c>> {
+/// Returns two members of different sets that the colocation does not keep apart.
+fn unseparated_pair<'c>(sets: &'c [ResourceSet<'c>]) -> Option<(ResourceRef<'c>, ResourceRef<'c>)> {
+    let members = |set: &'c ResourceSet<'c>| -> Vec<ResourceRef<'c>> {
         let names = set.references.iter().filter_map(|it| it.id.as_ref());
         names.collect()
     };

@@ -1,4 +1,4 @@
-//! `colocation-outweighed`: two resources that a negative score should keep apart stay together after a node returned
+//! `colocation-outweighed`: two resources with a negative colocation score stay together after a node returns
 
 use cib_model::Cluster;
 use cib_model::cib::Attr;
@@ -12,7 +12,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::drill::{after, drill, is_certain, nodes_of};
+use crate::shared::drill::{drill, is_true_for_all_scores, nodes_of, placement_after};
 
 pub(crate) const RULE: Rule = Rule {
     id: "colocation-outweighed",
@@ -98,16 +98,16 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
     let Some(drill) = drill(cx) else { return };
-    let Some(started) = after(&drill, &Event::Start) else {
+    let Some(started) = placement_after(&drill, &Event::Start) else {
         return;
     };
     for pair in pairs {
         let resources = [pair.dependent.resource, pair.primary.resource];
-        let Some(ends) = ids(cluster, resources) else {
+        let Some(ends) = first_primitive_ids(cluster, resources) else {
             continue;
         };
         let nodes = ends.map(|id| nodes_of(&started, id).first().map(|(node, _)| *node));
-        // Where they are together from the beginning, somebody may want it so.
+        // If they share a node from the start, that may be intended.
         let [Some(one), Some(other)] = nodes else {
             continue;
         };
@@ -117,12 +117,12 @@ fn check(cx: &mut Context<'_>) {
         let are_together = |after: &Placement<'_>| {
             let nodes = ends.map(|id| nodes_of(after, id).first().map(|(node, _)| *node));
             let shared = nodes[0].filter(|_| nodes[0] == nodes[1]);
-            shared.is_some_and(|it| may_leave(cluster, pair.dependent.resource, it))
+            shared.is_some_and(|it| can_run_elsewhere(cluster, pair.dependent.resource, it))
         };
         let event = [one, other].into_iter().find(|node| {
             let event = Event::NodeReturns(node);
-            after(&drill, &event).is_some_and(|it| are_together(&it))
-                && is_certain(&drill, &event, are_together)
+            placement_after(&drill, &event).is_some_and(|it| are_together(&it))
+                && is_true_for_all_scores(&drill, &event, are_together)
         });
         if let Some(node) = event {
             cx.report(finding(&pair, node));
@@ -130,16 +130,20 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether a resource may run on another node as well. The dependent one gives way: if it may not, no score parts the two.
-fn may_leave(cluster: &Cluster<'_>, resource: &ClusterResource<'_>, node: &str) -> bool {
+/// Returns whether the resource may run on another node than `node`. If the dependent may not, no score can separate
+/// the pair.
+fn can_run_elsewhere(cluster: &Cluster<'_>, resource: &ClusterResource<'_>, node: &str) -> bool {
     let members = cluster.members().unwrap_or_default();
     let mut others = members.into_iter().filter(|it| it.name != node);
     let first = cluster.first_primitive(resource);
     first.is_some_and(|first| others.any(|it| !cluster.placement(first, it).is_banned()))
 }
 
-/// The first primitives of both.
-fn ids<'c>(cluster: &Cluster<'c>, of: [&ClusterResource<'c>; 2]) -> Option<[&'c str; 2]> {
+/// Returns the id of the first primitive in each resource.
+fn first_primitive_ids<'c>(
+    cluster: &Cluster<'c>,
+    of: [&ClusterResource<'c>; 2],
+) -> Option<[&'c str; 2]> {
     let [one, other] = of.map(|it| cluster.first_primitive(it));
     Some([one?.id(), other?.id()])
 }

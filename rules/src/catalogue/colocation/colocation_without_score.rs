@@ -57,7 +57,7 @@ fn check(cx: &mut Context<'_>) {
         let is_sum_of_sets = sets.len() == 1 && sets.iter().all(|set| set.score.is_some());
         let id = colocation.id.as_ref();
         let text = id.map_or("", Attr::as_str);
-        if !is_sum_of_sets && is_nothing(colocation.score.as_ref()) {
+        if !is_sum_of_sets && is_zero_or_unset(colocation.score.as_ref()) {
             let place = id.map_or(colocation.place.tag, Attr::span);
             let place = colocation.score.as_ref().map_or(place, Attr::span);
             cx.report(finding(
@@ -72,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
             .filter(|set| set.references.len() > 1 && !is_unordered(set));
         for set in others {
             if let Some(score) = &set.score
-                && is_nothing(Some(score))
+                && is_zero_or_unset(Some(score))
             {
                 let id = set.id.as_ref().map_or("", Attr::as_str);
                 cx.report(finding("resource_set", id, score.span(), true));
@@ -81,7 +81,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn is_nothing(score: Option<&Attr<'_, Score>>) -> bool {
+fn is_zero_or_unset(score: Option<&Attr<'_, Score>>) -> bool {
     score.is_none_or(|score| score.get() == Ok(Score::ZERO))
 }
 

@@ -68,14 +68,14 @@ fn check(cx: &mut Context<'_>) {
             quote_value(pair.dependent.resource.id()),
             quote_value(pair.primary.resource.id())
         );
-        let of_set = colocation
+        let set_score = colocation
             .resource_sets
             .iter()
             .find_map(|set| set.score.as_ref());
-        let score = colocation.score.as_ref().or(of_set);
+        let score = colocation.score.as_ref().or(set_score);
         let place = score.map_or(colocation.place.tag, Attr::span);
         let mut finding = Finding::new(Subject::new("rsc_colocation", id), place, message);
-        for tie in ties.into_iter().take(MOST_TIES) {
+        for tie in ties.into_iter().take(MAX_RELATED_CONSTRAINTS) {
             finding = match tie {
                 ColocationLink::Colocation(other) => finding.related(
                     other.id.as_ref().map_or(other.place.tag, Attr::span),
@@ -90,5 +90,5 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// How many constraints a finding names at most.
-const MOST_TIES: usize = 12;
+/// The maximum number of related constraints in one finding.
+const MAX_RELATED_CONSTRAINTS: usize = 12;

@@ -4,7 +4,7 @@ use cib_model::cluster::MountedTwice;
 use cib_model::text::quote_value;
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_of};
+use crate::finding::{Finding, quote_masked};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -78,10 +78,10 @@ fn check(cx: &mut Context<'_>) {
             "{} and {} can mount {} on different nodes at the same time: this destroys the data",
             quote_value(one.id()),
             quote_value(other.id()),
-            shown_of(device.name, device.value.as_str())
+            quote_masked(device.name, device.value.as_str())
         );
         cx.report(
-            Finding::of_resource(other, device.value.span(), message)
+            Finding::for_resource(other, device.value.span(), message)
                 .related(known.value.span(), "the same device")
                 .help("correct the device, or keep both resources on one node with a colocation constraint"),
         );

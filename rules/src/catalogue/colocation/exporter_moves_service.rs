@@ -1,4 +1,4 @@
-//! `exporter-moves-service`: a service that only reports on another one can move it
+//! `exporter-moves-service`: the failure of a metrics exporter can move the service that it monitors
 
 use cib_model::cib::Attr;
 use cib_model::cluster::{ClusterResource, ColocatedPair};
@@ -58,9 +58,9 @@ fn check(cx: &mut Context<'_>) {
     for pair in cx.colocations() {
         let (exporter, service) = (pair.dependent.resource, pair.primary.resource);
         if !pair.is_together()
-            || !reports_only(cluster, exporter)
-            || reports_only(cluster, service)
-            || !influences(cluster, &pair)
+            || !is_exporter(cluster, exporter)
+            || is_exporter(cluster, service)
+            || !influences_primary(cluster, &pair)
         {
             continue;
         }
@@ -79,16 +79,17 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether all that runs in a resource only reports on others.
-fn reports_only<'c>(cluster: &Cluster<'c>, resource: &ClusterResource<'c>) -> bool {
+/// Returns whether all primitives in the resource are metrics exporters or similar reporters.
+fn is_exporter<'c>(cluster: &Cluster<'c>, resource: &ClusterResource<'c>) -> bool {
     let within = cluster.primitives_within(resource);
     let agents = within.iter().filter_map(|it| cluster.resolved(it)?.agent());
     let agents: Vec<_> = agents.collect();
     !agents.is_empty() && agents.iter().all(|it| facts::is_reporter(it.as_str()))
 }
 
-/// Whether the dependent resource counts when the node of the other one is chosen: `influence`, else its `critical`.
-fn influences<'c>(cluster: &Cluster<'c>, pair: &ColocatedPair<'_, 'c>) -> bool {
+/// Returns whether the dependent affects the placement of the primary: `influence` decides, or else the dependent's
+/// `critical`.
+fn influences_primary<'c>(cluster: &Cluster<'c>, pair: &ColocatedPair<'_, 'c>) -> bool {
     if let Some(influence) = &pair.colocation.influence {
         return influence.get() != Ok(false);
     }

@@ -1,4 +1,4 @@
-//! `needed-resource-elsewhere`: a resource can run on a node without what it needs there
+//! `needed-resource-elsewhere`: a resource can run on a node without another resource that it needs
 
 use cib_model::Cluster;
 use cib_model::cib::Attr;
@@ -10,7 +10,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::dependencies::{self, Unmet};
+use crate::shared::dependencies::{self, MissingConstraint};
 
 pub(crate) const RULE: Rule = Rule {
     id: "needed-resource-elsewhere",
@@ -87,16 +87,17 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for need in dependencies::unmet(cx, Unmet::Place) {
+    for need in dependencies::unmet_needs(cx, MissingConstraint::Colocation) {
         cx.report(finding(cluster, &need));
     }
 }
 
 fn finding(cluster: &Cluster<'_>, need: &Need<'_, '_>) -> Finding {
-    if let Some(finding) = dependencies::never_promoted(cluster, need) {
+    if let Some(finding) = dependencies::never_promoted_finding(cluster, need) {
         return finding;
     }
-    let [taker, giver] = dependencies::ends(cluster, need).map(|it| quote_value(it.id()));
+    let [taker, giver] =
+        dependencies::constraint_ends(cluster, need).map(|it| quote_value(it.id()));
     let promoted = if need.is_promoted {
         "the promoted instance of "
     } else {

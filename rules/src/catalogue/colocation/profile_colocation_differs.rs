@@ -12,7 +12,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::profiles::{Advised, InForce, advisors, pages};
+use crate::shared::profiles::{Recommendation, Recommendations, source_url, vendor_names};
 
 pub(crate) const RULE: Rule = Rule {
     id: "profile-colocation-differs",
@@ -71,7 +71,8 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let Some(advised) = Advised::new(cx).filter(|_| cluster.knows_constraints()) else {
+    let Some(recommendations) = Recommendations::new(cx).filter(|_| cluster.knows_constraints())
+    else {
         return;
     };
     let mut by_first: HashMap<&str, Vec<&Colocation<'_>>> = HashMap::new();
@@ -84,11 +85,14 @@ fn check(cx: &mut Context<'_>) {
         .cib
         .colocations()
         .any(|it| !it.resource_sets.is_empty());
-    for advice in advised.constraints(ConstraintKind::Colocation) {
+    for advice in recommendations.constraints(ConstraintKind::Colocation) {
         let all = |whose: &[&str]| -> Vec<ClusterResource<'_>> {
-            whose.iter().flat_map(|of| advised.resources(of)).collect()
+            whose
+                .iter()
+                .flat_map(|of| recommendations.resources(of))
+                .collect()
         };
-        let (these, others) = (all(advice.it.rsc), all(advice.it.with));
+        let (these, others) = (all(advice.row.rsc), all(advice.row.with));
         let others: HashSet<_> = others.iter().map(ClusterResource::id).collect();
         let (Some(first), false) = (these.first(), others.is_empty()) else {
             continue;
@@ -113,40 +117,43 @@ fn check(cx: &mut Context<'_>) {
                     .min()
                     .map_or_else(String::new, |id| quote_value(id)),
                 advice.profile,
-                advisors(&advice.it.given),
+                vendor_names(&advice.row.given),
             );
             let help = format!(
                 "add a colocation with the score {}; see {}",
-                scores(advice.it),
-                pages(&advice.it.given)
+                format_scores(advice.row),
+                source_url(&advice.row.given)
             );
-            let subject = Subject::of_resource(first);
+            let subject = Subject::for_resource(first);
             cx.report(Finding::new(subject, first.span(), message).help(help));
         }
         for colocation in found {
-            cx.report_if(objection(&advice, colocation));
+            cx.report_if(check_colocation(&advice, colocation));
         }
     }
 }
 
-/// How an existing colocation differs from the recommendation.
-fn objection(advice: &InForce<AdvisedConstraint>, colocation: &Colocation<'_>) -> Option<Finding> {
+/// Returns a finding if an existing colocation differs from the recommendation.
+fn check_colocation(
+    advice: &Recommendation<AdvisedConstraint>,
+    colocation: &Colocation<'_>,
+) -> Option<Finding> {
     let id = colocation.id.as_ref();
     let subject = Subject::new("rsc_colocation", id.map_or("", Attr::as_str));
     let asks = format!(
         "the profile `{}` recommends {{}} ({})",
         advice.profile,
-        advisors(&advice.it.given)
+        vendor_names(&advice.row.given)
     );
-    let see = pages(&advice.it.given);
+    let see = source_url(&advice.row.given);
     let score = colocation.score.as_ref();
     let number = |text: &str| Integer::read(text).ok();
     let is_right = |score: &str| {
-        let mut right = advice.it.score.iter();
+        let mut right = advice.row.score.iter();
         right.any(|right| number(right) == number(score))
     };
     if let Some(score) = score.filter(|score| !is_right(score.as_str())) {
-        let wanted = scores(advice.it);
+        let wanted = format_scores(advice.row);
         let asks = asks.replace("{}", &wanted);
         let message = format!(
             "the score of the colocation is {}: {asks}",
@@ -155,7 +162,7 @@ fn objection(advice: &InForce<AdvisedConstraint>, colocation: &Colocation<'_>) -
         let help = format!("set the score to {wanted}; see {see}");
         return Some(Finding::new(subject, score.span(), message).help(help));
     }
-    let wanted = advice.it.with_role?;
+    let wanted = advice.row.with_role?;
     let role = colocation.with_rsc_role.as_ref();
     let is = role.and_then(|role| role.get().ok());
     if is.is_some_and(|role| role == Role::Promoted) {
@@ -172,7 +179,7 @@ fn objection(advice: &InForce<AdvisedConstraint>, colocation: &Colocation<'_>) -
     Some(Finding::new(subject, span, message).help(help))
 }
 
-fn scores(advice: &AdvisedConstraint) -> String {
+fn format_scores(advice: &AdvisedConstraint) -> String {
     let scores: Vec<_> = advice
         .score
         .iter()

@@ -1,4 +1,4 @@
-//! `resource-left-behind`: a resource runs nowhere, because what it must run with is on a node that it may not use
+//! `resource-left-behind`: a resource stays stopped because its colocation primary runs on a node that it may not use
 
 use std::cell::OnceCell;
 
@@ -13,7 +13,9 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::drill::{after, drill, is_affordable, is_certain, nodes_of};
+use crate::shared::drill::{
+    drill, is_true_for_all_scores, nodes_of, placement_after, should_simulate,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-left-behind",
@@ -89,12 +91,12 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    if !is_affordable(cx) {
+    if !should_simulate(cx) {
         return;
     }
     let pairs = cx.colocations();
-    // Only a ban leaves something behind, and only where both could run on some node.
-    let pairs = pairs.filter(|pair| pair.is_together() && is_limited(cluster, pair));
+    // Only a ban can strand the dependent, and only if some node could run both.
+    let pairs = pairs.filter(|pair| pair.is_together() && can_strand_dependent(cluster, pair));
     let pairs: Vec<ColocatedPair<'_, '_>> = pairs.collect();
     if pairs.is_empty() {
         return;
@@ -104,7 +106,7 @@ fn check(cx: &mut Context<'_>) {
     };
     let returns = members.iter().map(|node| Event::NodeReturns(&node.name));
     let events = std::iter::once(Event::Start).chain(returns);
-    // Each is played once at most.
+    // Simulate each event at most once.
     let events: Vec<_> = events.map(|event| (event, OnceCell::new())).collect();
     for pair in pairs {
         let dependent = cluster.first_primitive(pair.dependent.resource);
@@ -113,15 +115,17 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let left = events.iter().find_map(|(event, known)| {
-            let after = known.get_or_init(|| after(&drill, event)).as_ref()?;
+            let after = known
+                .get_or_init(|| placement_after(&drill, event))
+                .as_ref()?;
             let is_stopped = |it: &Placement<'_>| nodes_of(it, dependent.id()).is_empty();
             let places = nodes_of(after, primary.id());
             let (node, role) = *places.first()?;
-            // Any instance of a clone would do.
+            // Any instance of the clone in this role satisfies the colocation.
             let alike = places.iter().filter(|(_, other)| *other == role);
             let mut nodes = alike.filter_map(|(node, _)| cluster.node(node));
             let is_banned = nodes.all(|it| cluster.placement(dependent, it).is_banned());
-            (is_stopped(after) && is_banned && is_certain(&drill, event, is_stopped))
+            (is_stopped(after) && is_banned && is_true_for_all_scores(&drill, event, is_stopped))
                 .then_some((event, node))
         });
         if let Some((event, node)) = left {
@@ -130,8 +134,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether the dependent is banned from some nodes, and another node may run both.
-fn is_limited<'c>(cluster: &Cluster<'c>, pair: &ColocatedPair<'_, 'c>) -> bool {
+/// Returns whether the dependent is banned from a node that may run the primary, while another node may run both.
+fn can_strand_dependent<'c>(cluster: &Cluster<'c>, pair: &ColocatedPair<'_, 'c>) -> bool {
     let ends = [pair.dependent.resource, pair.primary.resource];
     let [Some(dependent), Some(primary)] = ends.map(|it| cluster.first_primitive(it)) else {
         return false;

@@ -102,11 +102,11 @@ fn check(cx: &mut Context<'_>) {
             "the colocation {} keeps {count} resources apart, but the cluster has only {nodes} nodes",
             quote_value(id)
         );
-        let of_set = colocation
+        let set_score = colocation
             .resource_sets
             .iter()
             .find_map(|set| set.score.as_ref());
-        let score = of_set.or(colocation.score.as_ref());
+        let score = set_score.or(colocation.score.as_ref());
         let place = score.map_or(colocation.place.tag, Attr::span);
         let subject = Subject::new("rsc_colocation", id);
         cx.report(

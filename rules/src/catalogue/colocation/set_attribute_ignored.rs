@@ -66,12 +66,12 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for held in cluster.cib.held_resource_sets() {
-        for (name, span, value) in attributes(held.set) {
+        for (name, span, value) in type_specific_attributes(held.set) {
             let used_in = facts::set_attribute_used_in(name);
             if used_in.contains(&held.tag) || is_default(name, value) {
                 continue;
             }
-            // Another constraint may read it.
+            // Another constraint may reference the set and use the attribute.
             let id = held.set.id.as_ref().map_or("", Attr::as_str);
             if cluster.refers_to(id) {
                 continue;
@@ -80,7 +80,7 @@ fn check(cx: &mut Context<'_>) {
                 "the resource set {} has {}, which has an effect only in {} constraints",
                 quote_value(id),
                 quote_value(name),
-                kinds(used_in)
+                format_constraint_kinds(used_in)
             );
             let subject = Subject::new("resource_set", id);
             cx.report(
@@ -92,14 +92,14 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The kinds of these constraints, in words.
-fn kinds(tags: &[&str]) -> String {
+/// Formats constraint tags as a list for a message, such as "colocation and order".
+fn format_constraint_kinds(tags: &[&str]) -> String {
     prose_list(tags.iter().map(|tag| tag.trim_start_matches("rsc_")), "and")
 }
 
-/// The attributes of a set that only some constraints read, with their places and values.
-fn attributes<'c>(set: &'c ResourceSet<'c>) -> Vec<(&'static str, Span, &'c str)> {
-    fn with<'c, T>(
+/// Returns the name, span and value of each set attribute that only some constraint types use.
+fn type_specific_attributes<'c>(set: &'c ResourceSet<'c>) -> Vec<(&'static str, Span, &'c str)> {
+    fn entry<'c, T>(
         name: &'static str,
         attr: Option<&'c Attr<'c, T>>,
     ) -> Option<(&'static str, Span, &'c str)> {
@@ -107,18 +107,18 @@ fn attributes<'c>(set: &'c ResourceSet<'c>) -> Vec<(&'static str, Span, &'c str)
         Some((name, attr.name_span(), attr.as_str()))
     }
     let all = [
-        with("sequential", set.sequential.as_ref()),
-        with("require-all", set.require_all.as_ref()),
-        with("ordering", set.ordering.as_ref()),
-        with("action", set.action.as_ref()),
-        with("role", set.role.as_ref()),
-        with("score", set.score.as_ref()),
-        with("kind", set.kind.as_ref()),
+        entry("sequential", set.sequential.as_ref()),
+        entry("require-all", set.require_all.as_ref()),
+        entry("ordering", set.ordering.as_ref()),
+        entry("action", set.action.as_ref()),
+        entry("role", set.role.as_ref()),
+        entry("score", set.score.as_ref()),
+        entry("kind", set.kind.as_ref()),
     ];
     all.into_iter().flatten().collect()
 }
 
-/// Whether the value is the default, which some tools write.
+/// Returns whether the value is the default, which some tools write explicitly.
 fn is_default(name: &str, value: &str) -> bool {
     match name {
         "sequential" | "require-all" => Boolean::read(value) == Ok(true),

@@ -7,7 +7,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "cluster-name-differs",
@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    let Some(conf) = confs(cx).first().copied() else {
+    let Some(conf) = corosync_confs(cx).first().copied() else {
         return;
     };
     let named = conf.it.value("totem.cluster_name");
@@ -76,7 +76,7 @@ fn check(cx: &mut Context<'_>) {
         quote_value(entry.value)
     );
     cx.report(
-        Finding::of_option(&setting, message)
+        Finding::for_option(&setting, message)
             .related_in(conf.file, entry.value_span, "the name in corosync.conf")
             .help("write the same name in both files"),
     );

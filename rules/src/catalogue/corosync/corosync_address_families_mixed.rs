@@ -10,7 +10,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-address-families-mixed",
@@ -76,7 +76,7 @@ nodelist {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let members = conf.it.members();
         for (at, member) in members.iter().enumerate() {
             for link in member.links() {
@@ -101,7 +101,7 @@ fn check(cx: &mut Context<'_>) {
                     quote_value(first.value)
                 );
                 cx.report(
-                    Finding::of_member(conf, member, address.value_span, message)
+                    Finding::for_corosync_node(conf, member, address.value_span, message)
                         .related(first.value_span, "the first address of this link")
                         .help("use only IPv4 or only IPv6 addresses on this link"),
                 );

@@ -10,7 +10,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-address-family-refused",
@@ -63,13 +63,13 @@ nodelist {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let Some(allowed) = Family::allowed(&conf.it) else {
             continue;
         };
         let addresses = addresses(&conf.it).into_iter();
         let mut refused = addresses.filter(|address| {
-            let family = address.value.parse().map(Family::of);
+            let family = address.value.parse().map(Family::from_address);
             family.is_ok_and(|family| family != allowed)
         });
         let Some(first) = refused.next() else {
@@ -89,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
             "{reason} allows only {allowed} addresses, not {}: corosync refuses to start",
             quote_value(first.value)
         );
-        let mut finding = Finding::of_value(conf, first, message).help(format!(
+        let mut finding = Finding::for_corosync_value(conf, first, message).help(format!(
             "set `ip_version` to `{other}`, or write {allowed} addresses"
         ));
         if let Some(written) = written {
@@ -106,7 +106,7 @@ enum Family {
 }
 
 impl Family {
-    fn of(address: IpAddr) -> Self {
+    fn from_address(address: IpAddr) -> Self {
         if address.is_ipv4() {
             Self::V4
         } else {
@@ -114,7 +114,8 @@ impl Family {
         }
     }
 
-    /// The only family that corosync uses, if it is one (`exec/totemconfig.c`, `totem_config_get_ip_version`).
+    /// Returns the only address family that corosync allows, or `None` if it allows both (`exec/totemconfig.c`,
+    /// `totem_config_get_ip_version`).
     fn allowed(conf: &CorosyncConf<'_>) -> Option<Self> {
         let value = |name| conf.value(name).map(|entry| entry.value);
         match value("totem.ip_version") {
@@ -126,7 +127,7 @@ impl Family {
     }
 }
 
-/// The addresses that corosync uses: those of the nodes, else those that it binds to.
+/// Returns the addresses that corosync uses: those in the `nodelist`, or else the `bindnetaddr` entries.
 fn addresses<'a, 'c>(conf: &'a CorosyncConf<'c>) -> Vec<&'a Entry<'c>> {
     let members = conf.members();
     let links = members.iter().flat_map(Member::links);

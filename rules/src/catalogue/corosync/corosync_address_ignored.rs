@@ -8,7 +8,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::{confs, name};
+use crate::shared::corosync::{corosync_confs, entry_path};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-address-ignored",
@@ -63,36 +63,36 @@ nodelist {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
-        let addresses = Addresses::of(&conf.it);
+    for conf in corosync_confs(cx) {
+        let addresses = AddressMode::from_conf(&conf.it);
         for entry in conf.it.entries() {
-            let Some(reason) = addresses.ignored(&conf.it, entry) else {
+            let Some(reason) = addresses.reason_ignored(&conf.it, entry) else {
                 continue;
             };
             let message = format!(
                 "{} has no effect: {reason}",
-                quote_value(&name(conf, entry))
+                quote_value(&entry_path(conf, entry))
             );
             cx.report(
-                Finding::of_key(conf, entry, message)
+                Finding::for_corosync_key(conf, entry, message)
                     .help(format!("remove {}", quote_value(entry.key))),
             );
         }
     }
 }
 
-/// Which addresses corosync uses.
-struct Addresses {
+/// The settings that decide which addresses corosync uses.
+struct AddressMode {
     is_multicast: bool,
     is_listed: bool,
     broadcasts: bool,
 }
 
-impl Addresses {
-    fn of(conf: &CorosyncConf<'_>) -> Self {
+impl AddressMode {
+    fn from_conf(conf: &CorosyncConf<'_>) -> Self {
         let broadcast = conf.value("totem.interface.broadcast");
         Self {
-            // Corosync 1 and 2 have multicast by default, and some files set the address all the same.
+            // Corosync 1 and 2 use multicast by default, and some files set the address regardless of the transport.
             is_multicast: conf.transport() == Transport::Udp
                 || conf.generation() == Generation::Older,
             is_listed: !conf.members().is_empty(),
@@ -100,7 +100,7 @@ impl Addresses {
         }
     }
 
-    fn ignored(&self, conf: &CorosyncConf<'_>, entry: &Entry<'_>) -> Option<&'static str> {
+    fn reason_ignored(&self, conf: &CorosyncConf<'_>, entry: &Entry<'_>) -> Option<&'static str> {
         let path = conf.section_of(entry)?.path.as_str();
         match (path, entry.key) {
             ("totem.interface", "mcastaddr") if !self.is_multicast => {

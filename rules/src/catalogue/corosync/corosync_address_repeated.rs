@@ -8,7 +8,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-address-repeated",
@@ -68,7 +68,7 @@ nodelist {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let members = conf.it.members();
         let mut known: Vec<(&Member<'_, '_>, Link<'_, '_>)> = Vec::new();
         for member in &members {
@@ -89,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
                         )
                     };
                     cx.report(
-                        Finding::of_member(conf, member, address.value_span, message)
+                        Finding::for_corosync_node(conf, member, address.value_span, message)
                             .related(first.address.value_span, "also used here")
                             .help("give every node a different address for every link"),
                     );

@@ -7,7 +7,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::{confs, name};
+use crate::shared::corosync::{corosync_confs, entry_path};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-compression-without-model",
@@ -63,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         if conf.it.value("totem.knet_compression_model").is_some() {
             continue;
         }
@@ -73,10 +73,10 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "{} has no effect without `knet_compression_model`",
-                quote_value(&name(conf, entry))
+                quote_value(&entry_path(conf, entry))
             );
             let help = format!("set `knet_compression_model`, or remove `{key}`");
-            cx.report(Finding::of_key(conf, entry, message).help(help));
+            cx.report(Finding::for_corosync_key(conf, entry, message).help(help));
         }
     }
 }

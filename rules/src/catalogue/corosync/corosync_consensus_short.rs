@@ -5,7 +5,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-consensus-short",
@@ -51,13 +51,13 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let Some(entry) = conf.it.value("totem.consensus") else {
             continue;
         };
         let token = conf.it.token();
         let least = token.saturating_mul(12).div_ceil(10);
-        // Corosync computes with a 32-bit fraction, and is generous by one.
+        // Corosync computes with a 32-bit fraction, and tolerates 1 ms less.
         let Some(consensus) = entry
             .number()
             .filter(|it| *it > 0 && it.saturating_add(1) < least)
@@ -68,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
             "`consensus` is {consensus} ms, but should be at least {least} ms: 1.2 times the token \
              timeout of {token} ms"
         );
-        let mut finding = Finding::of_value(conf, entry, message)
+        let mut finding = Finding::for_corosync_value(conf, entry, message)
             .help("remove `consensus`: the default is 1.2 times the token timeout");
         if conf.it.members().len() == 2 {
             finding = finding.severity(Severity::Info);

@@ -7,7 +7,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-crypto-refused",
@@ -65,7 +65,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let (cipher, hash) = conf.it.crypto();
         let value = |key: &str| conf.it.value(&format!("totem.{key}"));
         let generation = conf.it.generation();
@@ -79,7 +79,7 @@ fn check(cx: &mut Context<'_>) {
             let entry = own("crypto_hash").or_else(|| own("secauth"));
             let message =
                 "only the transport `knet` supports encryption: corosync 3 refuses to start";
-            // Corosync 2 did encrypt, and the file may not show for which release it is.
+            // Corosync 2 supported encryption, and the file may not reveal which release it is for.
             let severity = match generation {
                 Generation::Current => Severity::Error,
                 _ => Severity::Warning,
@@ -90,7 +90,7 @@ fn check(cx: &mut Context<'_>) {
         };
         if let Some((severity, Some(entry), message, help)) = found {
             cx.report(
-                Finding::of_value(conf, entry, message)
+                Finding::for_corosync_value(conf, entry, message)
                     .severity(severity)
                     .help(help),
             );

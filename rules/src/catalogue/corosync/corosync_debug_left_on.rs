@@ -7,7 +7,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::{confs, name};
+use crate::shared::corosync::{corosync_confs, entry_path};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-debug-left-on",
@@ -53,7 +53,7 @@ logging {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         for entry in conf.it.entries() {
             let section = conf
                 .it
@@ -61,13 +61,15 @@ fn check(cx: &mut Context<'_>) {
                 .map(|section| section.path.as_str());
             let is_log = matches!(section, Some("logging" | "logging.logger_subsys"));
             if is_log && entry.key == "debug" && matches!(entry.value, "on" | "trace") {
-                let name = name(conf, entry);
+                let name = entry_path(conf, entry);
                 let message = format!(
                     "{} is {}: corosync logs every message",
                     quote_value(&name),
                     quote_value(entry.value)
                 );
-                cx.report(Finding::of_value(conf, entry, message).help("set `debug: off`"));
+                cx.report(
+                    Finding::for_corosync_value(conf, entry, message).help("set `debug: off`"),
+                );
             }
         }
     }

@@ -1,4 +1,4 @@
-//! `corosync-files-differ`: nodes with different settings
+//! `corosync-files-differ`: the `corosync.conf` files of two nodes differ
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::{ConfFile, confs, name};
+use crate::shared::corosync::{ConfFile, corosync_confs, entry_path};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-files-differ",
@@ -72,49 +72,53 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Sections that must be the same on all nodes.
-const SHARED: [&str; 3] = ["totem", "quorum", "nodelist"];
+const SHARED_SECTIONS: [&str; 3] = ["totem", "quorum", "nodelist"];
 
 fn check(cx: &mut Context<'_>) {
-    let confs = confs(cx);
-    let Some((first, others)) = confs.split_first().filter(|(_, others)| !others.is_empty()) else {
+    let corosync_confs = corosync_confs(cx);
+    let Some((first, others)) = corosync_confs
+        .split_first()
+        .filter(|(_, others)| !others.is_empty())
+    else {
         return;
     };
-    let expected = settings(first);
+    let expected = shared_settings(first);
     for conf in others {
-        if let Some(finding) = difference(first, &expected, conf) {
+        if let Some(finding) = first_difference(first, &expected, conf) {
             cx.report(finding);
         }
     }
 }
 
-/// The shared settings, each under its name and the place of its section among those of that name.
-fn settings<'a, 'c>(conf: &'a ConfFile<'c>) -> BTreeMap<(String, usize), &'a Entry<'c>> {
+/// Returns the settings that must match on all nodes, keyed by name and by the index of their `node` or `interface`
+/// section.
+fn shared_settings<'a, 'c>(conf: &'a ConfFile<'c>) -> BTreeMap<(String, usize), &'a Entry<'c>> {
     let mut settings = BTreeMap::new();
     for entry in conf.it.entries() {
         let Some(section) = conf.it.section_of(entry) else {
             continue;
         };
         let top = section.path.split('.').next().unwrap_or_default();
-        // These belong to one node.
+        // These settings are specific to one node.
         let is_own = matches!(entry.key, "bindnetaddr" | "ringnumber")
             || top == "totem" && entry.key == "nodeid";
-        if !SHARED.contains(&top) || is_own {
+        if !SHARED_SECTIONS.contains(&top) || is_own {
             continue;
         }
         let is_listed = matches!(section.path.as_str(), "nodelist.node" | "totem.interface");
         let same = conf.it.sections_at(&section.path).filter(|_| is_listed);
         let place = same.take_while(|(id, _)| *id != entry.section).count();
-        settings.insert((name(conf, entry), place), entry);
+        settings.insert((entry_path(conf, entry), place), entry);
     }
     settings
 }
 
-fn difference(
+fn first_difference(
     first: &ConfFile<'_>,
     expected: &BTreeMap<(String, usize), &Entry<'_>>,
     conf: &ConfFile<'_>,
 ) -> Option<Finding> {
-    let found = settings(conf);
+    let found = shared_settings(conf);
     for (key, entry) in &found {
         let Some(other) = expected.get(key) else {
             if has_section(&first.it, &key.0) {
@@ -122,7 +126,7 @@ fn difference(
                     "{} is missing in the other corosync.conf",
                     quote_value(&key.0)
                 );
-                return Some(differs(conf, entry, message));
+                return Some(difference_finding(conf, entry, message));
             }
             continue;
         };
@@ -132,7 +136,7 @@ fn difference(
                 "the two corosync.conf files have different values of {}",
                 quote_value(&key.0)
             );
-            let finding = differs(conf, entry, message);
+            let finding = difference_finding(conf, entry, message);
             return Some(finding.related_in(first.file, other.value_span, "the other value"));
         }
     }
@@ -144,16 +148,16 @@ fn difference(
         "{} is missing in the other corosync.conf",
         quote_value(&key.0)
     );
-    Some(differs(first, entry, message))
+    Some(difference_finding(first, entry, message))
 }
 
-/// Whether a file has the part that a setting belongs to; one that lacks it may be a part itself.
+/// Returns whether the file has the top-level section of a setting. A file without it may be a fragment.
 fn has_section(conf: &CorosyncConf<'_>, name: &str) -> bool {
     let top = name.split('.').next().unwrap_or_default();
     conf.section(top).is_some()
 }
 
-fn differs(conf: &ConfFile<'_>, entry: &Entry<'_>, message: String) -> Finding {
+fn difference_finding(conf: &ConfFile<'_>, entry: &Entry<'_>, message: String) -> Finding {
     let span = if entry.value.is_empty() {
         entry.key_span
     } else {

@@ -10,7 +10,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::{ConfFile, confs, name};
+use crate::shared::corosync::{ConfFile, corosync_confs, entry_path};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-interface-refused",
@@ -72,7 +72,7 @@ nodelist {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         // Older releases have other defaults and are not as strict.
         if conf.it.generation() == Generation::Older {
             continue;
@@ -90,22 +90,23 @@ fn check(cx: &mut Context<'_>) {
                 if entry.number().is_some_and(|number| number != 1) {
                     let message = format!(
                         "{} does not work with this transport: corosync refuses to start",
-                        quote_value(&name(conf, entry))
+                        quote_value(&entry_path(conf, entry))
                     );
                     cx.report(
-                        Finding::of_value(conf, entry, message).help(format!("remove `{key}`")),
+                        Finding::for_corosync_value(conf, entry, message)
+                            .help(format!("remove `{key}`")),
                     );
                 }
             }
         }
-        if let (Transport::Udp, Some(finding)) = (transport, multicast(conf)) {
+        if let (Transport::Udp, Some(finding)) = (transport, check_multicast(conf)) {
             cx.report(finding);
         }
     }
 }
 
-/// Why corosync cannot use multicast.
-fn multicast(conf: &ConfFile<'_>) -> Option<Finding> {
+/// Returns a finding if the multicast settings prevent corosync from starting.
+fn check_multicast(conf: &ConfFile<'_>) -> Option<Finding> {
     let value = |key: &str| conf.it.value(&format!("totem.interface.{key}"));
     if value("broadcast").is_some_and(|entry| entry.value == "yes") {
         return None;
@@ -116,7 +117,7 @@ fn multicast(conf: &ConfFile<'_>) -> Option<Finding> {
             "{} is not a multicast address: corosync refuses to start",
             quote_value(entry.value)
         );
-        let finding = Finding::of_value(conf, entry, message);
+        let finding = Finding::for_corosync_value(conf, entry, message);
         return (!address.is_multicast())
             .then(|| finding.help("write an address from 224.0.0.0/4, or remove `mcastaddr`"));
     }
@@ -128,5 +129,5 @@ fn multicast(conf: &ConfFile<'_>) -> Option<Finding> {
     let message =
         "the transport `udp` needs `cluster_name` or `mcastaddr`: corosync refuses to start";
     let help = "use the transport `knet`, or set `cluster_name`";
-    Some(Finding::of_value(conf, transport, message).help(help))
+    Some(Finding::for_corosync_value(conf, transport, message).help(help))
 }

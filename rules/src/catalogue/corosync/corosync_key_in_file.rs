@@ -1,11 +1,11 @@
-//! `corosync-key-in-file`: a key that all users of a node can read
+//! `corosync-key-in-file`: `corosync.conf` contains the cluster key, which all users of a node can read
 
 use crate::context::Context;
 use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-key-in-file",
@@ -52,12 +52,12 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         if let Some(key) = conf.it.value("totem.key") {
             let message =
                 "corosync.conf contains the cluster key: all users of the node can read it";
             let help = "remove `key`, and create a new key with `corosync-keygen`";
-            cx.report(Finding::of_key(conf, key, message).help(help));
+            cx.report(Finding::for_corosync_key(conf, key, message).help(help));
         }
     }
 }

@@ -8,7 +8,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::{confs, name};
+use crate::shared::corosync::{corosync_confs, entry_path};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-knet-setting-ignored",
@@ -64,12 +64,12 @@ nodelist {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         if conf.it.transport() == Transport::Knet {
             continue;
         }
         for entry in conf.it.entries() {
-            // The priority stops corosync from starting, which another rule reports.
+            // `knet_link_priority` prevents corosync from starting, which another rule reports.
             let is_own = entry.key.starts_with("knet_") || entry.key == "link_mode";
             let is_known = conf.it.known_key(entry).is_some();
             if !is_own || !is_known || entry.key == "knet_link_priority" {
@@ -77,10 +77,10 @@ fn check(cx: &mut Context<'_>) {
             }
             let message = format!(
                 "{} has no effect: the transport is not `knet`",
-                quote_value(&name(conf, entry))
+                quote_value(&entry_path(conf, entry))
             );
             cx.report(
-                Finding::of_key(conf, entry, message)
+                Finding::for_corosync_key(conf, entry, message)
                     .help(format!("remove {}", quote_value(entry.key))),
             );
         }

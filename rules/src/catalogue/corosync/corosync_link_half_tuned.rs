@@ -7,7 +7,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::{confs, name};
+use crate::shared::corosync::{corosync_confs, entry_path};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-link-half-tuned",
@@ -72,7 +72,7 @@ nodelist {
 
 fn check(cx: &mut Context<'_>) {
     let pair = ["knet_ping_interval", "knet_ping_timeout"];
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         for (id, _) in conf.it.sections_at("totem.interface") {
             let (entry, other) = match pair.map(|key| conf.it.value_in(id, key)) {
                 [Some(entry), None] => (entry, pair[1]),
@@ -81,14 +81,16 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "{} is set without {}: a working link can go up and down",
-                quote_value(&name(conf, entry)),
+                quote_value(&entry_path(conf, entry)),
                 quote_value(other)
             );
-            cx.report(Finding::of_key(conf, entry, message).help(format!(
-                "set {} too, or remove {}",
-                quote_value(other),
-                quote_value(entry.key)
-            )));
+            cx.report(
+                Finding::for_corosync_key(conf, entry, message).help(format!(
+                    "set {} too, or remove {}",
+                    quote_value(other),
+                    quote_value(entry.key)
+                )),
+            );
         }
     }
 }

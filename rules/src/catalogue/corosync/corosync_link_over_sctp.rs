@@ -5,7 +5,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-link-over-sctp",
@@ -66,13 +66,13 @@ nodelist {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         for (id, _) in conf.it.sections_at("totem.interface") {
             let transport = conf.it.value_in(id, "knet_transport");
             if let Some(entry) = transport.filter(|entry| entry.value == "sctp") {
                 let message = "a corosync link uses SCTP, which is deprecated";
                 let help = "remove `knet_transport`: the default is UDP";
-                cx.report(Finding::of_value(conf, entry, message).help(help));
+                cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
             }
         }
     }

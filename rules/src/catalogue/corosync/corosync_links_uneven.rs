@@ -10,7 +10,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-links-uneven",
@@ -75,7 +75,7 @@ nodelist {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         if conf.it.transport() != Transport::Knet {
             continue;
         }
@@ -96,7 +96,9 @@ fn check(cx: &mut Context<'_>) {
                     quote_value(member.label())
                 );
                 let help = "give every node an address for every link";
-                cx.report(Finding::of_member(conf, member, member.span(), message).help(help));
+                cx.report(
+                    Finding::for_corosync_node(conf, member, member.span(), message).help(help),
+                );
             }
         }
         for (id, _) in conf.it.sections_at("totem.interface") {
@@ -113,7 +115,7 @@ fn check(cx: &mut Context<'_>) {
                 "no node has a `ring{number}_addr` for this link: corosync refuses to start"
             );
             let help = "give every node an address for this link, or remove the `interface`";
-            cx.report(Finding::of_value(conf, entry, message).help(help));
+            cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
         }
     }
 }

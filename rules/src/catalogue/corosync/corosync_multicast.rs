@@ -7,7 +7,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-multicast",
@@ -64,7 +64,7 @@ nodelist {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let is_default = conf.it.value("totem.transport").is_none();
         if conf.it.transport() != Transport::Udp || !is_default {
             continue;
@@ -76,6 +76,6 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = "the nodes communicate by multicast or broadcast, which many networks drop";
         let help = "use the transport `knet` (`udpu` with corosync 2) and a `nodelist`";
-        cx.report(Finding::of_value(conf, entry, message).help(help));
+        cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
     }
 }

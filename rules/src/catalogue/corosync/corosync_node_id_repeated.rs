@@ -7,7 +7,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-node-id-repeated",
@@ -70,7 +70,7 @@ nodelist {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let members = conf.it.members();
         for (at, member) in members.iter().enumerate() {
             let Some(id) = member.value("nodeid").filter(|_| member.id().is_some()) else {
@@ -85,7 +85,7 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(member.label()),
                 quote_value(other.label())
             );
-            let mut finding = Finding::of_member(conf, member, id.value_span, message)
+            let mut finding = Finding::for_corosync_node(conf, member, id.value_span, message)
                 .help("give every node a unique `nodeid`");
             if let Some(first) = other.value("nodeid") {
                 finding = finding.related(first.value_span, "also used here");

@@ -7,7 +7,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-node-name-repeated",
@@ -71,7 +71,7 @@ nodelist {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let members = conf.it.members();
         let names: Vec<_> = members
             .iter()
@@ -89,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(name.value)
             );
             cx.report(
-                Finding::of_member(conf, member, name.value_span, message)
+                Finding::for_corosync_node(conf, member, name.value_span, message)
                     .related(first.value_span, "also used here")
                     .help("give every node its own name"),
             );

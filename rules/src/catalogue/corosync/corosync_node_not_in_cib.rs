@@ -7,7 +7,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-node-not-in-cib",
@@ -66,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(nodes) = cluster.members() else {
         return;
     };
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         for member in conf.it.members() {
             let Some(name) = member
                 .name()
@@ -83,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
                 "the node {} is in corosync.conf, but not in the CIB: {why}",
                 quote_value(name.value)
             );
-            let mut finding = Finding::of_member(conf, &member, name.value_span, message);
+            let mut finding = Finding::for_corosync_node(conf, &member, name.value_span, message);
             finding = match namesake {
                 Some(node) => finding
                     .help(format!(

@@ -7,7 +7,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-node-without-address",
@@ -71,7 +71,7 @@ nodelist {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         for member in conf.it.members() {
             let links = member.links();
             for link in links.iter().filter(|link| link.address.value.is_empty()) {
@@ -81,7 +81,7 @@ fn check(cx: &mut Context<'_>) {
                     quote_value(member.label())
                 );
                 cx.report(
-                    Finding::of_value(conf, link.address, message)
+                    Finding::for_corosync_value(conf, link.address, message)
                         .severity(Severity::Error)
                         .help(format!(
                             "set `{}` to the address of the node",
@@ -97,7 +97,7 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(member.label())
             );
             cx.report(
-                Finding::of_member(conf, &member, member.span(), message)
+                Finding::for_corosync_node(conf, &member, member.span(), message)
                     .help("set `ring0_addr` to the address of the node"),
             );
         }

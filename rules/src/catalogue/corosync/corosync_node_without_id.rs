@@ -10,7 +10,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-node-without-id",
@@ -65,7 +65,7 @@ nodelist {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let transport = conf.it.transport();
         for member in conf.it.members() {
             let address = member.value("ring0_addr");
@@ -81,7 +81,7 @@ fn check(cx: &mut Context<'_>) {
                 "the node {} has no valid `nodeid`: corosync refuses to start",
                 quote_value(member.label())
             );
-            let finding = Finding::of_member(conf, &member, span, message);
+            let finding = Finding::for_corosync_node(conf, &member, span, message);
             cx.report(finding.help("set `nodeid` to a unique number, starting at 1"));
         }
     }

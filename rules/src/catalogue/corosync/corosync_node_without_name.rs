@@ -8,7 +8,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::{ConfFile, confs};
+use crate::shared::corosync::{ConfFile, corosync_confs};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-node-without-name",
@@ -67,7 +67,7 @@ nodelist {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let members = conf.it.members();
         let has_links = members.iter().any(|member| member.links().len() > 1);
         let is_knet = conf.it.transport() == Transport::Knet;
@@ -80,13 +80,14 @@ fn check(cx: &mut Context<'_>) {
         } else {
             (Vec::new(), absent.into_iter().chain(empty).collect())
         };
-        let finding = once(
+        let finding = unnamed_nodes_finding(
             conf,
             &refused,
             "corosync refuses to start with several links",
         );
         report(cx, finding.map(|it| it.severity(Severity::Error)));
-        let finding = once(conf, &guessed, "Pacemaker uses the output of `uname -n`");
+        let finding =
+            unnamed_nodes_finding(conf, &guessed, "Pacemaker uses the output of `uname -n`");
         report(cx, finding);
     }
 }
@@ -97,8 +98,12 @@ fn report(cx: &mut Context<'_>, finding: Option<Finding>) {
     }
 }
 
-/// A list without names is one mistake, however many nodes are in it.
-fn once(conf: &ConfFile<'_>, members: &[&Member<'_, '_>], what: &str) -> Option<Finding> {
+/// Creates one finding for all unnamed nodes, with the others as related locations.
+fn unnamed_nodes_finding(
+    conf: &ConfFile<'_>,
+    members: &[&Member<'_, '_>],
+    what: &str,
+) -> Option<Finding> {
     let (first, others) = members.split_first()?;
     let span = |member: &Member<'_, '_>| {
         let empty = member.value("name");
@@ -111,7 +116,7 @@ fn once(conf: &ConfFile<'_>, members: &[&Member<'_, '_>], what: &str) -> Option<
         number => format!("the node {label} and {number} other nodes have"),
     };
     let message = format!("{nodes} no `name`: {what}");
-    let finding = Finding::of_member(conf, first, span(first), message);
+    let finding = Finding::for_corosync_node(conf, first, span(first), message);
     let others = others.iter().map(|other| span(other));
     Some(others.fold(finding, |finding, other| {
         finding.related(other, "also without a name")

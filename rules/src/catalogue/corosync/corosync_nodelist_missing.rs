@@ -7,7 +7,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-nodelist-missing",
@@ -61,7 +61,7 @@ nodelist {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let (Some(totem), true) = (conf.it.section("totem"), conf.it.members().is_empty()) else {
             continue;
         };
@@ -71,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
         let mut finding = Finding::new(Subject::new("nodelist", ""), span, message)
             .in_file(conf.file)
             .help("add a `nodelist` with the `name`, `nodeid` and `ring0_addr` of every node");
-        // Corosync 1 and 2 run with such a file: for them it matters only before an upgrade.
+        // Corosync 1 and 2 accept such a file, so it matters only before an upgrade.
         if conf.it.generation() == Generation::Older {
             finding = finding.severity(Severity::Info);
         }

@@ -8,7 +8,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::{confs, name};
+use crate::shared::corosync::{corosync_confs, entry_path};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-setting-removed",
@@ -70,7 +70,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         for (_, section) in conf.it.sections().skip(1) {
             let known = facts::corosync_section(&section.path);
             let Some((known, until)) = known.and_then(|known| Some((known, known.until?))) else {
@@ -81,7 +81,7 @@ fn check(cx: &mut Context<'_>) {
                 "the section {} has no effect: corosync {until} removed it",
                 quote_value(path)
             );
-            let finding = Finding::of_setting(conf.file, path, section.span, message);
+            let finding = Finding::for_corosync_setting(conf.file, path, section.span, message);
             cx.report(finding.help(known.instead.unwrap_or("remove the section")));
         }
         for entry in conf.it.entries() {
@@ -89,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
                 continue;
             };
             let Some(until) = key.until else { continue };
-            let name = name(conf, entry);
+            let name = entry_path(conf, entry);
             // A section without `linknumber` is for the first link.
             let is_for_other_link = name == "totem.interface.ringnumber" && entry.value != "0";
             let then = if is_for_other_link {
@@ -101,7 +101,7 @@ fn check(cx: &mut Context<'_>) {
                 "{} has no effect: corosync {until} removed it{then}",
                 quote_value(&name)
             );
-            let mut finding = Finding::of_key(conf, entry, message);
+            let mut finding = Finding::for_corosync_key(conf, entry, message);
             if is_for_other_link {
                 finding = finding.severity(Severity::Warning);
             }

@@ -9,7 +9,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::{ConfFile, confs};
+use crate::shared::corosync::{ConfFile, corosync_confs};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-setting-unknown",
@@ -66,7 +66,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         for (_, section) in conf.it.sections().skip(1) {
             report(cx, unknown_section(conf, section));
         }
@@ -82,7 +82,8 @@ fn report(cx: &mut Context<'_>, finding: Option<Finding>) {
     }
 }
 
-/// Other programs may keep their own sections in the file, so only a name that resembles a known one is reported.
+/// Checks a section name. Other programs may keep their own sections in the file, so only a name that resembles a known
+/// one is reported.
 fn unknown_section(conf: &ConfFile<'_>, section: &Section<'_>) -> Option<Finding> {
     if facts::corosync_section(&section.path).is_some() {
         return None;
@@ -110,19 +111,22 @@ fn unknown_section(conf: &ConfFile<'_>, section: &Section<'_>) -> Option<Finding
         "corosync ignores the unknown section {}",
         quote_value(&section.path)
     );
-    Some(Finding::of_setting(conf.file, section.path.as_str(), section.span, message).help(help))
+    Some(
+        Finding::for_corosync_setting(conf.file, section.path.as_str(), section.span, message)
+            .help(help),
+    )
 }
 
 fn unknown_key(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
     let section = conf.it.known_section(entry)?;
-    if section.key(entry.key).is_some() || section.open || is_address(entry) {
+    if section.key(entry.key).is_some() || section.open || is_link_address_key(entry) {
         return None;
     }
     let names = section
         .keys
         .iter()
         .map(|key| key.name.trim_end_matches('*'));
-    let (help, severity) = match (suggest(entry.key, names), home(&conf.it, entry)) {
+    let (help, severity) = match (suggest(entry.key, names), expected_section(&conf.it, entry)) {
         (Some(meant), _) => (
             format!("did you mean {}?", quote_value(meant)),
             Severity::Warning,
@@ -143,14 +147,14 @@ fn unknown_key(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
         quote_value(entry.key)
     );
     Some(
-        Finding::of_key(conf, entry, message)
+        Finding::for_corosync_key(conf, entry, message)
             .help(help)
             .severity(severity),
     )
 }
 
-/// The one other section that has such a key.
-fn home(conf: &CorosyncConf<'_>, entry: &Entry<'_>) -> Option<&'static str> {
+/// Returns the section that the key belongs in, if exactly one other section defines it.
+fn expected_section(conf: &CorosyncConf<'_>, entry: &Entry<'_>) -> Option<&'static str> {
     let here = conf.known_section(entry)?.path;
     let homes = facts::corosync_sections().iter();
     let mut homes = homes.filter(|known| known.path != here && known.key(entry.key).is_some());
@@ -158,8 +162,8 @@ fn home(conf: &CorosyncConf<'_>, entry: &Entry<'_>) -> Option<&'static str> {
     homes.next().is_none().then_some(home.path)
 }
 
-/// Another rule reports the address of a link whose number is too high.
-fn is_address(entry: &Entry<'_>) -> bool {
+/// Returns whether the key has the form `ring<N>_addr`. Another rule reports link numbers that are too high.
+fn is_link_address_key(entry: &Entry<'_>) -> bool {
     let number = entry
         .key
         .strip_prefix("ring")

@@ -7,7 +7,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-single-link",
@@ -66,7 +66,7 @@ nodelist {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let members = conf.it.members();
         let Some(list) = conf.it.section("nodelist") else {
             continue;

@@ -8,7 +8,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::{confs, name};
+use crate::shared::corosync::{corosync_confs, entry_path};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-timeout-refused",
@@ -68,29 +68,29 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-/// The shortest time, in milliseconds (`MINIMUM_TIMEOUT` of corosync).
-const LEAST: u64 = 30;
+/// The minimum timeout in milliseconds (corosync's `MINIMUM_TIMEOUT`).
+const MIN_TIMEOUT: u64 = 30;
 /// The value of `hold` that corosync derives from the shortest token timeout.
-const LEAST_HOLD: u64 = 14;
+const MIN_HOLD: u64 = 14;
 
 fn check(cx: &mut Context<'_>) {
     const TIMES: [(&str, u64); 8] = [
-        ("token", LEAST),
-        ("token_retransmit", LEAST),
-        ("hold", LEAST_HOLD),
-        ("join", LEAST),
-        ("consensus", LEAST),
-        ("merge", LEAST),
-        ("downcheck", LEAST),
-        ("max_network_delay", LEAST),
+        ("token", MIN_TIMEOUT),
+        ("token_retransmit", MIN_TIMEOUT),
+        ("hold", MIN_HOLD),
+        ("join", MIN_TIMEOUT),
+        ("consensus", MIN_TIMEOUT),
+        ("merge", MIN_TIMEOUT),
+        ("downcheck", MIN_TIMEOUT),
+        ("max_network_delay", MIN_TIMEOUT),
     ];
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         for (key, least) in TIMES {
             let Some(entry) = conf.it.value(&format!("totem.{key}")) else {
                 continue;
             };
             let written = entry.number().filter(|time| *time > 0);
-            // Every node beyond two makes the token timeout longer.
+            // Use the effective token timeout, which grows with every node beyond two.
             let time = written.map(|time| {
                 if key == "token" {
                     conf.it.token()
@@ -101,36 +101,40 @@ fn check(cx: &mut Context<'_>) {
             if let Some(time) = time.filter(|time| *time < least) {
                 let message = format!(
                     "{} is {time} ms: corosync refuses to start with less than {least} ms",
-                    quote_value(&name(conf, entry))
+                    quote_value(&entry_path(conf, entry))
                 );
                 cx.report(
-                    Finding::of_value(conf, entry, message).help("write the time in milliseconds"),
+                    Finding::for_corosync_value(conf, entry, message)
+                        .help("write the time in milliseconds"),
                 );
             }
         }
-        if let Some((entry, message, help)) = relation(&conf.it) {
-            cx.report(Finding::of_value(conf, entry, message).help(help));
+        if let Some((entry, message, help)) = check_timeout_relations(&conf.it) {
+            cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
         }
         let warning = conf.it.value("totem.token_warning");
         if let Some(entry) = warning.filter(|it| it.number().is_some_and(|percent| percent > 100)) {
             let message = "`totem.token_warning` is above 100 percent: corosync refuses to start";
             cx.report(
-                Finding::of_value(conf, entry, message).help("write a percentage of `token`"),
+                Finding::for_corosync_value(conf, entry, message)
+                    .help("write a percentage of `token`"),
             );
         }
     }
 }
 
-/// What is wrong between two times that are both long enough.
-fn relation<'a, 'c>(conf: &'a CorosyncConf<'c>) -> Option<(&'a Entry<'c>, String, &'static str)> {
+/// Checks the timeouts against each other. Returns the offending entry, a message and a help text.
+fn check_timeout_relations<'a, 'c>(
+    conf: &'a CorosyncConf<'c>,
+) -> Option<(&'a Entry<'c>, String, &'static str)> {
     let token = conf.token();
-    // A tenth of a retransmission is enough to be exact here.
+    // Corosync divides by `retransmits + 0.2`. Scaling by 10 keeps that exact in integers.
     let retransmits = conf
         .timeout("totem.token_retransmits_before_loss_const")
         .unwrap_or(4);
     let retransmit = token.saturating_mul(10) / retransmits.saturating_mul(10).saturating_add(2);
     let is_own = conf.timeout("totem.token_retransmit").is_some();
-    if token >= LEAST && retransmit < LEAST && !is_own {
+    if token >= MIN_TIMEOUT && retransmit < MIN_TIMEOUT && !is_own {
         let entry = conf.value("totem.token");
         let entry = entry.or_else(|| conf.value("totem.token_retransmits_before_loss_const"))?;
         let message = format!(
@@ -145,13 +149,15 @@ fn relation<'a, 'c>(conf: &'a CorosyncConf<'c>) -> Option<(&'a Entry<'c>, String
     }
     let join = conf.timeout("totem.join").unwrap_or(50);
     let entry = conf.value("totem.consensus");
-    let consensus = entry.and_then(Entry::number).filter(|time| *time >= LEAST);
+    let consensus = entry
+        .and_then(Entry::number)
+        .filter(|time| *time >= MIN_TIMEOUT);
     let (entry, consensus) = match (entry, consensus) {
         (Some(entry), Some(consensus)) => (entry, consensus),
         (_, Some(_)) => return None,
         _ => (conf.value("totem.join")?, token.saturating_mul(12) / 10),
     };
-    (join >= LEAST && consensus < join).then(|| {
+    (join >= MIN_TIMEOUT && consensus < join).then(|| {
         let message = format!(
             "`consensus` ({consensus} ms) is shorter than `join` ({join} ms): corosync refuses to \
              start"

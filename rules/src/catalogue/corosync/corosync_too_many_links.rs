@@ -7,7 +7,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-too-many-links",
@@ -68,11 +68,11 @@ nodelist {
     check,
 };
 
-/// The highest number of a link.
+/// The highest link number that knet supports.
 const LAST_LINK: u32 = 7;
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let last = match (conf.it.transport(), conf.it.generation()) {
             (Transport::Knet, _) => LAST_LINK,
             (_, Generation::Older) => 1,
@@ -104,7 +104,7 @@ fn check(cx: &mut Context<'_>) {
                 Some(first) => first,
                 None => {
                     let message = message(link.number.into());
-                    let finding = Finding::of_member(conf, &member, span, message);
+                    let finding = Finding::for_corosync_node(conf, &member, span, message);
                     (link.number, finding.help(help))
                 }
             });
@@ -119,7 +119,7 @@ fn check(cx: &mut Context<'_>) {
             };
             let is_read = number <= u8::MAX.into() && conf.it.has_settings(id);
             if number > last.into() && is_read {
-                cx.report(Finding::of_value(conf, entry, message(number)).help(help));
+                cx.report(Finding::for_corosync_value(conf, entry, message(number)).help(help));
             }
         }
     }

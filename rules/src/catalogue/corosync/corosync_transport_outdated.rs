@@ -8,7 +8,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-transport-outdated",
@@ -64,7 +64,7 @@ nodelist {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let Some(entry) = conf.it.value("totem.transport") else {
             continue;
         };
@@ -77,6 +77,6 @@ fn check(cx: &mut Context<'_>) {
             quote_value(entry.value)
         );
         let help = "set `transport: knet` while the cluster is stopped";
-        cx.report(Finding::of_value(conf, entry, message).help(help));
+        cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
     }
 }

@@ -7,7 +7,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-unencrypted",
@@ -58,7 +58,7 @@ nodelist {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let Some(totem) = conf.it.section("totem") else {
             continue;
         };
@@ -72,8 +72,10 @@ fn check(cx: &mut Context<'_>) {
         let message = "the nodes neither encrypt nor sign their messages: others on the network \
                        can forge them";
         let finding = match written {
-            Some(entry) => Finding::of_value(conf, entry, message),
-            None => Finding::of_setting(conf.file, "totem.crypto_cipher", totem.span, message),
+            Some(entry) => Finding::for_corosync_value(conf, entry, message),
+            None => {
+                Finding::for_corosync_setting(conf.file, "totem.crypto_cipher", totem.span, message)
+            }
         };
         cx.report(finding.help("set `crypto_cipher: aes256` and `crypto_hash: sha256`"));
     }

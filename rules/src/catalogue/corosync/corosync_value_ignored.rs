@@ -8,7 +8,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::{confs, name, takes};
+use crate::shared::corosync::{allowed_values_help, corosync_confs, entry_path};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-value-ignored",
@@ -67,7 +67,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         for entry in conf.it.entries().iter().filter(|entry| !entry.is_hidden()) {
             let Some(key) = conf.it.known_key(entry) else {
                 continue;
@@ -85,11 +85,14 @@ fn check(cx: &mut Context<'_>) {
             let default = key.default.unwrap_or_default();
             let message = format!(
                 "{} cannot be {}: corosync uses the default, {}",
-                quote_value(&name(conf, entry)),
+                quote_value(&entry_path(conf, entry)),
                 quote_value(entry.value),
                 quote_value(default)
             );
-            cx.report(Finding::of_value(conf, entry, message).help(takes(&key.kind)));
+            cx.report(
+                Finding::for_corosync_value(conf, entry, message)
+                    .help(allowed_values_help(&key.kind)),
+            );
         }
     }
 }

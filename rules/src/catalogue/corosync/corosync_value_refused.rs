@@ -9,7 +9,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::{confs, name, takes};
+use crate::shared::corosync::{allowed_values_help, corosync_confs, entry_path};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-value-refused",
@@ -71,17 +71,17 @@ quorum {
 const VERSION: &str = "totem.version";
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let totem = conf
             .it
             .section("totem")
             .filter(|_| conf.it.value(VERSION).is_none());
         if let Some(totem) = totem {
             let message = "`totem.version` is missing: corosync refuses to start";
-            let finding = Finding::of_setting(conf.file, VERSION, totem.span, message);
+            let finding = Finding::for_corosync_setting(conf.file, VERSION, totem.span, message);
             cx.report(finding.help("write `version: 2`"));
         }
-        // The words that corosync 2 accepts are not all known; the numbers are the same.
+        // The keywords of corosync 2 are not fully known, so only its numbers are checked.
         let is_old = conf.it.generation() == Generation::Older;
         for entry in conf.it.entries().iter().filter(|entry| !entry.is_hidden()) {
             let Some(section) = conf.it.known_section(entry) else {
@@ -98,23 +98,28 @@ fn check(cx: &mut Context<'_>) {
                 }
                 CorosyncValue::Text => false,
             };
-            let is_version = name(conf, entry) == VERSION;
+            let is_version = entry_path(conf, entry) == VERSION;
             if is_version && is_counted && entry.number().is_some_and(|version| version != 2) {
                 let message = format!(
                     "`totem.version` is {}: corosync supports only version 2",
                     quote_value(entry.value)
                 );
-                cx.report(Finding::of_value(conf, entry, message).help("write `version: 2`"));
+                cx.report(
+                    Finding::for_corosync_value(conf, entry, message).help("write `version: 2`"),
+                );
             }
             if section.reader.is_some() || !refused || key.kind.allows(entry.value) {
                 continue;
             }
             let message = format!(
                 "{} cannot be {}: corosync refuses to start",
-                quote_value(&name(conf, entry)),
+                quote_value(&entry_path(conf, entry)),
                 quote_value(entry.value)
             );
-            cx.report(Finding::of_value(conf, entry, message).help(takes(&key.kind)));
+            cx.report(
+                Finding::for_corosync_value(conf, entry, message)
+                    .help(allowed_values_help(&key.kind)),
+            );
         }
     }
 }

@@ -1,4 +1,4 @@
-//! `node-id-differs-from-corosync`: a node with two ids
+//! `node-id-differs-from-corosync`: a node has different ids in the CIB and in `corosync.conf`
 
 use cib_model::text::quote_value;
 
@@ -7,7 +7,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-id-differs-from-corosync",
@@ -64,7 +64,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let Some(conf) = confs(cx).first().copied() else {
+    let Some(conf) = corosync_confs(cx).first().copied() else {
         return;
     };
     let members = conf.it.members();

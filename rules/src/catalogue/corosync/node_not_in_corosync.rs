@@ -8,7 +8,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-not-in-corosync",
@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(nodes) = cx.cluster.members() else {
         return;
     };
-    let Some(conf) = confs(cx).first().copied() else {
+    let Some(conf) = corosync_confs(cx).first().copied() else {
         return;
     };
     let members = conf.it.members();
@@ -83,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
         if names.iter().any(|name| node.is_namesake(name.value)) {
             continue;
         }
-        if misnamed(cx, &members, &node.name) {
+        if is_listed_under_other_name(cx, &members, &node.name) {
             continue;
         }
         let message = format!(
@@ -103,9 +103,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether corosync has a node with this id, but under an unknown name or the name of another node: another rule
-/// reports that name.
-fn misnamed(cx: &Context<'_>, members: &[Member<'_, '_>], node: &str) -> bool {
+/// Returns whether corosync lists this node's id under an unknown or duplicate name, which another rule reports.
+fn is_listed_under_other_name(cx: &Context<'_>, members: &[Member<'_, '_>], node: &str) -> bool {
     let mut nodes = cx.cluster.cib.nodes();
     let written = nodes.find(|it| it.uname.as_ref().is_some_and(|it| it.as_str() == node));
     let id = written.and_then(|it| it.id.as_ref()?.as_str().parse::<u64>().ok());

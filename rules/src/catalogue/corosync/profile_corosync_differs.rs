@@ -8,8 +8,8 @@ use crate::finding::Subject;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
-use crate::shared::profiles::Advised;
+use crate::shared::corosync::corosync_confs;
+use crate::shared::profiles::Recommendations;
 
 pub(crate) const RULE: Rule = Rule {
     id: "profile-corosync-differs",
@@ -83,13 +83,13 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    let Some(advised) = Advised::new(cx) else {
+    let Some(recommendations) = Recommendations::new(cx) else {
         return;
     };
-    for conf in confs(cx) {
-        for advice in advised.about(Topic::Corosync) {
-            let name = advice.it.name;
-            let said = quote_value(name);
+    for conf in corosync_confs(cx) {
+        for advice in recommendations.for_topic(Topic::Corosync) {
+            let name = advice.row.name;
+            let description = quote_value(name);
             let subject = Subject::new("setting", name);
             if let Some(entry) = conf.it.value(name) {
                 if entry.is_hidden() || advice.is_met_by(entry.value) {
@@ -99,14 +99,14 @@ fn check(cx: &mut Context<'_>) {
                     "" => entry.key_span,
                     _ => entry.value_span,
                 };
-                let finding = advice.finding_of(subject, &said, entry.value, span);
+                let finding = advice.violation_finding(subject, &description, entry.value, span);
                 cx.report(finding.in_file(conf.file));
-            } else if advice.is_missed() {
+            } else if advice.must_be_set() {
                 let section = name.split('.').next().unwrap_or_default();
                 let Some(section) = conf.it.section(section) else {
                     continue;
                 };
-                let finding = advice.missing(subject, &said, section.span);
+                let finding = advice.unset_finding(subject, &description, section.span);
                 cx.report(finding.in_file(conf.file));
             }
         }

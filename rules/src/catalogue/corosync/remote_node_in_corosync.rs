@@ -9,7 +9,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "remote-node-in-corosync",
@@ -64,7 +64,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         for member in conf.it.members() {
             let Some(name) = member.name() else { continue };
             let Some(node) = cluster.node(name.value) else {
@@ -80,7 +80,7 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(name.value)
             );
             cx.report(
-                Finding::of_member(conf, &member, name.value_span, message)
+                Finding::for_corosync_node(conf, &member, name.value_span, message)
                     .related_in(FileId::Cib, node.span, format!("the {kind} node"))
                     .help("remove the node from the `nodelist`"),
             );

@@ -60,7 +60,7 @@ fn check(cx: &mut Context<'_>) {
     let domains = &cx.companions.domains;
     for (at, domain) in domains.iter().enumerate() {
         let mut before = domains.iter().take(at);
-        let found = before.find_map(|first| clash(first, domain));
+        let found = before.find_map(|first| find_conflict(first, domain));
         let Some((what, first, place)) = found else {
             continue;
         };
@@ -84,9 +84,9 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The name or UUID that a domain shares with an earlier one: which of the two, its place in the earlier domain, and its
-/// place in this one.
-fn clash<'d>(
+/// Finds a name or UUID that `domain` shares with `first`. Returns `"name"` or `"UUID"`, and the element in each
+/// domain.
+fn find_conflict<'d>(
     first: &'d InFile<Domain<'_>>,
     domain: &'d InFile<Domain<'_>>,
 ) -> Option<(&'static str, InFile<&'d DomainText<'d>>, &'d DomainText<'d>)> {

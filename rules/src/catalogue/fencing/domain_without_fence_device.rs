@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
                 .iter()
                 .any(|machine| machine.device.id() == device.id())
     };
-    // A machine that no file defines may be this domain under another name.
+    // If a fenced domain is not defined in any file, it may be this domain under another name.
     let is_called = |name| companions.domains_called(name).next().is_some();
     let all_known = machines.iter().all(|machine| is_called(machine.domain));
     if machines.is_empty() || !all_known || cluster.fence_devices().iter().any(is_open) {
@@ -78,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
         .into_iter()
         .filter_map(|domain| {
             let name = domain.it.name.as_ref()?;
-            (!fenced_otherwise(cluster, &name.text)).then_some((domain.file, name))
+            (!may_be_fenced_without_libvirt(cluster, &name.text)).then_some((domain.file, name))
         });
     // One finding for all: the files may be those of a whole host, with many guests that are not cluster nodes.
     let Some((file, first)) = free.next() else {
@@ -104,8 +104,8 @@ fn check(cx: &mut Context<'_>) {
     ));
 }
 
-/// Whether the cluster fences the node of this name without libvirt, or may do so.
-fn fenced_otherwise(cluster: &Cluster<'_>, name: &str) -> bool {
+/// Returns whether the node may be fenced by a device that does not use libvirt.
+fn may_be_fenced_without_libvirt(cluster: &Cluster<'_>, name: &str) -> bool {
     cluster.devices_for(name).is_none_or(|devices| {
         devices
             .iter()

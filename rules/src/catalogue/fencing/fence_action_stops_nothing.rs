@@ -61,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for (device, setting) in cluster.fence_parameters_named(|name| name.ends_with("action")) {
-        let mut replaced = replaced_by(cluster, device, &setting);
+        let mut replaced = actions_replaced_by(cluster, device, &setting);
         if replaced.is_empty() {
             continue;
         }
@@ -95,15 +95,15 @@ fn check(cx: &mut Context<'_>) {
             format!("remove {name}, or set it to `off`")
         };
         cx.report(
-            Finding::of_device(device, setting.value.span(), message)
+            Finding::for_device(device, setting.value.span(), message)
                 .help(help)
                 .fix_by_removing(cluster, setting.pair, Safety::Unsafe),
         );
     }
 }
 
-/// The actions that this parameter replaces.
-fn replaced_by(
+/// Returns the fence actions that this parameter overrides.
+fn actions_replaced_by(
     cluster: &Cluster<'_>,
     device: &FenceDevice<'_>,
     setting: &Setting<'_>,

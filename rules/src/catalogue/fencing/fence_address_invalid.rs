@@ -97,5 +97,5 @@ fn finding(device: &FenceDevice<'_>, setting: Setting<'_>, refused: RefusedAddre
         quote_value(setting.value.as_str()),
         device.agent()
     );
-    Finding::of_device(device, setting.value.span(), message).help(help)
+    Finding::for_device(device, setting.value.span(), message).help(help)
 }

@@ -61,7 +61,7 @@ fn check(cx: &mut Context<'_>) {
             "the fence device {id} uses the test agent {agent}: it does not reliably stop a node"
         );
         cx.report(
-            Finding::of_device(device, span, message)
+            Finding::for_device(device, span, message)
                 .help("fence through the hypervisor, a management board, a power supply, or SBD"),
         );
     }

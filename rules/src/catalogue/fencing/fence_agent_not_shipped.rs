@@ -73,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
             "the fence device {id} cannot start: {distribution} does not ship its agent {name}"
         );
         cx.report(
-            Finding::of_device(device, agent.span(), message)
+            Finding::for_device(device, agent.span(), message)
                 .related(version.value.span(), "a release for Enterprise Linux")
                 .help("use an agent from the fence-agents package"),
         );

@@ -53,8 +53,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-/// Parameters that distinguish several machines behind one address.
-const FURTHER: [&str; 3] = ["ipport", "target", "systems_uri"];
+/// Parameters that select one of several machines behind the same address.
+const MACHINE_SELECTORS: [&str; 3] = ["ipport", "target", "systems_uri"];
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
@@ -71,26 +71,26 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let all_are_guests = || {
-            let names: Vec<_> = machines(cluster, device)
+            let names: Vec<_> = distinct_targets(cluster, device)
                 .map(|target| target.name)
                 .collect();
             cluster.are_guests_of_one_host(&names)
         };
-        let first_two: Vec<_> = machines(cluster, device).take(2).collect();
+        let first_two: Vec<_> = distinct_targets(cluster, device).take(2).collect();
         let target = match first_two[..] {
             [target] => target,
-            // The board of a host, which stops all its guests.
+            // This is the board of a host, which stops all its guests.
             [one, other]
                 if cluster.are_guests_of_one_host(&[one.name, other.name]) && all_are_guests() =>
             {
                 one
             }
             _ => {
-                report_extent(cx, device, &endpoint, first_two.len());
+                report_multiple_targets(cx, device, &endpoint, first_two.len());
                 continue;
             }
         };
-        // Nearly every board is used once.
+        // Nearly every board is used by one device, so reserve one entry.
         let seen = seen.entry(endpoint.host.clone());
         let seen = seen.or_insert_with(|| Vec::with_capacity(1));
         let taken = seen.iter().find(|(other, taken)| {
@@ -106,7 +106,7 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(target.name)
             );
             cx.report(
-                Finding::of_device(device, endpoint.span(), message)
+                Finding::for_device(device, endpoint.span(), message)
                     .related(
                         other.span(),
                         format!("used for {}", quote_value(taken.name)),
@@ -127,7 +127,7 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// Reports a device that is used for more than one machine.
-fn report_extent(
+fn report_multiple_targets(
     cx: &mut Context<'_>,
     device: &FenceDevice<'_>,
     endpoint: &Endpoint<'_>,
@@ -135,7 +135,7 @@ fn report_extent(
 ) {
     let extent = if machines > 1 || device.targets == Targets::Any {
         "has several targets"
-    } else if answers_for_all(cx.cluster, device) {
+    } else if matches_any_node(cx.cluster, device) {
         "has no target list and is used for every node"
     } else {
         return;
@@ -145,20 +145,24 @@ fn report_extent(
         quote_value(device.id())
     );
     cx.report(
-        Finding::of_device(device, endpoint.span(), message)
+        Finding::for_device(device, endpoint.span(), message)
             .help("create a fence device for each node, with only this node in `pcmk_host_list`"),
     );
 }
 
-/// Whether the agent switches only the machine that contains the board. An agent with a list manages several machines.
+/// Returns whether the agent controls only the machine that contains the board. An agent with a `list` action manages
+/// several.
 fn switches_one_machine(cluster: &Cluster<'_>, device: &FenceDevice<'_>) -> bool {
     let lists = !device.lacks(FenceAction::List);
     let is_board = |agent: &FenceAgent| agent.is_onboard() && (!lists || agent.targets.is_some());
-    device.known.is_some_and(is_board) && cluster.first_parameter(device, &FURTHER).is_none()
+    device.known.is_some_and(is_board)
+        && cluster
+            .first_parameter(device, &MACHINE_SELECTORS)
+            .is_none()
 }
 
-/// The targets of a device, each machine once: many users list a node with and without its domain.
-fn machines<'d, 'c>(
+/// Returns the targets of a device, one per machine: many users list a node with and without its DNS domain.
+fn distinct_targets<'d, 'c>(
     cluster: &Cluster<'c>,
     device: &'d FenceDevice<'c>,
 ) -> impl Iterator<Item = &'d Target<'c>> {
@@ -169,11 +173,13 @@ fn machines<'d, 'c>(
     nodes.filter(move |target| targets.len() == 1 || hosts.insert(host_name(target.name)))
 }
 
-/// Whether the fencer asks the board for the status of the node: the board reports one for any name.
-fn answers_for_all(cluster: &Cluster<'_>, device: &FenceDevice<'_>) -> bool {
-    const TOLD: [&str; 3] = ["pcmk_host_list", "pcmk_host_map", "pcmk_host_check"];
+/// Returns whether the fencer selects the device by its `status` action, which a board answers for any node name.
+fn matches_any_node(cluster: &Cluster<'_>, device: &FenceDevice<'_>) -> bool {
+    const TARGET_PARAMETERS: [&str; 3] = ["pcmk_host_list", "pcmk_host_map", "pcmk_host_check"];
     device.targets == Targets::Unknown
         && device.agent().starts_with("fence_")
-        && cluster.first_parameter(device, &TOLD).is_none()
+        && cluster
+            .first_parameter(device, &TARGET_PARAMETERS)
+            .is_none()
         && !cluster.is_in_topology(device)
 }

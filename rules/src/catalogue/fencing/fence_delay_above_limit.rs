@@ -61,7 +61,7 @@ fn check(cx: &mut Context<'_>) {
             "the fence device {id} waits only {limit} instead of {longest}: `pcmk_delay_max` is smaller than `pcmk_delay_base`"
         );
         cx.report(
-            Finding::of_device(device, cut.base.value.span(), message)
+            Finding::for_device(device, cut.base.value.span(), message)
                 .related(cut.max.value.span(), "the limit")
                 .help(format!(
                     "set `pcmk_delay_max` to more than {longest}, or remove it"

@@ -76,7 +76,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(device.id())
         );
         cx.report(
-            Finding::of_device(device, setting.value.span(), message)
+            Finding::for_device(device, setting.value.span(), message)
                 .help(format!("remove `{}`", setting.name))
                 .fix_by_removing(cluster, setting.pair, Safety::Unsafe),
         );

@@ -71,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
             "the fence device {id} waits less than configured: Pacemaker cannot parse all of its `{}` {value}",
             setting.name
         );
-        let mut finding = Finding::of_device(device, setting.value.span(), message);
+        let mut finding = Finding::for_device(device, setting.value.span(), message);
         let meant = text.replace('=', ":").replace(',', ";");
         finding = if is_map && meant != text && base_delay_is_read(&meant, cluster.version) {
             let title = format!("write {}", quote_value(&meant));

@@ -68,14 +68,14 @@ fn check(cx: &mut Context<'_>) {
     if !delay_uses_up_timeout(cluster.version) || cluster.fencing_enabled() == Some(false) {
         return;
     }
-    // How fencing levels count the delay is not known.
+    // It is unknown how the delay counts against the timeout of a fencing level.
     if cluster.cib.fencing_levels().next().is_some() {
         return;
     }
     for device in cluster.fence_devices() {
         let timeout = cluster
             .told_everywhere(device)
-            .and_then(|told| told.timeout);
+            .and_then(|requested| requested.timeout);
         let delays = device.known_targets().iter().filter_map(|target| {
             let delay = cluster.fencing_delay(device, target.name);
             delay.map(|(base, most)| (most, base))
@@ -98,7 +98,7 @@ fn check(cx: &mut Context<'_>) {
             cluster.version
         );
         cx.report(
-            Finding::of_device(device, setting.value.span(), message).help(
+            Finding::for_device(device, setting.value.span(), message).help(
                 "set `stonith-timeout` to more than the delay plus the time that the device needs",
             ),
         );

@@ -9,7 +9,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::race_of_two;
+use crate::shared::corosync::two_node_fence_race;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-delays-equal",
@@ -60,11 +60,11 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let Some(fencing) = race_of_two(cx) else {
+    let Some(fencing) = two_node_fence_race(cx) else {
         return;
     };
     let [one, other] = fencing.each_ref().map(|fencing| &fencing.node);
-    let [of_one, of_other] = fencing.each_ref().map(only_shot);
+    let [of_one, of_other] = fencing.each_ref().map(sole_first_device);
     let (Some((first, (base, most))), Some((second, same))) = (of_one, of_other) else {
         return;
     };
@@ -102,8 +102,8 @@ fn check(cx: &mut Context<'_>) {
     cx.report(finding);
 }
 
-/// The device that is used first, if it is only one, and how long it waits.
-fn only_shot<'c>(fencing: &NodeFencing<'_, 'c>) -> Option<(&'c str, (Duration, Duration))> {
+/// Returns the id and delay range of the device that is tried first, if there is exactly one.
+fn sole_first_device<'c>(fencing: &NodeFencing<'_, 'c>) -> Option<(&'c str, (Duration, Duration))> {
     match fencing.tried_first()?.as_slice() {
         [shot] => Some((shot.device?.id(), shot.delay?)),
         _ => None,

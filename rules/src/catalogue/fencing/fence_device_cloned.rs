@@ -46,11 +46,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-/// In older releases, a node could use only the devices that ran on it.
-const FROM: Version = Version::new(2, 0, 0);
+/// The first release in which a node can use fence devices that do not run on it.
+const CLONE_UNNEEDED_SINCE: Version = Version::new(2, 0, 0);
 
 fn check(cx: &mut Context<'_>) {
-    if cx.cluster.version < FROM {
+    if cx.cluster.version < CLONE_UNNEEDED_SINCE {
         return;
     }
     for device in cx.cluster.fence_devices() {
@@ -63,7 +63,7 @@ fn check(cx: &mut Context<'_>) {
         let message = format!(
             "the fence device {id} is cloned without need: every allowed node can use it without a clone"
         );
-        let mut finding = Finding::of_device(device, device.span(), message)
+        let mut finding = Finding::for_device(device, device.span(), message)
             .help(format!("move {id} out of the clone"))
             .change(Change::Release {
                 primitives: vec![device.id().to_owned()],

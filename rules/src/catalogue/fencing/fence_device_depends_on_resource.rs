@@ -72,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
         );
         let place = holder.primitive.id.as_ref();
         cx.report(
-            Finding::of_device(device, endpoint.span(), message)
+            Finding::for_device(device, endpoint.span(), message)
                 .related(
                     place.map_or(holder.primitive.place.tag, Attr::span),
                     "manages the address",
@@ -118,7 +118,7 @@ fn report_constraint(cx: &mut Context<'_>, place: &Attr<'_, IdRef>, resource: &s
         quote_value(resource)
     );
     cx.report(
-        Finding::of_device(device, place.span(), message)
+        Finding::for_device(device, place.span(), message)
             .severity(Severity::Info)
             .help("remove the constraint"),
     );

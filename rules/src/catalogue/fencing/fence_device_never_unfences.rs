@@ -1,4 +1,4 @@
-//! `fence-device-never-unfences`: a fence device locks nodes out, but never lets them back in
+//! `fence-device-never-unfences`: a fence device cuts nodes off from storage, but never unfences them
 
 use cib_model::facts::Agent;
 use cib_model::text::quote_value;
@@ -72,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(device.id())
         );
         cx.report(
-            Finding::of_device(device, device.span(), message)
+            Finding::for_device(device, device.span(), message)
                 .help("set its meta-attribute `provides` to `unfencing`"),
         );
     }

@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for (device, target, relation) in cx.on_own_targets() {
+    for (device, target, relation) in cx.single_target_devices() {
         let (place, verb, effect) = match relation {
             OnOwnTarget::Preferred(location) => (
                 score_span(location),
@@ -79,7 +79,7 @@ fn check(cx: &mut Context<'_>) {
         let (id, name) = (quote_value(device.id()), quote_value(target.name));
         let message = format!("the fence device {id} {verb} its own target {name}: {effect}");
         cx.report(
-            Finding::of_device(device, place, message)
+            Finding::for_device(device, place, message)
                 .related(target.span, "its only target")
                 .help(format!(
                     "ban {id} from {name} with the score -INFINITY, and allow it on other nodes"
@@ -88,7 +88,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The score that makes the device prefer its target.
+/// Returns the span of the score that makes the device prefer its target.
 fn score_span(location: &Location<'_>) -> Span {
     let rule = || location.rules.iter().find_map(|rule| rule.score.as_ref());
     let score = location.score.as_ref().or_else(rule);

@@ -54,7 +54,7 @@ fn check(cx: &mut Context<'_>) {
         };
         let id = quote_value(device.id());
         let message = format!("the fence device {id} is disabled: no node can use it");
-        let mut finding = Finding::of_device(device, setting.value.span(), message)
+        let mut finding = Finding::for_device(device, setting.value.span(), message)
             .related(device.span(), "the fence device")
             .help("remove `target-role`, or set it to `Started`");
         for level in cluster.cib.fencing_levels() {

@@ -72,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.fence_devices().iter().any(stops_nothing) {
         return;
     }
-    let lonely = LazyCell::new(|| only_ways(cluster));
+    let lonely = LazyCell::new(|| sole_heuristic_devices(cluster));
     for device in cluster.fence_devices() {
         let Some(agent) = device.known.filter(|agent| agent.heuristic) else {
             continue;
@@ -93,14 +93,14 @@ fn check(cx: &mut Context<'_>) {
         } else {
             continue;
         };
-        cx.report(Finding::of_device(device, device.span(), message).help(
+        cx.report(Finding::for_device(device, device.span(), message).help(
             "use fencing levels, and add a device that stops the node: in a later level than `fence_kdump`, or after other checks in their level",
         ));
     }
 }
 
-/// The devices that stop nothing, although a node has no other device.
-fn only_ways<'c>(cluster: &Cluster<'c>) -> HashSet<&'c str> {
+/// Returns the devices that cannot stop a node, but are the only fencing that the node has.
+fn sole_heuristic_devices<'c>(cluster: &Cluster<'c>) -> HashSet<&'c str> {
     let nodes = cluster.fencing().into_iter().flatten();
     let weaknesses = nodes.flat_map(|node| node.weaknesses);
     let devices = weaknesses.filter_map(|weakness| match weakness {

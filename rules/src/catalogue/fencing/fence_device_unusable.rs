@@ -73,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
         let placement = |node: &&ClusterNode<'_>| cluster.placement(&device.resource, node);
         let placements: Vec<_> = members.iter().map(placement).collect();
         let id = quote_value(device.id());
-        let mut finding = Finding::of_device(
+        let mut finding = Finding::for_device(
             device,
             device.span(),
             format!("the fence device {id} cannot fence: no node is allowed to use it"),
@@ -94,7 +94,7 @@ fn check(cx: &mut Context<'_>) {
                 "resources run only where a constraint allows them",
             );
         }
-        // Without this device, other devices may still fence every node.
+        // Only a warning if the other devices can still fence every node.
         if !cx.has_unfenceable_node() && cluster.knows_resources() && cluster.knows_options() {
             finding = finding.severity(Severity::Warning);
         }

@@ -63,7 +63,7 @@ fn check(cx: &mut Context<'_>) {
                 "the fence device {id} depends on a rule that Pacemaker evaluates only once, when it reads the device"
             );
             cx.report(
-                Finding::of_device(device, rule.place.tag, message)
+                Finding::for_device(device, rule.place.tag, message)
                     .help("write values that are always valid, or create one device for each case"),
             );
         }

@@ -68,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
                 sets.len()
             );
             cx.report(
-                Finding::of_device(device, second.place.tag, message)
+                Finding::for_device(device, second.place.tag, message)
                     .help("merge the sets into one"),
             );
         }

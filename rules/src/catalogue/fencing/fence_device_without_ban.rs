@@ -61,14 +61,14 @@ fn check(cx: &mut Context<'_>) {
     if !cx.cluster.knows_constraints() {
         return;
     }
-    let on_own = cx.on_own_targets();
+    let on_own = cx.single_target_devices();
     for (device, target, _) in on_own.filter(|(.., relation)| matches!(relation, OnOwnTarget::Free))
     {
         let (id, name) = (quote_value(device.id()), quote_value(target.name));
         let message = format!(
             "the fence device {id} can run on its own target {name}: its monitor then does not test the connection from other nodes"
         );
-        let finding = Finding::of_device(device, device.span(), message);
+        let finding = Finding::for_device(device, device.span(), message);
         let shows_commands = cx.shows_commands;
         cx.report_advised(finding, |finding| {
             let finding = finding

@@ -55,19 +55,19 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for device in cluster.fence_devices() {
-        if cluster.recurring_monitor(&device.resource).is_some() || needs_none(device) {
+        if cluster.recurring_monitor(&device.resource).is_some() || needs_no_monitor(device) {
             continue;
         }
         let id = quote_value(device.id());
         let message = format!(
             "the fence device {id} has no recurring monitor: Pacemaker does not notice when the device stops working"
         );
-        let finding = Finding::of_device(device, device.span(), message);
-        cx.report_advised(finding, |finding| advised(cluster, device, finding));
+        let finding = Finding::for_device(device, device.span(), message);
+        cx.report_advised(finding, |finding| add_details(cluster, device, finding));
     }
 }
 
-fn advised<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, finding: Finding) -> Finding {
+fn add_details<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, finding: Finding) -> Finding {
     let finding = finding
         .help("add a recurring monitor to the operations of the device")
         .change(Change::Monitor {
@@ -83,9 +83,9 @@ fn advised<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, finding: Finding
     }
 }
 
-/// Whether the agent has nothing to check, or SBD checks it: the daemon of every node watches the disks. Where SBD does
-/// not run, that is the problem, and `sbd-not-running` reports it.
-fn needs_none(device: &FenceDevice<'_>) -> bool {
+/// Returns whether the device needs no monitor: its agent has nothing to check, or the SBD daemon on every node watches
+/// the disks. `sbd-not-running` reports a missing daemon.
+fn needs_no_monitor(device: &FenceDevice<'_>) -> bool {
     let agent = device.resource.known_agent();
     agent.is_some_and(|agent| agent.unmonitored)
         || device.known.is_some_and(FenceAgent::leaves_message)

@@ -73,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
                     quote_value(device.id()),
                     quote_value(plug.node)
                 );
-                let finding = Finding::of_device(device, plug.span, message);
+                let finding = Finding::for_device(device, plug.span, message);
                 cx.report(finding.help("write the name or UUID of the domain"));
             }
         }

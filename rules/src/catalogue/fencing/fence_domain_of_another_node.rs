@@ -87,7 +87,9 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         cx.report_if(if cx.companions.domains.is_empty() {
-            cluster.node(machine.node).map(|_| by_name(&machine))
+            cluster
+                .node(machine.node)
+                .map(|_| finding_from_names(&machine))
         } else {
             finding(cx, &machine)
         });
@@ -106,7 +108,7 @@ fn finding(cx: &Context<'_>, machine: &FencedDomain<'_, '_>) -> Option<Finding> 
         quote_value(machine.domain),
         quote_value(own.it.name()?)
     );
-    let finding = Finding::of_device(machine.device, machine.span, message);
+    let finding = Finding::for_device(machine.device, machine.span, message);
     let place =
         |domain: &cib_model::libvirt::Domain<'_>| domain.name.as_ref().map(|name| name.span);
     Some(
@@ -125,14 +127,14 @@ fn finding(cx: &Context<'_>, machine: &FencedDomain<'_, '_>) -> Option<Finding> 
     )
 }
 
-/// Without the definitions of the domains, only the name suggests the mistake.
-fn by_name(machine: &FencedDomain<'_, '_>) -> Finding {
+/// Creates the finding from the names alone. Without domain definitions it is less certain, and so a warning.
+fn finding_from_names(machine: &FencedDomain<'_, '_>) -> Finding {
     let (node, domain) = (quote_value(machine.node), quote_value(machine.domain));
     let message = format!(
         "the fence device {} stops the domain {domain} to fence {node}: {domain} is the name of another node",
         quote_value(machine.device.id())
     );
-    Finding::of_device(machine.device, machine.span, message)
+    Finding::for_device(machine.device, machine.span, message)
         .severity(Severity::Warning)
         .help(format!("write the domain in which {node} runs"))
 }

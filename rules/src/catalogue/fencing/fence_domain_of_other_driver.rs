@@ -101,7 +101,7 @@ fn finding(
         driver.name
     );
     let place = uri.setting.value.part(&parts.driver.range);
-    let finding = Finding::of_device(uri.device, place, message)
+    let finding = Finding::for_device(uri.device, place, message)
         .related(machine.span, "the domain")
         .related_in(domain.file, kind.span, "its type")
         .help(format!(

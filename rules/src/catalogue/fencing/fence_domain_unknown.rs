@@ -64,7 +64,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let companions = cx.companions;
-    // A domain that cannot be read may be the missing one.
+    // A domain file that cannot be parsed may define the missing domain.
     let domains = &companions.domains;
     let unread = |domain: &InFile<Domain<'_>>| domain.it.name.is_none();
     if domains.is_empty() || !companions.malformed.is_empty() || domains.iter().any(unread) {
@@ -94,7 +94,7 @@ fn finding(
         quote_value(machine.domain),
         quote_value(machine.node)
     );
-    let finding = Finding::of_device(machine.device, machine.span, message);
+    let finding = Finding::for_device(machine.device, machine.span, message);
     let names = companions
         .domains
         .iter()
@@ -112,7 +112,8 @@ fn finding(
         .or(near)
         .and_then(|near| Some((near, near.it.name.as_ref()?)))
     else {
-        // If the files of a host are given, this domain is missing there; the files of another host may not be given.
+        // The domain is surely missing only if there is one host and its files are given. Another host's files may be
+        // omitted.
         let severity = if one_host && !free.is_empty() {
             Severity::Warning
         } else {

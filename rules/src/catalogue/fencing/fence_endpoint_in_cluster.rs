@@ -60,11 +60,13 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let guests = LazyCell::new(|| guests(cluster.fenced_machines()));
+    let guests = LazyCell::new(|| guest_names(cluster.fenced_machines()));
     let mut findings = Vec::new();
     for device in cluster.fence_devices() {
         if !fences_guests_only(cluster, device) {
-            findings.extend(to_loopback(cx, device).or_else(|| to_guest(cx, device, &guests)));
+            findings.extend(
+                check_loopback(cx, device).or_else(|| check_guest_endpoint(cx, device, &guests)),
+            );
         }
     }
     for finding in findings {
@@ -75,13 +77,13 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// Returns the names of the nodes that are fenced through libvirt, in lower case.
-fn guests(machines: Vec<FencedDomain<'_, '_>>) -> BTreeSet<String> {
+fn guest_names(machines: Vec<FencedDomain<'_, '_>>) -> BTreeSet<String> {
     let names = machines.into_iter().map(|machine| machine.node);
     names.map(str::to_ascii_lowercase).collect()
 }
 
-/// `hypervisor-uri-local` reports a loopback address in a URI.
-fn to_loopback<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
+/// Returns a finding if the device connects to a loopback address. `hypervisor-uri-local` covers URIs.
+fn check_loopback<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
     device
         .known
         .filter(|agent| agent.libvirt || agent.is_onboard())?;
@@ -93,12 +95,13 @@ fn to_loopback<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Option<Finding
             quote_value(device.id()),
             quote_value(host.value.as_str())
         );
-        Finding::of_device(device, host.value.span(), message)
+        Finding::for_device(device, host.value.span(), message)
     })
 }
 
-/// Other rules report a device that connects to its own target.
-fn to_guest<'c>(
+/// Returns a finding if the device's hypervisor is itself a guest. Other rules report a connection to the device's own
+/// target.
+fn check_guest_endpoint<'c>(
     cx: &Context<'c>,
     device: &FenceDevice<'c>,
     guests: &LazyCell<BTreeSet<String>, impl FnOnce() -> BTreeSet<String>>,
@@ -123,6 +126,6 @@ fn to_guest<'c>(
             quote_value(device.id()),
             quote_value(&node.name)
         );
-        Finding::of_device(device, endpoint.span(), message)
+        Finding::for_device(device, endpoint.span(), message)
     })
 }

@@ -53,7 +53,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(endpoint) = cluster.endpoint(device) else {
             continue;
         };
-        // Names of disks and clouds are not names of hosts, and `hypervisor-uri-on-target` checks URIs.
+        // Disk and cloud endpoints are not host names, and `hypervisor-uri-on-target` checks URIs.
         let is_host = !matches!(endpoint.through, Through::Disk | Through::Cloud)
             && endpoint.setting.name != "hypervisor_uri";
         let mut targets = device.known_targets().iter();
@@ -66,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
             "the fence device {id} connects to its own target {name}: a failed node does not answer"
         );
         cx.report(
-            Finding::of_device(device, endpoint.span(), message)
+            Finding::for_device(device, endpoint.span(), message)
                 .related(target.span, "the target")
                 .help(format!("write the address of the hypervisor, management board or power supply of {name}")),
         );

@@ -112,7 +112,7 @@ fn report(
         "the fence device {id} does not check the identity of its host: {name} disables the check"
     );
     cx.report(
-        Finding::of_device(device, span, message)
+        Finding::for_device(device, span, message)
             .severity(severity)
             .help(format!(
                 "make every node trust the key or certificate of the host, and remove {name}"

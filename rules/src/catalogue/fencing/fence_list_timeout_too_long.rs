@@ -85,7 +85,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(device.id())
         );
         cx.report(
-            Finding::of_device(device, setting.value.span(), message).help(format!(
+            Finding::for_device(device, setting.value.span(), message).help(format!(
                 "set `{name}` to at most {limit}, the value of `stonith-timeout`"
             )),
         );

@@ -70,7 +70,7 @@ fn check(cx: &mut Context<'_>) {
         let message = format!(
             "the fence device {id} runs `virsh` as the user {name} without sudo: it may not find the system domains"
         );
-        cx.report(Finding::of_device(device, user.value.span(), message).help(
+        cx.report(Finding::for_device(device, user.value.span(), message).help(
             "set `use_sudo=\"1\"`, or configure `virsh` to find the system domains as this user",
         ));
     }

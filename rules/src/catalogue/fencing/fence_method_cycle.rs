@@ -55,7 +55,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for (device, setting) in cluster.fence_parameters_named(|name| name == "method") {
-        // SBD reads the message on the disk, and stops the node in only one way.
+        // SBD ignores `method`: it reads the message on the disk, and has only one way to stop the node.
         let ignores_method =
             |agent: &FenceAgent| agent.heuristic || agent.through == Some(Through::Disk);
         if setting.value.as_str() != "cycle"
@@ -69,7 +69,7 @@ fn check(cx: &mut Context<'_>) {
             "the fence device {id} does not check that its target loses power: `method` is `cycle`"
         );
         cx.report(
-            Finding::of_device(device, setting.value.span(), message)
+            Finding::for_device(device, setting.value.span(), message)
                 .help("remove `method`: the default is `onoff`")
                 .fix_by_removing(cluster, setting.pair, Safety::Unsafe),
         );

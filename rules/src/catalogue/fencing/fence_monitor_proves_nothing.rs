@@ -57,7 +57,7 @@ fn check(cx: &mut Context<'_>) {
         .fence_parameters_named(|name| name == "pcmk_monitor_action")
     {
         let action = setting.value.as_str();
-        // If no monitor of the agent checks anything, this one is not worse.
+        // If the agent's real monitor checks nothing either, nothing is lost.
         let agent = device.resource.known_agent();
         let is_never_checked = agent.is_some_and(|agent| agent.unmonitored);
         if !facts::is_answered_by_agent(action) || is_never_checked {
@@ -69,7 +69,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(action)
         );
         cx.report(
-            Finding::of_device(device, setting.value.span(), message)
+            Finding::for_device(device, setting.value.span(), message)
                 .help("remove `pcmk_monitor_action`, and fix the problem that the monitor reports")
                 .fix_by_removing(cluster, setting.pair, Safety::Unsafe),
         );

@@ -73,8 +73,8 @@ fn check(cx: &mut Context<'_>) {
         let Some(ignored) = facts::ignored_fence_parameter(setting.name, device.agent()) else {
             continue;
         };
-        if setting.name == "action" && is_read(cluster, device) {
-            cx.report_if(read_for_now(cluster, device, &setting));
+        if setting.name == "action" && is_action_effective(cluster, device) {
+            cx.report_if(legacy_action_finding(cluster, device, &setting));
             continue;
         }
         let (id, name) = (quote_value(device.id()), quote_value(setting.name));
@@ -87,14 +87,14 @@ fn check(cx: &mut Context<'_>) {
         } else {
             Severity::Warning
         };
-        // The parameter is the only sign that this device needs more time.
+        // Leave the fix to the user: the parameter is the only record that this device needs more time.
         let safety = if setting.name == "stonith-timeout" {
             Safety::Manual
         } else {
             Safety::Safe
         };
         cx.report(
-            Finding::of_device(device, name_of(&setting), message)
+            Finding::for_device(device, name_span(&setting), message)
                 .severity(severity)
                 .help(help)
                 .fix_by_removing(cluster, setting.pair, safety),
@@ -102,15 +102,16 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether `action` replaces the action that the fencer requests.
-fn is_read(cluster: &Cluster<'_>, device: &FenceDevice<'_>) -> bool {
+/// Returns whether the `action` parameter overrides the action that the fencer requests.
+fn is_action_effective(cluster: &Cluster<'_>, device: &FenceDevice<'_>) -> bool {
     let both = [FenceAction::Reboot, FenceAction::Off].into_iter();
     let mut replaced = both.filter_map(|asked| cluster.replaced_action(device, asked));
     replaced.any(|setting| setting.name == "action")
 }
 
-/// An `action` that has an effect before Pacemaker 3.0. `fence-action-stops-nothing` reports one that leaves nodes running.
-fn read_for_now(
+/// Creates the finding for an `action` parameter that works only before Pacemaker 3.0. `fence-action-stops-nothing`
+/// reports one that leaves nodes running.
+fn legacy_action_finding(
     cluster: &Cluster<'_>,
     device: &FenceDevice<'_>,
     setting: &Setting<'_>,
@@ -123,7 +124,7 @@ fn read_for_now(
         "the fence device {} sets `action`, which Pacemaker 3.0 and later ignore",
         quote_value(device.id())
     );
-    let finding = Finding::of_device(device, name_of(setting), message).severity(Severity::Info);
+    let finding = Finding::for_device(device, name_span(setting), message).severity(Severity::Info);
     let name = setting.pair.name.as_ref().filter(|_| action == "off");
     let Some(name) = name else {
         return Some(finding.help("set `pcmk_reboot_action` and `pcmk_off_action` instead"));
@@ -140,8 +141,8 @@ fn read_for_now(
     Some(finding.help(title).fix(Fix::new(safety, title, edits)))
 }
 
-/// The place of a parameter's name.
-fn name_of(setting: &Setting<'_>) -> Span {
+/// Returns the span of a parameter's name.
+fn name_span(setting: &Setting<'_>) -> Span {
     let name = setting.pair.name.as_ref();
     name.map_or(setting.pair.place.tag, Attr::span)
 }

@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-/// Whether a name looks like that of a parameter of the fencer, and never was one.
+/// Returns whether a name looks like a `pcmk_` parameter of the fencer, but never was one.
 fn is_misspelt(name: &str) -> bool {
     facts::looks_like_fence_parameter(name)
         && !facts::fence_parameters().contains(&name)
@@ -71,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
         );
         let place = setting.pair.name.as_ref();
         let span = place.map_or(setting.pair.place.tag, Attr::span);
-        let finding = Finding::of_device(device, span, message);
+        let finding = Finding::for_device(device, span, message);
         let Some(meant) = suggest(&name, facts::fence_parameters().iter().copied()) else {
             cx.report(finding.help(format!(
                 "remove {shown_name}: neither Pacemaker nor the agent reads it"

@@ -51,13 +51,13 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Characters that no valid value of these parameters contains.
-const MARKS: [char; 2] = ['"', '\''];
+const QUOTES: [char; 2] = ['"', '\''];
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for (device, setting) in cx.cluster.each_fence_parameter() {
         let text = setting.value.as_str();
-        let Some(at) = MARKS.iter().filter_map(|mark| text.find(*mark)).min() else {
+        let Some(at) = QUOTES.iter().filter_map(|mark| text.find(*mark)).min() else {
             continue;
         };
         let own_list = device.known.and_then(|agent| agent.targets);
@@ -73,9 +73,9 @@ fn check(cx: &mut Context<'_>) {
         );
         let title = "remove the quotation marks";
         let mut edits = cluster.edits();
-        edits.set(setting.value, &text.replace(MARKS, ""));
+        edits.set(setting.value, &text.replace(QUOTES, ""));
         cx.report(
-            Finding::of_device(device, setting.value.part(&(at..at + 1)), message)
+            Finding::for_device(device, setting.value.part(&(at..at + 1)), message)
                 .help(title)
                 .fix(Fix::new(Safety::Unsafe, title, edits)),
         );

@@ -89,7 +89,7 @@ fn finding(
     let name = pair.name.as_ref()?;
     let retired = facts::retired_fence_parameter(name.as_str())?;
     let new = retired.to?;
-    let kept = kept(pair.value.as_ref()?.as_str(), retired.value_prefix);
+    let kept = value_after_upgrade(pair.value.as_ref()?.as_str(), retired.value_prefix);
     let (of, old) = (quote_value(&subject.id), quote_value(name.as_str()));
     let (severity, message) = match (upgrade.fate(retired)?, kept) {
         (UpgradeEffect::Rewritten(_), Some(_)) => (
@@ -141,8 +141,8 @@ fn finding(
     )
 }
 
-/// The part of the value that the upgrade keeps.
-fn kept<'v>(value: &'v str, prefix: Option<&str>) -> Option<&'v str> {
+/// Returns the part of the value that the upgrade keeps.
+fn value_after_upgrade<'v>(value: &'v str, prefix: Option<&str>) -> Option<&'v str> {
     match prefix {
         Some(prefix) => value.strip_prefix(prefix),
         None => Some(value),

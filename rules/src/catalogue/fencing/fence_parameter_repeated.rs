@@ -79,7 +79,7 @@ fn check(cx: &mut Context<'_>) {
             );
             let span = kept.name.as_ref().map_or(kept.place.tag, Attr::span);
             cx.report(
-                Finding::of_device(device, name.span(), message)
+                Finding::for_device(device, name.span(), message)
                     .related(span, "Pacemaker uses this value")
                     .help("keep the correct value, and remove the other"),
             );

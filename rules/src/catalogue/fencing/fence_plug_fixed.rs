@@ -60,7 +60,7 @@ fn check(cx: &mut Context<'_>) {
         };
         let id = quote_value(device.id());
         let does = if facts::plug_parameter(device.agent()) == Some(plug.name) {
-            // A key, which no message shows.
+            // This value is a key, so keep it out of the message.
             format!("uses the same {}", quote_value(plug.name))
         } else {
             format!("switches {}", quote_value(plug.value.as_str()))
@@ -74,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
                 ),
             )
         } else if has_no_target(cluster, device)
-            && !is_for_the_other(cluster, device, plug.value.as_str())
+            && !fences_only_peer(cluster, device, plug.value.as_str())
         {
             (
                 format!(
@@ -88,7 +88,7 @@ fn check(cx: &mut Context<'_>) {
         } else {
             continue;
         };
-        let mut finding = Finding::of_device(device, plug.value.span(), message).help(help);
+        let mut finding = Finding::for_device(device, plug.value.span(), message).help(help);
         for target in device.known_targets().iter().take(3) {
             finding = finding.related(target.span, "a target");
         }
@@ -96,8 +96,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether only one of two members may use the device: it then fences only the other one.
-fn is_for_the_other(cluster: &Cluster<'_>, device: &FenceDevice<'_>, plug: &str) -> bool {
+/// Returns whether only one node of a two-node cluster may use the device, which then fences only its peer.
+fn fences_only_peer(cluster: &Cluster<'_>, device: &FenceDevice<'_>, plug: &str) -> bool {
     let may = cluster
         .runners(device)
         .filter(|(_, may)| *may != Some(false));
@@ -106,17 +106,19 @@ fn is_for_the_other(cluster: &Cluster<'_>, device: &FenceDevice<'_>, plug: &str)
     is_pair && matches!(may[..], [only] if !only.is_named(plug))
 }
 
-/// Whether the device has no configured targets, so the fencer asks the agent. The agent does not know nodes: it lists
-/// plugs, or reports the status of its fixed one.
+/// Returns whether the device has no configured targets, so that the fencer queries the agent. The agent knows no node
+/// names: it lists plugs, or reports the status of its fixed plug.
 fn has_no_target(cluster: &Cluster<'_>, device: &FenceDevice<'_>) -> bool {
-    const TOLD: [&str; 3] = ["pcmk_host_list", "pcmk_host_map", "pcmk_host_check"];
-    // A management board has no plugs, and a device for disks has keys.
+    const TARGET_PARAMETERS: [&str; 3] = ["pcmk_host_list", "pcmk_host_map", "pcmk_host_check"];
+    // Management boards have no plugs, and storage agents use keys instead.
     let has_plugs = |agent: &FenceAgent| {
         !agent.is_onboard() && !agent.storage && !agent.heuristic && !agent.testing
     };
     device.known.is_some_and(has_plugs)
         && device.targets == Targets::Unknown
-        && cluster.first_parameter(device, &TOLD).is_none()
+        && cluster
+            .first_parameter(device, &TARGET_PARAMETERS)
+            .is_none()
         && !cluster.is_in_topology(device)
         && cluster.nodes().is_none_or(|nodes| nodes.len() > 1)
 }

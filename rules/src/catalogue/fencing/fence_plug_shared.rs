@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    // The plugs on each outlet of each switch.
+    // Maps each switch and outlet to the plugs that use it.
     let mut seen: HashMap<_, Vec<(usize, Plug<'_>)>> = HashMap::new();
     let mut numbers = 0..;
     for device in cluster.fence_devices() {
@@ -60,7 +60,7 @@ fn check(cx: &mut Context<'_>) {
         if !device.known.is_none_or(switches) {
             continue;
         }
-        let switches = switches_of(cluster, device);
+        let switches = plug_namespaces(cluster, device);
         for plug in cluster.plugs(device) {
             if cluster.nodes().is_some() && cluster.node(plug.node).is_none() {
                 continue;
@@ -74,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
                 let plugs = seen.entry(outlet).or_default();
                 let of_other_node = plugs.iter().copied().find(|(_, taken)| {
                     host_name(plug.node) != host_name(taken.node)
-                        && !is_of_their_host(cluster, device, [plug.node, taken.node])
+                        && !switches_shared_host(cluster, device, [plug.node, taken.node])
                 });
                 if plugs.iter().all(|(_, taken)| taken.node != plug.node) {
                     plugs.push((number, plug));
@@ -88,7 +88,7 @@ fn check(cx: &mut Context<'_>) {
                     quote_value(plug.name)
                 );
                 cx.report(
-                    Finding::of_device(device, plug.span, message)
+                    Finding::for_device(device, plug.span, message)
                         .related(taken.span, format!("the plug of {other}"))
                         .help("give each node its own plug"),
                 );
@@ -97,14 +97,22 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether the device switches the host of both nodes, which is one plug.
-fn is_of_their_host<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, nodes: [&str; 2]) -> bool {
+/// Returns whether both nodes are guests of one host that the device switches as a whole, so that sharing a plug is
+/// correct.
+fn switches_shared_host<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+    nodes: [&str; 2],
+) -> bool {
     let fences_domains = device.known.is_some_and(|agent| agent.libvirt);
     !fences_domains && cluster.are_guests_of_one_host(&nodes)
 }
 
-/// The agent and the sorted parameters of a cloud device, without the plug and the nodes.
-fn account<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Vec<(&'c str, &'c str)>> {
+/// Identifies the account of a cloud device by its agent and sorted parameters, excluding the plug and targets.
+fn cloud_account<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+) -> Option<Vec<(&'c str, &'c str)>> {
     device
         .known
         .filter(|agent| agent.through == Some(Through::Cloud))?;
@@ -120,23 +128,23 @@ fn account<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Vec<(&
     Some(account)
 }
 
-/// What the plugs of a device belong to.
+/// The namespace of a device's plugs. Equal plug names conflict only within the same one.
 #[derive(Clone, PartialEq, Eq, Hash)]
-enum Switch<'c> {
+enum PlugNamespace<'c> {
     Device(&'c str),
     Endpoint(Through, String),
-    /// For a cloud, all parameters except the plug: if they are equal, the account and the region are the same.
+    /// A cloud account and region, identified by all parameters except the plug.
     Account(Vec<(&'c str, &'c str)>),
 }
 
-fn switches_of<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Vec<Switch<'c>> {
-    // In a cloud the endpoint is a region, and two accounts may have machines there.
+fn plug_namespaces<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Vec<PlugNamespace<'c>> {
+    // A cloud endpoint is a region, which several accounts may share.
     let endpoint = cluster
         .endpoint(device)
         .filter(|it| it.through != Through::Cloud);
-    let endpoint = endpoint.map(|it| Switch::Endpoint(it.through, it.host));
-    let account = account(cluster, device).map(Switch::Account);
-    let own = Switch::Device(device.id());
+    let endpoint = endpoint.map(|it| PlugNamespace::Endpoint(it.through, it.host));
+    let account = cloud_account(cluster, device).map(PlugNamespace::Account);
+    let own = PlugNamespace::Device(device.id());
     [Some(own), endpoint, account]
         .into_iter()
         .flatten()

@@ -57,14 +57,14 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    // The plugs of each node at each hypervisor, with their devices.
+    // Maps each hypervisor and node to its plugs and their devices.
     let mut seen: HashMap<_, Vec<(Plug<'_>, &str)>> = HashMap::new();
     for device in cluster.fence_devices() {
         let libvirt = device.known.filter(|agent| agent.libvirt);
         let Some(endpoint) = libvirt.and_then(|_| cluster.endpoint(device)) else {
             continue;
         };
-        // Only the host knows the name for a UUID or a number.
+        // Skip UUIDs and numeric ids, which only the host can resolve to names.
         let plugs = cluster.plugs(device).into_iter();
         for plug in plugs.filter(|plug| !is_uuid(plug.name) && plug.name.parse::<u64>().is_err()) {
             let node = plug.node.to_ascii_lowercase();
@@ -80,12 +80,12 @@ fn check(cx: &mut Context<'_>) {
                     quote_value(taken.name)
                 );
                 cx.report(
-                    Finding::of_device(device, plug.span, message)
+                    Finding::for_device(device, plug.span, message)
                         .related(taken.span, "another domain")
                         .help(format!("write the domain of {node} in both devices")),
                 );
             }
-            // Every name differs from one of two.
+            // Two distinct names are enough: any further name differs from one of them.
             if seen.len() < 2 && seen.iter().all(|(taken, _)| taken.name != plug.name) {
                 seen.push((plug, device.id()));
             }

@@ -68,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
             "the fence device {id} sets `provides` to {value}: Pacemaker knows only `unfencing`"
         );
         cx.report(
-            Finding::of_device(device, provides.value.span(), message)
+            Finding::for_device(device, provides.value.span(), message)
                 .help("write `unfencing`, or remove `provides`"),
         );
     }

@@ -11,7 +11,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::race_of_two;
+use crate::shared::corosync::two_node_fence_race;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-race",
@@ -63,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let Some(fencing) = race_of_two(cx) else {
+    let Some(fencing) = two_node_fence_race(cx) else {
         return;
     };
     let [one, other] = fencing.each_ref().map(|fencing| &fencing.node);
@@ -72,13 +72,13 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
     let (Some(first), Some(second)) = (
-        immediate(cluster, &fencing[0], &of_one),
-        immediate(cluster, &fencing[1], &of_other),
+        undelayed_device(cluster, &fencing[0], &of_one),
+        undelayed_device(cluster, &fencing[1], &of_other),
     ) else {
         return;
     };
     let mut devices = of_one.iter().chain(&of_other);
-    let reason = if devices.all(|device| !waits(cluster, device)) {
+    let reason = if devices.all(|device| !may_avoid_race(cluster, device)) {
         "no fence device has a delay"
     } else {
         "without fencing levels, Pacemaker can choose devices that have no delay"
@@ -113,23 +113,23 @@ fn check(cx: &mut Context<'_>) {
 
 /// Returns a device that can fence the node at once. All devices of a level run one after the other; without levels,
 /// Pacemaker uses any one of them.
-fn immediate<'d, 'v, 'c>(
+fn undelayed_device<'d, 'v, 'c>(
     cluster: &Cluster<'c>,
     fencing: &NodeFencing<'v, 'c>,
     devices: &[&'d StepDevice<'v, 'c>],
 ) -> Option<&'d StepDevice<'v, 'c>> {
     let is_level = fencing.steps.iter().any(|step| step.level.is_some());
-    if is_level && devices.iter().any(|device| waits(cluster, device)) {
+    if is_level && devices.iter().any(|device| may_avoid_race(cluster, device)) {
         return None;
     }
     devices
         .iter()
         .copied()
-        .find(|device| !waits(cluster, device))
+        .find(|device| !may_avoid_race(cluster, device))
 }
 
-/// Whether the device has a delay, or is not known to race.
-fn waits<'c>(cluster: &Cluster<'c>, device: &StepDevice<'_, 'c>) -> bool {
+/// Returns whether the device has a delay, or is not known to take part in a fence race.
+fn may_avoid_race<'c>(cluster: &Cluster<'c>, device: &StepDevice<'_, 'c>) -> bool {
     let known = device.device.and_then(|device| device.known);
     device.delay.is_none_or(|(_, most)| most > Duration::ZERO)
         // `fence-delay-unreadable` reports a delay that Pacemaker cannot parse.

@@ -64,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
             "the fence device {id} has no `devices`: it can find only disks that clvmd manages"
         );
         cx.report(
-            Finding::of_device(device, device.span(), message)
+            Finding::for_device(device, device.span(), message)
                 .help("list the shared disks in `devices`"),
         );
     }

@@ -54,7 +54,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for (device, setting, entries) in cx.cluster.host_domain_lists() {
-        // If rules decide which list is in force, only the running cluster knows it.
+        // If rules select the effective list, only the running cluster knows which one applies.
         let possible = cx
             .cluster
             .possible_parameters(&device.resource, setting.name);
@@ -77,7 +77,7 @@ fn check(cx: &mut Context<'_>) {
                 target.parameter, setting.name
             );
             cx.report(
-                Finding::of_device(device, target.span, message)
+                Finding::for_device(device, target.span, message)
                     .related(setting.value.span(), "the agent reads this list")
                     .help(format!(
                         "add {name} to `{}`, or remove `{}`",

@@ -11,7 +11,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::suggestions::Suggestions;
+use crate::shared::suggestions::SuggestionBudget;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-target-unknown",
@@ -68,11 +68,10 @@ fn check(cx: &mut Context<'_>) {
         .filter(|(_, _, entries)| entries.iter().any(HostEntry::is_cut))
         .map(|(device, _, _)| device.id())
         .collect();
-    let mut suggestions = Suggestions::new();
+    let mut suggestions = SuggestionBudget::new();
     for device in cluster.fence_devices() {
         for target in device.known_targets() {
-            // Commas between the entries of a map, quotation marks around it and blanks beside a colon have their own
-            // rules.
+            // Other rules report commas between map entries, quotation marks, and spaces next to a colon.
             let is_spoilt =
                 || target.name.contains([',', '"', '\'']) || detached.contains(device.id());
             if cluster.node(target.name).is_some() || is_spoilt() {
@@ -90,21 +89,21 @@ fn check(cx: &mut Context<'_>) {
                 Some(meant) => format!("did you mean {}?", quote_value(meant)),
                 None => "write the target as in `<node uname=\"...\">`, or remove it".to_owned(),
             };
-            let finding = Finding::of_device(device, target.span, message).help(help);
-            // A command sets the whole list, which has to be right then.
+            let finding = Finding::for_device(device, target.span, message).help(help);
+            // The command sets the whole list, so offer it only if all other targets are valid.
             let mut unknown = device.known_targets().iter();
             let change = meant
                 .filter(|_| {
                     unknown.all(|it| it.span == target.span || cluster.node(it.name).is_some())
                 })
-                .and_then(|meant| corrected(cluster, device, target.span, meant));
+                .and_then(|meant| replace_target(cluster, device, target.span, meant));
             cx.report(change.into_iter().fold(finding, Finding::change));
         }
     }
 }
 
-/// The parameter that has this target, with another name in its place.
-fn corrected(
+/// Returns the change that replaces the target at `target` with `meant` in its parameter.
+fn replace_target(
     cluster: &Cluster<'_>,
     device: &FenceDevice<'_>,
     target: Span,

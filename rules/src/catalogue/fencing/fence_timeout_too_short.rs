@@ -70,7 +70,7 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let mut reported = HashSet::new();
     for device in cluster.fence_devices() {
-        if let Some(finding) = below_minimum(cluster, device) {
+        if let Some(finding) = check_minimum_timeout(cluster, device) {
             // A cluster option is reported once, not for every device.
             if reported.insert(finding.primary.span) {
                 cx.report(finding);
@@ -80,16 +80,19 @@ fn check(cx: &mut Context<'_>) {
         if !device.agent().starts_with("fence_") {
             continue;
         }
-        let found = [slow_action(cluster, device), slow_login(cluster, device)];
+        let found = [
+            check_agent_delays(cluster, device),
+            check_login_timeout(cluster, device),
+        ];
         for finding in found.into_iter().flatten() {
             cx.report(finding);
         }
     }
 }
 
-/// A finding if the timeout is too short for any agent. `external/libvirt`, for example, sleeps 2 seconds during a reset,
-/// which takes about 5 seconds on an idle host.
-fn below_minimum<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
+/// Returns a finding if the timeout is too short for any agent. `external/libvirt`, for example, sleeps 2 seconds
+/// during a reset, which takes about 5 seconds on an idle host.
+fn check_minimum_timeout<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
     const MINIMUM: Duration = Duration::from_seconds(5);
     let requested = cluster.told_everywhere(device)?;
     let (timeout, setting) = (requested.timeout?, requested.limit?);
@@ -105,24 +108,24 @@ fn below_minimum<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<
             setting.name,
             quote_value(device.id())
         );
-        Finding::of_device(device, setting.value.span(), message)
+        Finding::for_device(device, setting.value.span(), message)
             .help(format!("set `{}` to `60`, or remove it", setting.name))
     })
 }
 
-/// A finding if the waits of the agent add up to more than its timeout.
-fn slow_action<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
+/// Returns a finding if the agent's delays add up to more than the device's timeout.
+fn check_agent_delays<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
     let delay = cluster.agent_seconds(device, "delay");
     let wait = cluster.agent_seconds(device, "power_wait");
     let timeout = cluster
         .agent_seconds(device, "power_timeout")
         .filter(|_| cluster.agent_limits_itself(device));
     delay.or(wait).or(timeout)?;
-    let told = cluster.told_everywhere(device)?;
-    let limit = told.timeout?;
+    let requested = cluster.told_everywhere(device)?;
+    let limit = requested.timeout?;
     let method = cluster.device_parameter(device, "method");
     let cycles = method.is_some_and(|method| method.value.as_str() == "cycle");
-    let switches = if told.action == "reboot" && !cycles {
+    let switches = if requested.action == "reboot" && !cycles {
         2
     } else {
         1
@@ -144,21 +147,23 @@ fn slow_action<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Fi
         .flatten()
         .max_by_key(|(seconds, _)| *seconds);
     let (_, longest) = longest?;
-    let own = told.limit.filter(|limit| limit.name.starts_with("pcmk_"));
+    let own = requested
+        .limit
+        .filter(|limit| limit.name.starts_with("pcmk_"));
     let place = own.unwrap_or(longest);
     let message = format!(
         "the agent of the fence device {} {verb} {takes}s, but Pacemaker stops it after {limit}",
         quote_value(device.id())
     );
-    let mut finding = Finding::of_device(device, place.value.span(), message)
+    let mut finding = Finding::for_device(device, place.value.span(), message)
         .severity(severity)
         .help(format!(
             "set `pcmk_{}_timeout` to more than {takes}s",
-            action(&told)
+            timeout_action(&requested)
         ));
     for (related, words) in [
         (Some(longest), "the longest wait"),
-        (told.limit, "the timeout"),
+        (requested.limit, "the timeout"),
     ] {
         let other = related.filter(|related| related.value.span() != place.value.span());
         if let Some(other) = other {
@@ -168,18 +173,18 @@ fn slow_action<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Fi
     Some(finding)
 }
 
-/// The action in the name of the timeout.
-fn action(told: &RequestedAction<'_>) -> &'static str {
-    let named = told.limit.map_or("", |limit| limit.name);
-    if named == "pcmk_off_timeout" || told.action == "off" {
+/// Returns `off` or `reboot`: the action whose `pcmk_*_timeout` applies.
+fn timeout_action(requested: &RequestedAction<'_>) -> &'static str {
+    let named = requested.limit.map_or("", |limit| limit.name);
+    if named == "pcmk_off_timeout" || requested.action == "off" {
         "off"
     } else {
         "reboot"
     }
 }
 
-/// A finding if the monitor may wait for a prompt longer than its timeout.
-fn slow_login<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
+/// Returns a finding if `login_timeout` is at least as long as the monitor timeout.
+fn check_login_timeout<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
     let (login, place) = cluster.agent_seconds(device, "login_timeout")?;
     let monitor = cluster.device_parameter(device, "pcmk_monitor_timeout")?;
     let limit = cluster.device_timeout(monitor.value.as_str())?;
@@ -192,7 +197,7 @@ fn slow_login<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Fin
         quote_value(device.id())
     );
     Some(
-        Finding::of_device(device, monitor.value.span(), message)
+        Finding::for_device(device, monitor.value.span(), message)
             .related(place.value.span(), "the longest wait")
             .help(format!("set `pcmk_monitor_timeout` to more than {login}s")),
     )

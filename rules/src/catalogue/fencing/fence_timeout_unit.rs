@@ -80,14 +80,16 @@ fn check(cx: &mut Context<'_>) {
     for device in cluster.fence_devices() {
         for name in TIMEOUTS {
             let setting = cluster.device_parameter(device, name);
-            if let Some(finding) = setting.and_then(|setting| misread(cluster, device, &setting)) {
+            if let Some(finding) =
+                setting.and_then(|setting| check_timeout_unit(cluster, device, &setting))
+            {
                 cx.report(finding);
             }
         }
     }
 }
 
-fn misread(
+fn check_timeout_unit(
     cluster: &Cluster<'_>,
     device: &FenceDevice<'_>,
     setting: &Setting<'_>,
@@ -95,7 +97,7 @@ fn misread(
     let text = setting.value.as_str();
     let meant = Duration::read(text).ok()?;
     let read = cluster.device_timeout(text);
-    // Below a second, the two cannot be distinguished.
+    // Below one second, the intended and the actual value cannot be distinguished.
     if meant.milliseconds() < 1000 || read == Some(meant) {
         return None;
     }
@@ -121,7 +123,7 @@ fn misread(
     edits.set(setting.value, &seconds);
     let title = format!("write `{seconds}`");
     Some(
-        Finding::of_device(device, setting.value.span(), message)
+        Finding::for_device(device, setting.value.span(), message)
             .severity(severity)
             .help(format!("write `{seconds}`, the number of seconds"))
             .fix(Fix::new(Safety::Unsafe, title, edits)),

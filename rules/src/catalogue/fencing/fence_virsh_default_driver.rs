@@ -65,7 +65,7 @@ fn check(cx: &mut Context<'_>) {
         machine.device.agent() == "fence_virsh" && !cluster.tells_virsh_where(machine.device)
     });
     for machine in by_virsh {
-        // Without a URI, the daemon uses the first of its drivers that runs: xen on a Xen host, else qemu (tried with qemu
+        // Without a URI, the daemon uses its first working driver: xen on a Xen host, otherwise qemu (tested with qemu
         // and lxc in libvirtd 9.0).
         let found = |driver: &&str| matches!(*driver, "qemu" | "xen");
         let mut domains = cx.companions.domains_called(machine.domain);
@@ -83,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(machine.domain),
             quote_value(&kind.text)
         );
-        let finding = Finding::of_device(machine.device, machine.span, message)
+        let finding = Finding::for_device(machine.device, machine.span, message)
             .related_in(file, kind.span, "not a qemu domain")
             .help(format!(
                 "set `uri_default = \"{driver}:///system\"` in the hypervisor's `/etc/libvirt/libvirt.conf`, or use `external/libvirt`"

@@ -8,7 +8,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::single_node::is_alone;
+use crate::shared::single_node::is_single_node;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fenced-by-own-board-only",
@@ -59,10 +59,10 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    if !cluster.has_fence_agent(FenceAgent::is_onboard) || is_alone(cx) {
+    if !cluster.has_fence_agent(FenceAgent::is_onboard) || is_single_node(cx) {
         return;
     }
-    // `fence-board-shared` reports a board that is said to fence several nodes.
+    // `fence-board-shared` reports a board that is configured for several nodes.
     let onboard = cluster.own_boards();
     let Some(((node, board), others)) = onboard.split_first() else {
         return;

@@ -10,7 +10,7 @@ use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::single_node::is_alone;
+use crate::shared::single_node::is_single_node;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fencing-disabled",
@@ -64,9 +64,9 @@ fn check(cx: &mut Context<'_>) {
         setting.name,
         quote_value(setting.value.as_str())
     );
-    if is_alone(cx) {
+    if is_single_node(cx) {
         // No other node could fence this one or take over its resources.
-        let finding = Finding::of_option(&setting, format!("fencing is disabled: {what}"));
+        let finding = Finding::for_option(&setting, format!("fencing is disabled: {what}"));
         cx.report(
             finding
                 .severity(Severity::Info)
@@ -75,9 +75,9 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
     let message = format!("fencing is disabled ({what}): resources can run on two nodes at once");
-    let mut finding = Finding::of_option(&setting, message);
+    let mut finding = Finding::for_option(&setting, message);
     if cx.cluster.fence_devices().is_empty() {
-        // With the option alone, no resource would start any more.
+        // Enabling fencing without a device would prevent all resources from starting.
         let members = cx.cluster.members().unwrap_or_default();
         let node = members.first().map_or("NODE", |node| &node.name);
         finding = finding.change(Change::FenceDevice {

@@ -11,7 +11,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::single_node::is_alone;
+use crate::shared::single_node::is_single_node;
 use crate::shared::storage::is_storage;
 
 pub(crate) const RULE: Rule = Rule {
@@ -63,20 +63,20 @@ const SINGLE_INSTANCE: [&str; 7] = [
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    if cluster.fencing_enabled() == Some(false) || is_alone(cx) {
+    if cluster.fencing_enabled() == Some(false) || is_single_node(cx) {
         return;
     }
-    let hasty = cluster.primitives().iter().filter_map(|primitive| {
+    let not_waiting = cluster.primitives().iter().filter_map(|primitive| {
         let setting = cluster.meta(primitive, "requires")?;
-        let is_hasty = matches!(setting.value.as_str(), "nothing" | "quorum");
-        (is_hasty && !setting.conditional).then_some((primitive, setting))
+        let skips_fencing = matches!(setting.value.as_str(), "nothing" | "quorum");
+        (skips_fencing && !setting.conditional).then_some((primitive, setting))
     });
     // `storage-used-before-fencing` reports the settings that affect storage.
-    let storage = hasty
+    let storage = not_waiting
         .clone()
         .filter(|(primitive, _)| is_storage(cluster, primitive));
     let mut reported: HashSet<_> = storage.map(|(_, setting)| setting.value.span()).collect();
-    for (primitive, setting) in hasty {
+    for (primitive, setting) in not_waiting {
         let is_own = {
             let mut sets = primitive.primitive.meta_attributes.iter();
             sets.any(|set| {
@@ -99,7 +99,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// A setting on the primitive itself is deliberate, and is reported only for agents that are known to do harm.
+/// Returns whether two running copies of the resource would do harm. A `requires` on the primitive itself is
+/// deliberate, so then only the agents in [`SINGLE_INSTANCE`] count.
 fn must_run_once(primitive: &ResolvedPrimitive<'_>, is_own_setting: bool) -> bool {
     let agent = primitive.agent().map_or("", Attr::as_str);
     let is_service = primitive.class() != "stonith" && agent != "remote";

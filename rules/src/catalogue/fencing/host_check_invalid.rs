@@ -70,8 +70,8 @@ fn check(cx: &mut Context<'_>) {
         let message = format!(
             "the fence device {id} cannot fence any node: its `pcmk_host_check` {value} is invalid"
         );
-        let mut finding = Finding::of_device(device, setting.value.span(), message);
-        finding = match abbreviated(text).or_else(|| suggest(text, ways.iter().copied())) {
+        let mut finding = Finding::for_device(device, setting.value.span(), message);
+        finding = match expand_abbreviation(text).or_else(|| suggest(text, ways.iter().copied())) {
             Some(meant) => {
                 let mut edits = cluster.edits();
                 edits.set(setting.value, meant);
@@ -89,8 +89,9 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Returns the value of which `text` is one word: `static` means `static-list`, although it is closer to `status`.
-fn abbreviated(text: &str) -> Option<&'static str> {
+/// Returns the `pcmk_host_check` value that `text` abbreviates: `static` means `static-list`, although it is closer to
+/// `status`.
+fn expand_abbreviation(text: &str) -> Option<&'static str> {
     let mut checks = facts::host_checks().iter().copied();
     checks.find(|check| check.split('-').any(|word| word.eq_ignore_ascii_case(text)))
 }

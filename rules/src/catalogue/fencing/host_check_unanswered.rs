@@ -74,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(agent.as_str())
         );
         cx.report(
-            Finding::of_device(device, setting.value.span(), message)
+            Finding::for_device(device, setting.value.span(), message)
                 .help("list the nodes in `pcmk_host_list` or `pcmk_host_map`, and remove `pcmk_host_check`"),
         );
     }

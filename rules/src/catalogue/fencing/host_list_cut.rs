@@ -71,12 +71,12 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let text = setting.value.as_str();
-        if is_plain(text) || text.contains(['"', '\'']) {
+        if is_read_unchanged(text) || text.contains(['"', '\'']) {
             continue;
         }
         let id = quote_value(device.id());
         let read = host_list_entries(text);
-        for word in words(text) {
+        for word in word_ranges(text) {
             let at = read.partition_point(|it| it.range.start < word.start);
             let kept = read.get(at).filter(|it| it.range == word);
             if kept.is_some_and(|kept| kept.host_range == kept.range) {
@@ -89,18 +89,18 @@ fn check(cx: &mut Context<'_>) {
                      truncated: Pacemaker reads it as {}",
                     quote_value(kept.host)
                 ),
-                None if spoils_its_line(&text[word.clone()]) => format!(
+                None if causes_line_skip(&text[word.clone()]) => format!(
                     "the entry {entry} in the `pcmk_host_list` of the fence device {id} makes \
                      Pacemaker ignore the whole line"
                 ),
-                // Its line is skipped because of another word.
-                None if text.split('\n').any(spoils_its_line) => continue,
+                // Another word makes Pacemaker skip the whole line.
+                None if text.split('\n').any(causes_line_skip) => continue,
                 None => format!(
                     "the entry {entry} in the `pcmk_host_list` of the fence device {id} is ignored"
                 ),
             };
             cx.report(
-                Finding::of_device(device, setting.value.part(&word), message)
+                Finding::for_device(device, setting.value.part(&word), message)
                     .help("write node names separated by spaces; set plugs in `pcmk_host_map`"),
             );
             break;
@@ -108,22 +108,22 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether Pacemaker reads every word of the list whole, as in nearly all lists.
-fn is_plain(text: &str) -> bool {
+/// Returns whether Pacemaker reads every word of the list unchanged. This is the fast path for nearly all lists.
+fn is_read_unchanged(text: &str) -> bool {
     let is_skipped =
         |word: &[u8]| word.eq_ignore_ascii_case(b"on") || word.eq_ignore_ascii_case(b"off");
     text.bytes()
         .all(|byte| byte == b' ' || is_host_list_character(byte.into()))
         && !text.as_bytes().split(|byte| *byte == b' ').any(is_skipped)
-        && !spoils_its_line(text)
+        && !causes_line_skip(text)
 }
 
-fn spoils_its_line(text: &str) -> bool {
+fn causes_line_skip(text: &str) -> bool {
     text.contains("invalid") || text.contains("variable")
 }
 
-/// The bytes of each word of a list.
-fn words(text: &str) -> impl Iterator<Item = Range<usize>> {
+/// Returns the byte range of each word in a host list.
+fn word_ranges(text: &str) -> impl Iterator<Item = Range<usize>> {
     let mut start = 0;
     let words = text.split(|c: char| matches!(c, ',' | ';') || c.is_ascii_whitespace());
     let ranges = words.map(move |word| {

@@ -72,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
             "the `pcmk_host_list` of the fence device {id} is ignored: with `pcmk_host_check` {way}, {instead}"
         );
         cx.report(
-            Finding::of_device(device, check.value.span(), message)
+            Finding::for_device(device, check.value.span(), message)
                 .related(list.value.span(), "ignored")
                 .help("remove `pcmk_host_check`, or remove `pcmk_host_list`")
                 .fix_by_removing(cluster, check.pair, Safety::Unsafe),

@@ -73,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
             "the `pcmk_host_map` of the fence device {id} maps {host} to {plug}, but the agent {agent} never receives this map"
         );
         cx.report(
-            Finding::of_device(device, map.value.part(&entry.range), message).help(
+            Finding::for_device(device, map.value.part(&entry.range), message).help(
                 "set the domain in the agent's own parameter, for example `hostlist=\"node:domain\"`",
             ),
         );

@@ -64,29 +64,29 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let (text, id) = (setting.value.as_str(), quote_value(device.id()));
-        let Some(Flaw { range, kind }) = first_flaw(text) else {
+        let Some(MapError { range, kind }) = first_error(text) else {
             continue;
         };
         let entry = quote_value(&text[range.clone()]);
         let message = match kind {
-            Kind::NoNode => {
+            MapErrorKind::NoNode => {
                 format!(
                     "the entry {entry} in the `pcmk_host_map` of the fence device {id} has no node: it fences nothing"
                 )
             }
-            Kind::NoPlug => {
+            MapErrorKind::NoPlug => {
                 format!(
                     "the entry {entry} in the `pcmk_host_map` of the fence device {id} has no plug: it fences nothing"
                 )
             }
-            Kind::Comma => format!(
+            MapErrorKind::Comma => format!(
                 "the `pcmk_host_map` of the fence device {id} has a comma between two entries: Pacemaker reads {}",
-                as_read(text, cluster.version)
+                describe_parsed_map(text, cluster.version)
             ),
         };
-        let mut finding = Finding::of_device(device, setting.value.part(&range), message);
+        let mut finding = Finding::for_device(device, setting.value.part(&range), message);
         finding = match kind {
-            Kind::Comma => {
+            MapErrorKind::Comma => {
                 let title = "separate the entries with `;`";
                 let mut edits = cluster.edits();
                 edits.set_part(setting.value, &range, ";");
@@ -94,7 +94,7 @@ fn check(cx: &mut Context<'_>) {
                     .help(title)
                     .fix(Fix::new(Safety::Unsafe, title, edits))
             }
-            Kind::NoNode | Kind::NoPlug => {
+            MapErrorKind::NoNode | MapErrorKind::NoPlug => {
                 finding.help("write each entry as `node:plug`, without spaces")
             }
         };
@@ -102,20 +102,20 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// What is wrong with a map, and where.
-struct Flaw {
+/// A syntax error in `pcmk_host_map`, with its byte range.
+struct MapError {
     range: Range<usize>,
-    kind: Kind,
+    kind: MapErrorKind,
 }
 
 #[derive(Clone, Copy)]
-enum Kind {
+enum MapErrorKind {
     NoNode,
     NoPlug,
     Comma,
 }
 
-fn first_flaw(text: &str) -> Option<Flaw> {
+fn first_error(text: &str) -> Option<MapError> {
     let mut start = 0;
     for word in text.split([';', ' ', '\t', '\n']) {
         let range = start..start + word.len();
@@ -124,25 +124,25 @@ fn first_flaw(text: &str) -> Option<Flaw> {
             continue;
         }
         let kind = match word.split_once([':', '=']) {
-            Some(("", _)) => Kind::NoNode,
-            None | Some((_, "")) => Kind::NoPlug,
+            Some(("", _)) => MapErrorKind::NoNode,
+            None | Some((_, "")) => MapErrorKind::NoPlug,
             Some((host, plug)) => {
                 let Some(comma) = comma_between_entries(plug) else {
                     continue;
                 };
                 let at = range.start + host.len() + 1 + comma;
-                return Some(Flaw {
+                return Some(MapError {
                     range: at..at + 1,
-                    kind: Kind::Comma,
+                    kind: MapErrorKind::Comma,
                 });
             }
         };
-        return Some(Flaw { range, kind });
+        return Some(MapError { range, kind });
     }
     None
 }
 
-/// Where a plug has a comma that was meant to end the entry: another `node:plug` follows.
+/// Returns the offset of a comma in `plug` that is followed by another `node:plug`, and so was meant as a separator.
 fn comma_between_entries(plug: &str) -> Option<usize> {
     let comma = plug.find(',')?;
     let next = plug[comma + 1..].split(',').next()?;
@@ -153,8 +153,8 @@ fn comma_between_entries(plug: &str) -> Option<usize> {
     Some(comma + 1 + further)
 }
 
-/// The nodes and plugs that this release reads from a map.
-fn as_read(text: &str, version: Version) -> String {
+/// Describes the nodes and plugs that this release reads from a host map.
+fn describe_parsed_map(text: &str, version: Version) -> String {
     let entries = host_map_entries(text, version);
     let entries = entries.iter().map(|entry| {
         let plug = quote_value(entry.plug.unwrap_or_default());

@@ -75,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(device.id())
         );
         cx.report(
-            Finding::of_device(device, span, message)
+            Finding::for_device(device, span, message)
                 .help("write each entry as `node:plug`, with one colon and no backslash"),
         );
     }
@@ -85,7 +85,7 @@ fn backslash_read_differently(map: &Setting<'_>, now: Version, then: Version) ->
     map.value.as_str().contains('\\') && host_map_has_escapes(now) != host_map_has_escapes(then)
 }
 
-/// The first entry that the two releases read differently.
+/// Returns the first entry that the two releases parse differently.
 fn entry_read_differently<'m>(
     map: &Setting<'m>,
     now: Version,

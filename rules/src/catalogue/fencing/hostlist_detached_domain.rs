@@ -63,7 +63,7 @@ fn check(cx: &mut Context<'_>) {
             "the entry {} in the `hostlist` of the fence device {id} has a space next to its colon: the host loses its domain",
             quote_value(word)
         );
-        let mut finding = Finding::of_device(device, setting.value.part(&entry.range), message)
+        let mut finding = Finding::for_device(device, setting.value.part(&entry.range), message)
             .help("write `node:domain` without spaces");
         let joined = without_blanks_at_colons(setting.value.as_str());
         if !host_domain_entries(&joined).iter().any(HostEntry::is_cut) {

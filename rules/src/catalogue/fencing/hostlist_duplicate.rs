@@ -69,7 +69,7 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(entry.host)
             );
             let mut finding =
-                Finding::of_device(device, setting.value.part(&entry.host_range), message)
+                Finding::for_device(device, setting.value.part(&entry.host_range), message)
                     .related(setting.value.part(&first.host_range), "used by the agent")
                     .help("remove the wrong entry");
             // Older agents never match an entry with an upper-case letter.

@@ -66,8 +66,9 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(entry.host),
                 quote_value(domain)
             );
-            let mut finding = Finding::of_device(device, setting.value.part(&entry.range), message)
-                .help("write `host:domain` with one colon");
+            let mut finding =
+                Finding::for_device(device, setting.value.part(&entry.range), message)
+                    .help("write `host:domain` with one colon");
             if !entry.host.is_empty() && !domain.is_empty() {
                 let read = format!("{}:{domain}", entry.host);
                 let colons = word.len() - entry.host.len() - domain.len();

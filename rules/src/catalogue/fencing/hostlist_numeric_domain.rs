@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
             );
             let place = entry.range.end - domain.len()..entry.range.end;
             cx.report(
-                Finding::of_device(device, setting.value.part(&place), message)
+                Finding::for_device(device, setting.value.part(&place), message)
                     .help("write the name or UUID of the domain"),
             );
         }

@@ -71,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
         let mut edits = cx.cluster.edits();
         edits.set(setting.value, &text.replace(';', ",").replace('=', ":"));
         cx.report(
-            Finding::of_device(device, setting.value.part(&(at..at + 1)), message)
+            Finding::for_device(device, setting.value.part(&(at..at + 1)), message)
                 .help(help)
                 .fix(Fix::new(Safety::Unsafe, title, edits)),
         );

@@ -72,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
                 None => edits.set_part(setting.value, &entry.range, &format!("{lower}:{domain}")),
             }
             cx.report(
-                Finding::of_device(device, setting.value.part(&entry.host_range), message)
+                Finding::for_device(device, setting.value.part(&entry.host_range), message)
                     .fix(Fix::new(Safety::Unsafe, &*help, edits))
                     .help(&*help),
             );

@@ -65,7 +65,7 @@ fn check(cx: &mut Context<'_>) {
             "the `hypervisor_uri` of the fence device {id} is the alias {text}: each node looks it up in its own libvirt.conf"
         );
         cx.report(
-            Finding::of_device(found.device, found.setting.value.span(), message)
+            Finding::for_device(found.device, found.setting.value.span(), message)
                 .help("write the complete URI: `driver+transport://user@host/path`"),
         );
     }

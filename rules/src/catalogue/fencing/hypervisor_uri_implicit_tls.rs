@@ -3,7 +3,7 @@
 use cib_model::text::quote_value;
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_uri, shown_uri_part};
+use crate::finding::{Finding, quote_uri_part, shown_uri};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -76,10 +76,10 @@ fn check(cx: &mut Context<'_>) {
         let message = format!(
             "the `hypervisor_uri` of the fence device {id}, {}, has no transport: libvirt connects to {} over TLS",
             shown_uri(text),
-            shown_uri_part(text, &host.range)
+            quote_uri_part(text, &host.range)
         );
         cx.report(
-            Finding::of_device(
+            Finding::for_device(
                 found.device,
                 found.setting.value.part(&uri.scheme()),
                 message,

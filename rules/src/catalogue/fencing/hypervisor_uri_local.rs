@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
                 "the fence device {id} connects to a local socket: it works only on nodes where this is the socket of the hypervisor"
             );
             let span = found.setting.value.part(&socket.value.range);
-            let finding = Finding::of_device(found.device, span, message).severity(Severity::Info);
+            let finding = Finding::for_device(found.device, span, message).severity(Severity::Info);
             cx.report(
                 finding.help("check that every node has the socket of the hypervisor at this path"),
             );
@@ -89,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
         let help =
             format!("write the hypervisor into the URI: `{driver}{transport}://root@HOST{path}`");
         cx.report(
-            Finding::of_device(found.device, found.setting.value.part(&place), message).help(help),
+            Finding::for_device(found.device, found.setting.value.part(&place), message).help(help),
         );
     }
 }

@@ -70,7 +70,7 @@ fn check(cx: &mut Context<'_>) {
         let help = error.kind.help();
         let help = help.unwrap_or("write the URI as `driver+transport://user@host/path`");
         let span = found.setting.value.part(&error.range);
-        let mut finding = Finding::of_device(found.device, span, message).help(help);
+        let mut finding = Finding::for_device(found.device, span, message).help(help);
         if let Some(replacement) = error.replacement(text) {
             let mut edits = cluster.edits();
             edits.set_part(found.setting.value, &error.range, &replacement);

@@ -59,7 +59,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(host) = uri.host.as_ref().filter(|_| !uri.is_command()) else {
             continue;
         };
-        // A dot at the end only marks the name as complete.
+        // A trailing dot only marks the name as fully qualified.
         let name = host.text.trim_end_matches('.');
         let address = |target: &Target<'_>| cx.companions.link_address(target.name, name);
         let mut targets = found.device.known_targets().iter();
@@ -75,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
         let (driver, path) = (uri.driver.text, uri.expected_path());
         let transport = if uri.direct().is_some() { "" } else { "+ssh" };
         let mut finding =
-            Finding::of_device(found.device, found.setting.value.part(&host.range), message)
+            Finding::for_device(found.device, found.setting.value.part(&host.range), message)
                 .related(target.span, "the target")
                 .help(format!(
                     "write the hypervisor of the node: `{driver}{transport}://root@HOST{path}`"

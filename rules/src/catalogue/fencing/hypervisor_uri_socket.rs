@@ -70,7 +70,7 @@ fn check(cx: &mut Context<'_>) {
         );
         let span = found.setting.value.part(&socket.value.range);
         cx.report(
-            Finding::of_device(found.device, span, message)
+            Finding::for_device(found.device, span, message)
                 .help("remove `socket=` from the URI: libvirt finds the socket itself"),
         );
     }

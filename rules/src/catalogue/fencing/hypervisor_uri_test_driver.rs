@@ -3,7 +3,7 @@
 use cib_model::text::quote_value;
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_uri_part};
+use crate::finding::{Finding, quote_uri_part};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -59,12 +59,12 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let id = quote_value(found.device.id());
-        let name = shown_uri_part(found.setting.value.as_str(), &uri.driver.range);
+        let name = quote_uri_part(found.setting.value.as_str(), &uri.driver.range);
         let message = format!(
             "the fence device {id} uses libvirt's driver {name}: it reports success but fences nothing"
         );
         cx.report(
-            Finding::of_device(found.device, found.setting.value.part(&uri.driver.range), message)
+            Finding::for_device(found.device, found.setting.value.part(&uri.driver.range), message)
                 .help("write the driver and host of the real hypervisor, for example `lxc+ssh://root@HOST/`"),
         );
     }

@@ -68,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
             "the `hypervisor_uri` of the fence device {id}, {text}, uses unencrypted TCP: anyone on the network can read it, and may get access"
         );
         cx.report(
-            Finding::of_device(
+            Finding::for_device(
                 found.device,
                 found.setting.value.part(&written.range),
                 message,

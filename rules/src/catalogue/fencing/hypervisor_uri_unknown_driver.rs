@@ -4,7 +4,7 @@ use cib_model::facts;
 use cib_model::text::{quote_value, suggest};
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_uri_part};
+use crate::finding::{Finding, quote_uri_part};
 use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -64,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
             _ => "does not have",
         };
         let id = quote_value(found.device.id());
-        let name = shown_uri_part(found.setting.value.as_str(), &uri.driver.range);
+        let name = quote_uri_part(found.setting.value.as_str(), &uri.driver.range);
         let message = format!(
             "the `hypervisor_uri` of the fence device {id} names the driver {name}, which libvirt {dropped}"
         );
@@ -81,7 +81,7 @@ fn check(cx: &mut Context<'_>) {
             }
         };
         let place = found.setting.value.part(&uri.driver.range);
-        let mut finding = Finding::of_device(found.device, place, message).help(help);
+        let mut finding = Finding::for_device(found.device, place, message).help(help);
         let fitting = meant.and_then(facts::libvirt_driver);
         if let Some(driver) = fitting.filter(|driver| driver.paths.contains(&uri.path.text)) {
             let mut edits = cluster.edits();

@@ -4,7 +4,7 @@ use cib_model::facts;
 use cib_model::text::{quote_value, suggest};
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_uri_part};
+use crate::finding::{Finding, quote_uri_part};
 use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -68,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let id = quote_value(found.device.id());
-        let name = shown_uri_part(found.setting.value.as_str(), &written.range);
+        let name = quote_uri_part(found.setting.value.as_str(), &written.range);
         let place = found.setting.value.part(&written.range);
         if uri.direct().is_some() {
             let driver = uri.driver.text;
@@ -81,7 +81,7 @@ fn check(cx: &mut Context<'_>) {
             let help = "remove the transport from the URI";
             let fix = Fix::new(Safety::Unsafe, help.to_owned(), edits);
             cx.report(
-                Finding::of_device(found.device, place, message)
+                Finding::for_device(found.device, place, message)
                     .help(help)
                     .fix(fix),
             );
@@ -98,7 +98,7 @@ fn check(cx: &mut Context<'_>) {
             Some(meant) => format!("did you mean `{meant}`?"),
             None => "write `ssh` or `tls`".to_owned(),
         };
-        let mut finding = Finding::of_device(found.device, place, message).help(help);
+        let mut finding = Finding::for_device(found.device, place, message).help(help);
         let good = meant.and_then(facts::libvirt_transport);
         let good = good.filter(|it| it.network && it.encrypted && uri.host.is_some());
         if let Some(transport) = good {

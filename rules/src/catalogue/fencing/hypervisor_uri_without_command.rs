@@ -66,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
         );
         let driver = uri.driver.text;
         cx.report(
-            Finding::of_device(
+            Finding::for_device(
                 found.device,
                 found.setting.value.part(&written.range),
                 message,

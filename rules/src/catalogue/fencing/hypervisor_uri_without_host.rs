@@ -73,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = format!("the `hypervisor_uri` of the fence device {id}, {text}, {reason}");
         cx.report(
-            Finding::of_device(
+            Finding::for_device(
                 found.device,
                 found.setting.value.part(&uri.scheme()),
                 message,

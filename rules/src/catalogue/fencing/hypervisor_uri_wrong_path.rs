@@ -3,7 +3,7 @@
 use cib_model::text::quote_value;
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_uri_part};
+use crate::finding::{Finding, quote_uri_part};
 use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -64,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
         let path = uri.path.text;
         let id = quote_value(found.device.id());
         let expected = uri.expected_path();
-        let shown_path = shown_uri_part(found.setting.value.as_str(), &uri.path.range);
+        let shown_path = quote_uri_part(found.setting.value.as_str(), &uri.path.range);
         let message = if driver.session.contains(&path) {
             format!(
                 "the `hypervisor_uri` of the fence device {id} has the path {shown_path}: it reaches only the domains of one user"
@@ -89,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
         edits.set_part(found.setting.value, &uri.path.range, expected);
         let title = format!("write the path `{expected}`");
         cx.report(
-            Finding::of_device(found.device, found.setting.value.part(&place), message)
+            Finding::for_device(found.device, found.setting.value.part(&place), message)
                 .help(format!("end the URI with `{expected}`"))
                 .fix(Fix::new(Safety::Unsafe, title, edits)),
         );

@@ -52,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-/// The agent that reads these words as success (cluster-glue 1.0.12, tried with a virsh that prints them).
+/// The agent that treats virsh's "domain not found" error as success (cluster-glue 1.0.12, tested with a stub virsh).
 const AGENT: &str = "external/libvirt";
 
 fn check(cx: &mut Context<'_>) {
@@ -69,7 +69,7 @@ fn check(cx: &mut Context<'_>) {
             "the fence device {id} uses only `off`: it reports success even if it does not find the domain"
         );
         cx.report(
-            Finding::of_device(device, setting.value.span(), message).help(format!(
+            Finding::for_device(device, setting.value.span(), message).help(format!(
                 "remove `{}`: a reboot fails if the domain is not found",
                 setting.name
             )),
@@ -89,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
         quote_value(device.id())
     );
     cx.report(
-        Finding::of_option(&action, message)
+        Finding::for_option(&action, message)
             .related(device.span(), "uses `external/libvirt`")
             .help(
                 "remove `stonith-action`: a reboot, the default, fails if the domain is not found",

@@ -27,7 +27,7 @@ pub(crate) const RULE: Rule = Rule {
     references: &[references::LIBVIRT_AUTH],
     bad: &[Example::with_files(
         "A password over TCP",
-        TCP,
+        CIB_WITH_TCP,
         &[("libvirtd.conf", "listen_tcp = 1\nauth_tcp = \"«sasl»\"\n")],
     )],
     good: &[Example::with_files(
@@ -46,7 +46,7 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-const TCP: &str = r#"<resources>
+const CIB_WITH_TCP: &str = r#"<resources>
   <primitive id="fence-node1" class="stonith" type="external/libvirt">
     <instance_attributes id="fence-node1-params">
       <nvpair id="fence-node1-hostlist" name="hostlist" value="node1"/>
@@ -74,9 +74,9 @@ fn check(cx: &mut Context<'_>) {
             let asked = |uri: &HypervisorUri<'_, '_>| {
                 uri.goes_over(transport) && (how == "polkit" || !uri.has_parameter("authfile"))
             };
-            let odd = uris.at_odds(asked);
+            let mismatched = uris.at_odds(asked);
             let setting = conf.get(auth).or_else(|| conf.get(listen));
-            if let (Some(uri), Some(setting)) = (odd.first(), setting) {
+            if let (Some(uri), Some(setting)) = (mismatched.first(), setting) {
                 let finding = finding(uri, auth, how, setting.span).in_file(daemon.file);
                 let words = "cannot answer a prompt";
                 cx.report(finding.related_in(FileId::Cib, uri.transport_span(), words));

@@ -52,8 +52,8 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     for daemon in &cx.companions.daemons {
         let finding = match daemon.it.daemon {
-            Some(driver) if !driver.network => of_driver(&daemon.it, driver.name),
-            _ => unless_asked(&daemon.it),
+            Some(driver) if !driver.network => check_driver_daemon(&daemon.it, driver.name),
+            _ => check_listen_flags(&daemon.it),
         };
         if let Some(finding) = finding {
             cx.report(finding.in_file(daemon.file));
@@ -61,7 +61,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn of_driver(conf: &LibvirtdConf<'_>, daemon: &str) -> Option<Finding> {
+fn check_driver_daemon(conf: &LibvirtdConf<'_>, daemon: &str) -> Option<Finding> {
     let network = |setting: &&WrittenSetting<'_>| {
         facts::daemon_setting(setting.name).is_some_and(|known| known.network)
     };
@@ -75,7 +75,7 @@ fn of_driver(conf: &LibvirtdConf<'_>, daemon: &str) -> Option<Finding> {
     Some(finding.help("move the setting to `virtproxyd.conf`"))
 }
 
-fn unless_asked(conf: &LibvirtdConf<'_>) -> Option<Finding> {
+fn check_listen_flags(conf: &LibvirtdConf<'_>) -> Option<Finding> {
     let asked = ["listen_tcp", "listen_tls"].into_iter().find_map(|flag| {
         let setting = conf.get(flag)?;
         (conf.flag(flag) == Some(true)).then_some((setting, &flag["listen_".len()..]))

@@ -28,7 +28,7 @@ pub(crate) const RULE: Rule = Rule {
     references: &[references::LIBVIRT_REMOTE],
     bad: &[Example::with_files(
         "The loopback address",
-        NAME,
+        CIB_WITH_HOST_NAME,
         &[(
             "libvirtd.conf",
             "listen_tls = 1\nlisten_addr = \"«127.0.0.1»\"\n",
@@ -36,7 +36,7 @@ pub(crate) const RULE: Rule = Rule {
     )],
     good: &[Example::with_files(
         "The same address",
-        ADDRESS,
+        CIB_WITH_ADDRESS,
         &[(
             "libvirtd.conf",
             "listen_tcp = 1\nlisten_addr = \"192.168.122.1\"\n",
@@ -45,7 +45,7 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-const ADDRESS: &str = r#"<resources>
+const CIB_WITH_ADDRESS: &str = r#"<resources>
   <primitive id="fence-node1" class="stonith" type="external/libvirt">
     <instance_attributes id="fence-node1-params">
       <nvpair id="fence-node1-hostlist" name="hostlist" value="node1"/>
@@ -55,7 +55,7 @@ const ADDRESS: &str = r#"<resources>
 </resources>
 "#;
 
-const NAME: &str = r#"<resources>
+const CIB_WITH_HOST_NAME: &str = r#"<resources>
   <primitive id="fence-node1" class="stonith" type="external/libvirt">
     <instance_attributes id="fence-node1-params">
       <nvpair id="fence-node1-hostlist" name="hostlist" value="node1"/>
@@ -70,7 +70,7 @@ fn check(cx: &mut Context<'_>) {
     let companions = cx.companions;
     for daemon in companions.network_daemons() {
         let conf = &daemon.it;
-        let (Some((setting, address)), Some(uris)) = (listens_at(conf), cluster.uris_to(conf))
+        let (Some((setting, address)), Some(uris)) = (listen_address(conf), cluster.uris_to(conf))
         else {
             continue;
         };
@@ -78,15 +78,16 @@ fn check(cx: &mut Context<'_>) {
             let over = |transport, flag| uri.goes_over(transport) && conf.flag(flag) == Some(true);
             over("tcp", "listen_tcp") || over("tls", "listen_tls")
         };
-        // Another daemon of the same host may be the one that is meant.
+        // The URI may be meant for another daemon on the same host.
         let missed = |uri: &HypervisorUri<'_, '_>| {
             let mut daemons = companions
                 .network_daemons()
-                .map(|daemon| listens_at(&daemon.it));
-            daemons.all(|listens| listens.is_some_and(|(_, address)| misses(uri, address)))
+                .map(|daemon| listen_address(&daemon.it));
+            daemons
+                .all(|listens| listens.is_some_and(|(_, address)| points_elsewhere(uri, address)))
         };
-        let odd = uris.at_odds(|uri| is_open(uri) && missed(uri));
-        let Some(first) = odd.first() else {
+        let mismatched = uris.at_odds(|uri| is_open(uri) && missed(uri));
+        let Some(first) = mismatched.first() else {
             continue;
         };
         let host = first.remote_host().unwrap_or_default();
@@ -105,13 +106,13 @@ fn check(cx: &mut Context<'_>) {
                 "the daemon does not listen here",
             )
         };
-        let finding = odd.iter().fold(finding, related);
+        let finding = mismatched.iter().fold(finding, related);
         cx.report(finding.help("set `listen_addr` to the address in the `hypervisor_uri`"));
     }
 }
 
-/// The only address on which the daemon listens.
-fn listens_at<'a, 'c>(conf: &'a LibvirtdConf<'c>) -> Option<(&'a WrittenSetting<'c>, &'c str)> {
+/// Returns the `listen_addr` setting and its value, unless the daemon listens on all addresses.
+fn listen_address<'a, 'c>(conf: &'a LibvirtdConf<'c>) -> Option<(&'a WrittenSetting<'c>, &'c str)> {
     let setting = conf.get("listen_addr")?;
     let address = setting.value.text()?;
     let is_all = address
@@ -120,9 +121,9 @@ fn listens_at<'a, 'c>(conf: &'a LibvirtdConf<'c>) -> Option<(&'a WrittenSetting<
     (!is_all && !address.is_empty()).then_some((setting, address))
 }
 
-/// Whether the URI certainly names another address. Host names cannot be resolved here, but from another machine they
-/// never mean the loopback address.
-fn misses(uri: &HypervisorUri<'_, '_>, address: &str) -> bool {
+/// Returns whether the URI certainly points to another address. Host names cannot be resolved offline, but from another
+/// machine they never mean the loopback address.
+fn points_elsewhere(uri: &HypervisorUri<'_, '_>, address: &str) -> bool {
     let host = uri.remote_host().unwrap_or_default();
     let literal = |text: &str| text.parse::<IpAddr>().ok();
     match (literal(host), literal(address)) {

@@ -27,18 +27,18 @@ pub(crate) const RULE: Rule = Rule {
     references: &[references::LIBVIRT_DAEMONS, references::LIBVIRT_REMOTE],
     bad: &[Example::with_files(
         "TCP is disabled",
-        TCP,
+        CIB_WITH_TCP,
         &[("libvirtd.conf", "listen_tls = 1\nlisten_tcp = «0»\n")],
     )],
     good: &[Example::with_files(
         "TCP is enabled",
-        TCP,
+        CIB_WITH_TCP,
         &[("libvirtd.conf", "listen_tls = 0\nlisten_tcp = 1\n")],
     )],
     check,
 };
 
-const TCP: &str = r#"<resources>
+const CIB_WITH_TCP: &str = r#"<resources>
   <primitive id="fence-node1" class="stonith" type="external/libvirt">
     <instance_attributes id="fence-node1-params">
       <nvpair id="fence-node1-hostlist" name="hostlist" value="node1"/>
@@ -66,40 +66,45 @@ fn check(cx: &mut Context<'_>) {
             let Some(uris) = cluster.uris_to(&daemon.it) else {
                 continue;
             };
-            let odd = uris.at_odds(|uri| uri.goes_over(transport));
-            if let Some(finding) = finding(daemon, (transport, flag), &odd) {
+            let mismatched = uris.at_odds(|uri| uri.goes_over(transport));
+            if let Some(finding) = finding(daemon, (transport, flag), &mismatched) {
                 cx.report(finding);
             }
         }
     }
 }
 
-/// A finding at the setting, or, without one and so less certain, at the first URI.
+/// Creates the finding at the `listen_*` setting. If that is unset, the finding is less certain and points at the first
+/// URI.
 fn finding(
     daemon: &InFile<LibvirtdConf<'_>>,
     (transport, flag): (&str, &str),
     uris: &[&HypervisorUri<'_, '_>],
 ) -> Option<Finding> {
     let first = uris.first()?;
-    let shout = transport.to_uppercase();
+    let protocol = transport.to_uppercase();
     let sockets = daemon.it.sockets(transport).join("` or `");
     let help = format!("enable `{sockets}`, or use `+ssh` in the `hypervisor_uri`");
     let device = quote_value(first.device.id());
     let Some(setting) = daemon.it.get(flag) else {
         let message = format!(
-            "the `hypervisor_uri` of the fence device {device} uses {shout}, but the daemon's file does not enable it"
+            "the `hypervisor_uri` of the fence device {device} uses {protocol}, but the daemon's file does not enable it"
         );
-        let finding = Finding::of_device(first.device, first.transport_span(), message);
+        let finding = Finding::for_device(first.device, first.transport_span(), message);
         return Some(finding.severity(Severity::Info).help(help));
     };
     let message = format!(
-        "`{flag}` is 0, but the fence device {device} connects over {shout}: the connection is \
+        "`{flag}` is 0, but the fence device {device} connects over {protocol}: the connection is \
          refused unless systemd listens instead"
     );
     let subject = Subject::new("setting", flag);
     let finding = Finding::new(subject, setting.span, message).in_file(daemon.file);
     let related = |finding: Finding, uri: &&HypervisorUri<'_, '_>| {
-        finding.related_in(FileId::Cib, uri.transport_span(), format!("uses {shout}"))
+        finding.related_in(
+            FileId::Cib,
+            uri.transport_span(),
+            format!("uses {protocol}"),
+        )
     };
     Some(uris.iter().fold(finding, related).help(help))
 }

@@ -22,18 +22,18 @@ pub(crate) const RULE: Rule = Rule {
     references: &[references::LIBVIRT_REMOTE],
     bad: &[Example::with_files(
         "The devices use SSH",
-        SSH,
+        CIB_WITH_SSH,
         &[("libvirtd.conf", "listen_tcp = «1»\nauth_tcp = \"sasl\"\n")],
     )],
     good: &[Example::with_files(
         "The port is closed",
-        SSH,
+        CIB_WITH_SSH,
         &[("libvirtd.conf", "listen_tcp = 0\n")],
     )],
     check,
 };
 
-const SSH: &str = r#"<resources>
+const CIB_WITH_SSH: &str = r#"<resources>
   <primitive id="fence-node1" class="stonith" type="external/libvirt">
     <instance_attributes id="fence-node1-params">
       <nvpair id="fence-node1-hostlist" name="hostlist" value="node1"/>

@@ -60,7 +60,7 @@ fn check(cx: &mut Context<'_>) {
         ("tls", "tls_port", "listen_tls"),
     ] {
         let port = |daemon: &InFile<LibvirtdConf<'_>>| daemon.it.text(name)?.parse::<u16>().ok();
-        // A port by its name, or another daemon of the same host, may be the one that is meant.
+        // A port given as a service name, or another daemon on the same host, may match the URI.
         let fits = |uri: &HypervisorUri<'_, '_>| {
             let mut ports = companions.network_daemons().map(port);
             ports.any(|port| port.is_none() || port == uri.port())
@@ -69,16 +69,16 @@ fn check(cx: &mut Context<'_>) {
             let (Some(port), Some(uris)) = (port(daemon), cluster.uris_to(&daemon.it)) else {
                 continue;
             };
-            let odd = uris.at_odds(|uri| uri.goes_over(transport) && !fits(uri));
-            if let Some(finding) = finding(daemon, (name, flag), port, &odd) {
+            let mismatched = uris.at_odds(|uri| uri.goes_over(transport) && !fits(uri));
+            if let Some(finding) = finding(daemon, (name, flag), port, &mismatched) {
                 cx.report(finding);
             }
         }
     }
 }
 
-/// A finding at the port in the daemon's file, else at the port of the first URI, if the file at least enables the
-/// transport: the sockets of systemd have their own ports.
+/// Creates the finding at the daemon's port setting. Without one, points at the first URI's port, but only if the file
+/// enables the transport, because systemd sockets have their own ports.
 fn finding(
     daemon: &InFile<LibvirtdConf<'_>>,
     (name, flag): (&str, &str),
@@ -106,7 +106,7 @@ fn finding(
         .it
         .get(flag)
         .filter(|_| daemon.it.flag(flag) == Some(true))?;
-    let finding = Finding::of_device(first.device, first.port_span(), message).related_in(
+    let finding = Finding::for_device(first.device, first.port_span(), message).related_in(
         daemon.file,
         listen.span,
         "listens on the default port",

@@ -52,7 +52,7 @@ fn check(cx: &mut Context<'_>) {
             let Some(written) = conf.it.get(setting.name) else {
                 continue;
             };
-            let Some((severity, wrong)) = wrong(setting, written) else {
+            let Some((severity, wrong)) = value_problem(setting, written) else {
                 continue;
             };
             let message = format!("the setting {} {wrong}", quote_value(setting.name));
@@ -66,8 +66,11 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// What is wrong with a value, and how severe it is.
-fn wrong(setting: &DaemonSetting, written: &WrittenSetting<'_>) -> Option<(Severity, String)> {
+/// Returns the severity and description of an invalid value, or `None` if the value is valid.
+fn value_problem(
+    setting: &DaemonSetting,
+    written: &WrittenSetting<'_>,
+) -> Option<(Severity, String)> {
     if !written.value.is_a(setting.kind) {
         let wanted = match setting.kind {
             DaemonSettingKind::Flag => "0 or 1",

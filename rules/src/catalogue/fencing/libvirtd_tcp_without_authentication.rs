@@ -34,13 +34,13 @@ pub(crate) const RULE: Rule = Rule {
     )],
     good: &[Example::with_files(
         "A password is required",
-        DEVICE,
+        CIB_WITH_DEVICE,
         &[("libvirtd.conf", "listen_tcp = 1\nauth_tcp = \"sasl\"\n")],
     )],
     check,
 };
 
-const DEVICE: &str = r#"<resources>
+const CIB_WITH_DEVICE: &str = r#"<resources>
   <primitive id="fence-node1" class="stonith" type="external/libvirt">
     <instance_attributes id="fence-node1-params">
       <nvpair id="fence-node1-hostlist" name="hostlist" value="node1"/>
@@ -81,10 +81,10 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// How severe it is, and who gets access.
+/// Returns the severity, and a phrase for the users who get access.
 fn exposure(conf: &LibvirtdConf<'_>, is_used: bool) -> (Severity, &'static str) {
     let listens = conf.flag("listen_tcp") == Some(true);
-    if is_used || listens && !only_here(conf) {
+    if is_used || listens && !listens_on_loopback_only(conf) {
         (Severity::Error, "anyone who reaches the port")
     } else if listens {
         (Severity::Warning, "every user of this host")
@@ -94,8 +94,8 @@ fn exposure(conf: &LibvirtdConf<'_>, is_used: bool) -> (Severity, &'static str) 
     }
 }
 
-/// Whether the daemon listens only on the loopback address, and not on all interfaces.
-fn only_here(conf: &LibvirtdConf<'_>) -> bool {
+/// Returns whether the daemon listens only on the loopback address.
+fn listens_on_loopback_only(conf: &LibvirtdConf<'_>) -> bool {
     conf.text("listen_addr").is_some_and(|address| {
         let all = address
             .parse()

@@ -40,7 +40,7 @@ pub(crate) const RULE: Rule = Rule {
     ],
     good: &[Example::with_files(
         "A password is required",
-        DEVICE,
+        CIB_WITH_DEVICE,
         &[(
             "libvirtd.conf",
             "auth_tls = \"sasl\"\ntls_no_verify_certificate = 1\n",
@@ -49,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-const DEVICE: &str = r#"<resources>
+const CIB_WITH_DEVICE: &str = r#"<resources>
   <primitive id="fence-node1" class="stonith" type="external/libvirt">
     <instance_attributes id="fence-node1-params">
       <nvpair id="fence-node1-hostlist" name="hostlist" value="node1"/>

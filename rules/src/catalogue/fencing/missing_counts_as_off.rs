@@ -72,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
             let message = format!(
                 "the fence device {id} skips domains that its host does not have: a misspelt domain counts as fenced"
             );
-            let finding = Finding::of_device(device, flag.value.span(), message);
+            let finding = Finding::for_device(device, flag.value.span(), message);
             let help =
                 "check the name of each domain, and that the level has a device for every host";
             cx.report(finding.severity(Severity::Info).help(help));
@@ -82,15 +82,15 @@ fn check(cx: &mut Context<'_>) {
             "the fence device {id} reports success even if it does not find its target: `missing_as_off` is set"
         );
         cx.report(
-            Finding::of_device(device, flag.value.span(), message)
+            Finding::for_device(device, flag.value.span(), message)
                 .help("remove `missing_as_off`")
                 .fix_by_removing(cluster, flag.pair, Safety::Unsafe),
         );
     }
 }
 
-/// Whether the device is used only in levels that ask several hypervisors. Guests that migrate are fenced this way, and
-/// the level would fail on each host that does not have the domain.
+/// Returns whether the device is used only in levels that span several hypervisors. Migrating guests are fenced this
+/// way, and need `missing_as_off` on the hosts that do not have the domain.
 fn covers_migration<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> bool {
     let hypervisor = |device: &FenceDevice<'c>| {
         let endpoint = cluster.endpoint(device)?;

@@ -7,7 +7,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::single_node::is_alone;
+use crate::shared::single_node::is_single_node;
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-fence-device",
@@ -70,7 +70,7 @@ fn check(cx: &mut Context<'_>) {
         place,
         format!("fencing is enabled, but there is no fence device: {effect}"),
     )
-    .help(if is_alone(cx) {
+    .help(if is_single_node(cx) {
         "add a fence device, or set `stonith-enabled` to `false` until a second node joins"
     } else {
         "add a fence device for every node (a primitive of class `stonith`)"

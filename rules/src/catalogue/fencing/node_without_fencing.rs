@@ -12,7 +12,7 @@ use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
 use crate::shared::bans::is_banned_everywhere;
-use crate::shared::suggestions::Suggestions;
+use crate::shared::suggestions::SuggestionBudget;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-without-fencing",
@@ -63,13 +63,13 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check<'c>(cx: &mut Context<'c>) {
     let cluster = cx.cluster;
-    // `fencing-disabled` and `no-fence-device` report these.
+    // `fencing-disabled` and `no-fence-device` report these cases.
     if cluster.fencing_enabled() == Some(false) || cluster.fence_devices().is_empty() {
         return;
     }
-    let mut suggestions = Suggestions::new();
+    let mut suggestions = SuggestionBudget::new();
     for node in cluster.nodes().unwrap_or_default() {
-        let has_error = |device: &StepDevice<'_, 'c>| has_error_at_cause(cx, device, node);
+        let has_error = |device: &StepDevice<'_, 'c>| is_reported_by_other_rule(cx, device, node);
         let Some(fencing) = &cluster.unfenceable_unless(node, cx.companions, has_error) else {
             continue;
         };
@@ -79,7 +79,7 @@ fn check<'c>(cx: &mut Context<'c>) {
         let name = quote_value(&node.name);
         let devices = || fencing.steps.iter().flat_map(|step| &step.devices);
         let (problem, help) = if fencing.verdict == FencingVerdict::OnlyByItself {
-            only_by_itself(fencing)
+            describe_self_fencing(fencing)
         } else if fencing.steps.iter().any(|step| step.level.is_some()) {
             (
                 format!("every fencing level of the node {name} fails or stops nothing"),
@@ -89,7 +89,7 @@ fn check<'c>(cx: &mut Context<'c>) {
         } else if let Some(device) = devices().next() {
             (
                 format!("no fence device of the node {name} can be used"),
-                repair(cx, device, node),
+                unusable_device_help(cx, device, node),
             )
         } else {
             (
@@ -104,7 +104,7 @@ fn check<'c>(cx: &mut Context<'c>) {
             finding = finding.related(device.span, "fails for this node");
         }
         if devices().next().is_none()
-            && let Some((device, target)) = suggestions.find(|| namesake(cluster, node))
+            && let Some((device, target)) = suggestions.find(|| similar_target(cluster, node))
         {
             let label = format!(
                 "{} has a target with a similar name",
@@ -116,9 +116,9 @@ fn check<'c>(cx: &mut Context<'c>) {
     }
 }
 
-/// Whether another rule reports an error for this device of a node. One mistake in a shared device then gives one
-/// finding, not one for each node.
-fn has_error_at_cause<'c>(
+/// Returns whether another rule reports an error for this device. One mistake in a shared device then gives one finding
+/// instead of one per node.
+fn is_reported_by_other_rule<'c>(
     cx: &Context<'c>,
     step: &StepDevice<'_, 'c>,
     node: &ClusterNode<'_>,
@@ -136,7 +136,7 @@ fn has_error_at_cause<'c>(
         || is_banned_everywhere(cx.cluster, device)
 }
 
-/// Whether the node has devices, and all of them only check something. Another rule reports that.
+/// Returns whether the node has devices, and all are heuristics that stop nothing. Another rule reports that.
 fn has_only_heuristics(fencing: &NodeFencing<'_, '_>) -> bool {
     let mut devices = fencing.steps.iter().flat_map(|step| &step.devices);
     !fencing.steps.is_empty()
@@ -144,7 +144,7 @@ fn has_only_heuristics(fencing: &NodeFencing<'_, '_>) -> bool {
 }
 
 /// Returns the problem and the help for a node whose devices can run only on itself.
-fn only_by_itself(fencing: &NodeFencing<'_, '_>) -> (String, String) {
+fn describe_self_fencing(fencing: &NodeFencing<'_, '_>) -> (String, String) {
     let name = quote_value(&fencing.node.name);
     let mut devices = fencing.steps.iter().flat_map(|step| &step.devices);
     let device = devices.find(|device| device.runs_only_on_target());
@@ -161,7 +161,11 @@ fn only_by_itself(fencing: &NodeFencing<'_, '_>) -> (String, String) {
 }
 
 /// Returns the help for a device that cannot be used.
-fn repair(cx: &Context<'_>, device: &StepDevice<'_, '_>, node: &ClusterNode<'_>) -> String {
+fn unusable_device_help(
+    cx: &Context<'_>,
+    device: &StepDevice<'_, '_>,
+    node: &ClusterNode<'_>,
+) -> String {
     let (id, name) = (quote_value(device.name), quote_value(&node.name));
     if device.is_stopped {
         format!("enable {id}: remove its `target-role`")
@@ -174,8 +178,8 @@ fn repair(cx: &Context<'_>, device: &StepDevice<'_, '_>, node: &ClusterNode<'_>)
     }
 }
 
-/// A target that is the same host under a longer or shorter name.
-fn namesake<'d, 'c>(
+/// Finds a fence target that names the same host with or without its DNS domain.
+fn similar_target<'d, 'c>(
     cluster: &'d Cluster<'c>,
     node: &ClusterNode<'c>,
 ) -> Option<(&'d FenceDevice<'c>, &'d Target<'c>)> {

@@ -92,14 +92,14 @@ fn check(cx: &mut Context<'_>) {
         quote_value(device.id())
     );
     cx.report(
-        Finding::of_option(&setting, message)
+        Finding::for_option(&setting, message)
             .severity(severity)
             .related(device.span(), format!("waits up to {longest}"))
             .help("set `priority-fencing-delay` to at least twice the longest delay of a fence device"),
     );
 }
 
-/// The device that waits longest before it fences one of two members.
+/// Returns the device with the longest delay in a two-node cluster, and its delay range.
 fn longest_delay<'d, 'c>(
     cluster: &'d Cluster<'c>,
 ) -> Option<(&'d FenceDevice<'c>, (Duration, Duration))> {

@@ -75,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
     }
     let message = "`priority-fencing-delay` has no effect: no resource has a `priority`";
     cx.report(
-        Finding::of_option(&setting, message)
+        Finding::for_option(&setting, message)
             .help("set `priority` on the important resources, or in the resource defaults"),
     );
 }

@@ -68,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
             .is_some();
         let is_told_off = cluster
             .told_everywhere(device)
-            .is_some_and(|told| told.action != "reboot");
+            .is_some_and(|requested| requested.action != "reboot");
         if !is_told_off || is_replaced || parameter("pcmk_off_timeout").is_some() {
             continue;
         }
@@ -86,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
             "the fence device {} ignores `pcmk_reboot_timeout`: {why}, so Pacemaker sends `off`",
             quote_value(device.id())
         );
-        let mut finding = Finding::of_device(device, timeout.value.span(), message)
+        let mut finding = Finding::for_device(device, timeout.value.span(), message)
             .help("set `pcmk_off_timeout` on the device");
         if let Some(level) = level {
             finding = finding.related(level.span(), "the fencing level");

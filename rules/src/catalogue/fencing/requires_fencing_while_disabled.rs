@@ -8,7 +8,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::single_node::is_alone;
+use crate::shared::single_node::is_single_node;
 
 pub(crate) const RULE: Rule = Rule {
     id: "requires-fencing-while-disabled",
@@ -63,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    if cluster.fencing_enabled() != Some(false) || is_alone(cx) {
+    if cluster.fencing_enabled() != Some(false) || is_single_node(cx) {
         return;
     }
     for (primitive, setting) in cluster.metas_in_force("requires") {

@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(device.id())
         );
         cx.report(
-            Finding::of_device(device, setting.value.span(), message)
+            Finding::for_device(device, setting.value.span(), message)
                 .help("remove `requires` from the device")
                 .fix_by_removing(cluster, setting.pair, Safety::Unsafe),
         );

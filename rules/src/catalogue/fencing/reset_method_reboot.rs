@@ -73,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
         let mut edits = cx.cluster.edits();
         edits.set(setting.value, "power_cycle");
         cx.report(
-            Finding::of_device(device, setting.value.span(), message)
+            Finding::for_device(device, setting.value.span(), message)
                 .help("remove `reset_method`: the default, `power_cycle`, always stops the domain")
                 .fix(Fix::new(Safety::Unsafe, "write `power_cycle`", edits)),
         );

@@ -81,7 +81,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(device.id())
         );
         cx.report(
-            Finding::of_device(device, span, message)
+            Finding::for_device(device, span, message)
                 .related(watchdog.value.span(), "SBD does not run")
                 .help("enable SBD on every node and restart the cluster"),
         );

@@ -11,7 +11,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::single_node::is_alone;
+use crate::shared::single_node::is_single_node;
 
 pub(crate) const RULE: Rule = Rule {
     id: "shared-storage-without-fencing",
@@ -71,17 +71,17 @@ fn check(cx: &mut Context<'_>) {
     let has_dlm = cluster
         .shared_storage()
         .any(|(_, kind)| kind == SharedStorage::LockManager);
-    let alone = is_alone(cx);
+    let alone = is_single_node(cx);
     for (primitive, kind) in cluster.shared_storage() {
-        // The lock manager does not start without fencing, however many nodes there are, unless it is allowed to.
-        let is_safe =
-            alone && (kind != SharedStorage::LockManager || starts_unfenced(cluster, primitive));
+        // DLM does not start without fencing even on a single node, unless a parameter allows it.
+        let is_safe = alone
+            && (kind != SharedStorage::LockManager || starts_without_fencing(cluster, primitive));
         if is_safe || has_dlm && kind == SharedStorage::FileSystem {
             continue;
         }
         let id = quote_value(primitive.id());
         let message = match kind {
-            SharedStorage::LockManager if starts_unfenced(cluster, primitive) => {
+            SharedStorage::LockManager if starts_without_fencing(cluster, primitive) => {
                 format!(
                     "the lock manager {id} starts although fencing is disabled: a split destroys the data that it protects"
                 )
@@ -111,15 +111,15 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The first release whose agent of DLM does not start it while fencing is disabled.
-const DLM_ASKS_FOR_FENCING: Version = Version::new(1, 1, 11);
+/// The first release whose `controld` agent refuses to start DLM while fencing is disabled.
+const DLM_REQUIRES_FENCING_SINCE: Version = Version::new(1, 1, 11);
 
-fn starts_unfenced(cluster: &Cluster<'_>, dlm: &ResolvedPrimitive<'_>) -> bool {
-    // The second name is that of Pacemaker 3.0.3 and later.
+fn starts_without_fencing(cluster: &Cluster<'_>, dlm: &ResolvedPrimitive<'_>) -> bool {
+    // Pacemaker 3.0.3 and later use the second name.
     let mut told = ["allow_stonith_disabled", "allow_fencing_disabled"].into_iter();
     let is_told = told.any(|name| {
         let told = cluster.parameter(dlm, name);
         told.is_some_and(|told| Boolean::read(told.value.as_str()) == Ok(true))
     });
-    is_told || cluster.version < DLM_ASKS_FOR_FENCING
+    is_told || cluster.version < DLM_REQUIRES_FENCING_SINCE
 }

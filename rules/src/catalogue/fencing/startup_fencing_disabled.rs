@@ -56,7 +56,7 @@ fn check(cx: &mut Context<'_>) {
     let message =
         "`startup-fencing` is disabled: Pacemaker assumes that nodes missing at startup are down";
     cx.report(
-        Finding::of_option(&setting, message)
+        Finding::for_option(&setting, message)
             .help("remove `startup-fencing`; `wait_for_all` in corosync.conf prevents a node that starts alone from fencing the others")
             .fix_by_removing(cluster, setting.pair, Safety::Unsafe),
     );

@@ -9,7 +9,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::single_node::is_alone;
+use crate::shared::single_node::is_single_node;
 use crate::shared::storage::is_storage;
 
 pub(crate) const RULE: Rule = Rule {
@@ -60,10 +60,10 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    if cluster.fencing_enabled() == Some(false) || is_alone(cx) {
+    if cluster.fencing_enabled() == Some(false) || is_single_node(cx) {
         return;
     }
-    let mut said = HashSet::new();
+    let mut reported = HashSet::new();
     for primitive in cluster.primitives() {
         let Some(setting) = cluster.meta(primitive, "requires") else {
             continue;
@@ -73,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
         if waits
             || setting.conditional
             || !is_storage(cluster, primitive)
-            || !said.insert(setting.value.span())
+            || !reported.insert(setting.value.span())
         {
             continue;
         }

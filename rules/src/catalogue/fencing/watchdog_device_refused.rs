@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-/// The id of the device that the fencer has built in (`include/crm/fencing/internal.h`; tried with a live fencer).
+/// The id of the fencer's built-in watchdog device (`include/crm/fencing/internal.h`; tested with a live fencer).
 const ID: &str = "watchdog";
 
 fn check(cx: &mut Context<'_>) {
@@ -85,6 +85,6 @@ fn check(cx: &mut Context<'_>) {
             _ => continue,
         };
         let message = format!("the fence device {} cannot fence: {cause}", quote_value(id));
-        cx.report(Finding::of_device(device, device.span(), message).help(help));
+        cx.report(Finding::for_device(device, device.span(), message).help(help));
     }
 }

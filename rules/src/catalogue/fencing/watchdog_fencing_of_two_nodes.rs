@@ -78,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
         quote_value(&other.name)
     );
     cx.report(
-        Finding::of_option(&setting, message)
+        Finding::for_option(&setting, message)
             .help("add a quorum device or a fence device, unless corosync.conf has a quorum device or `auto_tie_breaker`"),
     );
 }

@@ -1,4 +1,4 @@
-//! `watchdog-timeout-automatic`: each node only guesses how long the others need to fence themselves
+//! `watchdog-timeout-automatic`: a negative watchdog timeout makes each node guess the timeout of the others
 
 use cib_model::cluster::WatchdogTimeout;
 use cib_model::text::quote_value;
@@ -81,7 +81,7 @@ fn check(cx: &mut Context<'_>) {
         (Severity::Warning, message)
     };
     cx.report(
-        Finding::of_option(&setting, message)
+        Finding::for_option(&setting, message)
             .severity(severity)
             .help("write twice the longest `SBD_WATCHDOG_TIMEOUT` of all nodes"),
     );

@@ -58,8 +58,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-/// The first release that waits for the watchdog, whatever the timeout is.
-const WAITS: Version = Version::new(2, 1, 8);
+/// The first release that waits for the watchdog even if the fencing timeout is shorter.
+const WAITS_FOR_WATCHDOG_SINCE: Version = Version::new(2, 1, 8);
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
@@ -73,14 +73,14 @@ fn check(cx: &mut Context<'_>) {
     if !on || setting.conditional {
         return;
     }
-    let (severity, then) = if cluster.version < WAITS {
+    let (severity, then) = if cluster.version < WAITS_FOR_WATCHDOG_SINCE {
         (Severity::Warning, "gives up")
     } else {
         (Severity::Info, "should give up")
     };
     let message =
         format!("a watchdog has {wait} to stop its node, but Pacemaker {then} after {limit}");
-    let mut finding = Finding::of_option(&setting, message)
+    let mut finding = Finding::for_option(&setting, message)
         .severity(severity)
         .help("make `stonith-timeout` longer than `stonith-watchdog-timeout`");
     if let Some(option) = cluster.option("fencing-timeout") {

@@ -85,7 +85,7 @@ fn check(cx: &mut Context<'_>) {
         quote_value(device.id())
     );
     cx.report(
-        Finding::of_option(&setting, message)
+        Finding::for_option(&setting, message)
             .related(device.span(), "uses SBD with a disk")
             .help(format!("remove `{}`", setting.name))
             .fix_by_removing(cluster, setting.pair, Safety::Unsafe),

@@ -52,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    // A negative value means zero if SBD does not run.
+    // Only fixed timeouts matter: without SBD, a negative value means zero.
     let Some((WatchdogTimeout::Fixed(_), setting)) = cluster.watchdog_timeout() else {
         return;
     };
@@ -60,7 +60,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
     let none = Boolean::read(watchdog.value.as_str()) == Ok(false);
-    // Such a device names the nodes with a watchdog; other nodes do not read the option.
+    // A `fence_watchdog` device lists the nodes that have a watchdog, and the other nodes ignore the option.
     let mut devices = cluster.fence_devices().iter();
     let some = devices.any(|device| device.agent() == "fence_watchdog");
     if !none || some || setting.conditional {
@@ -71,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
         setting.name
     );
     cx.report(
-        Finding::of_option(&setting, message)
+        Finding::for_option(&setting, message)
             .related(watchdog.value.span(), "SBD does not run")
             .help("set up SBD on every node, or remove the option")
             .fix_by_removing(cluster, setting.pair, Safety::Unsafe),

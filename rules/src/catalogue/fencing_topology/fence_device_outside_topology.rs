@@ -60,7 +60,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(device.id())
         );
         cx.report(
-            Finding::of_device(device, device.span(), message)
+            Finding::for_device(device, device.span(), message)
                 .help("add a level with the device for its targets, or remove the device"),
         );
     }

@@ -59,12 +59,16 @@ fn check(cx: &mut Context<'_>) {
             let finding = Finding::new(subject, *span, message)
                 .related(*first, "also named here")
                 .help("remove the repeated device");
-            cx.report(without_repeats(cluster, level, finding));
+            cx.report(add_deduplication_fix(cluster, level, finding));
         }
     }
 }
 
-fn without_repeats(cluster: &Cluster<'_>, level: &FencingLevel<'_>, finding: Finding) -> Finding {
+fn add_deduplication_fix(
+    cluster: &Cluster<'_>,
+    level: &FencingLevel<'_>,
+    finding: Finding,
+) -> Finding {
     let Some(devices) = &level.devices else {
         return finding;
     };

@@ -88,13 +88,13 @@ fn check(cx: &mut Context<'_>) {
             for device in &step.devices {
                 let spent = used.get(&(device.name, together));
                 if let Some(spent) =
-                    spent.filter(|_| is_used_by_one(device, &fencing.node, cluster))
+                    spent.filter(|_| has_single_runner(device, &fencing.node, cluster))
                     && seen.insert(device.span)
                 {
                     cx.report(finding(step.level, device, *spent, &fencing.node));
                 }
             }
-            // The others are used only if the first one works.
+            // Only the first device is certain to be used. The others run only if it succeeds.
             if let Some(first) = step.devices.first() {
                 used.entry((first.name, together)).or_insert(first.span);
             }
@@ -102,8 +102,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether at most one other node can use the device, and the device can work.
-fn is_used_by_one<'c>(
+/// Returns whether the device is usable, and at most one node other than the target can run it.
+fn has_single_runner<'c>(
     device: &StepDevice<'_, 'c>,
     target: &ClusterNode<'_>,
     cluster: &Cluster<'c>,

@@ -69,7 +69,7 @@ fn check(cx: &mut Context<'_>) {
             .first()
             .is_some_and(|first| std::ptr::eq(*first, level));
         let id = level.id.as_ref().map_or("", Attr::as_str);
-        let (severity, message) = if consists_of(cluster, level, lies) {
+        let (severity, message) = if all_agents_match(cluster, level, lies) {
             let message = format!(
                 "the fencing level {} succeeds without stopping the node: {} only runs a check",
                 quote_value(id),
@@ -79,7 +79,7 @@ fn check(cx: &mut Context<'_>) {
         } else if is_first
             && levels
                 .iter()
-                .all(|level| consists_of(cluster, level, |agent| agent.heuristic))
+                .all(|level| all_agents_match(cluster, level, |agent| agent.heuristic))
         {
             let message = format!(
                 "the levels of this node have only {}: it stops nothing, and succeeds only if the node has crashed",
@@ -97,8 +97,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether all devices of a level have such agents.
-fn consists_of(
+/// Returns whether the agents of all devices in a level are known and satisfy the predicate.
+fn all_agents_match(
     cluster: &Cluster<'_>,
     level: &FencingLevel<'_>,
     such: impl Fn(&FenceAgent) -> bool,

@@ -41,7 +41,7 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-/// The schema that does not allow such an index: other rules report it.
+/// The first schema that rejects such an index. Other rules report that case.
 const SCHEMA: Version = Version::new(4, 0, 0);
 
 fn check(cx: &mut Context<'_>) {

@@ -44,7 +44,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    // Levels of one target share the same list in the view.
+    // Levels of the same target share one slice, so its address identifies the target.
     let at = |level| {
         let alike = Some(cluster.levels_like(level)).filter(|alike| alike.len() > 1)?;
         Some((alike.as_ptr(), FencingLevel::valid_index(level)?))

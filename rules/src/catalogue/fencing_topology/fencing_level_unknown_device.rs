@@ -12,7 +12,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::suggestions::Suggestions;
+use crate::shared::suggestions::SuggestionBudget;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fencing-level-unknown-device",
@@ -75,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.knows_resources() {
         return;
     }
-    let mut suggestions = Suggestions::new();
+    let mut suggestions = SuggestionBudget::new();
     let primitives = LazyCell::new(|| -> HashSet<_> {
         cluster
             .primitives()

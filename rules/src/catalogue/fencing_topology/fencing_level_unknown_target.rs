@@ -8,7 +8,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::suggestions::Suggestions;
+use crate::shared::suggestions::SuggestionBudget;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fencing-level-unknown-target",
@@ -53,13 +53,13 @@ fn check(cx: &mut Context<'_>) {
     let Some(nodes) = cluster.nodes() else {
         return;
     };
-    let mut suggestions = Suggestions::new();
+    let mut suggestions = SuggestionBudget::new();
     for level in cluster.cib.fencing_levels() {
         let meant = cluster.meant_by(level);
         if meant.as_ref().is_some_and(|nodes| !nodes.is_empty()) {
             continue;
         }
-        let Some((place, words)) = target(level) else {
+        let Some((place, words)) = describe_unmatched_target(level) else {
             continue;
         };
         let id = level.id.as_ref().map_or("", Attr::as_str);
@@ -90,8 +90,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The attribute that selects the nodes of a level, and why it matches none.
-fn target<'c>(level: &'c FencingLevel<'c>) -> Option<(&'c Attr<'c>, String)> {
+/// Returns the attribute that selects the level's nodes, and a phrase that explains why no node matches.
+fn describe_unmatched_target<'c>(level: &'c FencingLevel<'c>) -> Option<(&'c Attr<'c>, String)> {
     if let Some(name) = &level.target {
         let words = format!("the node {} does not exist", quote_value(name.as_str()));
         return Some((name, words));
@@ -112,7 +112,7 @@ fn target<'c>(level: &'c FencingLevel<'c>) -> Option<(&'c Attr<'c>, String)> {
     Some((value, words))
 }
 
-/// Whether all parentheses and brackets of a regular expression are closed, which every implementation requires.
+/// Returns whether all parentheses and brackets in a regular expression are closed, as every implementation requires.
 fn is_balanced(pattern: &str) -> bool {
     let mut open = 0_usize;
     let mut characters = pattern.chars();
@@ -122,7 +122,7 @@ fn is_balanced(pattern: &str) -> bool {
                 characters.next();
             }
             '[' => {
-                // The first one may be the character itself, also behind `^`.
+                // A `]` directly after `[` or `[^` is a literal character.
                 let mut rest = characters.as_str();
                 rest = rest.strip_prefix('^').unwrap_or(rest);
                 rest = rest.strip_prefix(']').unwrap_or(rest);

@@ -66,8 +66,8 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for colocation in cluster.cib.colocations() {
         let id = colocation.id.as_ref().map_or("", Attr::as_str);
-        for (name, place) in mandatory_partners(colocation) {
-            let Some(setting) = apart(cluster, name) else {
+        for (name, place) in mandatory_primaries(colocation) {
+            let Some(setting) = collocated_false_setting(cluster, name) else {
                 continue;
             };
             let message = format!(
@@ -86,8 +86,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The resources with which others must run by this constraint.
-fn mandatory_partners<'c>(colocation: &'c Colocation<'c>) -> Vec<(&'c str, Span)> {
+/// Returns the primaries of a mandatory colocation: the resources that others must run with.
+fn mandatory_primaries<'c>(colocation: &'c Colocation<'c>) -> Vec<(&'c str, Span)> {
     let is_infinite = |score: Option<&Attr<'_, Score>>| {
         score.and_then(|score| score.get().ok()) == Some(Score::INFINITY)
     };
@@ -113,8 +113,8 @@ fn mandatory_partners<'c>(colocation: &'c Colocation<'c>) -> Vec<(&'c str, Span)
     partners
 }
 
-/// The setting by which the members of the group of that name need not run together.
-fn apart<'c>(cluster: &Cluster<'c>, name: &str) -> Option<Setting<'c>> {
+/// Returns the `collocated=false` setting of the group with this id, if it applies unconditionally.
+fn collocated_false_setting<'c>(cluster: &Cluster<'c>, name: &str) -> Option<Setting<'c>> {
     let group = cluster.resource(name)?;
     let ResourceElement::Group(_) = group.element else {
         return None;

@@ -1,4 +1,4 @@
-//! `group-apart`: a group without the properties of a group
+//! `group-apart`: a group has the deprecated `ordered=false` or `collocated=false`
 
 use cib_model::Version;
 use cib_model::cluster::ResourceElement;

@@ -1,4 +1,4 @@
-//! `group-member-not-critical`: a member that is not critical, with others after it
+//! `group-member-not-critical`: a non-critical group member comes before critical ones
 
 use cib_model::Cluster;
 use cib_model::cib::Setting;
@@ -67,11 +67,11 @@ fn check(cx: &mut Context<'_>) {
         let ResourceElement::Group(_) = group.element else {
             continue;
         };
-        // From the end, every member before a critical one is checked.
+        // Walk the members in reverse, and remember the nearest critical one.
         let mut critical = None;
         let members: Vec<_> = cluster.members_of(group).collect();
         for member in members.into_iter().rev() {
-            let Some(setting) = not_critical(cluster, member) else {
+            let Some(setting) = critical_false_setting(cluster, member) else {
                 critical = Some(member);
                 continue;
             };
@@ -98,8 +98,11 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The setting by which a resource is not critical.
-fn not_critical<'c>(cluster: &Cluster<'c>, member: &ClusterResource<'c>) -> Option<Setting<'c>> {
+/// Returns the member's `critical=false` setting, if it applies unconditionally.
+fn critical_false_setting<'c>(
+    cluster: &Cluster<'c>,
+    member: &ClusterResource<'c>,
+) -> Option<Setting<'c>> {
     let setting = cluster.meta_of(member, "critical")?;
     let is_off = Boolean::read(setting.value.as_str()) == Ok(false);
     (is_off && !setting.conditional).then_some(setting)

@@ -8,7 +8,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::profiles::{Advised, advisors, pages};
+use crate::shared::profiles::{Recommendations, source_url, vendor_names};
 
 pub(crate) const RULE: Rule = Rule {
     id: "profile-group-order",
@@ -59,18 +59,18 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let Some(advised) = Advised::new(cx) else {
+    let Some(recommendations) = Recommendations::new(cx) else {
         return;
     };
-    for advice in advised.about(Topic::GroupOrder) {
-        for group in advised.resources(advice.of) {
+    for advice in recommendations.for_topic(Topic::GroupOrder) {
+        for group in recommendations.resources(advice.selector) {
             let mut last: Option<(usize, &str)> = None;
             for member in cluster.members_of(&group) {
-                let Some(agent) = advised.agent_of(member) else {
+                let Some(agent) = recommendations.agent_of(member) else {
                     continue;
                 };
                 let kind = agent.rsplit(':').next().unwrap_or_default();
-                let Some(at) = advice.it.order.iter().position(|it| *it == kind) else {
+                let Some(at) = advice.row.order.iter().position(|it| *it == kind) else {
                     continue;
                 };
                 match last {
@@ -80,15 +80,15 @@ fn check(cx: &mut Context<'_>) {
                             quote_value(member.id()),
                             quote_value(id),
                             advice.profile,
-                            quote_value(&advice.it.order.join(", ")),
-                            advisors(&advice.it.given),
+                            quote_value(&advice.row.order.join(", ")),
+                            vendor_names(&advice.row.given),
                         );
                         let subject = Subject::new("group", group.id());
                         cx.report(Finding::new(subject, member.span(), message).help(format!(
                             "move {} before {}; see {}",
                             quote_value(member.id()),
                             quote_value(id),
-                            pages(&advice.it.given)
+                            source_url(&advice.row.given)
                         )));
                         break;
                     }

@@ -70,9 +70,9 @@ fn check(cx: &mut Context<'_>) {
     }
     let names = all.iter().map(|it| (it.constraint, it.name.as_str()));
     let names: HashSet<_> = names.collect();
-    let mut excused = contradicting(cx);
-    excused.extend(led_by_agents(cluster));
-    let mut said = HashSet::new();
+    let mut excused = conflicting_constraints(cx);
+    excused.extend(attribute_based_locations(cluster));
+    let mut reported = HashSet::new();
     for named in &all {
         let Some(resource) = cluster.resource(named.name.as_str()) else {
             continue;
@@ -88,7 +88,7 @@ fn check(cx: &mut Context<'_>) {
         if named.tag == "rsc_order" || is_apart || names_both {
             continue;
         }
-        if excused.contains(named.constraint) || !said.insert((named.constraint, group.id())) {
+        if excused.contains(named.constraint) || !reported.insert((named.constraint, group.id())) {
             continue;
         }
         let message = format!(
@@ -106,8 +106,9 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Constraints that contradict each other or leave a resource without a node: other rules report them.
-fn contradicting<'c>(cx: &Context<'c>) -> HashSet<&'c str> {
+/// Returns the ids of constraints that contradict each other or leave a resource without a node. Other rules report
+/// them.
+fn conflicting_constraints<'c>(cx: &Context<'c>) -> HashSet<&'c str> {
     let conflicts = cx.colocation_conflicts().into_iter();
     let conflicts = conflicts.flat_map(|conflict| match conflict {
         ColocationConflict::Opposite(AntiColocationConflict { pair, .. }) => {
@@ -128,9 +129,9 @@ fn contradicting<'c>(cx: &Context<'c>) -> HashSet<&'c str> {
         .collect()
 }
 
-/// Location constraints with a node attribute that an agent sets for its own resource, such as `runs_ers_...` of the
-/// SAP agents: the vendor recommends to name the member.
-fn led_by_agents<'c>(cluster: &Cluster<'c>) -> impl Iterator<Item = &'c str> {
+/// Returns the ids of location constraints that test a custom node attribute. Agents set these for their own resource
+/// (such as `runs_ers_...` for SAP), and vendors then recommend naming the member.
+fn attribute_based_locations<'c>(cluster: &Cluster<'c>) -> impl Iterator<Item = &'c str> {
     let is_led = |location: &Location<'_>| {
         let mut expressions = location.rules.iter().flat_map(Conditions::node_expressions);
         expressions.any(|expression| {

@@ -136,7 +136,7 @@ fn finding(
 
 type LocationKey<'c> = (&'c str, String, Option<Role>, bool);
 
-/// What a simple location constraint applies to.
+/// Returns the key on which simple location constraints are duplicates: resource, node, role and resource discovery.
 fn location_key<'c>(location: &'c Location<'c>) -> Option<LocationKey<'c>> {
     let looks = location.resource_discovery.as_ref();
     let always = looks.is_none_or(|looks| looks.as_str().eq_ignore_ascii_case("always"));
@@ -149,7 +149,7 @@ fn location_key<'c>(location: &'c Location<'c>) -> Option<LocationKey<'c>> {
 
 type ColocationKey<'c> = ([&'c str; 2], [Option<Role>; 2], Option<&'c str>);
 
-/// What a simple colocation applies to.
+/// Returns the key on which simple colocations are duplicates: resources, roles and node attribute.
 fn colocation_key<'c>(colocation: &'c Colocation<'c>) -> Option<ColocationKey<'c>> {
     let role = |role: &Option<Attr<'_, Role>>| {
         let role = role.as_ref().and_then(|role| role.get().ok());

@@ -55,7 +55,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let mut said = HashSet::new();
+    let mut reported = HashSet::new();
     for named in cluster.cib.named_by_constraints() {
         let colocates = match named.tag {
             "rsc_location" => false,
@@ -63,7 +63,9 @@ fn check(cx: &mut Context<'_>) {
             _ => continue,
         };
         let Some(role) = named.role else { continue };
-        if is_dropped(cluster, named.name, role.as_str(), colocates) && said.insert(role.span()) {
+        if never_has_role(cluster, named.name, role.as_str(), colocates)
+            && reported.insert(role.span())
+        {
             let id = named.constraint;
             cx.report(finding(
                 named.tag,
@@ -78,7 +80,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(name) = &location.rsc else { continue };
         for rule in &location.rules {
             let Some(role) = &rule.role else { continue };
-            if is_dropped(cluster, name, role.as_str(), false) {
+            if never_has_role(cluster, name, role.as_str(), false) {
                 let id = location.id.as_ref().map_or("", Attr::as_str);
                 cx.report(finding(
                     "rsc_location",
@@ -95,8 +97,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// A ticket for the promoted role has no effect on other roles, unless `loss-policy` is `stop` (tried with
-/// `crm_simulate`).
+/// Reports a ticket constraint for a promoted role that the resource never has. It has no effect on other roles, unless
+/// `loss-policy` is `stop` (tested with `crm_simulate`).
 fn check_ticket(cx: &mut Context<'_>, ticket: &Ticket<'_>) {
     let policy = ticket.loss_policy.as_ref();
     let is = |word| policy.is_some_and(|policy| policy.as_str().eq_ignore_ascii_case(word));
@@ -110,7 +112,7 @@ fn check_ticket(cx: &mut Context<'_>, ticket: &Ticket<'_>) {
         names.filter_map(|name| Some((name, set.role.as_ref()?)))
     });
     for (name, role) in alone.into_iter().chain(in_sets) {
-        if !is_dropped(cx.cluster, name, role.as_str(), false) {
+        if !never_has_role(cx.cluster, name, role.as_str(), false) {
             continue;
         }
         let id = ticket.id.as_ref().map_or("", Attr::as_str);
@@ -128,8 +130,13 @@ fn check_ticket(cx: &mut Context<'_>, ticket: &Ticket<'_>) {
     }
 }
 
-/// Whether no resource that the name means is ever in that role.
-fn is_dropped(cluster: &Cluster<'_>, name: &Attr<'_, IdRef>, role: &str, colocates: bool) -> bool {
+/// Returns whether none of the resources that `name` refers to can ever have the role.
+fn never_has_role(
+    cluster: &Cluster<'_>,
+    name: &Attr<'_, IdRef>,
+    role: &str,
+    colocates: bool,
+) -> bool {
     match Role::read(role) {
         Ok(Role::Promoted) => {}
         // A location constraint with `Unpromoted` applies to every role.

@@ -59,16 +59,18 @@ fn check(cx: &mut Context<'_>) {
     }
     let mut bans: HashMap<(&str, String, bool), &Location<'_>> = HashMap::new();
     for location in cx.cluster.cib.locations() {
-        if let Some((key, Score::MINUS_INFINITY)) = key(location) {
+        if let Some((key, Score::MINUS_INFINITY)) = key_and_score(location) {
             bans.entry(key).or_insert(location);
         }
     }
     for location in cx.cluster.cib.locations() {
-        let (Some((key, Score::INFINITY)), Some(score)) = (key(location), &location.score) else {
+        let (Some((key, Score::INFINITY)), Some(score)) =
+            (key_and_score(location), &location.score)
+        else {
             continue;
         };
         let Some(ban) = bans.get(&key) else { continue };
-        let (id, other) = (named(location), named(ban));
+        let (id, other) = (constraint_id(location), constraint_id(ban));
         let (resource, node, _) = key;
         let message = format!(
             "the location constraint {} places {} on {}, but {} bans it there: the ban wins",
@@ -86,8 +88,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The resource, the node, and whether the constraint applies only to the promoted role.
-fn key<'c>(location: &'c Location<'c>) -> Option<((&'c str, String, bool), Score)> {
+/// Returns the key (resource, node, whether only for the promoted role) and the score of a simple location constraint.
+fn key_and_score<'c>(location: &'c Location<'c>) -> Option<((&'c str, String, bool), Score)> {
     let score = location.score.as_ref()?.get().ok()?;
     let role = location.role.as_ref().and_then(|role| role.get().ok());
     let node = location.node.as_ref()?.as_str().to_ascii_lowercase();
@@ -99,6 +101,6 @@ fn key<'c>(location: &'c Location<'c>) -> Option<((&'c str, String, bool), Score
     (location.lifetime.is_none() && role != Some(Role::Stopped)).then_some((key, score))
 }
 
-fn named<'c>(location: &'c Location<'c>) -> &'c str {
+fn constraint_id<'c>(location: &'c Location<'c>) -> &'c str {
     location.id.as_ref().map_or("", Attr::as_str)
 }

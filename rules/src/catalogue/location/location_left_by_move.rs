@@ -59,7 +59,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let dates = location.rules.iter().flat_map(Conditions::date_expressions);
-        if location.lifetime.is_some() || dates.into_iter().any(ends) {
+        if location.lifetime.is_some() || dates.into_iter().any(has_end_date) {
             continue;
         }
         let name = location.rsc.as_ref().map_or("", Attr::as_str);
@@ -79,7 +79,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether the constraint expires on its own.
-fn ends(expression: &DateExpression<'_>) -> bool {
+/// Returns whether the date expression has an end, so that the constraint expires.
+fn has_end_date(expression: &DateExpression<'_>) -> bool {
     expression.end.is_some() || !expression.durations.is_empty()
 }

@@ -10,7 +10,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::suggestions::Suggestions;
+use crate::shared::suggestions::SuggestionBudget;
 
 pub(crate) const RULE: Rule = Rule {
     id: "location-node-unknown",
@@ -64,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(nodes) = cluster.nodes() else {
         return;
     };
-    let mut suggestions = Suggestions::new();
+    let mut suggestions = SuggestionBudget::new();
     for location in cluster.cib.locations() {
         let id = location.id.as_ref().map_or("", Attr::as_str);
         // Another rule reports constraints that remain from a move or ban.
@@ -113,7 +113,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The node name in an expression that compares `#uname`.
+/// Returns the node name that an expression compares with `#uname`.
 fn compared_name<'c>(expression: &'c Expression<'c>) -> Option<&'c Attr<'c>> {
     let is = |attr: &'c Option<Attr<'c>>, word| attr.as_ref().is_some_and(|it| it.as_str() == word);
     let is_literal = expression.value_source.is_none() || is(&expression.value_source, "literal");

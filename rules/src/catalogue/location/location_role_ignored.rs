@@ -1,4 +1,4 @@
-//! `location-role-ignored`: pacemaker ignores the role of a location constraint that has a rule
+//! `location-role-ignored`: Pacemaker ignores the role of a location constraint that has a rule
 
 use cib_model::cib::{Attr, Rule as Conditions};
 use cib_model::text::quote_value;
@@ -67,7 +67,11 @@ fn check(cx: &mut Context<'_>) {
         let (Some(role), false) = (&location.role, location.rules.is_empty()) else {
             continue;
         };
-        let read = |text: &str| Role::read(text).ok().filter(|role| !is_any(*role));
+        let read = |text: &str| {
+            Role::read(text)
+                .ok()
+                .filter(|role| !matches_any_role(*role))
+        };
         let meant = read(role.as_str());
         let in_rule = |rule: &Conditions<'_>| {
             let role = rule.role.as_ref();
@@ -87,7 +91,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether a role has the same effect as no role.
-fn is_any(role: Role) -> bool {
+/// Returns whether a role has the same effect as no role.
+fn matches_any_role(role: Role) -> bool {
     matches!(role, Role::Started | Role::Unpromoted)
 }

@@ -59,7 +59,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
     let mut first: HashMap<&str, &Location<'_>> = HashMap::new();
-    let mut said = HashSet::new();
+    let mut reported = HashSet::new();
     for location in cluster.cib.locations() {
         let (Some(name), Some(node), Some(score)) =
             (&location.rsc, &location.node, &location.score)
@@ -78,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
         }
         let first = *first.entry(name.as_str()).or_insert(location);
         let is_same = |other: &Attr<'_>| other.as_str().eq_ignore_ascii_case(node.as_str());
-        if first.node.as_ref().is_none_or(is_same) || !said.insert(name.as_str()) {
+        if first.node.as_ref().is_none_or(is_same) || !reported.insert(name.as_str()) {
             continue;
         }
         let message = format!(

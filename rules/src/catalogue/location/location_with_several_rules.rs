@@ -94,18 +94,19 @@ fn check(cx: &mut Context<'_>) {
         let finding = Finding::new(Subject::new("rsc_location", id), second.place.tag, message)
             .related(first.place.tag, "the first rule")
             .help("write one constraint for each rule");
-        // Sets and a lifetime apply to every rule, but their ids must not occur twice.
+        // Splitting would copy any resource sets and lifetime, and so duplicate their ids.
         let is_whole = location.resource_sets.is_empty() && location.lifetime.is_none();
         cx.report(if is_whole {
-            finding.fix(one_each(cx.cluster, location, id))
+            finding.fix(split_constraint_fix(cx.cluster, location, id))
         } else {
             finding
         });
     }
 }
 
-/// A copy of the constraint for every rule after the first. Nothing changes, because each rule has its own score.
-fn one_each(cluster: &Cluster<'_>, location: &Location<'_>, id: &str) -> Fix {
+/// Builds the fix that moves each rule after the first into its own constraint. This is safe because each rule has its
+/// own score.
+fn split_constraint_fix(cluster: &Cluster<'_>, location: &Location<'_>, id: &str) -> Fix {
     let mut edits = cluster.edits();
     for (number, rule) in location.rules.iter().enumerate().skip(1) {
         let own = Location {

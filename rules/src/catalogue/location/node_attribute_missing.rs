@@ -1,4 +1,4 @@
-//! `node-attribute-missing`: a resource runs nowhere, because no node has the attribute that its rule asks for
+//! `node-attribute-missing`: a resource cannot run because no node has the attribute that its rule requires
 
 use cib_model::Cluster;
 use cib_model::cib::{Attr, Condition, Expression, Location, Rule as NodeRule};
@@ -80,15 +80,15 @@ fn check(cx: &mut Context<'_>) {
     for location in cluster.cib.locations() {
         for rule in &location.rules {
             let rule = cluster.resolved_rule(rule);
-            if let Some(attribute) = blocking(cluster, location, rule) {
+            if let Some(attribute) = missing_required_attribute(cluster, location, rule) {
                 cx.report(finding(location, attribute));
             }
         }
     }
 }
 
-/// The attribute that no node has, and for lack of which no node is left for a resource.
-fn blocking<'c>(
+/// Returns an attribute that no node has, if its absence excludes the resource from every node.
+fn missing_required_attribute<'c>(
     cluster: &Cluster<'c>,
     location: &Location<'_>,
     rule: &'c NodeRule<'c>,
@@ -96,7 +96,7 @@ fn blocking<'c>(
     let score = rule.score.as_ref().and_then(|score| score.get().ok());
     let discovery = location.resource_discovery.as_ref();
     let is_exclusive = discovery.is_some_and(|it| it.as_str() == "exclusive");
-    // Where it holds it bans, or where it does not hold the resource is not even looked for.
+    // A ban blocks the nodes where the rule matches. Exclusive discovery blocks those where it does not.
     let holds_when_blocking = match score? {
         score if score.is_ban() => true,
         score if score >= Score::ZERO && is_exclusive => false,

@@ -1,4 +1,4 @@
-//! `probes-off-where-allowed`: pacemaker does not probe a resource on a node that may run it
+//! `probes-off-where-allowed`: Pacemaker does not probe a resource on a node that may run it
 
 use cib_model::cib::{Attr, Location};
 use cib_model::text::quote_value;
@@ -62,8 +62,11 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let exclusive = cluster.cib.locations().filter(|it| looks(it, "exclusive"));
-    let exclusive: HashSet<_> = exclusive.filter_map(place).collect();
+    let exclusive = cluster
+        .cib
+        .locations()
+        .filter(|it| has_discovery(it, "exclusive"));
+    let exclusive: HashSet<_> = exclusive.filter_map(resource_and_node).collect();
     for location in cluster.cib.locations() {
         let Some(discovery) = &location.resource_discovery else {
             continue;
@@ -71,9 +74,10 @@ fn check(cx: &mut Context<'_>) {
         let (Some(name), Some(node)) = (&location.rsc, &location.node) else {
             continue;
         };
-        // Of several constraints for the node, `exclusive` wins.
-        let is_outdone = place(location).is_some_and(|place| exclusive.contains(&place));
-        if !looks(location, "never") || is_outdone {
+        // If several constraints cover the node, `exclusive` takes precedence.
+        let is_outdone =
+            resource_and_node(location).is_some_and(|place| exclusive.contains(&place));
+        if !has_discovery(location, "never") || is_outdone {
             continue;
         }
         let (Some(node), Some(meant)) = (
@@ -103,14 +107,14 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether the constraint has that `resource-discovery`.
-fn looks(location: &Location<'_>, how: &str) -> bool {
+/// Returns whether the constraint sets `resource-discovery` to this value.
+fn has_discovery(location: &Location<'_>, how: &str) -> bool {
     let discovery = location.resource_discovery.as_ref();
     discovery.is_some_and(|discovery| discovery.as_str().eq_ignore_ascii_case(how))
 }
 
-/// The resource and the node.
-fn place<'c>(location: &'c Location<'c>) -> Option<(&'c str, String)> {
+/// Returns the resource id and the lower-case node name of a location constraint.
+fn resource_and_node<'c>(location: &'c Location<'c>) -> Option<(&'c str, String)> {
     let node = location.node.as_ref()?.as_str().to_ascii_lowercase();
     Some((location.rsc.as_ref()?.as_str(), node))
 }

@@ -12,7 +12,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::profiles::{Advised, advisors, pages};
+use crate::shared::profiles::{Recommendations, source_url, vendor_names};
 
 pub(crate) const RULE: Rule = Rule {
     id: "profile-location-differs",
@@ -70,16 +70,16 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let Some(advised) = Advised::new(cx) else {
+    let Some(recommendations) = Recommendations::new(cx) else {
         return;
     };
     let configuration = cluster.cib.configuration.as_ref();
     let Some(section) = configuration.and_then(|it| it.constraints.as_ref()) else {
         return;
     };
-    for advice in advised.constraints(ConstraintKind::Location) {
-        let it = advice.it;
-        let whose = it.rsc.iter().flat_map(|of| advised.resources(of));
+    for advice in recommendations.constraints(ConstraintKind::Location) {
+        let it = advice.row;
+        let whose = it.rsc.iter().flat_map(|of| recommendations.resources(of));
         let whose: Vec<_> = whose.collect();
         if whose.is_empty() && !it.rsc.is_empty() {
             continue;
@@ -92,12 +92,15 @@ fn check(cx: &mut Context<'_>) {
         let found = cluster.cib.locations().find_map(|location| {
             let rsc = location.rsc.as_ref();
             let is_for = names.is_empty() || rsc.is_some_and(|rsc| names.contains(rsc.as_str()));
-            let rule = location.rules.iter().find(|rule| reads(rule, attribute));
+            let rule = location
+                .rules
+                .iter()
+                .find(|rule| uses_attribute(rule, attribute));
             rule.filter(|_| is_for).map(|rule| (location, rule))
         });
         let given = &it.given;
-        let by = format!("profile `{}`, {}", advice.profile, advisors(given));
-        let see = pages(given);
+        let by = format!("profile `{}`, {}", advice.profile, vendor_names(given));
+        let see = source_url(given);
         let finding = match found {
             Some((location, _)) if it.unset => {
                 let message = format!(
@@ -105,7 +108,7 @@ fn check(cx: &mut Context<'_>) {
                     quote_value(&format!("{attribute}…")),
                 );
                 let help = format!("remove the constraint; see {see}");
-                Some(at(location, message).help(help))
+                Some(location_finding(location, message).help(help))
             }
             Some((location, rule)) => wrong_score(it.score, rule).map(|(score, span)| {
                 let wanted = quote_value(it.score.first().unwrap_or(&""));
@@ -113,8 +116,8 @@ fn check(cx: &mut Context<'_>) {
                     "the score of the rule is {} instead of {wanted} ({by})",
                     quote_value(score)
                 );
-                let mut finding =
-                    at(location, message).help(format!("set the score to {wanted}; see {see}"));
+                let mut finding = location_finding(location, message)
+                    .help(format!("set the score to {wanted}; see {see}"));
                 finding.primary.span = span;
                 finding
             }),
@@ -139,15 +142,15 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn at(location: &Location<'_>, message: String) -> Finding {
+fn location_finding(location: &Location<'_>, message: String) -> Finding {
     let id = location.id.as_ref();
     let subject = Subject::new("rsc_location", id.map_or("", Attr::as_str));
     let span = id.map_or(location.place.tag, Attr::span);
     Finding::new(subject, span, message)
 }
 
-/// Whether a rule compares an attribute whose name begins so, or takes its score from it.
-fn reads(rule: &Condition<'_>, attribute: &str) -> bool {
+/// Returns whether a rule compares, or takes its score from, a node attribute with this prefix.
+fn uses_attribute(rule: &Condition<'_>, attribute: &str) -> bool {
     let begins = |name: &Attr<'_>| name.as_str().starts_with(attribute);
     let mut compared = rule
         .node_expressions()
@@ -155,7 +158,7 @@ fn reads(rule: &Condition<'_>, attribute: &str) -> bool {
     rule.score_attribute.as_ref().is_some_and(begins) || compared.any(begins)
 }
 
-/// The score of a rule, if it is not one of the recommended ones.
+/// Returns the score of a rule and its span, if it is not one of the recommended scores.
 fn wrong_score<'c>(right: &[&str], rule: &'c Condition<'c>) -> Option<(&'c str, cib_model::Span)> {
     let score = rule.score.as_ref().filter(|_| !right.is_empty())?;
     let number = |text: &str| Integer::read(text).ok();

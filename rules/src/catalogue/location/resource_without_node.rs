@@ -66,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
     for stranded in cx.resources_without_node() {
         // Another rule reports rules that match all nodes by mistake.
         let mut rules = stranded.reasons.iter().flat_map(|location| &location.rules);
-        if rules.any(|rule| always_holds(cluster, rule)) {
+        if rules.any(|rule| has_always_true_pair(cluster, rule)) {
             continue;
         }
         let resource = stranded.resource;
@@ -112,7 +112,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn always_holds<'c>(cluster: &Cluster<'c>, rule: &'c cib_model::cib::Rule<'c>) -> bool {
+fn has_always_true_pair<'c>(cluster: &Cluster<'c>, rule: &'c cib_model::cib::Rule<'c>) -> bool {
     let decided = cluster.decided(cluster.resolved_rule(rule));
     decided.iter().any(|pair| pair.holds)
 }

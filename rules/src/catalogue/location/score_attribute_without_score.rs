@@ -8,7 +8,7 @@ use cib_model::{Span, Version};
 use foldhash::{HashSet, HashSetExt as _};
 
 use crate::context::Context;
-use crate::finding::{Finding, Subject, shown_of};
+use crate::finding::{Finding, Subject, quote_masked};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -73,12 +73,12 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// The first release that does not ban a resource from nodes without the attribute.
-const LENIENT: Version = Version::new(3, 0, 0);
+const NO_BAN_SINCE: Version = Version::new(3, 0, 0);
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let nodes = cluster.nodes().unwrap_or_default();
-    let mut said = HashSet::new();
+    let mut reported = HashSet::new();
     for location in cluster.cib.locations() {
         for rule in &location.rules {
             let Some(attribute) = &rule.score_attribute else {
@@ -97,12 +97,12 @@ fn check(cx: &mut Context<'_>) {
                 is_listed = true;
                 let is_score = Score::read(setting.value.as_str()).is_ok();
                 let is_known = !setting.conditional && !setting.is_hidden();
-                if !is_score && is_known && said.insert(setting.value.span()) {
+                if !is_score && is_known && reported.insert(setting.value.span()) {
                     let value = (&setting, attribute.span());
-                    cx.report(no_score(id, &node.name, value));
+                    cx.report(invalid_score_finding(id, &node.name, value));
                 }
             }
-            let bans = is_listed && cluster.version < LENIENT;
+            let bans = is_listed && cluster.version < NO_BAN_SINCE;
             if let (Some(node), true) = (lacking, bans) {
                 let message = format!(
                     "the location constraint {} takes its score from {}, which {} does not have: the node is banned",
@@ -121,13 +121,17 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn no_score(id: &str, node: &str, (setting, attribute): (&Setting<'_>, Span)) -> Finding {
+fn invalid_score_finding(
+    id: &str,
+    node: &str,
+    (setting, attribute): (&Setting<'_>, Span),
+) -> Finding {
     let message = format!(
         "the score attribute {0} of the node {1} is {3}, which is not a score: {2} uses 0",
         quote_value(setting.name),
         quote_value(node),
         quote_value(id),
-        shown_of(setting.name, setting.value.as_str())
+        quote_masked(setting.name, setting.value.as_str())
     );
     Finding::new(Subject::new("node", node), setting.value.span(), message)
         .related(attribute, "the score comes from this attribute")

@@ -1,4 +1,4 @@
-//! `demand-above-capacity`: a resource that fits on no node
+//! `demand-above-capacity`: a resource or group needs more capacity than any node has
 
 use cib_model::Cluster;
 use cib_model::cib::Setting;
@@ -8,7 +8,7 @@ use cib_model::value::{Amount, Boolean, Scalar as _};
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
 use crate::context::Context;
-use crate::finding::{Finding, Subject, shown_of};
+use crate::finding::{Finding, Subject, quote_masked};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -77,33 +77,36 @@ fn check(cx: &mut Context<'_>) {
     if cluster.counts_utilization() != Some(true) {
         return;
     }
-    let Some(largest) = Largest::of(cluster) else {
+    let Some(largest) = MaxCapacities::from_cluster(cluster) else {
         return;
     };
-    // The sums of each group so far, and the reported ones.
+    // The running totals per group and attribute, and the pairs that are already reported.
     let mut needed: HashMap<(&str, &str), i64> = HashMap::new();
-    let mut told = HashSet::new();
+    let mut reported = HashSet::new();
     for resource in cluster.resources() {
         let Some(primitive) = cluster.resolved(resource) else {
             continue;
         };
-        if is_out_of_count(cluster, resource) {
+        if uses_no_capacity(cluster, resource) {
             continue;
         }
         let group = cluster
             .container_of(resource)
-            .filter(|group| stays_together(cluster, group));
+            .filter(|group| is_colocated_group(cluster, group));
         let unit = group.map_or(resource.id(), ClusterResource::id);
         for demand in cluster.demands(primitive) {
-            let Some(amount) = amount(&demand).filter(|amount| *amount > 0) else {
+            let Some(amount) = known_amount(&demand).filter(|amount| *amount > 0) else {
                 continue;
             };
             let sum = needed.entry((unit, demand.name)).or_default();
             *sum += amount;
-            let Some(room) = largest.room(demand.name).filter(|room| *room < *sum) else {
+            let Some(room) = largest
+                .max_capacity(demand.name)
+                .filter(|room| *room < *sum)
+            else {
                 continue;
             };
-            if told.insert((unit, demand.name)) {
+            if reported.insert((unit, demand.name)) {
                 let group = group.filter(|_| amount <= room);
                 cx.report(largest.finding(resource, group, &demand, *sum));
             }
@@ -111,48 +114,51 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether the resource is in a bundle, which has its own nodes, or is disabled.
-fn is_out_of_count(cluster: &Cluster<'_>, resource: &ClusterResource<'_>) -> bool {
+/// Returns whether the resource uses no node capacity because it is disabled, or in a bundle, which has its own nodes.
+fn uses_no_capacity(cluster: &Cluster<'_>, resource: &ClusterResource<'_>) -> bool {
     let outermost = cluster.outermost(resource);
     let primitive = cluster.resolved(resource);
     matches!(outermost.element, ResourceElement::Bundle(_))
         || primitive.is_some_and(|primitive| cluster.is_stopped(primitive).is_some())
 }
 
-fn stays_together(cluster: &Cluster<'_>, group: &ClusterResource<'_>) -> bool {
+fn is_colocated_group(cluster: &Cluster<'_>, group: &ClusterResource<'_>) -> bool {
     let collocated = cluster.meta_of(group, "collocated");
     group.is_group()
         && collocated
             .is_none_or(|it| !it.conditional && Boolean::read(it.value.as_str()) == Ok(true))
 }
 
-/// The amount, if it is known.
-fn amount(setting: &Setting<'_>) -> Option<i64> {
+/// Returns the utilization value, unless it is conditional, masked or invalid.
+fn known_amount(setting: &Setting<'_>) -> Option<i64> {
     let known = !setting.conditional && !setting.is_hidden();
     let read = Amount::read(setting.value.as_str()).ok();
     read.map(i64::from).filter(|_| known)
 }
 
-/// The largest capacity of a node, by name.
-struct Largest<'c> {
-    rooms: HashMap<&'c str, (i64, Option<Setting<'c>>)>,
+/// The largest capacity that any node has, for each utilization attribute.
+struct MaxCapacities<'c> {
+    by_attribute: HashMap<&'c str, (i64, Option<Setting<'c>>)>,
     unknown: HashSet<&'c str>,
 }
 
-impl<'c> Largest<'c> {
-    /// None if the nodes are not known.
-    fn of(cluster: &Cluster<'c>) -> Option<Self> {
+impl<'c> MaxCapacities<'c> {
+    /// Returns `None` if the nodes are unknown.
+    fn from_cluster(cluster: &Cluster<'c>) -> Option<Self> {
         let mut largest = Self {
-            rooms: HashMap::new(),
+            by_attribute: HashMap::new(),
             unknown: HashSet::new(),
         };
         for node in cluster.nodes()? {
             for capacity in cluster.capacities(node) {
-                let Some(amount) = amount(&capacity) else {
+                let Some(amount) = known_amount(&capacity) else {
                     largest.unknown.insert(capacity.name);
                     continue;
                 };
-                let room = largest.rooms.entry(capacity.name).or_insert((0, None));
+                let room = largest
+                    .by_attribute
+                    .entry(capacity.name)
+                    .or_insert((0, None));
                 if room.1.is_none() || room.0 < amount {
                     *room = (amount, Some(capacity));
                 }
@@ -161,9 +167,9 @@ impl<'c> Largest<'c> {
         Some(largest)
     }
 
-    /// None if the capacity of a node is not known.
-    fn room(&self, name: &str) -> Option<i64> {
-        let room = self.rooms.get(name).map_or(0, |(room, _)| *room);
+    /// Returns the largest capacity for an attribute, or `None` if it is unknown on some node.
+    fn max_capacity(&self, name: &str) -> Option<i64> {
+        let room = self.by_attribute.get(name).map_or(0, |(room, _)| *room);
         (!self.unknown.contains(name)).then_some(room)
     }
 
@@ -176,7 +182,10 @@ impl<'c> Largest<'c> {
     ) -> Finding {
         let who = quote_value(resource.id());
         let what = quote_value(demand.name);
-        let room = self.rooms.get(demand.name).and_then(|(_, room)| *room);
+        let room = self
+            .by_attribute
+            .get(demand.name)
+            .and_then(|(_, room)| *room);
         let needs = match group {
             Some(group) => format!(
                 "the resource {who} never runs: with it, the group {} needs {sum} of {what}",
@@ -187,7 +196,7 @@ impl<'c> Largest<'c> {
         let message = match room {
             Some(room) => format!(
                 "{needs}, but no node has more than {}",
-                shown_of(room.name, room.value.as_str())
+                quote_masked(room.name, room.value.as_str())
             ),
             None => format!("{needs}, but no node has any"),
         };

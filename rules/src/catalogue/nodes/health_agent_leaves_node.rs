@@ -11,7 +11,7 @@ use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
 
-/// The first release that reads the meta-attribute.
+/// The first release that reads `allow-unhealthy-nodes`.
 const READ_SINCE: Version = Version::new(2, 1, 3);
 
 pub(crate) const RULE: Rule = Rule {

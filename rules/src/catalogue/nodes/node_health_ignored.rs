@@ -64,7 +64,9 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
     // One finding is enough: all agents and attributes lack the same option.
-    if let Some(finding) = measured(cx.cluster).or_else(|| set(cx.cluster)) {
+    if let Some(finding) =
+        health_agent_finding(cx.cluster).or_else(|| health_attribute_finding(cx.cluster))
+    {
         let finding = finding.help("set `node-health-strategy`, for example to `migrate-on-red`");
         cx.report(match cx.cluster.option("node-health-strategy") {
             Some(strategy) => finding.related(strategy.value.span(), "this ignores node health"),
@@ -73,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn measured(cluster: &Cluster<'_>) -> Option<Finding> {
+fn health_agent_finding(cluster: &Cluster<'_>) -> Option<Finding> {
     let mut primitives = cluster.primitives().iter();
     let primitive = primitives.find(|primitive| {
         let agent = primitive.agent();
@@ -89,7 +91,7 @@ fn measured(cluster: &Cluster<'_>) -> Option<Finding> {
     Some(Finding::new(subject, primitive.agent()?.span(), message))
 }
 
-fn set(cluster: &Cluster<'_>) -> Option<Finding> {
+fn health_attribute_finding(cluster: &Cluster<'_>) -> Option<Finding> {
     cluster.cib.nodes().find_map(|node| {
         let pairs = node.instance_attributes.iter().flat_map(|set| &set.pairs);
         let attribute = pairs.filter_map(|pair| pair.name.as_ref()).find(|name| {

@@ -1,4 +1,4 @@
-//! `node-in-standby`: a node that runs no resources
+//! `node-in-standby`: a node is in standby
 
 use cib_model::text::quote_value;
 

@@ -61,7 +61,7 @@ fn check(cx: &mut Context<'_>) {
         .nodes()
         .filter_map(|node| node.uname.as_ref())
     {
-        let Some(first) = known.insert(in_lower_case(name.as_str()), name) else {
+        let Some(first) = known.insert(lowercase_name(name.as_str()), name) else {
             continue;
         };
         let same = if first.as_str() == name.as_str() {
@@ -78,11 +78,11 @@ fn check(cx: &mut Context<'_>) {
                 .related(first.span(), "the other node")
                 .help("remove the entry whose `id` is not the node id from corosync"),
         );
-        known.insert(in_lower_case(first.as_str()), first);
+        known.insert(lowercase_name(first.as_str()), first);
     }
 }
 
-fn in_lower_case(name: &str) -> Cow<'_, str> {
+fn lowercase_name(name: &str) -> Cow<'_, str> {
     if name
         .bytes()
         .any(|byte| byte.is_ascii_uppercase() || !byte.is_ascii())

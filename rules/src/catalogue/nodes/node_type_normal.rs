@@ -1,4 +1,4 @@
-//! `node-type-normal`: the old type of a cluster node
+//! `node-type-normal`: a cluster node has the obsolete type `normal`
 
 use cib_model::Version;
 use cib_model::cluster::Upgrade;
@@ -11,7 +11,7 @@ use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
 
-/// The schema that removed the type, and its release, which does not read the type either.
+/// The schema that removed the type `normal`. Its release, below, does not read the type either.
 const SCHEMA: Version = Version::new(3, 0, 0);
 const RELEASE: Version = Version::new(2, 0, 0);
 

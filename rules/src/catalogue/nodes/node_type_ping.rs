@@ -1,4 +1,4 @@
-//! `node-type-ping`: a ping node of Heartbeat
+//! `node-type-ping`: a node has Heartbeat's obsolete type `ping`
 
 use cib_model::Version;
 use cib_model::text::quote_value;

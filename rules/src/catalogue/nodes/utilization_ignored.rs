@@ -65,7 +65,7 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
-    // Of some files nobody knows whether nodes have amounts: these are hidden.
+    // Skip sets whose values are all masked: such a file does not reveal whether the nodes have utilization.
     let is_known = |held: &ScopedSet<'_>| {
         let mut values = held.set.pairs.iter().map(|pair| &pair.value);
         values.any(|value| value.as_ref().is_none_or(|it| it.as_str() != "****"))
@@ -83,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
         number => format!("{number} utilization sets have"),
     };
     let message = format!("{sets} no effect: `placement-strategy` is `default`");
-    let mut finding = Finding::of_set(*first, first.set.place.tag, message)
+    let mut finding = Finding::for_nvset(*first, first.set.place.tag, message)
         .help("set `placement-strategy`, for example to `balanced`, or remove the utilization")
         .change(Change::set(
             ChangeTarget::ClusterOptions,

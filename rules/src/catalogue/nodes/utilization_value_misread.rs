@@ -6,7 +6,7 @@ use cib_model::text::quote_value;
 use cib_model::value::{Amount, Scalar as _};
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_holder, shown_of};
+use crate::finding::{Finding, describe_scope, quote_masked};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -81,8 +81,8 @@ fn check(cx: &mut Context<'_>) {
             if is_hidden || Amount::is_literal(text) && !text.contains('-') {
                 continue;
             }
-            let (effect, severity) = effect(text, version);
-            // Another name may refer to this value and be a secret.
+            let (effect, severity) = describe_effect(text, version);
+            // Mask the value if it is referenced: the referring pair may have the name of a secret.
             let is_taken = pair
                 .id
                 .as_ref()
@@ -90,19 +90,19 @@ fn check(cx: &mut Context<'_>) {
             let value_shown = if is_taken {
                 "`****`".to_owned()
             } else {
-                shown_of(name.as_str(), text)
+                quote_masked(name.as_str(), text)
             };
             let message = format!(
                 "{} of {} is {value_shown}{effect}",
                 quote_value(name.as_str()),
-                shown_holder(held.holder),
+                describe_scope(held.holder),
             );
             cx.report(finding(held, value.span(), message).severity(severity));
         }
     }
 }
 
-fn effect(text: &str, version: Version) -> (String, Severity) {
+fn describe_effect(text: &str, version: Version) -> (String, Severity) {
     match Amount::read(text) {
         Err(_) if version < Version::new(3, 0, 0) => (
             ", which is not a number: the scheduler crashes".to_owned(),
@@ -123,5 +123,5 @@ fn effect(text: &str, version: Version) -> (String, Severity) {
 }
 
 fn finding(held: ScopedSet<'_>, place: cib_model::Span, message: String) -> Finding {
-    Finding::of_set(held, place, message).help("write a whole number without a unit")
+    Finding::for_nvset(held, place, message).help("write a whole number without a unit")
 }

@@ -82,7 +82,7 @@ fn finding<'c>(
         quote_value(primitive.id())
     );
     Some(
-        Finding::of_operation(operation, name.span(), message)
+        Finding::for_operation(operation, name.span(), message)
             .help("use a second `monitor` with another interval instead"),
     )
 }

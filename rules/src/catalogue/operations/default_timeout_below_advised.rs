@@ -70,10 +70,10 @@ fn check(cx: &mut Context<'_>) {
         let Some(primitive) = cluster.resolved(resource) else {
             continue;
         };
-        // A mistake in a template is reported once.
+        // Report a mistake in a template only once.
         let template = primitive.template.map(std::ptr::from_ref);
         let template = template.filter(|_| primitive.primitive.operations.is_empty());
-        let short = short_actions(cluster, resource, primitive, default);
+        let short = actions_needing_more_time(cluster, resource, primitive, default);
         if short.is_empty() || template.is_some_and(|template| !templates.insert(template)) {
             continue;
         }
@@ -89,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(&agent),
             asked
         );
-        let mut finding = Finding::of_resource(resource, resource.span(), message)
+        let mut finding = Finding::for_resource(resource, resource.span(), message)
             .label(format!("recommended here: {asked}"))
             .help("add the operations with these timeouts, or raise the default");
         longest = short
@@ -100,7 +100,7 @@ fn check(cx: &mut Context<'_>) {
         }
         findings.push(finding);
     }
-    // One default is enough for all.
+    // Suggest the same default in all findings, long enough for every resource.
     for finding in findings {
         let timeout = longest.to_string();
         cx.report(finding.change(Change::set(
@@ -111,8 +111,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The actions of the resource that have only the default timeout and need more, with the recommended timeouts.
-fn short_actions(
+/// Returns the actions that use the default timeout although the agent recommends more, each with that recommendation.
+fn actions_needing_more_time(
     cluster: &Cluster<'_>,
     resource: &ClusterResource<'_>,
     primitive: &ResolvedPrimitive<'_>,

@@ -1,4 +1,4 @@
-//! `failure-ignored`: failures without a reaction
+//! `failure-ignored`: an operation has `on-fail=ignore`
 
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cluster::OperationValue;
@@ -97,7 +97,7 @@ fn check(cx: &mut Context<'_>) {
             )
         };
         cx.report(
-            Finding::of_operation(operation, value.span, message)
+            Finding::for_operation(operation, value.span, message)
                 .severity(severity)
                 .help(help)
                 .change(Change::operation(operation, "on-fail", default)),

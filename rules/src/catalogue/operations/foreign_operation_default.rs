@@ -1,4 +1,4 @@
-//! `foreign-operation-default`: a setting in the operation defaults that does not belong there
+//! `foreign-operation-default`: the operation defaults contain a resource or cluster setting
 
 use cib_model::cib::{Scope, SetKind};
 use cib_model::facts;
@@ -84,7 +84,7 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(word)
             );
             cx.report(
-                Finding::of_name(held, pair, message)
+                Finding::for_pair_name(held, pair, message)
                     .help(format!("move the setting to `{section}`")),
             );
         }

@@ -1,4 +1,4 @@
-//! `interval-origin-ignored`: a reference time that Pacemaker ignores
+//! `interval-origin-ignored`: the `interval-origin` of an operation has no effect
 
 use cib_model::text::quote_value;
 use cib_model::value::{Date, Duration, Scalar as _};
@@ -65,7 +65,7 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for (_, operation, origin) in cluster.operations_with("interval-origin") {
         let delay = cluster.operation_value(operation, "start-delay");
-        // The schema rejects both as attributes.
+        // The schema already rejects `interval-origin` and `start-delay` together as attributes.
         let is_attribute = operation.interval_origin.is_some();
         let (why, help) = if Date::read(origin.text).is_err() {
             (
@@ -90,6 +90,6 @@ fn check(cx: &mut Context<'_>) {
             quote_value(origin.text),
             quote_value(operation.action())
         );
-        cx.report(Finding::of_operation(operation, origin.span, message).help(help));
+        cx.report(Finding::for_operation(operation, origin.span, message).help(help));
     }
 }

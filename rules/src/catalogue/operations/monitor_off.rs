@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(primitive.id())
         );
         cx.report(
-            Finding::of_operation(operation, enabled.span(), message)
+            Finding::for_operation(operation, enabled.span(), message)
                 .help("remove `enabled`, or remove the operation if it is not needed")
                 .fix_by_removing_attribute(cluster, enabled, Safety::Unsafe),
         );

@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     // A monitor in a template may be correct for one of the primitives that use it.
-    let mut never: HashMap<_, Option<Place<'_, '_>>> = HashMap::new();
+    let mut never: HashMap<_, Option<RoleMonitor<'_, '_>>> = HashMap::new();
     let mut order = Vec::new();
     for (primitive, operation) in cluster.operations_of_all() {
         let Some(role) = operation.for_role() else {
@@ -70,12 +70,13 @@ fn check(cx: &mut Context<'_>) {
         let key = std::ptr::from_ref(operation);
         let entry = never.entry(key).or_insert_with(|| {
             order.push(key);
-            Some(Place {
+            Some(RoleMonitor {
                 primitive,
                 operation,
             })
         });
-        if !is_never_held(cluster, primitive, role) || is_watched(cluster, primitive) {
+        if !never_has_role(cluster, primitive, role) || has_monitor_without_role(cluster, primitive)
+        {
             *entry = None;
         }
     }
@@ -89,15 +90,15 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether a monitor without a role watches the resource.
-fn is_watched(cluster: &Cluster<'_>, primitive: &ResolvedPrimitive<'_>) -> bool {
+/// Returns whether the resource has a recurring monitor without a role.
+fn has_monitor_without_role(cluster: &Cluster<'_>, primitive: &ResolvedPrimitive<'_>) -> bool {
     let operations = cluster.operations(primitive);
     let mut running = operations.iter().filter(|it| it.is_recurring_monitor());
     running.any(|operation| operation.role.is_none())
 }
 
-/// Whether the container of the primitive excludes the role.
-fn is_never_held(cluster: &Cluster<'_>, primitive: &ResolvedPrimitive<'_>, role: Role) -> bool {
+/// Returns whether the primitive can never have the role, given its parent resource.
+fn never_has_role(cluster: &Cluster<'_>, primitive: &ResolvedPrimitive<'_>, role: Role) -> bool {
     let resource = cluster.resource(primitive.id());
     resource.is_some_and(|resource| match role {
         Role::Stopped => false,
@@ -106,13 +107,13 @@ fn is_never_held(cluster: &Cluster<'_>, primitive: &ResolvedPrimitive<'_>, role:
     })
 }
 
-struct Place<'v, 'c> {
+struct RoleMonitor<'v, 'c> {
     primitive: &'v ResolvedPrimitive<'c>,
     operation: &'c Operation<'c>,
 }
 
-/// About all monitors of one primitive that never run, at the first.
-fn finding(first: &Place<'_, '_>, others: &[&Place<'_, '_>]) -> Finding {
+/// Creates one finding for all monitors of a primitive that never run, located at the first.
+fn finding(first: &RoleMonitor<'_, '_>, others: &[&RoleMonitor<'_, '_>]) -> Finding {
     let role = first.operation.role.as_ref();
     let what = match others {
         [] => "this monitor never runs",
@@ -124,7 +125,7 @@ fn finding(first: &Place<'_, '_>, others: &[&Place<'_, '_>]) -> Finding {
         role.map_or(String::new(), |role| quote_value(role.as_str()))
     );
     let span = role.map_or(first.operation.place.tag, Attr::span);
-    let mut finding = Finding::of_operation(first.operation, span, message)
+    let mut finding = Finding::for_operation(first.operation, span, message)
         .help("remove `role`, or write a role that the resource has");
     for other in others {
         let role = other.operation.role.as_ref();

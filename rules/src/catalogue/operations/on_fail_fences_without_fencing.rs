@@ -1,4 +1,4 @@
-//! `on-fail-fences-without-fencing`: fencing as the reaction to a failure while fencing is disabled
+//! `on-fail-fences-without-fencing`: `on-fail` is `fence`, but fencing is disabled
 
 use cib_model::cluster::OperationValue;
 

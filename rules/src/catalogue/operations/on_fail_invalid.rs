@@ -1,11 +1,11 @@
-//! `on-fail-invalid`: an invalid reaction to a failure
+//! `on-fail-invalid`: the `on-fail` of an operation is invalid
 
 use cib_model::cib::SetKind;
 use cib_model::facts;
 use cib_model::text::{quote_value, suggest};
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_holder};
+use crate::finding::{Finding, describe_scope};
 use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -77,9 +77,9 @@ fn check(cx: &mut Context<'_>) {
             let message = format!(
                 "the `on-fail` {} of {} is invalid: Pacemaker uses the default",
                 quote_value(text),
-                shown_holder(held.holder)
+                describe_scope(held.holder)
             );
-            let mut finding = Finding::of_set(held, value.span(), message);
+            let mut finding = Finding::for_nvset(held, value.span(), message);
             let known = facts::on_fail_values().iter().map(|value| value.name);
             if let Some(meant) = suggest(text, known.clone()) {
                 let mut edits = cx.cluster.edits();

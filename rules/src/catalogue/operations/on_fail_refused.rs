@@ -1,4 +1,4 @@
-//! `on-fail-refused`: a reaction to a failure that the operation does not support
+//! `on-fail-refused`: the `on-fail` value is not allowed for this operation
 
 use cib_model::cib::{Operation, Resource};
 use cib_model::cluster::ResolvedPrimitive;
@@ -73,9 +73,9 @@ fn check(cx: &mut Context<'_>) {
         let action = operation.action();
         let why = if value.is_refused_for(action) {
             format!("is not allowed for {}", quote_value(action))
-        } else if value.name == "demote" && !demotes(operation) {
+        } else if value.name == "demote" && !allows_demote(operation) {
             "is allowed only for `promote` and a recurring monitor of the role Promoted".to_owned()
-        } else if value.name == "restart-container" && !may_be_contained(primitive) {
+        } else if value.name == "restart-container" && !is_in_bundle(primitive) {
             "needs a container, and the resource is not in one".to_owned()
         } else {
             continue;
@@ -86,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(primitive.id())
         );
         cx.report(
-            Finding::of_operation(operation, on_fail.span, message)
+            Finding::for_operation(operation, on_fail.span, message)
                 .help("remove `on-fail`, or write a value that is allowed for the operation"),
         );
     }
@@ -100,8 +100,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether a promoted instance may be demoted after a failure (`lib/pengine/pe_actions.c`; tried with `crm_verify`).
-fn demotes(operation: &Operation<'_>) -> bool {
+/// Returns whether the operation allows `on-fail=demote` (`lib/pengine/pe_actions.c`; tested with `crm_verify`).
+fn allows_demote(operation: &Operation<'_>) -> bool {
     let is_monitor = || {
         operation.action() == "monitor"
             && operation.period() > Duration::ZERO
@@ -110,7 +110,7 @@ fn demotes(operation: &Operation<'_>) -> bool {
     operation.action() == "promote" || is_monitor()
 }
 
-/// Whether the primitive runs in a container.
-fn may_be_contained(primitive: &ResolvedPrimitive<'_>) -> bool {
+/// Returns whether the primitive is in a bundle.
+fn is_in_bundle(primitive: &ResolvedPrimitive<'_>) -> bool {
     matches!(primitive.container, Some(Resource::Bundle(_)))
 }

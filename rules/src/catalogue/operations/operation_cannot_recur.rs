@@ -74,7 +74,7 @@ fn finding<'c>(
     let mut edits = cluster.edits();
     edits.set(interval, "0");
     Some(
-        Finding::of_operation(operation, interval.span(), message)
+        Finding::for_operation(operation, interval.span(), message)
             .help("write `interval=\"0\"`")
             .fix(Fix::new(Safety::Unsafe, "write `0`", edits)),
     )

@@ -59,9 +59,9 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let fast: Vec<_> = cluster
-        .operations_where(&|of, operation| Fast::new(cluster, of, operation).is_some())
+        .operations_where(&|of, operation| FrequentMonitor::new(cluster, of, operation).is_some())
         .into_iter()
-        .filter_map(|(primitive, operation)| Fast::new(cluster, primitive, operation))
+        .filter_map(|(primitive, operation)| FrequentMonitor::new(cluster, primitive, operation))
         .collect();
     // Several monitors of one resource are reported once.
     for fast in fast.chunk_by(|one, other| std::ptr::eq(one.primitive, other.primitive)) {
@@ -71,15 +71,15 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// A monitor that runs too often.
-struct Fast<'v, 'c> {
+/// A monitor that runs more than twice as often as its agent recommends.
+struct FrequentMonitor<'v, 'c> {
     primitive: &'v ResolvedPrimitive<'c>,
     operation: &'c Operation<'c>,
     place: Span,
     advised: Duration,
 }
 
-impl<'v, 'c> Fast<'v, 'c> {
+impl<'v, 'c> FrequentMonitor<'v, 'c> {
     fn new(
         cluster: &Cluster<'c>,
         primitive: &'v ResolvedPrimitive<'c>,
@@ -106,8 +106,8 @@ impl<'v, 'c> Fast<'v, 'c> {
     }
 }
 
-/// About all such monitors of one resource, at the first.
-fn finding(first: &Fast<'_, '_>, others: &[Fast<'_, '_>]) -> Finding {
+/// Creates one finding for all too frequent monitors of a resource, located at the first.
+fn finding(first: &FrequentMonitor<'_, '_>, others: &[FrequentMonitor<'_, '_>]) -> Finding {
     let message = format!(
         "the resource {} is monitored every {}: its agent {} recommends {}",
         quote_value(first.primitive.id()),
@@ -119,10 +119,10 @@ fn finding(first: &Fast<'_, '_>, others: &[Fast<'_, '_>]) -> Finding {
         "write {}, unless you have tested a shorter interval under load",
         first.advised
     );
-    let longer = |fast: &Fast<'_, '_>| {
+    let longer = |fast: &FrequentMonitor<'_, '_>| {
         Change::operation(fast.operation, "interval", fast.advised.to_string())
     };
-    let finding = Finding::of_operation(first.operation, first.place, message)
+    let finding = Finding::for_operation(first.operation, first.place, message)
         .help(help)
         .change(longer(first));
     others.iter().fold(finding, |finding, other| {

@@ -76,7 +76,7 @@ fn finding<'c>(
     operation: &'c Operation<'c>,
 ) -> Option<Finding> {
     let name = operation.name.as_ref()?;
-    // Old agents use one action for both directions.
+    // Old agents use a single `migrate` action for both directions.
     if facts::action(name.as_str()).is_some() || name.as_str() == "migrate" {
         return None;
     }
@@ -91,7 +91,7 @@ fn finding<'c>(
     let mut edits = cluster.edits();
     edits.set(name, meant);
     Some(
-        Finding::of_operation(operation, name.span(), message)
+        Finding::for_operation(operation, name.span(), message)
             .help(format!("did you mean `{meant}`?"))
             .fix(Fix::new(Safety::Unsafe, format!("write `{meant}`"), edits)),
     )

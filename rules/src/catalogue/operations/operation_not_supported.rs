@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// The actions that Pacemaker supports for every agent.
-const OF_ANY: [&str; 5] = ["start", "stop", "monitor", "meta-data", "validate-all"];
+const UNIVERSAL_ACTIONS: [&str; 5] = ["start", "stop", "monitor", "meta-data", "validate-all"];
 
 fn check(cx: &mut Context<'_>) {
     cx.report_operations(finding);
@@ -78,7 +78,7 @@ fn finding<'c>(
     let repeats = operation.period() > Duration::ZERO;
     // Tools copy operations from the metadata, and those without an interval are harmless.
     let is_idle = || !repeats && agent.advertises(action);
-    if OF_ANY.contains(&action) || agent.can(action) || operation.is_off() || is_idle() {
+    if UNIVERSAL_ACTIONS.contains(&action) || agent.can(action) || operation.is_off() || is_idle() {
         return None;
     }
     // Another rule reports misspelt names.
@@ -99,7 +99,7 @@ fn finding<'c>(
         quote_value(action),
     );
     Some(
-        Finding::of_operation(operation, name.span(), message)
+        Finding::for_operation(operation, name.span(), message)
             .severity(severity)
             .help("remove the operation, or use an agent that supports it"),
     )

@@ -9,7 +9,7 @@ use cib_model::{Cluster, Version, facts};
 use foldhash::{HashMap, HashMapExt as _};
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_holder};
+use crate::finding::{Finding, describe_scope};
 use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -94,7 +94,7 @@ fn check(cx: &mut Context<'_>) {
         }
         let reference = held.set.id_ref.as_ref();
         let shared = reference.and_then(|id| by_id.get(id.as_str()));
-        cx.report_if(shared.and_then(|shared| of_shared(held, shared, upgrade)));
+        cx.report_if(shared.and_then(|shared| check_shared_set(held, shared, upgrade)));
         for pair in &held.set.pairs {
             let name = pair.name.as_ref().map_or("", Attr::as_str);
             if !facts::was_operation_option(name) {
@@ -111,15 +111,15 @@ fn check(cx: &mut Context<'_>) {
             let message = format!(
                 "{} of the operation {} is among the parameters for the agent: {then}",
                 quote_value(name),
-                shown_holder(held.holder)
+                describe_scope(held.holder)
             );
-            let mut finding = Finding::of_name(held, pair, message)
+            let mut finding = Finding::for_pair_name(held, pair, message)
                 .severity(severity)
                 .help(format!(
                     "set {} as a meta-attribute of the operation",
                     quote_value(name)
                 ));
-            if let Some(fix) = as_meta(cx.cluster, operation, pair, held.set) {
+            if let Some(fix) = move_to_meta_fix(cx.cluster, operation, pair, held.set) {
                 finding = finding.fix(fix);
             }
             cx.report(finding);
@@ -127,8 +127,12 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// A set with such options that the operation uses by reference.
-fn of_shared(held: ScopedSet<'_>, shared: &AttributeSet<'_>, upgrade: Upgrade) -> Option<Finding> {
+/// Returns a finding if the operation references a shared parameter set that contains operation options.
+fn check_shared_set(
+    held: ScopedSet<'_>,
+    shared: &AttributeSet<'_>,
+    upgrade: Upgrade,
+) -> Option<Finding> {
     let reference = held.set.id_ref.as_ref()?;
     let mut names = shared.pairs.iter().filter_map(|pair| pair.name.as_ref());
     let option = names.find(|name| facts::was_operation_option(name.as_str()))?;
@@ -146,10 +150,10 @@ fn of_shared(held: ScopedSet<'_>, shared: &AttributeSet<'_>, upgrade: Upgrade) -
     let message = format!(
         "{} is among the shared parameters that the operation {} uses: {then}",
         quote_value(option.as_str()),
-        shown_holder(held.holder)
+        describe_scope(held.holder)
     );
     Some(
-        Finding::of_set(held, reference.span(), message)
+        Finding::for_nvset(held, reference.span(), message)
             .severity(severity)
             .related(option.span(), "the option")
             .help(format!(
@@ -159,8 +163,8 @@ fn of_shared(held: ScopedSet<'_>, shared: &AttributeSet<'_>, upgrade: Upgrade) -
     )
 }
 
-/// Moves the pair to the meta-attributes of the operation. Pacemaker 1.1 reads both.
-fn as_meta(
+/// Builds the fix that moves the pair to the operation's meta-attributes. Pacemaker 1.1 reads both sets.
+fn move_to_meta_fix(
     cluster: &Cluster<'_>,
     operation: &Operation<'_>,
     pair: &NvPair<'_>,

@@ -6,7 +6,7 @@ use cib_model::facts::{self, MetaOf};
 use cib_model::text::{quote_value, suggest};
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_holder};
+use crate::finding::{Finding, describe_scope};
 use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -68,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
         }
         if held.kind == SetKind::Instance {
             for pair in &held.set.pairs {
-                cx.report_if(for_agent(cluster, held, pair));
+                cx.report_if(check_agent_parameter(cluster, held, pair));
             }
         }
         if held.kind != SetKind::Meta {
@@ -77,7 +77,7 @@ fn check(cx: &mut Context<'_>) {
         for pair in &held.set.pairs {
             let Some(name) = &pair.name else { continue };
             let word = name.as_str();
-            let whose = shown_holder(held.holder);
+            let whose = describe_scope(held.holder);
             if let Some(option) = facts::operation_option(word) {
                 let Some(unset) = option.unset.filter(|_| option.only_attribute) else {
                     continue;
@@ -86,11 +86,11 @@ fn check(cx: &mut Context<'_>) {
                     "{} of {whose} has no effect as a meta-attribute: {unset}",
                     quote_value(word)
                 );
-                cx.report(Finding::of_name(held, pair, message).help(format!(
+                cx.report(Finding::for_pair_name(held, pair, message).help(format!(
                     "set {} as an attribute of `<op>`",
                     quote_value(word)
                 )));
-            } else if let Some((meant, unset)) = meant(word) {
+            } else if let Some((meant, unset)) = suggest_option(word) {
                 let message = format!(
                     "{} of {whose} is not a valid option: {unset}",
                     quote_value(word)
@@ -98,7 +98,7 @@ fn check(cx: &mut Context<'_>) {
                 let mut edits = cluster.edits();
                 edits.set(name, meant);
                 cx.report(
-                    Finding::of_name(held, pair, message)
+                    Finding::for_pair_name(held, pair, message)
                         .help(format!("did you mean `{meant}`?"))
                         .fix(Fix::new(Safety::Unsafe, format!("write `{meant}`"), edits)),
                 );
@@ -107,18 +107,23 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// A misspelt option among the parameters for the agent, where crm puts every name that it does not know.
-fn for_agent(cluster: &Cluster<'_>, held: ScopedSet<'_>, pair: &NvPair<'_>) -> Option<Finding> {
+/// Returns a finding for a misspelt option among the agent's parameters, where crm puts every name that it does not
+/// know.
+fn check_agent_parameter(
+    cluster: &Cluster<'_>,
+    held: ScopedSet<'_>,
+    pair: &NvPair<'_>,
+) -> Option<Finding> {
     let Scope::Operation(operation) = held.holder else {
         return None;
     };
     let word = pair.name.as_ref()?.as_str();
-    let (meant, unset) = meant(word).filter(|(meant, _)| *meant != word)?;
+    let (meant, unset) = suggest_option(word).filter(|(meant, _)| *meant != word)?;
     let mut users = cluster.operations_of_all();
     let users = users
         .by_ref()
         .filter(|(_, it)| std::ptr::eq(*it, operation));
-    // What is more than a hyphen may be a parameter of an agent that is not known.
+    // If the agent is unknown, report only `_` written for `-`: any other name may be a real parameter.
     let is_hyphen = word.replace('_', "-") == meant;
     let mut readings = users.map(|(primitive, _)| primitive.reads(word));
     if !readings.all(|reads| reads == Some(false) || is_hyphen && reads.is_none()) {
@@ -127,17 +132,18 @@ fn for_agent(cluster: &Cluster<'_>, held: ScopedSet<'_>, pair: &NvPair<'_>) -> O
     let message = format!(
         "{} of {} is only passed to the agent: {unset}",
         quote_value(word),
-        shown_holder(held.holder)
+        describe_scope(held.holder)
     );
-    let finding = Finding::of_name(held, pair, message);
+    let finding = Finding::for_pair_name(held, pair, message);
     Some(finding.help(format!(
         "remove {}, and set `{meant}` on the operation",
         quote_value(word)
     )))
 }
 
-/// The option that was meant, and what applies without it. Another rule covers options of old releases.
-fn meant(word: &str) -> Option<(&'static str, &'static str)> {
+/// Suggests the intended option, with a phrase for the effect of leaving it unset. Another rule covers options of old
+/// releases.
+fn suggest_option(word: &str) -> Option<(&'static str, &'static str)> {
     if facts::old_meta(MetaOf::Operation, word).is_some() {
         return None;
     }

@@ -64,12 +64,15 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    // Every primitive made from a template has its operations.
-    let mut told = HashSet::new();
+    // Primitives share the operations of their template, so report each operation only once.
+    let mut reported = HashSet::new();
     for primitive in cluster.primitives() {
         let operations = cluster.operations(primitive);
         let mut groups: BTreeMap<_, Vec<&Operation<'_>>> = BTreeMap::new();
-        for operation in operations.into_iter().filter(|it| is_read(it)) {
+        for operation in operations
+            .into_iter()
+            .filter(|it| has_name_and_valid_interval(it))
+        {
             let key = (operation.period(), operation.action());
             groups.entry(key).or_default().push(operation);
         }
@@ -77,12 +80,12 @@ fn check(cx: &mut Context<'_>) {
             let (Some(last), [first, _, ..]) = (group.last(), group.as_slice()) else {
                 continue;
             };
-            if told.insert(std::ptr::from_ref(*last)) {
+            if reported.insert(std::ptr::from_ref(*last)) {
                 let finding = finding(primitive, interval, action, first, last);
                 let others = group.iter().filter(|it| !std::ptr::eq(**it, *last));
                 cx.report(others.fold(finding, |finding, other| {
                     finding.related(
-                        place(other),
+                        interval_span(other),
                         format!("{} is the same", quote_value(other.id())),
                     )
                 }));
@@ -91,8 +94,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Another rule reports invalid intervals.
-fn is_read(operation: &Operation<'_>) -> bool {
+/// Returns whether the operation has a name and a valid interval. Another rule reports invalid intervals.
+fn has_name_and_valid_interval(operation: &Operation<'_>) -> bool {
     let interval = operation.interval.as_ref();
     !operation.action().is_empty() && interval.is_none_or(|interval| interval.get().is_ok())
 }
@@ -111,7 +114,7 @@ fn finding(
             quote_value(action),
             quote_value(first.id())
         );
-        return Finding::of_operation(last, place(last), message)
+        return Finding::for_operation(last, interval_span(last), message)
             .severity(Severity::Info)
             .help("remove one of the two operations");
     }
@@ -120,12 +123,12 @@ fn finding(
         quote_value(action)
     );
     let longer = interval.plus(Duration::from_seconds(1)).to_string();
-    Finding::of_operation(last, place(last), message)
+    Finding::for_operation(last, interval_span(last), message)
         .help("give each operation its own interval")
         .change(Change::operation(first, "interval", longer))
 }
 
-fn place(operation: &Operation<'_>) -> Span {
+fn interval_span(operation: &Operation<'_>) -> Span {
     let interval = operation.interval.as_ref();
     interval.map_or(operation.place.tag, Attr::span)
 }

@@ -1,4 +1,4 @@
-//! `operation-requires`: an operation that needs quorum or fencing
+//! `operation-requires`: an operation sets `requires`, which now belongs to the resource
 
 use cib_model::cib::{Attr, AttributeSet, Edits, NvPair, Operation, Scope};
 use cib_model::cluster::Upgrade;
@@ -69,10 +69,10 @@ fn check(cx: &mut Context<'_>) {
     };
     let cluster = cx.cluster;
     for (holder, operation) in cluster.cib.held_operations() {
-        let place = Place {
+        let place = OperationWithRequires {
             holder,
             operation,
-            fate: fate(holder, operation, upgrade),
+            fate: upgrade_outcome(holder, operation, upgrade),
         };
         if let Some(requires) = &operation.requires {
             let mut edits = cluster.edits();
@@ -101,60 +101,66 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// What the upgrade does with it.
+/// The effect of the upgrade on an operation's `requires`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Fate {
-    /// The upgrade moves it to the resource.
+enum UpgradeOutcome {
+    /// The upgrade moves `requires` to the resource.
     Moved,
-    /// The upgrade removes it, because the resource has its own.
-    Overruled,
-    /// The upgrade removes it, because Pacemaker 1.1 reads it only on `start` and `promote`.
+    /// The upgrade removes `requires`, because the resource has its own.
+    Overridden,
+    /// The upgrade removes `requires`, because Pacemaker 1.1 reads it only on `start` and `promote`.
     NeverRead,
-    /// No upgrade changes it, and Pacemaker ignores it.
-    Unread,
+    /// The upgrade leaves `requires` in place, and Pacemaker ignores it.
+    Ignored,
 }
 
-fn fate(holder: Scope<'_>, operation: &Operation<'_>, upgrade: Upgrade) -> Fate {
+fn upgrade_outcome(
+    holder: Scope<'_>,
+    operation: &Operation<'_>,
+    upgrade: Upgrade,
+) -> UpgradeOutcome {
     let name = operation.name.as_ref();
     let sets = holder.meta_attributes();
     if !upgrade.transforms(Version::new(3, 0, 0)) {
-        Fate::Unread
+        UpgradeOutcome::Ignored
     } else if !name.is_some_and(|name| matches!(name.as_str(), "start" | "promote")) {
-        Fate::NeverRead
+        UpgradeOutcome::NeverRead
     } else if sets.iter().any(|set| set.pair("requires").is_some()) {
-        Fate::Overruled
+        UpgradeOutcome::Overridden
     } else {
-        Fate::Moved
+        UpgradeOutcome::Moved
     }
 }
 
-/// An operation that has it.
-struct Place<'c> {
+/// An operation that sets `requires`, with its owner and the effect of the upgrade.
+struct OperationWithRequires<'c> {
     holder: Scope<'c>,
     operation: &'c Operation<'c>,
-    fate: Fate,
+    fate: UpgradeOutcome,
 }
 
-impl Place<'_> {
+impl OperationWithRequires<'_> {
     fn id(&self) -> &str {
         self.operation.id.as_ref().map_or("", Attr::as_str)
     }
 
     fn finding(&self, span: Span) -> Finding {
         let (severity, then) = match self.fate {
-            Fate::Moved => (
+            UpgradeOutcome::Moved => (
                 Severity::Warning,
                 "the upgrade applies it to the whole resource",
             ),
-            Fate::Overruled => (
+            UpgradeOutcome::Overridden => (
                 Severity::Warning,
                 "the upgrade removes it because the resource has its own",
             ),
-            Fate::NeverRead => (
+            UpgradeOutcome::NeverRead => (
                 Severity::Info,
                 "it never had an effect here, and the upgrade removes it",
             ),
-            Fate::Unread => (Severity::Warning, "Pacemaker 2.0 and later ignore it here"),
+            UpgradeOutcome::Ignored => {
+                (Severity::Warning, "Pacemaker 2.0 and later ignore it here")
+            }
         };
         let message = format!(
             "the operation {} has its own `requires`: {then}",
@@ -165,10 +171,10 @@ impl Place<'_> {
             .help("set the meta-attribute `requires` of the resource")
     }
 
-    /// The same change as the upgrade makes. `edits` already remove the value from the operation.
+    /// Builds a fix that makes the same change as the upgrade. `edits` already removes the value from the operation.
     fn fix<'c>(&self, cluster: &Cluster<'c>, value: &str, mut edits: Edits<'c>) -> Fix {
         match (self.fate, self.holder.place()) {
-            (Fate::Moved, Some(place)) => {
+            (UpgradeOutcome::Moved, Some(place)) => {
                 let id = format!("{}-requires", self.id());
                 let pair = NvPair {
                     id: Some(Attr::new(cluster.free_id(&id))),
@@ -188,7 +194,7 @@ impl Place<'_> {
                     edits,
                 )
             }
-            (Fate::NeverRead, _) => {
+            (UpgradeOutcome::NeverRead, _) => {
                 Fix::new(Safety::Safe, "remove `requires` from the operation", edits)
             }
             _ => Fix::new(

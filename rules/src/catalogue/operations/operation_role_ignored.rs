@@ -69,7 +69,7 @@ fn finding<'c>(
         quote_value(primitive.id())
     );
     Some(
-        Finding::of_operation(operation, role.name_span(), message)
+        Finding::for_operation(operation, role.name_span(), message)
             .help("remove `role`")
             .fix_by_removing_attribute(cluster, role, Safety::Unsafe),
     )

@@ -72,10 +72,10 @@ fn check(cx: &mut Context<'_>) {
             cx.report(finding);
         }
     }
-    for name in TIMES {
+    for name in TIME_OPTIONS {
         let value = cluster.operation_default(name);
         let of = || "the operation defaults".to_owned();
-        if let Some((span, message)) = value.and_then(|value| complaint(name, value, of)) {
+        if let Some((span, message)) = value.and_then(|value| time_problem(name, value, of)) {
             let subject = Subject::new("op_defaults", name);
             cx.report(Finding::new(subject, span, message).help(HELP));
         }
@@ -96,24 +96,24 @@ fn findings<'c>(cluster: &Cluster<'c>, operation: &'c Operation<'c>) -> Vec<Find
             quote_value(operation.id())
         );
         found.push(
-            Finding::of_operation(operation, interval.span(), message)
+            Finding::for_operation(operation, interval.span(), message)
                 .help("write a number with a unit, such as `30s` or `5min`"),
         );
     }
-    for name in TIMES {
+    for name in TIME_OPTIONS {
         let value = cluster.operation_value(operation, name);
         let of = || quote_value(operation.id());
-        if let Some((span, message)) = value.and_then(|value| complaint(name, value, of)) {
-            found.push(Finding::of_operation(operation, span, message).help(HELP));
+        if let Some((span, message)) = value.and_then(|value| time_problem(name, value, of)) {
+            found.push(Finding::for_operation(operation, span, message).help(HELP));
         }
     }
     found
 }
 
-const TIMES: [&str; 2] = ["timeout", "start-delay"];
+const TIME_OPTIONS: [&str; 2] = ["timeout", "start-delay"];
 const HELP: &str = "write a number with a unit, such as `30s` or `5min`";
 
-fn complaint(
+fn time_problem(
     name: &str,
     value: OperationValue<'_>,
     of: impl FnOnce() -> String,
@@ -124,7 +124,7 @@ fn complaint(
         return None;
     }
     let then = match name {
-        // Tried with `crm_simulate`: 2.1.5 passes 0 on, and later releases use the default.
+        // Tested with `crm_simulate`: 2.1.5 passes 0 through, and later releases use the default.
         "timeout" if is_none => "depending on the release, it means no limit or the default of 20s",
         "timeout" => "the default of 20s applies",
         _ => "there is no delay",

@@ -87,7 +87,7 @@ fn finding<'c>(
         quote_value(primitive.id()),
         quote_value(&agent.name),
     );
-    let finding = Finding::of_operation(operation, written.span, message)
+    let finding = Finding::for_operation(operation, written.span, message)
         .label(format!("at least {advised} for {}", quote_value(action)))
         .help(format!("write {advised} or more"))
         .change(Change::operation(operation, "timeout", advised.to_string()));

@@ -10,9 +10,9 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::profiles::{Advised, advisors, pages};
+use crate::shared::profiles::{Recommendations, source_url, vendor_names};
 
-/// The timeout of an operation without its own (`lib/pengine/pe_actions.c`).
+/// The timeout of an operation that does not set one (`lib/pengine/pe_actions.c`).
 const DEFAULT_TIMEOUT: &str = "20s";
 
 pub(crate) const RULE: Rule = Rule {
@@ -74,11 +74,11 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let Some(advised) = Advised::new(cx) else {
+    let Some(recommendations) = Recommendations::new(cx) else {
         return;
     };
-    for advice in advised.about(Topic::Operation) {
-        for resource in advised.resources(advice.of) {
+    for advice in recommendations.for_topic(Topic::Operation) {
+        for resource in recommendations.resources(advice.selector) {
             let Some(primitive) = cluster.resolved(&resource) else {
                 continue;
             };
@@ -86,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
                 let Some(name) = &operation.name else {
                     continue;
                 };
-                if name.as_str() != advice.it.name || is_other(operation, advice.it.field) {
+                if name.as_str() != advice.row.name || should_skip(operation, advice.row.field) {
                     continue;
                 }
                 let subject = Subject::new("op", operation.id.as_ref().map_or("", Attr::as_str));
@@ -95,32 +95,32 @@ fn check(cx: &mut Context<'_>) {
                     quote_value(name.as_str()),
                     quote_value(resource.id())
                 );
-                let Some(field) = advice.it.field else {
+                let Some(field) = advice.row.field else {
                     let message = format!(
                         "the resource {} has a recurring monitor: the profile `{}` recommends none ({})",
                         quote_value(resource.id()),
                         advice.profile,
-                        advisors(&advice.it.given),
+                        vendor_names(&advice.row.given),
                     );
-                    let help = format!("remove the monitor; see {}", pages(&advice.it.given));
+                    let help = format!("remove the monitor; see {}", source_url(&advice.row.given));
                     cx.report(Finding::new(subject, name.span(), message).help(help));
                     continue;
                 };
-                let Some((value, span)) = value(cluster, operation, field) else {
+                let Some((value, span)) = effective_value(cluster, operation, field) else {
                     continue;
                 };
                 if !advice.is_met_by(value) {
-                    let said = format!("the {} of {of}", field.name());
-                    cx.report(advice.finding_of(subject, &said, value, span));
+                    let description = format!("the {} of {of}", field.name());
+                    cx.report(advice.violation_finding(subject, &description, value, span));
                 }
             }
         }
     }
 }
 
-/// Whether the recommendation is for another operation: a monitor without an interval is a probe, and meta-attributes may
-/// override the attributes.
-fn is_other(operation: &Operation<'_>, field: Option<OperationField>) -> bool {
+/// Returns whether to skip the operation: a monitor without an interval is a probe, and meta-attributes may override
+/// the attributes.
+fn should_skip(operation: &Operation<'_>, field: Option<OperationField>) -> bool {
     let interval = operation.interval.as_ref().and_then(|it| it.get().ok());
     let is_probe = interval.is_none_or(|interval| interval == cib_model::value::Duration::ZERO);
     let is_monitor = operation
@@ -131,8 +131,8 @@ fn is_other(operation: &Operation<'_>, field: Option<OperationField>) -> bool {
     is_monitor && is_probe || said_elsewhere
 }
 
-/// The value that applies to an operation, and its place.
-fn value<'c>(
+/// Returns the effective timeout or interval of an operation, and the span to report it at.
+fn effective_value<'c>(
     cluster: &Cluster<'c>,
     operation: &'c Operation<'c>,
     field: OperationField,

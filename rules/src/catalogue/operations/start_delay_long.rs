@@ -48,12 +48,12 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// The longest delay for which Pacemaker waits (`lib/pacemaker/pcmk_sched_recurring.c`).
-const LONGEST: Duration = Duration::from_seconds(5 * 60);
+const MAX_START_DELAY: Duration = Duration::from_seconds(5 * 60);
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for (primitive, operation, delay) in cluster.operations_with("start-delay") {
-        if Timeout::read(delay.text).is_ok_and(|delay| delay > LONGEST) {
+        if Timeout::read(delay.text).is_ok_and(|delay| delay > MAX_START_DELAY) {
             let message = format!(
                 "the operation {} of {} is delayed by {}: until then Pacemaker treats it as successful",
                 quote_value(operation.action()),
@@ -61,7 +61,7 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(delay.text)
             );
             cx.report(
-                Finding::of_operation(operation, delay.span, message)
+                Finding::for_operation(operation, delay.span, message)
                     .help("remove `start-delay`, and let the agent wait until the service works"),
             );
         }

@@ -71,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(primitive.id())
         );
         cx.report(
-            Finding::of_operation(operation, role.span(), message).help("remove the operation"),
+            Finding::for_operation(operation, role.span(), message).help("remove the operation"),
         );
     }
 }

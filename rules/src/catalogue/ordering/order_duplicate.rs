@@ -76,7 +76,7 @@ fn check(cx: &mut Context<'_>) {
             None => {
                 known.insert(key, ordering);
             }
-            Some(before) if weaker(before, ordering) => {
+            Some(before) if is_weaker(before, ordering) => {
                 cx.report(finding(before, ordering));
                 known.insert(key, ordering);
             }
@@ -85,8 +85,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether only the second is mandatory.
-fn weaker(one: &Ordering<'_, '_>, other: &Ordering<'_, '_>) -> bool {
+/// Returns whether `other` is mandatory and `one` is not.
+fn is_weaker(one: &Ordering<'_, '_>, other: &Ordering<'_, '_>) -> bool {
     one.kind != OrderKind::Mandatory && other.kind == OrderKind::Mandatory
 }
 
@@ -96,7 +96,7 @@ fn finding(idle: &Ordering<'_, '_>, decides: &Ordering<'_, '_>) -> Finding {
         let id = it.order.id.as_ref();
         id.map_or(it.order.place.tag, Attr::span)
     };
-    let message = if weaker(idle, decides) {
+    let message = if is_weaker(idle, decides) {
         format!(
             "the order constraint {} has no effect: {} orders the same actions and is mandatory",
             name(idle),

@@ -63,7 +63,7 @@ fn check(cx: &mut Context<'_>) {
         let reasons: Option<Vec<_>> = orderings
             .iter()
             .filter(|ordering| !ordering.is_inverse)
-            .map(|ordering| reason(cluster, ordering))
+            .map(|ordering| redundancy_reason(cluster, ordering))
             .collect();
         let Some((reason, place)) = reasons.and_then(|reasons| reasons.into_iter().next()) else {
             continue;
@@ -86,8 +86,11 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Why the order constraint is redundant, and the place that already defines the order.
-fn reason(cluster: &Cluster<'_>, ordering: &Ordering<'_, '_>) -> Option<(String, cib_model::Span)> {
+/// Returns why the ordering is redundant, and the span of the element that already implies it.
+fn redundancy_reason(
+    cluster: &Cluster<'_>,
+    ordering: &Ordering<'_, '_>,
+) -> Option<(String, cib_model::Span)> {
     use OrderAction::{Demote, Promote, Start, Stop};
     let (first, then) = ordering.pair()?;
     let name = |it: OrderedAction<'_, '_>| quote_value(it.resource.id());

@@ -58,14 +58,14 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for order in cx.cluster.cib.orders() {
-        if let Some(finding) = of_order(cx, order) {
+        if let Some(finding) = check_order(cx, order) {
             cx.report(finding);
         }
         for (at, set) in order.resource_sets.iter().enumerate() {
             let is_last = at + 1 == order.resource_sets.len();
             // A set that is only a reference is reported at its definition.
             if set.id_ref.is_none()
-                && let Some(finding) = of_set(order, set, is_last)
+                && let Some(finding) = check_set(order, set, is_last)
             {
                 cx.report(finding);
             }
@@ -73,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn of_order(cx: &Context<'_>, order: &Order<'_>) -> Option<Finding> {
+fn check_order(cx: &Context<'_>, order: &Order<'_>) -> Option<Finding> {
     let require_all = order
         .require_all
         .as_ref()
@@ -97,7 +97,7 @@ fn of_order(cx: &Context<'_>, order: &Order<'_>) -> Option<Finding> {
     Some(Finding::new(subject, require_all.name_span(), message).help("remove `require-all`"))
 }
 
-fn of_set(order: &Order<'_>, set: &ResourceSet<'_>, is_last: bool) -> Option<Finding> {
+fn check_set(order: &Order<'_>, set: &ResourceSet<'_>, is_last: bool) -> Option<Finding> {
     let require_all = set
         .require_all
         .as_ref()

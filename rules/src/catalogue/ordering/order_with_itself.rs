@@ -56,7 +56,7 @@ fn check(cx: &mut Context<'_>) {
     let orders = cx.orders();
     let permanent = orders.iter().filter(|(order, _)| order.lifetime.is_none());
     let orderings = permanent.flat_map(|(_, orderings)| orderings.iter().flatten());
-    // Only what is written is reported, not the inverse order.
+    // Report only the written ordering, not its implied inverse.
     let mut told: Vec<Span> = Vec::new();
     for ordering in orderings.filter(|ordering| !ordering.is_inverse) {
         let Some((first, then)) = ordering.with_itself() else {
@@ -65,15 +65,18 @@ fn check(cx: &mut Context<'_>) {
         let name = quote_value(then.resource.id());
         let message = format!(
             "the order constraint {} puts {name} before itself: the scheduler crashes",
-            quote_value(id(ordering))
+            quote_value(order_id(ordering))
         );
         if told.last() == Some(&then.named) {
             continue;
         }
         told.push(then.named);
-        let mut finding =
-            Finding::new(Subject::new("rsc_order", id(ordering)), then.named, message)
-                .help("name each resource only once, or remove the order constraint");
+        let mut finding = Finding::new(
+            Subject::new("rsc_order", order_id(ordering)),
+            then.named,
+            message,
+        )
+        .help("name each resource only once, or remove the order constraint");
         if first.named != then.named {
             finding = finding.related(first.named, format!("{name} comes first here"));
         }
@@ -81,6 +84,6 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn id<'c>(ordering: &Ordering<'_, 'c>) -> &'c str {
+fn order_id<'c>(ordering: &Ordering<'_, 'c>) -> &'c str {
     ordering.order.id.as_ref().map_or("", Attr::as_str)
 }

@@ -73,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(require_all) = &order.require_all else {
             continue;
         };
-        // It is read for what has instances alone (`lib/pacemaker/pcmk_sched_ordering.c`).
+        // Pacemaker reads `require-all` only for clones and bundles (`lib/pacemaker/pcmk_sched_ordering.c`).
         let first = order.first.as_ref();
         let first = first.and_then(|first| cx.cluster.resource(first.as_str()));
         let has_instances = |first: &ClusterResource<'_>| {

@@ -13,8 +13,8 @@ use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
 
-/// How many steps a message shows at most.
-const TOLD: usize = 4;
+/// The maximum number of loop steps in a message.
+const MAX_STEPS_SHOWN: usize = 4;
 
 pub(crate) const RULE: Rule = Rule {
     id: "ordering-loop",
@@ -76,14 +76,14 @@ fn finding(found: &OrderingLoop<'_, '_>) -> Finding {
     let message = format!(
         "the order constraint {} closes a loop: {}",
         quote_value(name),
-        way(&found.steps)
+        describe_loop(&found.steps)
     );
     let place = id.map_or(order.place.tag, Attr::span);
     let mut finding = Finding::new(Subject::new("rsc_order", name), place, message)
         .help("remove or reverse the order constraint that is wrong");
     for step in &found.steps {
-        let text = told(step);
-        match place_of(step) {
+        let text = describe_step(step);
+        match cause_of_step(step) {
             (by, _) if by == place => finding = finding.label(text),
             (by, reason) => finding = finding.related(by, format!("{text}{reason}")),
         }
@@ -91,49 +91,61 @@ fn finding(found: &OrderingLoop<'_, '_>) -> Finding {
     finding
 }
 
-/// The loop as text: the first steps and the last.
-fn way(steps: &[OrderingStep<'_, '_>]) -> String {
+/// Describes the loop for a message. A long loop is shortened to its first steps and the last one.
+fn describe_loop(steps: &[OrderingStep<'_, '_>]) -> String {
     let mut text = String::new();
     for (at, step) in steps.iter().enumerate() {
         let left = steps.len() - at;
-        if at + 1 >= TOLD && left > 1 {
-            if at + 1 == TOLD {
+        if at + 1 >= MAX_STEPS_SHOWN && left > 1 {
+            if at + 1 == MAX_STEPS_SHOWN {
                 let _ = write!(text, ", {} more", left - 1);
             }
             continue;
         }
         let separator = if at == 0 { "" } else { ", " };
-        let _ = write!(text, "{separator}{}", told(step));
+        let _ = write!(text, "{separator}{}", describe_step(step));
     }
     text
 }
 
-fn told(step: &OrderingStep<'_, '_>) -> String {
+fn describe_step(step: &OrderingStep<'_, '_>) -> String {
     let (first, does) = step.first;
     let (then, waits) = step.then;
     if first.is(then) {
-        return format!("{} {} before it {}", name(first), does.verb(), waits.verb());
+        return format!(
+            "{} {} before it {}",
+            quoted_id(first),
+            does.verb(),
+            waits.verb()
+        );
     }
     if does == waits {
-        return format!("{} {} before {}", name(first), does.verb(), name(then));
+        return format!(
+            "{} {} before {}",
+            quoted_id(first),
+            does.verb(),
+            quoted_id(then)
+        );
     }
-    let then = done_by(then, waits);
-    format!("{} before {then}", done_by(first, does))
+    let then = describe_action(then, waits);
+    format!("{} before {then}", describe_action(first, does))
 }
 
-fn done_by(resource: &ClusterResource<'_>, action: OrderAction) -> String {
-    format!("{} {}", name(resource), action.verb())
+fn describe_action(resource: &ClusterResource<'_>, action: OrderAction) -> String {
+    format!("{} {}", quoted_id(resource), action.verb())
 }
 
-fn name(resource: &ClusterResource<'_>) -> String {
+fn quoted_id(resource: &ClusterResource<'_>) -> String {
     quote_value(resource.id())
 }
 
-/// The place that causes a step, and the reason if the place does not show it.
-fn place_of(step: &OrderingStep<'_, '_>) -> (Span, String) {
+/// Returns the span that causes a step, and a suffix for its label if the cause is not evident there.
+fn cause_of_step(step: &OrderingStep<'_, '_>) -> (Span, String) {
     match step.by {
         OrderingCause::Order(_, place) => (place, String::new()),
-        OrderingCause::Group(group) => (group.span(), format!(", in the group {}", name(group))),
+        OrderingCause::Group(group) => {
+            (group.span(), format!(", in the group {}", quoted_id(group)))
+        }
         OrderingCause::Member => (
             step.then.0.span(),
             ", because one contains the other".to_owned(),

@@ -12,7 +12,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::profiles::{Advised, advisors, pages};
+use crate::shared::profiles::{Recommendations, source_url, vendor_names};
 
 pub(crate) const RULE: Rule = Rule {
     id: "profile-order-differs",
@@ -72,14 +72,18 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let Some(advised) = Advised::new(cx).filter(|_| cluster.knows_constraints()) else {
+    let Some(recommendations) = Recommendations::new(cx).filter(|_| cluster.knows_constraints())
+    else {
         return;
     };
-    for advice in advised.constraints(ConstraintKind::Order) {
+    for advice in recommendations.constraints(ConstraintKind::Order) {
         let all = |whose: &[&str]| -> Vec<ClusterResource<'_>> {
-            whose.iter().flat_map(|of| advised.resources(of)).collect()
+            whose
+                .iter()
+                .flat_map(|of| recommendations.resources(of))
+                .collect()
         };
-        let (these, others) = (all(advice.it.rsc), all(advice.it.with));
+        let (these, others) = (all(advice.row.rsc), all(advice.row.with));
         // A constraint may name the instance or the group that it is in.
         let ids = |of: &[ClusterResource<'_>]| -> HashSet<String> {
             let names = of
@@ -103,16 +107,16 @@ fn check(cx: &mut Context<'_>) {
                 .orders()
                 .any(|order| !order.resource_sets.is_empty())
         };
-        let given = &advice.it.given;
+        let given = &advice.row.given;
         let asks = format!(
             "the profile `{}` recommends kind {}, from its start to the stop of the other, not symmetrical ({})",
             advice.profile,
-            quote_value(advice.it.score.first().unwrap_or(&"")),
-            advisors(given),
+            quote_value(advice.row.score.first().unwrap_or(&"")),
+            vendor_names(given),
         );
         let help = format!(
             "write `kind=\"Optional\" first-action=\"start\" then-action=\"stop\" symmetrical=\"false\"`; see {}",
-            pages(given)
+            source_url(given)
         );
         match found {
             Some(order) if is_optional_stop(order) => {}
@@ -137,7 +141,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether an order constraint delays a stop until the other resource has started, if both are due.
+/// Returns whether the order is an optional, asymmetrical "start, then stop".
 fn is_optional_stop(order: &Order<'_>) -> bool {
     let is = |attr: &Option<Attr<'_>>, text| attr.as_ref().is_some_and(|it| it.as_str() == text);
     let is_start = order

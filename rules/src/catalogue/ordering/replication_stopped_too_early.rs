@@ -82,15 +82,15 @@ fn check(cx: &mut Context<'_>) {
     let orderings = cluster.orderings();
     let right = orderings
         .iter()
-        .filter_map(|it| of_one_system(cluster, it, OrderAction::Stop));
+        .filter_map(|it| ascs_ers_actions(cluster, it, OrderAction::Stop));
     let right: HashSet<_> = right
         .map(|(ascs, ers)| (ascs.resource.number(), ers.resource.number()))
         .collect();
     for ordering in &orderings {
-        let Some((ascs, ers)) = of_one_system(cluster, ordering, OrderAction::Start) else {
+        let Some((ascs, ers)) = ascs_ers_actions(cluster, ordering, OrderAction::Start) else {
             continue;
         };
-        // Another constraint may do what this one does not.
+        // Skip the pair if another constraint orders the stop correctly.
         if right.contains(&(ascs.resource.number(), ers.resource.number())) {
             continue;
         }
@@ -107,8 +107,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The start of central services, and what their replication then does, if an order is about that.
-fn of_one_system<'v, 'c>(
+/// Returns both actions if the ordering is "start ASCS, then `then_does` ERS" within one SAP system.
+fn ascs_ers_actions<'v, 'c>(
     cluster: &Cluster<'c>,
     ordering: &Ordering<'v, 'c>,
     then_does: OrderAction,
@@ -116,13 +116,17 @@ fn of_one_system<'v, 'c>(
     let (first, then) = ordering.pair()?;
     let is_meant =
         !ordering.is_inverse && first.action == OrderAction::Start && then.action == then_does;
-    let ascs = system(cluster, first.resource, SapRole::CentralServices)?;
-    let ers = system(cluster, then.resource, SapRole::Replication)?;
+    let ascs = sap_system_id(cluster, first.resource, SapRole::CentralServices)?;
+    let ers = sap_system_id(cluster, then.resource, SapRole::Replication)?;
     (is_meant && ascs == ers).then_some((first, then))
 }
 
-/// The name of the SAP system of which a resource runs such an instance.
-fn system<'c>(cluster: &Cluster<'c>, of: &ClusterResource<'c>, role: SapRole) -> Option<&'c str> {
+/// Returns the SAP system id from the `InstanceName` of the resource's instance with this role.
+fn sap_system_id<'c>(
+    cluster: &Cluster<'c>,
+    of: &ClusterResource<'c>,
+    role: SapRole,
+) -> Option<&'c str> {
     let instances = cluster.primitives_within(of);
     let instance = instances
         .into_iter()

@@ -1,4 +1,4 @@
-//! `start-before-needed-resource`: a resource can start before what it needs
+//! `start-before-needed-resource`: a resource can start before another resource that it needs
 
 use cib_model::Cluster;
 use cib_model::cluster::{ClusterResource, Need, NeedOrder};
@@ -9,7 +9,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::dependencies::{self, Unmet};
+use crate::shared::dependencies::{self, MissingConstraint};
 
 pub(crate) const RULE: Rule = Rule {
     id: "start-before-needed-resource",
@@ -100,16 +100,17 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for need in dependencies::unmet(cx, Unmet::Order) {
+    for need in dependencies::unmet_needs(cx, MissingConstraint::Order) {
         cx.report(finding(cluster, &need));
     }
 }
 
 fn finding(cluster: &Cluster<'_>, need: &Need<'_, '_>) -> Finding {
-    if let Some(finding) = dependencies::never_promoted(cluster, need) {
+    if let Some(finding) = dependencies::never_promoted_finding(cluster, need) {
         return finding;
     }
-    let [taker, giver] = dependencies::ends(cluster, need).map(|it| quote_value(it.id()));
+    let [taker, giver] =
+        dependencies::constraint_ends(cluster, need).map(|it| quote_value(it.id()));
     let action = if need.is_promoted { "promote" } else { "start" };
     let add = format!("add an order constraint: {action} {giver}, then start {taker}");
     match need.order {
@@ -149,7 +150,7 @@ fn finding(cluster: &Cluster<'_>, need: &Need<'_, '_>) -> Finding {
     }
 }
 
-/// The group that has both resources.
+/// Returns the group that contains both the dependent and the provider.
 fn common_group<'v, 'c>(
     cluster: &'v Cluster<'c>,
     need: &Need<'v, 'c>,

@@ -55,7 +55,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     for (order, orderings) in cx.orders().iter() {
         let orderings = orderings.as_deref().unwrap_or_default();
-        let Some((first, then)) = orderings.iter().find_map(turning) else {
+        let Some((first, then)) = orderings.iter().find_map(stop_after_start) else {
             continue;
         };
         let id = order.id.as_ref().map_or("", Attr::as_str);
@@ -75,8 +75,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// A start or promotion, and a stop or demotion that waits for it.
-fn turning<'v, 'c>(
+/// Returns both actions if the ordering makes a stop or demotion wait for a start or promotion.
+fn stop_after_start<'v, 'c>(
     ordering: &Ordering<'v, 'c>,
 ) -> Option<(OrderedAction<'v, 'c>, OrderedAction<'v, 'c>)> {
     let counts = ordering.kind != OrderKind::Optional && !ordering.is_inverse;

@@ -77,7 +77,7 @@ fn check(cx: &mut Context<'_>) {
 
 fn finding(upgrade: Upgrade, subject: Subject, class: &Attr<'_>) -> Option<Finding> {
     let (id, name) = (quote_value(&subject.id), quote_value(class.as_str()));
-    if let Some(platform) = upgrade.platform.filter(|it| lacks(it, class)) {
+    if let Some(platform) = upgrade.platform.filter(|it| lacks_class(it, class)) {
         let title = platform.title;
         let message = format!("the agent class {name} of {id} is not supported on {title}");
         let help = "switch to a systemd unit or an OCF agent before the upgrade";
@@ -105,7 +105,7 @@ fn finding(upgrade: Upgrade, subject: Subject, class: &Attr<'_>) -> Option<Findi
     Some(finding.severity(severity).help(help))
 }
 
-fn lacks(platform: &Platform, class: &Attr<'_>) -> bool {
+fn lacks_class(platform: &Platform, class: &Attr<'_>) -> bool {
     let classes = platform.without_classes;
     classes
         .iter()

@@ -7,14 +7,14 @@ use cib_model::text::quote_value;
 use foldhash::{HashSet, HashSetExt as _};
 
 use crate::context::Context;
-use crate::context::cache::Used;
+use crate::context::cache::MisspeltAgent;
 use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
 use crate::shared::agents;
-use crate::shared::schema::listed;
+use crate::shared::schema::quote_list;
 
 pub(crate) const RULE: Rule = Rule {
     id: "agent-misspelt",
@@ -67,10 +67,10 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for Used { primitive, meant } in cx.agents_meant().iter() {
+    for MisspeltAgent { primitive, meant } in cx.misspelt_agents().iter() {
         let finding = match meant {
-            AgentSuggestion::Misspelt(name) => misspelt(cx, primitive, name),
-            AgentSuggestion::Incomplete(names) => incomplete(primitive, names),
+            AgentSuggestion::Misspelt(name) => misspelt_name_finding(cx, primitive, name),
+            AgentSuggestion::Incomplete(names) => incomplete_name_finding(primitive, names),
             AgentSuggestion::Elsewhere(_) => None,
         };
         cx.report_if(finding);
@@ -83,16 +83,21 @@ fn check(cx: &mut Context<'_>) {
         if let Some(class) = class.filter(is_padded)
             && seen.insert(std::ptr::from_ref(class))
         {
-            cx.report(padded(cx, primitive, class));
+            cx.report(padded_class_finding(cx, primitive, class));
         }
     }
 }
 
-/// Blanks around a class. Schemas allow them, and Pacemaker then knows no such class (tried with `crm_simulate`).
-fn padded(cx: &Context<'_>, primitive: &ResolvedPrimitive<'_>, class: &Attr<'_>) -> Finding {
+/// Creates the finding for spaces around a class. Schemas allow them, but Pacemaker then does not recognize the class
+/// (tested with `crm_simulate`).
+fn padded_class_finding(
+    cx: &Context<'_>,
+    primitive: &ResolvedPrimitive<'_>,
+    class: &Attr<'_>,
+) -> Finding {
     let message = format!(
         "the class of {} has spaces around it: Pacemaker does not know this class",
-        agents::of(primitive)
+        agents::describe_agent(primitive)
     );
     let to = class.as_str().trim();
     let mut edits = cx.cluster.edits();
@@ -106,7 +111,7 @@ fn padded(cx: &Context<'_>, primitive: &ResolvedPrimitive<'_>, class: &Attr<'_>)
         ))
 }
 
-fn misspelt(
+fn misspelt_name_finding(
     cx: &Context<'_>,
     primitive: &ResolvedPrimitive<'_>,
     meant: &'static str,
@@ -125,15 +130,15 @@ fn misspelt(
     Some(finding(primitive, attr, &[meant]).fix(fix))
 }
 
-fn incomplete(primitive: &ResolvedPrimitive<'_>, meant: &[&str]) -> Option<Finding> {
+fn incomplete_name_finding(primitive: &ResolvedPrimitive<'_>, meant: &[&str]) -> Option<Finding> {
     Some(finding(primitive, primitive.agent()?, meant))
 }
 
 fn finding(primitive: &ResolvedPrimitive<'_>, attr: &Attr<'_>, meant: &[&str]) -> Finding {
     let message = format!(
         "{} is unknown: the name is probably misspelt",
-        agents::of(primitive)
+        agents::describe_agent(primitive)
     );
-    let help = format!("did you mean {}?", listed(meant, "or"));
+    let help = format!("did you mean {}?", quote_list(meant, "or"));
     Finding::new(agents::subject(primitive), attr.span(), message).help(help)
 }

@@ -1,4 +1,4 @@
-//! `agent-node-list-unmatched`: an agent is told its nodes by names that no node has
+//! `agent-node-list-unmatched`: the node list of an agent contains no cluster node
 
 use cib_model::cib::{Resource, Setting};
 use cib_model::cluster::{NodeKind, ResolvedPrimitive};
@@ -61,16 +61,16 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
     for primitive in cluster.primitives() {
-        // A container has a node name of its own.
+        // A bundle's container has its own node name.
         let is_bundled = matches!(primitive.container, Some(Resource::Bundle(_)));
         let Some(list) = facts::node_list(&primitive.agent_name()).filter(|_| !is_bundled) else {
             continue;
         };
-        let Some(nodes) = certain(cluster, primitive, list.parameter) else {
+        let Some(nodes) = known_parameter_value(cluster, primitive, list.parameter) else {
             continue;
         };
         let map = list.map.and_then(|name| cluster.parameter(primitive, name));
-        if map.is_some() || !lists_nobody(cluster, nodes.value.as_str()) {
+        if map.is_some() || !contains_no_node_name(cluster, nodes.value.as_str()) {
             continue;
         }
         let message = format!(
@@ -87,7 +87,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn certain<'c>(
+fn known_parameter_value<'c>(
     cluster: &Cluster<'c>,
     primitive: &ResolvedPrimitive<'c>,
     name: &str,
@@ -97,8 +97,8 @@ fn certain<'c>(
     (is_known && !setting.value.as_str().is_empty()).then_some(setting)
 }
 
-/// Whether the name of no node is in a text, in which the agent looks for it as it is.
-fn lists_nobody(cluster: &Cluster<'_>, text: &str) -> bool {
+/// Returns whether no node name occurs in `text`. The agent searches for its node's name as a literal substring.
+fn contains_no_node_name(cluster: &Cluster<'_>, text: &str) -> bool {
     let nodes = cluster.nodes().unwrap_or_default();
     let mut able = nodes
         .iter()

@@ -1,18 +1,18 @@
-//! `agent-provider-wrong`: an agent with a provider or class that does not have it
+//! `agent-provider-wrong`: a resource names the wrong provider or class for its agent
 
 use cib_model::cluster::ResolvedPrimitive;
 use cib_model::facts::AgentSuggestion;
 use cib_model::text::quote_value;
 
 use crate::context::Context;
-use crate::context::cache::Used;
+use crate::context::cache::MisspeltAgent;
 use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
 use crate::shared::agents;
-use crate::shared::schema::listed;
+use crate::shared::schema::quote_list;
 
 pub(crate) const RULE: Rule = Rule {
     id: "agent-provider-wrong",
@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for Used { primitive, meant } in cx.agents_meant().iter() {
+    for MisspeltAgent { primitive, meant } in cx.misspelt_agents().iter() {
         if let AgentSuggestion::Elsewhere(names) = meant {
             cx.report_if(finding(cx, primitive, names));
         }
@@ -74,12 +74,13 @@ fn finding(
     let provider = primitive.provider_as_written()?;
     let message = format!(
         "{} does not exist: it is called {}",
-        agents::of(primitive),
-        listed(meant, "or")
+        agents::describe_agent(primitive),
+        quote_list(meant, "or")
     );
     let finding = Finding::new(agents::subject(primitive), provider.span(), message);
-    let finding = finding.help(format!("use {}", listed(meant, "or")));
-    // Several agents of that name may be different programs, and another class needs more than another provider.
+    let finding = finding.help(format!("use {}", quote_list(meant, "or")));
+    // Offer a fix only for a single OCF match: agents of the same name may differ, and another class needs more
+    // changes.
     let [name] = meant else { return Some(finding) };
     let Some(("ocf", to)) = name
         .rsplit_once(':')

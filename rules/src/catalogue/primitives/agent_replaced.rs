@@ -85,7 +85,7 @@ fn finding(
         )));
     }
     let finding = finding.help(format!("use `{instead}`"));
-    if !takes_the_same(cluster, primitive, instead) {
+    if !accepts_same_parameters(cluster, primitive, instead) {
         return Some(finding);
     }
     let parts: Vec<_> = instead.split(':').collect();
@@ -101,8 +101,12 @@ fn finding(
     }))
 }
 
-/// Whether another agent knows all parameters that the resource has: then its name is all that has to change.
-fn takes_the_same(cluster: &Cluster<'_>, primitive: &ResolvedPrimitive<'_>, agent: &str) -> bool {
+/// Returns whether `agent` accepts all parameters of the resource, so that only the agent name has to change.
+fn accepts_same_parameters(
+    cluster: &Cluster<'_>,
+    primitive: &ResolvedPrimitive<'_>,
+    agent: &str,
+) -> bool {
     let Some(agent) = facts::agent(agent) else {
         return false;
     };

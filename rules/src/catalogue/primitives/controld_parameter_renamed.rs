@@ -12,8 +12,8 @@ use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
 
 const RENAMED: Version = Version::new(3, 0, 2);
-const OLD: &str = "allow_stonith_disabled";
-const NEW: &str = "allow_fencing_disabled";
+const OLD_NAME: &str = "allow_stonith_disabled";
+const NEW_NAME: &str = "allow_fencing_disabled";
 
 pub(crate) const RULE: Rule = Rule {
     id: "controld-parameter-renamed",
@@ -69,27 +69,27 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The old names in a set without the new one.
+/// Returns the occurrences of the old parameter name in a set that lacks the new name.
 fn old_names<'s>(set: &'s AttributeSet<'s>) -> impl Iterator<Item = &'s Attr<'s>> {
     let names = set.pairs.iter().filter_map(|pair| pair.name.as_ref());
-    names.filter(|name| name.as_str() == OLD && set.pair(NEW).is_none())
+    names.filter(|name| name.as_str() == OLD_NAME && set.pair(NEW_NAME).is_none())
 }
 
 fn finding(cluster: &Cluster<'_>, id: &str, name: &Attr<'_>) -> Finding {
     let message = format!(
-        "`{OLD}` of {} was renamed to `{NEW}` in Pacemaker {RENAMED}",
+        "`{OLD_NAME}` of {} was renamed to `{NEW_NAME}` in Pacemaker {RENAMED}",
         quote_value(id)
     );
     let mut edits = cluster.edits();
-    edits.set(name, NEW);
+    edits.set(name, NEW_NAME);
     Finding::new(Subject::new("primitive", id), name.span(), message)
         .help(format!(
-            "rename `{OLD}` to `{NEW}` once every node runs Pacemaker {RENAMED} or later"
+            "rename `{OLD_NAME}` to `{NEW_NAME}` once every node runs Pacemaker {RENAMED} or later"
         ))
-        // The cluster restarts a resource whose parameters change, and all that depends on it.
+        // Unsafe: a parameter change restarts the resource and everything that depends on it.
         .fix(Fix::new(
             Safety::Unsafe,
-            format!("rename `{OLD}` to `{NEW}`"),
+            format!("rename `{OLD_NAME}` to `{NEW_NAME}`"),
             edits,
         ))
 }

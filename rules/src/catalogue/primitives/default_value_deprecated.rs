@@ -6,7 +6,7 @@ use cib_model::{Version, facts};
 use foldhash::{HashMap, HashMapExt as _};
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_holder};
+use crate::finding::{Finding, describe_scope};
 use crate::fix::Safety;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -91,10 +91,10 @@ fn check(cx: &mut Context<'_>) {
             let message = format!(
                 "{} of {} is {}, which is deprecated since Pacemaker 2.1.8",
                 quote_value(name.as_str()),
-                shown_holder(held.holder),
+                describe_scope(held.holder),
                 quote_value(value.as_str())
             );
-            // It also overrides other sets, so a safe fix requires that no other pair has this name.
+            // `#default` also overrides other sets, so removing it is safe only if no other pair has this name.
             let alone = *is_only.entry(name.as_str()).or_insert_with(|| {
                 let all = cluster.held_sets().flat_map(|held| &held.set.pairs);
                 all.filter(|other| other.is_named(name.as_str()))
@@ -107,7 +107,7 @@ fn check(cx: &mut Context<'_>) {
                 Safety::Unsafe
             };
             cx.report(
-                Finding::of_set(held, value.span(), message)
+                Finding::for_nvset(held, value.span(), message)
                     .help(format!("remove {}", quote_value(name.as_str())))
                     .fix_by_removing(cx.cluster, pair, safety),
             );

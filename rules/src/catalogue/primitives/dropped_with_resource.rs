@@ -78,7 +78,7 @@ fn finding(dropped: &DroppedWith<'_>) -> Finding {
         DropReason::Refers(member) if dropped.tag == "resource_ref" => {
             let message = format!(
                 "the upgrade removes {} from the resource set {id}",
-                text(member)
+                quote_reference(member)
             );
             (member.span(), message)
         }
@@ -86,7 +86,7 @@ fn finding(dropped: &DroppedWith<'_>) -> Finding {
             to.span(),
             format!(
                 "the upgrade removes {id}: it refers to {}, which is removed",
-                text(to)
+                quote_reference(to)
             ),
         ),
     };
@@ -95,6 +95,6 @@ fn finding(dropped: &DroppedWith<'_>) -> Finding {
     )
 }
 
-fn text<T>(reference: &Attr<'_, T>) -> String {
+fn quote_reference<T>(reference: &Attr<'_, T>) -> String {
     quote_value(reference.as_str())
 }

@@ -5,7 +5,7 @@ use cib_model::text::quote_value;
 use cib_model::{Version, facts};
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_holder};
+use crate::finding::{Finding, describe_scope};
 use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -87,9 +87,9 @@ fn check(cx: &mut Context<'_>) {
             let message = format!(
                 "{} of {} was removed in Pacemaker 2.0: {then}",
                 quote_value(name.as_str()),
-                shown_holder(held.holder)
+                describe_scope(held.holder)
             );
-            let mut finding = Finding::of_set(held, name.span(), message).help(
+            let mut finding = Finding::for_nvset(held, name.span(), message).help(
                 "set `migration-threshold` to the number of failures after which the resource moves",
             );
             if first_failure && held.set.pair("migration-threshold").is_none() {
@@ -109,7 +109,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The upgrade rewrites only primitives and templates.
+/// Returns whether the scope is a primitive or template, the only ones that the upgrade rewrites.
 fn is_primitive(holder: Scope<'_>) -> bool {
     matches!(holder.tag(), "primitive" | "template")
 }

@@ -79,7 +79,7 @@ fn check(cx: &mut Context<'_>) {
         if cluster.blocking_operation(resource).is_some() {
             continue;
         }
-        // Many may have it from the same place.
+        // Many resources may inherit the same setting, so report it once.
         if !reported.insert(std::ptr::from_ref(setting.pair)) {
             continue;
         }

@@ -1,4 +1,4 @@
-//! `isolation-removed`: a resource in a container of Pacemaker 1.1
+//! `isolation-removed`: a resource uses Pacemaker 1.1's container isolation, which 2.0 removed
 
 use std::cell::LazyCell;
 
@@ -8,7 +8,7 @@ use cib_model::{Version, facts};
 use foldhash::HashSet;
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_holder};
+use crate::finding::{Finding, describe_scope};
 use crate::fix::Safety;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -105,10 +105,10 @@ fn check(cx: &mut Context<'_>) {
             let message = format!(
                 "{} of {} was removed in Pacemaker 2.0: {then}",
                 quote_value(name),
-                shown_holder(held.holder)
+                describe_scope(held.holder)
             );
             cx.report(
-                Finding::of_name(held, pair, message)
+                Finding::for_pair_name(held, pair, message)
                     .severity(severity)
                     .help("replace the resource with a bundle, or remove the setting to run it without a container")
                     .fix_by_removing(cx.cluster, pair, Safety::Unsafe),

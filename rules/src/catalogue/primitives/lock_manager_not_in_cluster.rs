@@ -1,4 +1,4 @@
-//! `lock-manager-not-in-cluster`: storage for several nodes, and no resource runs its lock manager
+//! `lock-manager-not-in-cluster`: shared storage needs a lock manager that no resource runs
 
 use cib_model::Cluster;
 use cib_model::cib::{Attr, Setting};
@@ -72,24 +72,24 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-/// What keeps several nodes from writing to the same place at once.
+/// A lock manager, which coordinates the writes of several nodes to shared storage.
 struct LockManager {
     name: &'static str,
     agent: &'static str,
-    /// Parts of the names of agents and services that run it.
-    known_by: &'static [&'static str],
+    /// Substrings that identify the agents and services that run this lock manager.
+    name_parts: &'static [&'static str],
 }
 
 static DLM: LockManager = LockManager {
     name: "the distributed lock manager (DLM)",
     agent: "ocf:pacemaker:controld",
-    known_by: &["controld", "dlm"],
+    name_parts: &["controld", "dlm"],
 };
 
 static LVMLOCKD: LockManager = LockManager {
     name: "the lock daemon of LVM",
     agent: "ocf:heartbeat:lvmlockd",
-    known_by: &["lvmlock"],
+    name_parts: &["lvmlock"],
 };
 
 fn check(cx: &mut Context<'_>) {
@@ -101,12 +101,15 @@ fn check(cx: &mut Context<'_>) {
     }
     for manager in [&DLM, &LVMLOCKD] {
         let users = cluster.resources().iter().filter_map(|resource| {
-            let (needed, reason) = needed_by(cluster, cluster.resolved(resource)?)?;
+            let (needed, reason) = required_lock_manager(cluster, cluster.resolved(resource)?)?;
             std::ptr::eq(needed, manager).then_some((resource, reason))
         });
-        // One lock manager is missing, however many resources need it.
+        // Report one finding for each missing lock manager, however many resources need it.
         let mut users = users.collect::<Vec<_>>().into_iter();
-        let Some((first, reason)) = users.next().filter(|_| !runs(cluster, manager)) else {
+        let Some((first, reason)) = users
+            .next()
+            .filter(|_| !runs_lock_manager(cluster, manager))
+        else {
             continue;
         };
         let message = format!(
@@ -114,7 +117,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(first.id()),
             manager.name
         );
-        let mut finding = Finding::of_resource(first, reason.value.span(), message);
+        let mut finding = Finding::for_resource(first, reason.value.span(), message);
         for (_, reason) in users {
             finding = finding.related(reason.value.span(), "needs it too");
         }
@@ -125,17 +128,17 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn runs(cluster: &Cluster<'_>, manager: &LockManager) -> bool {
+fn runs_lock_manager(cluster: &Cluster<'_>, manager: &LockManager) -> bool {
     cluster.primitives().iter().any(|primitive| {
         let kind = primitive.agent().map(Attr::as_str);
         let mut names = [Some(primitive.class()), primitive.provider(), kind].into_iter();
-        let is_known = |name: &str| manager.known_by.iter().any(|part| name.contains(part));
+        let is_known = |name: &str| manager.name_parts.iter().any(|part| name.contains(part));
         names.any(|name| name.is_some_and(is_known))
     })
 }
 
-/// The lock manager without which a resource does not start, and the parameter that makes it so.
-fn needed_by<'c>(
+/// Returns the lock manager that a resource needs, and the parameter that causes this.
+fn required_lock_manager<'c>(
     cluster: &Cluster<'c>,
     primitive: &ResolvedPrimitive<'c>,
 ) -> Option<(&'static LockManager, Setting<'c>)> {
@@ -145,9 +148,9 @@ fn needed_by<'c>(
     };
     if primitive.is_agent("ocf", Some("heartbeat"), "Filesystem") {
         let options = cluster.parameter(primitive, "options");
-        // GFS2 for one node locks by itself.
-        let is_alone = options.is_some_and(|it| it.value.as_str().contains("lock_nolock"));
-        return Some((&DLM, is("fstype", "gfs2").filter(|_| !is_alone)?));
+        // With `lock_nolock`, GFS2 runs on a single node without DLM.
+        let is_single_node = options.is_some_and(|it| it.value.as_str().contains("lock_nolock"));
+        return Some((&DLM, is("fstype", "gfs2").filter(|_| !is_single_node)?));
     }
     if primitive.is_agent("ocf", Some("heartbeat"), "LVM-activate") {
         return Some((&LVMLOCKD, is("vg_access_mode", "lvmlockd")?));

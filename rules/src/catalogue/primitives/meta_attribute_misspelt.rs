@@ -6,7 +6,7 @@ use cib_model::facts::MetaAttribute;
 use cib_model::text::quote_value;
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_holder};
+use crate::finding::{Finding, describe_scope};
 use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -64,10 +64,10 @@ fn finding(cluster: &Cluster<'_>, meta: &ScopedMeta<'_>, meant: &MetaAttribute) 
     let message = format!(
         "the meta-attribute {} of {} is ignored: {}",
         quote_value(meta.setting.name),
-        shown_holder(meta.held.holder),
-        effect(cluster, meta, meant)
+        describe_scope(meta.held.holder),
+        describe_effective_value(cluster, meta, meant)
     );
-    let finding = Finding::of_name(meta.held, meta.setting.pair, message)
+    let finding = Finding::for_pair_name(meta.held, meta.setting.pair, message)
         .help(format!("did you mean {}?", quote_value(meant.name)));
     let Some(name) = &meta.setting.pair.name else {
         return finding;
@@ -85,8 +85,12 @@ fn finding(cluster: &Cluster<'_>, meta: &ScopedMeta<'_>, meant: &MetaAttribute) 
     finding.fix(Fix::new(Safety::Unsafe, title, edits))
 }
 
-/// The value that applies instead of the ignored one.
-fn effect(cluster: &Cluster<'_>, meta: &ScopedMeta<'_>, meant: &MetaAttribute) -> String {
+/// Describes the value that applies instead of the ignored one.
+fn describe_effective_value(
+    cluster: &Cluster<'_>,
+    meta: &ScopedMeta<'_>,
+    meant: &MetaAttribute,
+) -> String {
     let name = quote_value(meant.name);
     let in_force = match meta.held.holder {
         Scope::Template(_) => None,

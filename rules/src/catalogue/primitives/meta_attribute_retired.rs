@@ -7,7 +7,7 @@ use cib_model::facts::{self, MetaOf, OldMeta};
 use cib_model::text::quote_value;
 
 use crate::context::Context;
-use crate::finding::{Finding, Subject, shown_holder};
+use crate::finding::{Finding, Subject, describe_scope};
 use crate::fix::Safety;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -83,13 +83,17 @@ fn check(cx: &mut Context<'_>) {
         for pair in &held.set.pairs {
             let name = pair.name.as_ref().map_or("", Attr::as_str);
             let Some(old) =
-                retired(held.holder, name).filter(|old| upgrade.reaches(old.deprecated))
+                retired_meta(held.holder, name).filter(|old| upgrade.reaches(old.deprecated))
             else {
                 continue;
             };
-            let of = format!("{} of {}", quote_value(old.name), shown_holder(held.holder));
-            let (severity, message) = verdict(old, &of, upgrade);
-            let finding = Finding::of_name(held, pair, message)
+            let of = format!(
+                "{} of {}",
+                quote_value(old.name),
+                describe_scope(held.holder)
+            );
+            let (severity, message) = severity_and_message(old, &of, upgrade);
+            let finding = Finding::for_pair_name(held, pair, message)
                 .severity(severity)
                 .help(help(old));
             cx.report(finding.fix_by_removing(cx.cluster, pair, Safety::Unsafe));
@@ -106,7 +110,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let id = operation.id.as_ref().map_or("", Attr::as_str);
-        let (severity, message) = verdict(
+        let (severity, message) = severity_and_message(
             old,
             &format!("{} of {}", quote_value(old.name), quote_value(id)),
             upgrade,
@@ -120,8 +124,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The old meta-attribute of that name, if it was not simply renamed.
-fn retired(holder: Scope<'_>, name: &str) -> Option<&'static OldMeta> {
+/// Returns the deprecated or removed meta-attribute with this name, unless it was only renamed.
+fn retired_meta(holder: Scope<'_>, name: &str) -> Option<&'static OldMeta> {
     let of = match holder {
         _ if holder.is_resource() => MetaOf::Resource,
         _ if holder.is_operation() => MetaOf::Operation,
@@ -130,7 +134,7 @@ fn retired(holder: Scope<'_>, name: &str) -> Option<&'static OldMeta> {
     facts::old_meta(of, name).filter(|old| old.to.is_none())
 }
 
-fn verdict(old: &OldMeta, of: &str, upgrade: Upgrade) -> (Severity, String) {
+fn severity_and_message(old: &OldMeta, of: &str, upgrade: Upgrade) -> (Severity, String) {
     match old.removed {
         Some(release) if upgrade.reaches(release) => {
             let message = format!("{of} has no effect in Pacemaker {release} and later");

@@ -1,4 +1,4 @@
-//! `meta-attribute-value-invalid`: an invalid value, for which Pacemaker uses another
+//! `meta-attribute-value-invalid`: a meta-attribute has an invalid value, so Pacemaker uses another one
 
 use cib_model::Version;
 use cib_model::cib::ScopedMeta;
@@ -8,7 +8,7 @@ use cib_model::text::{quote_value, suggest};
 use cib_model::value::{Boolean, Duration, Scalar as _, Score};
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_holder};
+use crate::finding::{Finding, describe_scope};
 use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -60,14 +60,14 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// An invalid value, and how Pacemaker reads it.
-struct Misread {
-    /// Behind "which", lower case.
+struct InvalidValue {
+    /// The end of the message, in lower case. It follows the word "which".
     how: String,
     severity: Severity,
-    /// What was probably meant.
+    /// The value that was probably intended.
     meant: Option<&'static str>,
-    /// Whether Pacemaker nevertheless does what was meant.
-    as_meant: bool,
+    /// Whether Pacemaker's fallback happens to equal the intended value.
+    fallback_is_intended: bool,
 }
 
 fn check(cx: &mut Context<'_>) {
@@ -83,27 +83,27 @@ fn check(cx: &mut Context<'_>) {
         }
         let value = meta.setting.value.as_str();
         let misread = match known.value {
-            OptionKind::Boolean => boolean(value, &meta, known),
-            OptionKind::Score => score(value, &meta, known, cx.upgrade, cx.cluster.version),
-            OptionKind::Duration => duration(value),
-            OptionKind::Enum => word(value, &meta, known, cx.cluster.version),
+            OptionKind::Boolean => check_boolean(value, &meta, known),
+            OptionKind::Score => check_score(value, &meta, known, cx.upgrade, cx.cluster.version),
+            OptionKind::Duration => check_duration(value),
+            OptionKind::Enum => check_keyword(value, &meta, known, cx.cluster.version),
             _ => None,
         };
         let Some(misread) = misread else { continue };
         let message = format!(
             "{} of {} is {}, which {}",
             quote_value(known.name),
-            shown_holder(meta.held.holder),
+            describe_scope(meta.held.holder),
             quote_value(value),
             misread.how
         );
-        let mut finding = Finding::of_set(meta.held, meta.setting.value.span(), message)
+        let mut finding = Finding::for_nvset(meta.held, meta.setting.value.span(), message)
             .severity(misread.severity)
             .help(help(known, cx.cluster.version));
         if let Some(meant) = misread.meant {
             let mut edits = cx.cluster.edits();
             edits.set(meta.setting.value, meant);
-            let safety = if misread.as_meant {
+            let safety = if misread.fallback_is_intended {
                 Safety::Safe
             } else {
                 Safety::Unsafe
@@ -116,7 +116,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The valid values.
+/// Returns a help text that lists the valid values.
 fn help(known: &MetaAttribute, version: Version) -> String {
     let values = known.values.iter().filter(|value| value.since <= version);
     match known.value {
@@ -130,33 +130,38 @@ fn help(known: &MetaAttribute, version: Version) -> String {
     }
 }
 
-fn boolean(value: &str, meta: &ScopedMeta<'_>, known: &MetaAttribute) -> Option<Misread> {
+fn check_boolean(
+    value: &str,
+    meta: &ScopedMeta<'_>,
+    known: &MetaAttribute,
+) -> Option<InvalidValue> {
     if Boolean::read(value).is_ok() {
         return None;
     }
     let reading = known.otherwise(meta.kind)?;
     let words = ["true", "false", "yes", "no", "on", "off"];
     let meant = suggest(value, words.into_iter());
-    let as_meant = meant.is_some_and(|meant| Boolean::read(meant) == Boolean::read(reading));
-    Some(Misread {
+    let fallback_is_intended =
+        meant.is_some_and(|meant| Boolean::read(meant) == Boolean::read(reading));
+    Some(InvalidValue {
         how: format!("is not a boolean: Pacemaker uses `{reading}`"),
-        severity: if as_meant {
+        severity: if fallback_is_intended {
             Severity::Info
         } else {
             Severity::Warning
         },
         meant,
-        as_meant,
+        fallback_is_intended,
     })
 }
 
-fn score(
+fn check_score(
     value: &str,
     meta: &ScopedMeta<'_>,
     known: &MetaAttribute,
     upgrade: Option<Upgrade>,
     version: Version,
-) -> Option<Misread> {
+) -> Option<InvalidValue> {
     const SIGNS_CHANGE: Version = Version::new(3, 0, 0);
     let how = match Score::read(value) {
         Err(_) => {
@@ -175,22 +180,24 @@ fn score(
             };
             format!("is negative: Pacemaker {version} uses `{reading}`")
         }
-        Ok(score) if goes_on(value) => format!("is not a score: Pacemaker uses `{score}`"),
+        Ok(score) if has_trailing_text(value) => {
+            format!("is not a score: Pacemaker uses `{score}`")
+        }
         Ok(_) => return None,
     };
     let infinity = [("infinity", "INFINITY"), ("-infinity", "-INFINITY")];
     let meant = suggest(value, infinity.iter().map(|(lower, _)| *lower));
     let meant = infinity.iter().find(|(lower, _)| meant == Some(lower));
-    Some(Misread {
+    Some(InvalidValue {
         how,
         severity: Severity::Warning,
         meant: meant.map(|(_, name)| *name).filter(|name| *name != value),
-        as_meant: false,
+        fallback_is_intended: false,
     })
 }
 
-/// Whether text after a number changes its value.
-fn goes_on(value: &str) -> bool {
+/// Returns whether a number is followed by text that Pacemaker ignores, other than zeros as in `.0`.
+fn has_trailing_text(value: &str) -> bool {
     let number = value.trim().trim_start_matches(['+', '-']);
     let rest = number.trim_start_matches(|c: char| c.is_ascii_digit());
     let is_number = rest.len() < number.len();
@@ -198,21 +205,21 @@ fn goes_on(value: &str) -> bool {
     is_number && !zeros.chars().all(|c| c == '0')
 }
 
-fn duration(value: &str) -> Option<Misread> {
-    Duration::read(value).is_err().then(|| Misread {
+fn check_duration(value: &str) -> Option<InvalidValue> {
+    Duration::read(value).is_err().then(|| InvalidValue {
         how: "is not a valid time: Pacemaker uses 0, which means never".to_owned(),
         severity: Severity::Warning,
         meant: None,
-        as_meant: false,
+        fallback_is_intended: false,
     })
 }
 
-fn word(
+fn check_keyword(
     value: &str,
     meta: &ScopedMeta<'_>,
     known: &MetaAttribute,
     version: Version,
-) -> Option<Misread> {
+) -> Option<InvalidValue> {
     // Another rule covers `requires`.
     let otherwise = known.otherwise(meta.kind)?;
     let is = |name: &str| name == value || known.any_case && name.eq_ignore_ascii_case(value);
@@ -221,9 +228,9 @@ fn word(
         .clone()
         .find(|word| is(word.name))
         .map(|word| word.since);
-    // A document of an older release that has a later word was edited since.
-    let is_judged = version >= Version::new(2, 0, 0);
-    if known_since.is_some_and(|since| since <= version || !is_judged) {
+    // A document from before 2.0 that uses a newer keyword was probably edited for a later release.
+    let is_checked = version >= Version::new(2, 0, 0);
+    if known_since.is_some_and(|since| since <= version || !is_checked) {
         return None;
     }
     let lower: Vec<_> = all
@@ -235,7 +242,7 @@ fn word(
         None => suggest(value.trim(), lower.iter().map(|(lower, _)| lower.as_str())),
     };
     let meant = lower.iter().find(|(lower, _)| meant == Some(lower));
-    Some(Misread {
+    Some(InvalidValue {
         how: format!("Pacemaker {version} does not know: it uses `{otherwise}`"),
         severity: if known.name == "target-role" {
             Severity::Error
@@ -243,6 +250,6 @@ fn word(
             Severity::Warning
         },
         meant: meant.map(|(_, name)| *name),
-        as_meant: false,
+        fallback_is_intended: false,
     })
 }

@@ -8,14 +8,14 @@ use cib_model::value::{Boolean, Integer, Scalar as _};
 use cib_model::{Cluster, Span, Version};
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_holder};
+use crate::finding::{Finding, describe_scope};
 use crate::fix::Safety;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::clone_support::{cannot_notify, cannot_promote};
-use crate::shared::move_meta::{may_move, move_to};
-use crate::shared::schema::listed;
+use crate::shared::clone_support::{agent_without_notify, agent_without_promote};
+use crate::shared::move_meta::{may_move, move_metas_fix};
+use crate::shared::schema::quote_list;
 
 pub(crate) const RULE: Rule = Rule {
     id: "meta-attribute-without-effect",
@@ -83,18 +83,18 @@ fn check(cx: &mut Context<'_>) {
             Scope::Template(_) | Scope::RscDefaults => None,
             holder => cluster.resource(holder.id()),
         };
-        let Some(cause) = too_early(cluster, cx.upgrade, known)
-            .or_else(|| wrong_kind(cluster, &meta, known, resource))
-            .or_else(|| wrong_member(cluster, &meta, resource?))
-            .or_else(|| missing(cluster, known, resource?))
-            .filter(|_| !is_used_elsewhere(cluster, &meta))
+        let Some(cause) = check_release(cluster, cx.upgrade, known)
+            .or_else(|| check_resource_kind(cluster, &meta, known, resource))
+            .or_else(|| check_parent_and_class(cluster, &meta, resource?))
+            .or_else(|| check_prerequisite(cluster, known, resource?))
+            .filter(|_| !is_referenced(cluster, &meta))
         else {
             continue;
         };
-        let cause = cause.where_it_belongs(cluster, &meta);
+        let cause = cause.check_destination(cluster, &meta);
         let moves = cause.belongs_to.filter(|_| may_move(cluster, &meta));
         let Some(to) = moves else {
-            // The administrator had a purpose, and removing the setting would hide that.
+            // Leave the fix to the user: the setting had a purpose, which removing it would hide.
             let finding = finding(&cause, &meta, &[]);
             cx.report(finding.fix_by_removing(cluster, meta.setting.pair, Safety::Manual));
             continue;
@@ -102,8 +102,8 @@ fn check(cx: &mut Context<'_>) {
         let mut beside = misplaced
             .iter_mut()
             .rev()
-            .take_while(|(.., metas)| metas.iter().all(|it| is_beside(it, &meta)));
-        match beside.find(|(.., metas)| metas.iter().all(|it| is_about_the_same(it, &meta))) {
+            .take_while(|(.., metas)| metas.iter().all(|it| is_in_same_set(it, &meta)));
+        match beside.find(|(.., metas)| metas.iter().all(|it| can_move_together(it, &meta))) {
             Some((.., metas)) => metas.push(meta),
             None => misplaced.push((to, cause, vec![meta])),
         }
@@ -113,25 +113,25 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let finding = finding(&cause, first, others);
-        cx.report(match move_to(cluster, &to, &metas) {
+        cx.report(match move_metas_fix(cluster, &to, &metas) {
             Some(fix) => finding.fix(fix),
             None => finding,
         });
     }
 }
 
-fn is_beside(one: &ScopedMeta<'_>, other: &ScopedMeta<'_>) -> bool {
+fn is_in_same_set(one: &ScopedMeta<'_>, other: &ScopedMeta<'_>) -> bool {
     std::ptr::eq(one.held.set, other.held.set)
 }
 
-/// Whether one fix moves both. A fix that reveals another mistake is refused, and must not hold back the other
-/// meta-attributes.
-fn is_about_the_same(one: &ScopedMeta<'_>, other: &ScopedMeta<'_>) -> bool {
-    decided_by(one) == decided_by(other)
+/// Returns whether one fix may move both meta-attributes. A fix that reveals another mistake is rejected, and must not
+/// block unrelated ones.
+fn can_move_together(one: &ScopedMeta<'_>, other: &ScopedMeta<'_>) -> bool {
+    required_clone_feature(one) == required_clone_feature(other)
 }
 
-/// The meta-attribute that decides whether a clone can do what this one asks for.
-fn decided_by(meta: &ScopedMeta<'_>) -> Option<&'static str> {
+/// Returns the clone feature that this meta-attribute depends on: `promotable` or `globally-unique`.
+fn required_clone_feature(meta: &ScopedMeta<'_>) -> Option<&'static str> {
     match meta.setting.name {
         "promotable" | "promoted-max" | "promoted-node-max" => Some("promotable"),
         "globally-unique" => Some("globally-unique"),
@@ -144,11 +144,11 @@ fn decided_by(meta: &ScopedMeta<'_>) -> Option<&'static str> {
     }
 }
 
-/// About meta-attributes of one set that have no effect for the same reason, at the first.
+/// Creates one finding for the meta-attributes of a set that are ignored for the same reason, located at the first.
 fn finding(cause: &Cause<'_>, first: &ScopedMeta<'_>, others: &[ScopedMeta<'_>]) -> Finding {
     let metas = std::iter::once(first).chain(others);
     let names: Vec<_> = metas.map(|meta| meta.setting.name).collect();
-    let (names, holder) = (listed(&names, "and"), shown_holder(first.held.holder));
+    let (names, holder) = (quote_list(&names, "and"), describe_scope(first.held.holder));
     let message = match (others, &cause.belongs_to) {
         ([_, ..], Some(to)) => format!(
             "{names} of {holder} have no effect: they belong to the {} {}",
@@ -157,9 +157,10 @@ fn finding(cause: &Cause<'_>, first: &ScopedMeta<'_>, others: &[ScopedMeta<'_>])
         ),
         _ => format!("{names} of {holder} has no effect: {}", cause.why),
     };
-    let mut finding = Finding::of_name(first.held, first.setting.pair, message).help(&cause.help);
-    if let Some(counts) = cause.counts {
-        finding = finding.related(counts, "this value applies");
+    let mut finding =
+        Finding::for_pair_name(first.held, first.setting.pair, message).help(&cause.help);
+    if let Some(effective_span) = cause.effective_span {
+        finding = finding.related(effective_span, "this value applies");
     }
     for other in others {
         finding = finding.related(other.setting.pair.place.tag, "also here");
@@ -167,14 +168,14 @@ fn finding(cause: &Cause<'_>, first: &ScopedMeta<'_>, others: &[ScopedMeta<'_>])
     finding
 }
 
-/// Why a meta-attribute has no effect, and what to do.
+/// The reason why a meta-attribute has no effect, with a help text.
 struct Cause<'c> {
     why: String,
     help: String,
-    /// The resource on which it would take effect.
+    /// The resource on which the meta-attribute would take effect.
     belongs_to: Option<ClusterResource<'c>>,
-    /// The value that applies instead.
-    counts: Option<Span>,
+    /// The span of the value that applies instead.
+    effective_span: Option<Span>,
 }
 
 impl<'c> Cause<'c> {
@@ -183,12 +184,12 @@ impl<'c> Cause<'c> {
             why,
             help: help.into(),
             belongs_to: None,
-            counts: None,
+            effective_span: None,
         }
     }
 
-    /// It would take effect on a resource around this one.
-    fn elsewhere(why: String, on: ClusterResource<'c>) -> Self {
+    /// Creates a cause for a meta-attribute that belongs on the parent resource `on`.
+    fn belongs_on(why: String, on: ClusterResource<'c>) -> Self {
         let help = format!(
             "set the meta-attribute on the {} {}",
             on.kind(),
@@ -200,13 +201,13 @@ impl<'c> Cause<'c> {
         }
     }
 
-    /// The same, after a look at the resource for which it is meant: that may have its own value, or not support it.
-    fn where_it_belongs(self, cluster: &Cluster<'c>, meta: &ScopedMeta<'_>) -> Self {
+    /// Advises removing instead of moving, if the destination has its own value or its agent lacks the feature.
+    fn check_destination(self, cluster: &Cluster<'c>, meta: &ScopedMeta<'_>) -> Self {
         let Some(to) = self.belongs_to else {
             return self;
         };
         let name = meta.setting.name;
-        let remove = format!("remove `{name}` from {}", shown_holder(meta.held.holder));
+        let remove = format!("remove `{name}` from {}", describe_scope(meta.held.holder));
         if let Some(own) = cluster.own_meta_of(&to, name) {
             let why = format!(
                 "Pacemaker uses that of the {} {}",
@@ -214,14 +215,17 @@ impl<'c> Cause<'c> {
                 quote_value(to.id())
             );
             return Self {
-                counts: Some(own.value.span()),
+                effective_span: Some(own.value.span()),
                 ..Self::new(why, remove)
             };
         }
         let is_on = Boolean::read(meta.setting.value.as_str()) == Ok(true);
         let (agent, lacks) = match name {
-            "notify" if is_on => (cannot_notify(cluster, &to), "action notify"),
-            "promotable" if is_on => (cannot_promote(cluster, &to), "actions promote and demote"),
+            "notify" if is_on => (agent_without_notify(cluster, &to), "action notify"),
+            "promotable" if is_on => (
+                agent_without_promote(cluster, &to),
+                "actions promote and demote",
+            ),
             _ => return self,
         };
         match agent {
@@ -237,16 +241,16 @@ impl<'c> Cause<'c> {
     }
 }
 
-/// Whether another resource may use this setting by a reference.
-fn is_used_elsewhere(cluster: &Cluster<'_>, meta: &ScopedMeta<'_>) -> bool {
+/// Returns whether another element references this pair or its set.
+fn is_referenced(cluster: &Cluster<'_>, meta: &ScopedMeta<'_>) -> bool {
     let ids = [&meta.held.set.id, &meta.setting.pair.id];
     let mut ids = ids.into_iter().flatten();
     ids.any(|id| cluster.refers_to(id.as_str()))
 }
 
-/// If the release does not know it yet, and neither does the planned one. A document that names the schema of a later
-/// release was written for that release.
-fn too_early<'c>(
+/// Returns a cause if neither the running nor the planned release supports the meta-attribute. A document that names
+/// the schema of a later release counts as written for that release.
+fn check_release<'c>(
     cluster: &Cluster<'c>,
     upgrade: Option<Upgrade>,
     known: &MetaAttribute,
@@ -256,8 +260,8 @@ fn too_early<'c>(
     let is_meant = schema.is_some_and(|schema| schema.release >= known.since);
     let is_planned = upgrade.is_some_and(|upgrade| upgrade.reaches(known.since));
     // Documents of clusters before 2.0 were probably edited for a later release.
-    let is_judged = cluster.version >= Version::new(2, 0, 0);
-    (is_judged && cluster.version < known.since && !is_meant && !is_planned).then(|| {
+    let is_checked = cluster.version >= Version::new(2, 0, 0);
+    (is_checked && cluster.version < known.since && !is_meant && !is_planned).then(|| {
         let why = format!("it is new in Pacemaker {}", known.since);
         Cause::new(
             why,
@@ -269,7 +273,7 @@ fn too_early<'c>(
     })
 }
 
-fn wrong_kind<'c>(
+fn check_resource_kind<'c>(
     cluster: &Cluster<'c>,
     meta: &ScopedMeta<'_>,
     known: &MetaAttribute,
@@ -280,7 +284,7 @@ fn wrong_kind<'c>(
     }
     let container = resource.and_then(|resource| cluster.container_of(resource));
     let is_bundled = meta.kind == MetaKind::Bundle || container.is_some_and(is_bundle);
-    // A bundle makes a clone of what it holds, which inherits from it.
+    // A bundle clones its primitive, and that clone inherits the bundle's meta-attributes.
     if is_bundled && known.kinds.contains(&MetaKind::Clone)
         || known.kinds == [MetaKind::FenceDevice] && is_fence_device(cluster, meta)
     {
@@ -288,15 +292,16 @@ fn wrong_kind<'c>(
     }
     let outer = resource.map(|resource| cluster.outermost(resource));
     let outer = outer.filter(|outer| known.kinds.contains(&kind_of(outer)));
-    let why = format!("it applies only to {}", kinds(known));
+    let why = format!("it applies only to {}", describe_kinds(known));
     Some(match outer {
-        Some(outer) => Cause::elsewhere(why, outer),
+        Some(outer) => Cause::belongs_on(why, outer),
         None => Cause::new(why, format!("remove `{}`", known.name)),
     })
 }
 
-/// If such a resource can have it, but not as a member of its container, or not with its agent.
-fn wrong_member<'c>(
+/// Returns a cause if the meta-attribute suits this kind of resource, but its parent or agent class makes it
+/// ineffective.
+fn check_parent_and_class<'c>(
     cluster: &Cluster<'c>,
     meta: &ScopedMeta<'_>,
     resource: &ClusterResource<'c>,
@@ -309,7 +314,7 @@ fn wrong_member<'c>(
             let outermost = cluster.outermost(resource);
             let (kind, id) = (outermost.kind(), quote_value(outermost.id()));
             let why = format!("Pacemaker uses that of the {kind} {id}");
-            Some(Cause::elsewhere(why, outermost))
+            Some(Cause::belongs_on(why, outermost))
         }
         "priority" => {
             let bundle = container.filter(|container| is_bundle(container))?;
@@ -317,7 +322,7 @@ fn wrong_member<'c>(
                 "Pacemaker uses that of the bundle {}",
                 quote_value(bundle.id())
             );
-            Some(Cause::elsewhere(why, *bundle))
+            Some(Cause::belongs_on(why, *bundle))
         }
         "allow-migrate" if is_on => {
             let class = cluster.resolved(resource)?.class();
@@ -328,8 +333,8 @@ fn wrong_member<'c>(
     }
 }
 
-/// If it has an effect only together with another one, which is not set.
-fn missing<'c>(
+/// Returns a cause if the meta-attribute depends on another one that is not set.
+fn check_prerequisite<'c>(
     cluster: &Cluster<'c>,
     known: &MetaAttribute,
     resource: &ClusterResource<'c>,
@@ -368,8 +373,8 @@ fn kind_of(resource: &ClusterResource<'_>) -> MetaKind {
     }
 }
 
-/// The kinds of resources that a meta-attribute applies to, as a message names them.
-fn kinds(known: &MetaAttribute) -> String {
+/// Lists the resource kinds that a meta-attribute applies to, such as "clones and bundles".
+fn describe_kinds(known: &MetaAttribute) -> String {
     let words = known.kinds.iter().filter_map(|kind| match kind {
         MetaKind::Primitive => Some("primitives"),
         MetaKind::FenceDevice => Some("fence devices"),

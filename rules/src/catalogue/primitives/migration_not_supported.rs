@@ -81,7 +81,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(&agent.name),
         );
         cx.report(
-            Finding::of_resource(resource, setting.value.span(), message)
+            Finding::for_resource(resource, setting.value.span(), message)
                 .help(
                     "remove `allow-migrate`, or set it only on resources whose agents can migrate",
                 )

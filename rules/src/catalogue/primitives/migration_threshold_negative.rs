@@ -1,4 +1,4 @@
-//! `migration-threshold-negative`: a negative number of failures, which changes its meaning
+//! `migration-threshold-negative`: a negative `migration-threshold` changes its meaning in Pacemaker 3.0
 
 use cib_model::Version;
 use cib_model::cib::SetKind;
@@ -6,7 +6,7 @@ use cib_model::text::quote_value;
 use cib_model::value::{Scalar as _, Score};
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_holder};
+use crate::finding::{Finding, describe_scope};
 use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -97,13 +97,13 @@ fn check(cx: &mut Context<'_>) {
             }
             let message = format!(
                 "`migration-threshold` of {} is {}: this means 1 before Pacemaker 3.0, and `INFINITY` in later releases",
-                shown_holder(held.holder),
+                describe_scope(held.holder),
                 quote_value(value.as_str())
             );
             let mut edits = cx.cluster.edits();
             edits.set(value, "1");
             cx.report(
-                Finding::of_set(held, value.span(), message)
+                Finding::for_nvset(held, value.span(), message)
                     .help(
                         "write 1 if the first failure should move the resource, or else `INFINITY`",
                     )

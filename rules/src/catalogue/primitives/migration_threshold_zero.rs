@@ -1,10 +1,10 @@
-//! `migration-threshold-zero`: a failure threshold that is disabled
+//! `migration-threshold-zero`: `migration-threshold` is 0, so no failure moves the resource
 
 use cib_model::facts::MetaKind;
 use cib_model::value::{Scalar as _, Score};
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_holder};
+use crate::finding::{Finding, describe_scope};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -58,10 +58,10 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "`{NAME}` of {} is 0: the resource never moves, however often it fails",
-            shown_holder(meta.held.holder)
+            describe_scope(meta.held.holder)
         );
         cx.report(
-            Finding::of_set(meta.held, meta.setting.value.span(), message)
+            Finding::for_nvset(meta.held, meta.setting.value.span(), message)
                 .help("write the number of failures after which the resource moves, for example 1"),
         );
     }

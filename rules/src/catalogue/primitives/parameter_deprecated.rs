@@ -58,29 +58,29 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Pacemaker 2.0 appeared in the same year as fence-agents 4.2, the first release with the new names.
-const WITH_NEW_NAMES: Version = Version::new(2, 0, 0);
+const NEW_NAMES_SINCE: Version = Version::new(2, 0, 0);
 
-/// A parameter under an old name.
-type Old<'v, 'c> = (Setting<'c>, &'v AgentParameter);
+/// A setting that uses a deprecated parameter name, with the metadata of that name.
+type DeprecatedSetting<'v, 'c> = (Setting<'c>, &'v AgentParameter);
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    if cluster.version < WITH_NEW_NAMES {
+    if cluster.version < NEW_NAMES_SINCE {
         return;
     }
-    let mut said = HashSet::new();
+    let mut reported = HashSet::new();
     for (primitive, parameters) in cx.primitives_with_old_names().iter() {
-        let mut old = old_names(primitive, parameters);
-        old.retain(|(setting, _)| said.insert(std::ptr::from_ref(setting.pair)));
+        let mut old = deprecated_settings(primitive, parameters);
+        old.retain(|(setting, _)| reported.insert(std::ptr::from_ref(setting.pair)));
         cx.report_if(finding(cluster, primitive, &old));
     }
 }
 
-/// The parameters of a primitive that are set only under an old name.
-fn old_names<'v, 'c>(
+/// Returns the parameters of a primitive that are set only under a deprecated name.
+fn deprecated_settings<'v, 'c>(
     primitive: &ResolvedPrimitive<'c>,
     parameters: &[KnownParameter<'v, 'c>],
-) -> Vec<Old<'v, 'c>> {
+) -> Vec<DeprecatedSetting<'v, 'c>> {
     let agent = primitive.agent().map_or("", Attr::as_str);
     let once = parameters.iter().filter(|known| {
         let mut names = known.settings.iter().map(|(_, written)| &written.name);
@@ -95,11 +95,11 @@ fn old_names<'v, 'c>(
             written.deprecated && !is_ignored
         });
     let mut old: Vec<_> = old.collect();
-    old.sort_by_key(|(setting, _)| place(setting).start());
+    old.sort_by_key(|(setting, _)| name_span(setting).start());
     old
 }
 
-fn place(setting: &Setting<'_>) -> cib_model::Span {
+fn name_span(setting: &Setting<'_>) -> cib_model::Span {
     let name = setting.pair.name.as_ref();
     name.map_or(setting.pair.place.tag, Attr::span)
 }
@@ -107,7 +107,7 @@ fn place(setting: &Setting<'_>) -> cib_model::Span {
 fn finding(
     cluster: &Cluster<'_>,
     primitive: &ResolvedPrimitive<'_>,
-    old: &[Old<'_, '_>],
+    old: &[DeprecatedSetting<'_, '_>],
 ) -> Option<Finding> {
     let ((setting, written), others) = old.split_first()?;
     let (id, name) = (quote_value(primitive.id()), quote_value(setting.name));
@@ -125,13 +125,13 @@ fn finding(
         more => format!(" (and {more} more old names)"),
     };
     let subject = Subject::new("primitive", primitive.id());
-    let mut finding = Finding::new(subject, place(setting), what + &more);
+    let mut finding = Finding::new(subject, name_span(setting), what + &more);
     for (other, written) in others {
         let text = match written.replaced_by.first() {
             Some(new) => format!("now {}", quote_value(new)),
             None => "deprecated".to_owned(),
         };
-        finding = finding.related(place(other), text);
+        finding = finding.related(name_span(other), text);
     }
     let mut edits = cluster.edits();
     let mut renamed = Vec::new();

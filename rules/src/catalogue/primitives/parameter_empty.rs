@@ -6,7 +6,7 @@ use cib_model::text::quote_value;
 use foldhash::{HashSet, HashSetExt as _};
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_holder};
+use crate::finding::{Finding, describe_scope};
 use crate::fix::Safety;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -78,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
             if !is_empty || name.is_empty() {
                 continue;
             }
-            let needed = needed.get_or_insert_with(|| needed_by_shell_agents(cx.cluster));
+            let needed = needed.get_or_insert_with(|| empty_required_pairs(cx.cluster));
             let is_needed = needed.contains(&std::ptr::from_ref(pair));
             let (effect, severity, help) = if is_needed {
                 (
@@ -92,9 +92,9 @@ fn check(cx: &mut Context<'_>) {
             let message = format!(
                 "the parameter {} of {} is empty{effect}",
                 quote_value(name),
-                shown_holder(held.holder)
+                describe_scope(held.holder)
             );
-            let finding = Finding::of_name(held, pair, message)
+            let finding = Finding::for_pair_name(held, pair, message)
                 .severity(severity)
                 .help(help);
             cx.report(if is_needed {
@@ -106,9 +106,9 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The empty pairs that a shell agent requires and does not get under another name. To a shell agent, empty means not set
-/// (tried); to a fence agent, empty is a value.
-fn needed_by_shell_agents<'c>(cluster: &Cluster<'c>) -> HashSet<*const NvPair<'c>> {
+/// Returns the empty pairs that an OCF agent requires and does not get under another name. Shell agents treat an empty
+/// value as unset (tested); fence agents treat it as a value.
+fn empty_required_pairs<'c>(cluster: &Cluster<'c>) -> HashSet<*const NvPair<'c>> {
     let mut needed = HashSet::new();
     let primitives = cluster.primitives().iter();
     for primitive in primitives.filter(|primitive| primitive.class() == "ocf") {

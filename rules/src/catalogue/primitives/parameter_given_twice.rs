@@ -58,13 +58,13 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let mut said = HashSet::new();
+    let mut reported = HashSet::new();
     for (primitive, parameters) in cx.primitives_with_old_names().iter() {
         for known in parameters {
-            let Some((old, other)) = twice(known) else {
+            let Some((old, other)) = duplicate_settings(known) else {
                 continue;
             };
-            if !said.insert(std::ptr::from_ref(old.pair)) {
+            if !reported.insert(std::ptr::from_ref(old.pair)) {
                 continue;
             }
             let is_hidden = old.is_hidden() || other.is_hidden();
@@ -81,8 +81,8 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(primitive.id())
             );
             let subject = Subject::new("primitive", primitive.id());
-            let mut finding = Finding::new(subject, place(&old), message)
-                .related(place(&other), "the other name")
+            let mut finding = Finding::new(subject, name_span(&old), message)
+                .related(name_span(&other), "the other name")
                 .help(format!("keep only {}", quote_value(&known.parameter.name)));
             if is_same {
                 finding = finding.severity(Severity::Info).fix_by_removing(
@@ -96,8 +96,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The value under an old name, and the one under another.
-fn twice<'c>(known: &KnownParameter<'_, 'c>) -> Option<(Setting<'c>, Setting<'c>)> {
+/// Returns the setting under a deprecated name and the one under another name, if both exist.
+fn duplicate_settings<'c>(known: &KnownParameter<'_, 'c>) -> Option<(Setting<'c>, Setting<'c>)> {
     let certain = known.settings.iter().filter(|(it, _)| !it.conditional);
     let certain: Vec<_> = certain.collect();
     let (old, name) = certain.iter().find_map(|(setting, written)| {
@@ -108,7 +108,7 @@ fn twice<'c>(known: &KnownParameter<'_, 'c>) -> Option<(Setting<'c>, Setting<'c>
     Some((old, others.next()?.0))
 }
 
-fn place(setting: &Setting<'_>) -> cib_model::Span {
+fn name_span(setting: &Setting<'_>) -> cib_model::Span {
     let name = setting.pair.name.as_ref();
     name.map_or(setting.pair.place.tag, Attr::span)
 }

@@ -69,24 +69,27 @@ fn check(cx: &mut Context<'_>) {
         let settings = cluster.parameters_given_to(primitive);
         let unread = settings.iter().map(|setting| setting.name);
         let unread = unread.filter(|name| primitive.reads(name) == Some(false));
-        let slips: Vec<_> = unread.filter_map(|name| agent.meant_by(name)).collect();
+        let typos: Vec<_> = unread.filter_map(|name| agent.meant_by(name)).collect();
         // `parameter-unknown` reports a misspelt parameter.
-        let is_absent = |group: &&Vec<&str>| !group.iter().any(|name| slips.contains(name));
+        let is_absent = |group: &&Vec<&str>| !group.iter().any(|name| typos.contains(name));
         let absent: Vec<_> = missing.iter().filter(is_absent).collect();
-        if absent.is_empty() || parameters::in_its_place(cx, primitive).is_some() {
+        if absent.is_empty() || parameters::misnamed_required_parameter(cx, primitive).is_some() {
             continue;
         }
         let id = quote_value(primitive.id());
         let message = format!(
             "{} has {}: its agent {} cannot work",
-            agents::named(primitive),
-            shown_absent(&absent),
+            agents::describe_resource(primitive),
+            describe_missing(&absent),
             quote_value(&agent.name)
         );
         let subject = Subject::new("primitive", primitive.id());
-        let help = format!("add {} to the parameters of {id}", shown_wanted(&absent));
+        let help = format!(
+            "add {} to the parameters of {id}",
+            describe_required(&absent)
+        );
         let finding = Finding::new(subject, primitive.span(), message).help(help);
-        let needed: Vec<_> = match does_for_all(&absent) {
+        let needed: Vec<_> = match common_alternative(&absent) {
             Some((common, _)) => vec![common],
             None => absent
                 .iter()
@@ -100,8 +103,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The one parameter that is sufficient for all these groups, and the alternatives in each group.
-fn does_for_all<'n>(groups: &[&Vec<&'n str>]) -> Option<(&'n str, Vec<Vec<&'n str>>)> {
+/// Returns a parameter that alone satisfies all these groups, and the remaining alternatives in each group.
+fn common_alternative<'n>(groups: &[&Vec<&'n str>]) -> Option<(&'n str, Vec<Vec<&'n str>>)> {
     let (first, others) = groups.split_first()?;
     let is_in_all = |name: &&&str| others.iter().all(|group| group.contains(*name));
     let common = *first.iter().find(is_in_all)?;
@@ -114,38 +117,41 @@ fn does_for_all<'n>(groups: &[&Vec<&'n str>]) -> Option<(&'n str, Vec<Vec<&'n st
     is_another_way.then_some((common, rest))
 }
 
-fn shown_absent(groups: &[&Vec<&str>]) -> String {
-    if let Some((common, rest)) = does_for_all(groups) {
+fn describe_missing(groups: &[&Vec<&str>]) -> String {
+    if let Some((common, rest)) = common_alternative(groups) {
         let rest: Vec<_> = rest
             .iter()
-            .map(|group| shown_names(group, " or "))
+            .map(|group| join_quoted(group, " or "))
             .collect();
         return format!(
             "no {}, and no {} instead",
             quote_value(common),
-            listed(&rest)
+            join_with_and(&rest)
         );
-    }
-    let groups: Vec<_> = groups.iter().map(|group| shown_group(group)).collect();
-    listed(&groups)
-}
-
-fn shown_wanted(groups: &[&Vec<&str>]) -> String {
-    if let Some((common, rest)) = does_for_all(groups) {
-        let rest: Vec<_> = rest
-            .iter()
-            .map(|group| shown_names(group, " or "))
-            .collect();
-        return format!("{}, or {},", quote_value(common), listed(&rest));
     }
     let groups: Vec<_> = groups
         .iter()
-        .map(|group| shown_names(group, " or "))
+        .map(|group| describe_missing_group(group))
         .collect();
-    listed(&groups)
+    join_with_and(&groups)
 }
 
-fn listed(parts: &[String]) -> String {
+fn describe_required(groups: &[&Vec<&str>]) -> String {
+    if let Some((common, rest)) = common_alternative(groups) {
+        let rest: Vec<_> = rest
+            .iter()
+            .map(|group| join_quoted(group, " or "))
+            .collect();
+        return format!("{}, or {},", quote_value(common), join_with_and(&rest));
+    }
+    let groups: Vec<_> = groups
+        .iter()
+        .map(|group| join_quoted(group, " or "))
+        .collect();
+    join_with_and(&groups)
+}
+
+fn join_with_and(parts: &[String]) -> String {
     match parts {
         [] => String::new(),
         [only] => only.clone(),
@@ -154,15 +160,15 @@ fn listed(parts: &[String]) -> String {
     }
 }
 
-/// A group of missing parameters, one of which is required.
-fn shown_group(names: &[&str]) -> String {
+/// Describes a missing group of alternative parameters: "no `a`" or "none of `a`, `b`".
+fn describe_missing_group(names: &[&str]) -> String {
     match names {
         [only] => format!("no {}", quote_value(only)),
-        several => format!("none of {}", shown_names(several, ", ")),
+        several => format!("none of {}", join_quoted(several, ", ")),
     }
 }
 
-fn shown_names(names: &[&str], between: &str) -> String {
+fn join_quoted(names: &[&str], between: &str) -> String {
     let names: Vec<_> = names.iter().map(|name| quote_value(name)).collect();
     names.join(between)
 }

@@ -12,7 +12,7 @@ use cib_model::text::quote_value;
 use foldhash::HashSet;
 
 use crate::context::Context;
-use crate::finding::{Finding, Subject, in_command};
+use crate::finding::{Finding, Subject, shell_safe_or};
 use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -60,49 +60,51 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-/// What is the same for all unknown parameters of one primitive.
-struct OfPrimitive<'c> {
-    /// Its one unknown parameter, and the missing one that this stands for.
-    stand_in: Option<(&'c str, &'c str)>,
+/// Cached data that all unknown parameters of one primitive share.
+struct PrimitiveInfo<'c> {
+    /// The only unknown parameter, and the missing required one that it is probably meant as.
+    misnamed: Option<(&'c str, &'c str)>,
     lacks_parameter: bool,
-    /// What is said of a parameter that it alone has.
+    /// The message fragment for a parameter that no other primitive shares.
     words: String,
 }
 
-/// An unknown parameter, and what was probably meant.
-struct Unknown<'g, 'v, 'c> {
+/// An unknown parameter, with the candidates for the intended name.
+struct UnknownParameter<'g, 'v, 'c> {
     given: &'g GivenParameter<'v, 'c>,
     agent: &'v Agent,
-    /// The missing parameter that it stands for.
-    stands_for: Option<&'c str>,
-    slip: OnceCell<Option<&'v str>>,
+    /// The missing required parameter that this one is probably meant as.
+    replaces_missing: Option<&'c str>,
+    typo: OnceCell<Option<&'v str>>,
 }
 
-impl<'v> Unknown<'_, 'v, '_> {
-    /// The parameter of which its name is a slip.
-    fn slip(&self) -> Option<&'v str> {
+impl<'v> UnknownParameter<'_, 'v, '_> {
+    /// Returns the known parameter that this name is a typo of.
+    fn typo_of(&self) -> Option<&'v str> {
         let find = || self.agent.meant_by(self.given.setting.name);
-        *self.slip.get_or_init(find)
+        *self.typo.get_or_init(find)
     }
 
-    fn meant(&self) -> Option<&str> {
-        self.slip().or(self.stands_for)
+    fn intended_name(&self) -> Option<&str> {
+        self.typo_of().or(self.replaces_missing)
     }
 }
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    if !cluster.has_parameter(&is_unread) {
+    if !cluster.has_parameter(&is_unknown_parameter) {
         return;
     }
-    // By the places of the primitives.
+    // Keyed by the span of the primitive.
     let mut primitives = BTreeMap::new();
-    let mut valid_names = ValidNames::default();
-    for given in &cluster.given_parameters_where(|to, setting| is_unread(to, setting.name)) {
+    let mut valid_names = ValidNamesCache::default();
+    for given in
+        &cluster.given_parameters_where(|to, setting| is_unknown_parameter(to, setting.name))
+    {
         let name = given.setting.name;
         let is_shared = given.to.len() > 1;
         if name.is_empty()
-            || is_shared && !given.to.iter().all(|to| is_unread(to, name))
+            || is_shared && !given.to.iter().all(|to| is_unknown_parameter(to, name))
             || cx.is_parameter_in_rules(name)
         {
             continue;
@@ -114,31 +116,32 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
-        let of_first = primitives.entry(first.primitive.place.whole);
-        let of_first = of_first.or_insert_with(|| OfPrimitive {
-            stand_in: parameters::in_its_place(cx, first),
+        let info = primitives.entry(first.primitive.place.whole);
+        let info = info.or_insert_with(|| PrimitiveInfo {
+            misnamed: parameters::misnamed_required_parameter(cx, first),
             lacks_parameter: !cluster.missing_parameters(first).is_empty(),
-            words: words(&[first]),
+            words: message_fragment(&[first]),
         });
-        let stand_in = of_first.stand_in.filter(|(unknown, _)| *unknown == name);
-        let unknown = Unknown {
+        let misnamed = info.misnamed.filter(|(unknown, _)| *unknown == name);
+        let unknown = UnknownParameter {
             given,
             agent,
-            stands_for: stand_in.map(|(_, missing)| missing),
-            slip: OnceCell::new(),
+            replaces_missing: misnamed.map(|(_, missing)| missing),
+            typo: OnceCell::new(),
         };
-        if cluster.version < parameters::OF_KNOWN_AGENTS && unknown.meant().is_none() {
+        if cluster.version < parameters::KNOWN_AGENTS_SINCE && unknown.intended_name().is_none() {
             continue;
         }
-        let needed = (is_shared || of_first.lacks_parameter).then(|| needed(cluster, &unknown));
+        let needed =
+            (is_shared || info.lacks_parameter).then(|| missing_required_name(cluster, &unknown));
         let finding = if is_shared {
-            finding(given, first, &words(&given.to), needed.flatten())
+            finding(given, first, &message_fragment(&given.to), needed.flatten())
         } else {
-            finding(given, first, &of_first.words, needed.flatten())
+            finding(given, first, &info.words, needed.flatten())
         };
         let shows_commands = cx.shows_commands;
         cx.report_advised(finding, |finding| {
-            let finding = advised(cluster, &unknown, finding, &mut valid_names);
+            let finding = add_help_and_fix(cluster, &unknown, finding, &mut valid_names);
             if !shows_commands || is_shared || finding.fix.is_some() {
                 return finding;
             }
@@ -148,13 +151,16 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn is_unread(primitive: &ResolvedPrimitive<'_>, name: &str) -> bool {
+fn is_unknown_parameter(primitive: &ResolvedPrimitive<'_>, name: &str) -> bool {
     primitive.reads(name) == Some(false) && !parameters::has_own_rule(primitive, name)
 }
 
-/// The parameter that was meant, if an agent requires it and it is missing.
-fn needed<'u, 'c>(cluster: &Cluster<'c>, unknown: &'u Unknown<'_, '_, 'c>) -> Option<&'u str> {
-    unknown.meant().filter(|meant| {
+/// Returns the intended parameter, if an agent requires it and it is missing.
+fn missing_required_name<'u, 'c>(
+    cluster: &Cluster<'c>,
+    unknown: &'u UnknownParameter<'_, '_, 'c>,
+) -> Option<&'u str> {
+    unknown.intended_name().filter(|meant| {
         let missing = unknown
             .given
             .to
@@ -164,9 +170,9 @@ fn needed<'u, 'c>(cluster: &Cluster<'c>, unknown: &'u Unknown<'_, '_, 'c>) -> Op
     })
 }
 
-/// What stands behind the name in the message.
-fn words(users: &[&ResolvedPrimitive<'_>]) -> String {
-    let (users, agents) = (shown_users(users), shown_agents(users));
+/// Returns the message fragment after the name: " of `x` is not a parameter of `agent`".
+fn message_fragment(users: &[&ResolvedPrimitive<'_>]) -> String {
+    let (users, agents) = (describe_users(users), describe_agents(users));
     format!(" of {users} is not a parameter of {agents}")
 }
 
@@ -187,22 +193,22 @@ fn finding(
     Finding::new(Subject::new("primitive", first.id()), span, message).severity(severity)
 }
 
-fn advised<'v, 'c>(
+fn add_help_and_fix<'v, 'c>(
     cluster: &Cluster<'c>,
-    unknown: &Unknown<'_, 'v, 'c>,
+    unknown: &UnknownParameter<'_, 'v, 'c>,
     finding: Finding,
-    valid_names: &mut ValidNames<'v>,
+    valid_names: &mut ValidNamesCache<'v>,
 ) -> Finding {
-    let (given, meant) = (unknown.given, unknown.meant());
+    let (given, meant) = (unknown.given, unknown.intended_name());
     let setting = given.setting;
     let is_set = |name: &str| given.to.iter().any(|to| is_set(cluster, to, name));
     let it = quote_value(setting.name);
-    let help = correction(setting.name, &it, meant, meant.is_some_and(is_set));
-    let help =
-        help.unwrap_or_else(|| ["remove ", &it, ": ", valid_names.of(unknown.agent)].concat());
+    let help = correction_help(setting.name, &it, meant, meant.is_some_and(is_set));
+    let help = help
+        .unwrap_or_else(|| ["remove ", &it, ": ", valid_names.help_for(unknown.agent)].concat());
     let finding = finding.help(help);
-    let slip = unknown.slip().filter(|slip| !is_set(slip));
-    let Some((place, meant)) = setting.pair.name.as_ref().zip(slip) else {
+    let typo = unknown.typo_of().filter(|typo| !is_set(typo));
+    let Some((place, meant)) = setting.pair.name.as_ref().zip(typo) else {
         return finding;
     };
     let mut edits = cluster.edits();
@@ -211,7 +217,7 @@ fn advised<'v, 'c>(
     finding.fix(Fix::new(Safety::Unsafe, title, edits))
 }
 
-/// The parameter goes, or to where it belongs.
+/// Returns the changes that remove the parameter, or move it to the meta-attributes if it is one.
 fn changes(primitive: &str, setting: &Setting<'_>) -> Vec<Change> {
     let (name, id) = (setting.name, primitive.to_owned());
     if facts::is_option_of_operations(name) || facts::former_meta_attribute(name).is_some() {
@@ -235,7 +241,7 @@ fn is_set(cluster: &Cluster<'_>, primitive: &ResolvedPrimitive<'_>, name: &str) 
     settings.iter().any(is_it)
 }
 
-fn shown_users(users: &[&ResolvedPrimitive<'_>]) -> String {
+fn describe_users(users: &[&ResolvedPrimitive<'_>]) -> String {
     let first = users.first().map_or("", |first| first.id());
     match users.len() {
         0 | 1 => quote_value(first),
@@ -244,7 +250,7 @@ fn shown_users(users: &[&ResolvedPrimitive<'_>]) -> String {
     }
 }
 
-fn shown_agents(users: &[&ResolvedPrimitive<'_>]) -> String {
+fn describe_agents(users: &[&ResolvedPrimitive<'_>]) -> String {
     let mut names = users.iter().map(|user| user.agent_name());
     let first = names.next().unwrap_or_default();
     let others: HashSet<_> = names.filter(|name| *name != first).collect();
@@ -254,8 +260,8 @@ fn shown_agents(users: &[&ResolvedPrimitive<'_>]) -> String {
     }
 }
 
-/// What to do with a name that belongs elsewhere or is misspelt. `it` is the name as it is shown.
-fn correction(name: &str, it: &str, meant: Option<&str>, is_set: bool) -> Option<String> {
+/// Returns the help for a misplaced or misspelt name. `it` is the quoted name.
+fn correction_help(name: &str, it: &str, meant: Option<&str>, is_set: bool) -> Option<String> {
     if facts::meta_attribute(name).is_some() {
         return Some(format!("move {it} to the meta-attributes"));
     }
@@ -283,23 +289,23 @@ fn correction(name: &str, it: &str, meant: Option<&str>, is_set: bool) -> Option
     })
 }
 
-/// The words that tell the valid parameters, by the name of each agent that was asked for.
+/// A cache of help texts that list the valid parameters, keyed by agent name.
 #[derive(Default)]
-struct ValidNames<'a>(BTreeMap<&'a str, String>);
+struct ValidNamesCache<'a>(BTreeMap<&'a str, String>);
 
-impl<'a> ValidNames<'a> {
-    fn of(&mut self, agent: &'a Agent) -> &str {
+impl<'a> ValidNamesCache<'a> {
+    fn help_for(&mut self, agent: &'a Agent) -> &str {
         /// A longer list is easier to look up than to read in a message.
-        const FEW: usize = 6;
+        const MAX_LISTED: usize = 6;
         self.0.entry(&agent.name).or_insert_with(|| {
             let current = agent.parameters.iter().filter(|it| !it.deprecated);
             let names: Vec<_> = current
                 .map(|parameter| quote_value(&parameter.name))
                 .collect();
-            if (1..=FEW).contains(&names.len()) {
+            if (1..=MAX_LISTED).contains(&names.len()) {
                 return format!("the agent knows only {}", names.join(", "));
             }
-            let agent = in_command(&agent.name, "AGENT");
+            let agent = shell_safe_or(&agent.name, "AGENT");
             format!("`crm_resource --show-metadata {agent}` lists the valid parameters")
         })
     }

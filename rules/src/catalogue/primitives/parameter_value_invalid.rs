@@ -12,7 +12,7 @@ use cib_model::text::{quote_value, suggest};
 use foldhash::{HashSet, HashSetExt as _};
 
 use crate::context::Context;
-use crate::finding::{Finding, Subject, shown_of};
+use crate::finding::{Finding, Subject, quote_masked};
 use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -73,8 +73,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-/// An invalid value, with its agent and the reason.
-struct Misfit<'v, 'c> {
+/// An invalid parameter value, with its agent and the reason.
+struct InvalidValue<'v, 'c> {
     primitive: &'v ResolvedPrimitive<'c>,
     setting: Setting<'c>,
     agent: &'v Agent,
@@ -85,19 +85,19 @@ struct Misfit<'v, 'c> {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let of_resources = if cluster.has_parameter(&may_be_invalid) {
-        cluster.given_parameters_where(|to, setting| misfit(&[to], setting).is_some())
+        cluster.given_parameters_where(|to, setting| validate(&[to], setting).is_some())
     } else {
         Vec::new()
     };
     let of_resources = of_resources.iter();
-    let of_resources = of_resources.filter_map(|given| misfit(&given.to, given.setting));
+    let of_resources = of_resources.filter_map(|given| validate(&given.to, given.setting));
     let mut found: Vec<_> = of_resources.collect();
-    let mut said = HashSet::new();
+    let mut reported = HashSet::new();
     for primitive in cluster.primitives() {
         for operation in cluster.operations(primitive) {
             let settings = cluster.parameters_of_operation(operation).into_iter();
-            let new = settings.filter(|setting| said.insert(std::ptr::from_ref(setting.pair)));
-            found.extend(new.filter_map(|setting| misfit(&[primitive], setting)));
+            let new = settings.filter(|setting| reported.insert(std::ptr::from_ref(setting.pair)));
+            found.extend(new.filter_map(|setting| validate(&[primitive], setting)));
         }
     }
     for misfit in found {
@@ -105,30 +105,30 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether the agent knows a parameter, and does not take every text for it.
+/// Returns whether the agent knows the parameter and restricts its values.
 fn may_be_invalid(primitive: &ResolvedPrimitive<'_>, name: &str) -> bool {
     let parameter = primitive
         .known_agent()
-        .and_then(|agent| parameter_of(agent, name));
+        .and_then(|agent| find_parameter(agent, name));
     parameter.is_some_and(|it| it.kind != ParameterKind::String)
 }
 
-/// The value, if it is invalid for all agents that get the parameter. The first of them gives the reason.
-fn misfit<'v, 'c>(
+/// Validates a setting. It is invalid only if all agents that receive it reject it, and the first one gives the reason.
+fn validate<'v, 'c>(
     given_to: &[&'v ResolvedPrimitive<'c>],
     setting: Setting<'c>,
-) -> Option<Misfit<'v, 'c>> {
+) -> Option<InvalidValue<'v, 'c>> {
     if setting.conditional || setting.is_hidden() || setting.value.as_str().starts_with('$') {
         return None;
     }
     let readers = given_to.iter().filter_map(|primitive| {
         let agent = primitive.known_agent()?;
-        let parameter = parameter_of(agent, setting.name)?;
+        let parameter = find_parameter(agent, setting.name)?;
         Some((primitive, agent, parameter))
     });
     let mut judged = readers.map(|(primitive, agent, parameter)| {
         let unfit = agent.unfit(&parameter, setting.value.as_str())?;
-        Some(Misfit {
+        Some(InvalidValue {
             primitive,
             setting,
             agent,
@@ -140,8 +140,8 @@ fn misfit<'v, 'c>(
     judged.all(|other| other.is_some()).then_some(first)
 }
 
-/// The parameter of that name: of the agent, or one that Pacemaker or a library reads for any agent.
-fn parameter_of<'v>(agent: &'v Agent, name: &str) -> Option<Cow<'v, AgentParameter>> {
+/// Looks up a parameter of the agent, or one that Pacemaker or a library reads for any agent.
+fn find_parameter<'v>(agent: &'v Agent, name: &str) -> Option<Cow<'v, AgentParameter>> {
     if let Some(parameter) = agent.parameter_for(name) {
         return Some(Cow::Borrowed(parameter));
     }
@@ -158,32 +158,32 @@ fn parameter_of<'v>(agent: &'v Agent, name: &str) -> Option<Cow<'v, AgentParamet
     })
 }
 
-fn finding(cluster: &Cluster<'_>, misfit: &Misfit<'_, '_>) -> Finding {
-    let Misfit { setting, unfit, .. } = misfit;
+fn finding(cluster: &Cluster<'_>, misfit: &InvalidValue<'_, '_>) -> Finding {
+    let InvalidValue { setting, unfit, .. } = misfit;
     let id = misfit.primitive.id();
     let value = setting.value.as_str();
     let message = format!(
         "{} of {} is {}, {}",
         quote_value(setting.name),
         quote_value(id),
-        shown_of(setting.name, value),
-        effect(misfit)
+        quote_masked(setting.name, value),
+        describe_effect(misfit)
     );
-    let severity = if refuses(misfit) {
+    let severity = if is_fatal(misfit) {
         Severity::Error
     } else {
         Severity::Warning
     };
     let subject = Subject::new("primitive", id);
     let finding = Finding::new(subject, setting.value.span(), message).severity(severity);
-    if is_switch(&misfit.parameter) {
+    if is_presence_flag(&misfit.parameter) {
         let finding = finding.help(format!(
             "remove {}: the parameter is off if it is not set",
             quote_value(setting.name)
         ));
         return finding.fix_by_removing(cluster, setting.pair, Safety::Unsafe);
     }
-    let Some(meant) = meant(misfit) else {
+    let Some(meant) = suggest_value(misfit) else {
         return finding.help(help(*unfit, &misfit.parameter));
     };
     let mut edits = cluster.edits();
@@ -194,7 +194,7 @@ fn finding(cluster: &Cluster<'_>, misfit: &Misfit<'_, '_>) -> Finding {
         .fix(Fix::new(Safety::Unsafe, title, edits))
 }
 
-fn refuses(misfit: &Misfit<'_, '_>) -> bool {
+fn is_fatal(misfit: &InvalidValue<'_, '_>) -> bool {
     misfit.agent.refuses(&misfit.parameter, misfit.unfit)
 }
 
@@ -202,10 +202,12 @@ fn is_fence_agent(agent: &Agent) -> bool {
     agent.kind().starts_with("fence_")
 }
 
-/// The end of the message, after the value: why it is invalid, and what the agent does.
-fn effect(misfit: &Misfit<'_, '_>) -> String {
+/// Returns the end of the message: why the value is invalid, and how the agent reacts.
+fn describe_effect(misfit: &InvalidValue<'_, '_>) -> String {
     let wrong = match misfit.unfit {
-        ParameterValueError::Word if is_switch(&misfit.parameter) => "which does not turn it off",
+        ParameterValueError::Word if is_presence_flag(&misfit.parameter) => {
+            "which does not turn it off"
+        }
         ParameterValueError::Word => "which its agent does not know",
         ParameterValueError::Number => "which is not a whole number",
         ParameterValueError::Seconds => "which is not a number of seconds",
@@ -218,14 +220,14 @@ fn effect(misfit: &Misfit<'_, '_>) -> String {
         (Some(otherwise), _) => otherwise,
         (None, ParameterValueError::Boolean(ReadBoolean::Unset)) => "the agent ignores it",
         (None, ParameterValueError::Boolean(_)) => "it means no",
-        (None, _) if refuses(misfit) => "the agent refuses to work",
+        (None, _) if is_fatal(misfit) => "the agent refuses to work",
         (None, _) => return wrong.to_owned(),
     };
     format!("{wrong}: {then}")
 }
 
-/// Whether the parameter is on as soon as it is set: it has only values that mean yes, or none.
-fn is_switch(parameter: &AgentParameter) -> bool {
+/// Returns whether setting the parameter at all enables it: its allowed values, if any, all mean yes.
+fn is_presence_flag(parameter: &AgentParameter) -> bool {
     let ParameterKind::Values(words) = &parameter.kind else {
         return false;
     };
@@ -233,14 +235,14 @@ fn is_switch(parameter: &AgentParameter) -> bool {
     words.iter().all(is_yes)
 }
 
-/// The value that was probably meant.
-fn meant(misfit: &Misfit<'_, '_>) -> Option<String> {
+/// Suggests the value that was probably intended.
+fn suggest_value(misfit: &InvalidValue<'_, '_>) -> Option<String> {
     /// A value this short is similar to too many words.
     const TOO_SHORT: usize = 2;
     let value = misfit.setting.value.as_str().trim();
     let words: Vec<&str> = match (misfit.unfit, &misfit.parameter.kind) {
         (ParameterValueError::Number | ParameterValueError::Seconds, _) => {
-            return seconds(value).filter(|_| is_fence_agent(misfit.agent));
+            return strip_seconds_unit(value).filter(|_| is_fence_agent(misfit.agent));
         }
         (ParameterValueError::Word, ParameterKind::Values(words)) => {
             words.iter().map(AsRef::as_ref).collect()
@@ -258,8 +260,8 @@ fn meant(misfit: &Misfit<'_, '_>) -> Option<String> {
     word.map(str::to_owned)
 }
 
-/// A number of seconds with the unit left out.
-fn seconds(value: &str) -> Option<String> {
+/// Strips the unit from a number of seconds: `30s` becomes `30`.
+fn strip_seconds_unit(value: &str) -> Option<String> {
     let units = ["sec", "s"];
     let number = units.iter().find_map(|unit| value.strip_suffix(unit))?;
     let number = number.trim_end();
@@ -267,10 +269,10 @@ fn seconds(value: &str) -> Option<String> {
     is_number.then(|| number.to_owned())
 }
 
-/// The valid values.
+/// Returns a help text that lists the valid values.
 fn help(unfit: ParameterValueError, parameter: &AgentParameter) -> String {
     /// A longer list is easier to look up than to read in a message.
-    const FEW: usize = 8;
+    const MAX_LISTED: usize = 8;
     let words = match (unfit, &parameter.kind) {
         (ParameterValueError::Number, _) => return "write a whole number".to_owned(),
         (ParameterValueError::Seconds, _) => {
@@ -286,7 +288,7 @@ fn help(unfit: ParameterValueError, parameter: &AgentParameter) -> String {
     }
     let names: Vec<_> = words
         .iter()
-        .take(FEW)
+        .take(MAX_LISTED)
         .map(|word| quote_value(word))
         .collect();
     let names = names.join(", ");

@@ -6,7 +6,7 @@ use cib_model::{Cluster, facts};
 use foldhash::{HashMap, HashMapExt as _};
 
 use crate::context::Context;
-use crate::finding::{Finding, Subject, shown_holder};
+use crate::finding::{Finding, Subject, describe_scope};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster: &Cluster<'_> = cx.cluster;
-    // A large configuration has few names, and each many times.
+    // Cache the lookups: a large configuration repeats a few names many times.
     let mut asked = HashMap::new();
     let mut is_secret = |name| *asked.entry(name).or_insert_with(|| facts::is_secret(name));
     for held in cluster.held_sets() {
@@ -74,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
             let message = format!(
                 "the secret {} of {} is stored in clear text: everyone who can read the configuration can read it",
                 quote_value(name.as_str()),
-                shown_holder(held.holder),
+                describe_scope(held.holder),
             );
             let subject = Subject::new(held.holder.tag(), held.holder.id());
             cx.report(
@@ -85,7 +85,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether the value of a pair is no switch, and not only the path of a secret.
+/// Returns whether the value could be a secret, rather than a flag, a small number, a path or a masked value.
 fn may_be_secret(pair: &NvPair<'_>, holder: Scope<'_>) -> bool {
     let (Some(name), Some(value)) = (&pair.name, &pair.value) else {
         return false;
@@ -95,13 +95,13 @@ fn may_be_secret(pair: &NvPair<'_>, holder: Scope<'_>) -> bool {
     let is_place = text.starts_with('/');
     let is_switch = ["true", "false", "yes", "no", "on", "off"].contains(&text);
     let is_number = text.len() < 4 && text.bytes().all(|byte| byte.is_ascii_digit());
-    // The key of a disk reservation is not secret: the disk shows it.
-    let is_reservation = name.as_str() == "key" && locks_disks(holder);
+    // A SCSI reservation key is not secret: it can be read from the disk.
+    let is_reservation = name.as_str() == "key" && is_storage_fence_device(holder);
     !(is_hidden || is_place || is_switch || is_number || is_reservation)
 }
 
-/// Whether a fence device keeps nodes from their disks.
-fn locks_disks(holder: Scope<'_>) -> bool {
+/// Returns whether the scope is a fence device that fences nodes from their storage.
+fn is_storage_fence_device(holder: Scope<'_>) -> bool {
     let agent = match holder {
         Scope::Template(template) => &template.kind,
         Scope::Primitive(primitive) | Scope::Resource(Resource::Primitive(primitive)) => {

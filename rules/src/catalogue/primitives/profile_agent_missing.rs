@@ -9,7 +9,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::profiles::{Advised, advisors, pages};
+use crate::shared::profiles::{Recommendations, source_url, vendor_names};
 
 pub(crate) const RULE: Rule = Rule {
     id: "profile-agent-missing",
@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let Some(advised) = Advised::new(cx) else {
+    let Some(recommendations) = Recommendations::new(cx) else {
         return;
     };
     let configuration = cluster.cib.configuration.as_ref();
@@ -67,20 +67,21 @@ fn check(cx: &mut Context<'_>) {
     let Some(section) = section.filter(|_| cluster.knows_resources()) else {
         return;
     };
-    for advice in advised.about(Topic::Agent) {
-        let agent = advice.it.name;
+    for advice in recommendations.for_topic(Topic::Agent) {
+        let agent = advice.row.name;
         let mut places = Vec::new();
-        if advice.of.is_empty() {
+        if advice.selector.is_empty() {
             places.push((
                 Subject::new("resources", ""),
                 section.place.tag,
                 None,
-                advised.resources(agent),
+                recommendations.resources(agent),
             ));
         }
-        for group in advised.resources(advice.of) {
+        for group in recommendations.resources(advice.selector) {
             let members = cluster.members_of(&group);
-            let members = members.filter(|it| advised.agent_of(it).as_deref() == Some(agent));
+            let members =
+                members.filter(|it| recommendations.agent_of(it).as_deref() == Some(agent));
             let subject = Subject::new("group", group.id());
             places.push((
                 subject,
@@ -94,7 +95,7 @@ fn check(cx: &mut Context<'_>) {
                 continue;
             }
             // If there are too many, the last one is reported.
-            let wanted = advice.it.least.or(advice.it.is.first().copied());
+            let wanted = advice.row.least.or(advice.row.is.first().copied());
             let too_few =
                 wanted.is_some_and(|least| least.parse().is_ok_and(|least| users.len() < least));
             let last = users.last().filter(|_| !too_few);
@@ -108,8 +109,8 @@ fn check(cx: &mut Context<'_>) {
                 "{count} the agent {}{inside}: the profile `{}` recommends {} ({})",
                 quote_value(agent),
                 advice.profile,
-                advice.wanted(),
-                advisors(&advice.it.given),
+                advice.describe_value(),
+                vendor_names(&advice.row.given),
             );
             let cure = if too_few {
                 "add a resource with this agent"
@@ -120,7 +121,7 @@ fn check(cx: &mut Context<'_>) {
             let span = last.map_or(place, |it| it.id_attr().map_or(it.place().tag, Attr::span));
             cx.report(
                 Finding::new(subject, span, message)
-                    .help(format!("{cure}; see {}", pages(&advice.it.given))),
+                    .help(format!("{cure}; see {}", source_url(&advice.row.given))),
             );
         }
     }

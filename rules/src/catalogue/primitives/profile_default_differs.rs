@@ -9,7 +9,7 @@ use crate::finding::Subject;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::profiles::Advised;
+use crate::shared::profiles::Recommendations;
 
 pub(crate) const RULE: Rule = Rule {
     id: "profile-default-differs",
@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let Some(advised) = Advised::new(cx) else {
+    let Some(recommendations) = Recommendations::new(cx) else {
         return;
     };
     let configuration = cluster.cib.configuration.as_ref();
@@ -74,23 +74,28 @@ fn check(cx: &mut Context<'_>) {
         (Topic::ResourceDefault, "rsc_defaults", resources),
         (Topic::OperationDefault, "op_defaults", operations),
     ] {
-        for advice in advised.about(topic) {
-            let name = advice.it.name;
+        for advice in recommendations.for_topic(topic) {
+            let name = advice.row.name;
             let subject = Subject::new(kind, "");
-            let said = format!("the default of {} in `{kind}`", quote_value(name));
+            let description = format!("the default of {} in `{kind}`", quote_value(name));
             let setting = match topic {
                 Topic::ResourceDefault => cluster.default_meta(name),
                 _ => cluster.default_operation_meta(name),
             };
             match (setting, section) {
-                (Some(setting), _) if advice.objects_to(&setting) => {
+                (Some(setting), _) if advice.is_violated_by(&setting) => {
                     let value = setting.value;
-                    cx.report(advice.finding_of(subject, &said, value.as_str(), value.span()));
+                    cx.report(advice.violation_finding(
+                        subject,
+                        &description,
+                        value.as_str(),
+                        value.span(),
+                    ));
                 }
-                (None, Some((place, set))) if advice.is_missed() => {
+                (None, Some((place, set))) if advice.must_be_set() => {
                     let id = set.and_then(|set| set.id.as_ref());
                     let span = id.map_or(place.tag, Attr::span);
-                    cx.report(advice.missing(subject, &said, span));
+                    cx.report(advice.unset_finding(subject, &description, span));
                 }
                 _ => {}
             }

@@ -10,7 +10,7 @@ use crate::finding::Subject;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::profiles::Advised;
+use crate::shared::profiles::Recommendations;
 
 pub(crate) const RULE: Rule = Rule {
     id: "profile-meta-attribute-differs",
@@ -69,31 +69,32 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let Some(advised) = Advised::new(cx) else {
+    let Some(recommendations) = Recommendations::new(cx) else {
         return;
     };
-    for advice in advised.about(Topic::MetaAttribute) {
-        let name = advice.it.name;
-        for resource in advised.resources(advice.of) {
-            let subject = Subject::of_resource(&resource);
-            let said = format!("{} of {}", quote_value(name), quote_value(resource.id()));
+    for advice in recommendations.for_topic(Topic::MetaAttribute) {
+        let name = advice.row.name;
+        for resource in recommendations.resources(advice.selector) {
+            let subject = Subject::for_resource(&resource);
+            let description = format!("{} of {}", quote_value(name), quote_value(resource.id()));
             match cluster.own_meta_of(&resource, name) {
-                Some(setting) if advice.objects_to(&setting) => {
+                Some(setting) if advice.is_violated_by(&setting) => {
                     let value = setting.value;
-                    let is_own = holds(&resource, setting.pair);
+                    let is_own = is_own_pair(&resource, setting.pair);
                     let span = if is_own {
                         value.span()
                     } else {
                         resource.span()
                     };
-                    let mut finding = advice.finding_of(subject, &said, value.as_str(), span);
+                    let mut finding =
+                        advice.violation_finding(subject, &description, value.as_str(), span);
                     if !is_own {
                         finding = finding.related(value.span(), "inherited from here");
                     }
                     cx.report(finding);
                 }
-                None if advice.is_missed() => {
-                    cx.report(advice.missing(subject, &said, resource.span()));
+                None if advice.must_be_set() => {
+                    cx.report(advice.unset_finding(subject, &description, resource.span()));
                 }
                 _ => {}
             }
@@ -101,8 +102,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether a pair belongs to the resource itself, and not to its template or container.
-fn holds(resource: &ClusterResource<'_>, pair: &NvPair<'_>) -> bool {
+/// Returns whether a pair belongs to the resource itself, and not to its template or parent.
+fn is_own_pair(resource: &ClusterResource<'_>, pair: &NvPair<'_>) -> bool {
     let mut pairs = resource.meta_attributes().iter().flat_map(|set| &set.pairs);
     pairs.any(|own| std::ptr::eq(own, pair))
 }

@@ -8,7 +8,7 @@ use crate::finding::Subject;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::profiles::Advised;
+use crate::shared::profiles::Recommendations;
 
 pub(crate) const RULE: Rule = Rule {
     id: "profile-parameter-differs",
@@ -62,24 +62,29 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let Some(advised) = Advised::new(cx) else {
+    let Some(recommendations) = Recommendations::new(cx) else {
         return;
     };
-    for advice in advised.about(Topic::Parameter) {
-        let name = advice.it.name;
-        for resource in advised.resources(advice.of) {
+    for advice in recommendations.for_topic(Topic::Parameter) {
+        let name = advice.row.name;
+        for resource in recommendations.resources(advice.selector) {
             let Some(primitive) = cluster.resolved(&resource) else {
                 continue;
             };
             let subject = Subject::new("primitive", resource.id());
-            let said = format!("{} of {}", quote_value(name), quote_value(resource.id()));
+            let description = format!("{} of {}", quote_value(name), quote_value(resource.id()));
             match cluster.parameter(primitive, name) {
-                Some(setting) if advice.objects_to(&setting) && !is_secret(name) => {
+                Some(setting) if advice.is_violated_by(&setting) && !is_secret(name) => {
                     let value = setting.value;
-                    cx.report(advice.finding_of(subject, &said, value.as_str(), value.span()));
+                    cx.report(advice.violation_finding(
+                        subject,
+                        &description,
+                        value.as_str(),
+                        value.span(),
+                    ));
                 }
-                None if advice.is_missed() => {
-                    cx.report(advice.missing(subject, &said, resource.span()));
+                None if advice.must_be_set() => {
+                    cx.report(advice.unset_finding(subject, &description, resource.span()));
                 }
                 _ => {}
             }

@@ -1,4 +1,4 @@
-//! `resource-agent-for-testing`: beside real resources, one with an agent that only pretends to run a service
+//! `resource-agent-for-testing`: a production cluster has a resource with a test agent, such as `Dummy`
 
 use cib_model::cib::Attr;
 use cib_model::cluster::{ColocatedPair, ResolvedPrimitive};
@@ -45,18 +45,18 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let primitives = cx.cluster.primitives();
-    let real = primitives.iter().filter(|it| is_real(it)).count();
-    // OpenStack has one that only makes nodes be unfenced.
+    let real = primitives.iter().filter(|it| runs_real_service(it)).count();
+    // OpenStack uses a dummy resource only to trigger unfencing.
     let unfences = |it: &ResolvedPrimitive<'_>| {
         let requires = cx.cluster.meta(it, "requires");
         requires.is_some_and(|requires| requires.value.as_str() == "unfencing")
     };
-    let pretending = primitives.iter().filter(|it| is_for_tests(it));
+    let pretending = primitives.iter().filter(|it| has_test_agent(it));
     let pretending: Vec<_> = pretending.filter(|it| !unfences(it)).collect();
     let Some((first, others)) = pretending.split_first() else {
         return;
     };
-    if pretending.len() > real || others.is_empty() && elects(cx.cluster, first) {
+    if pretending.len() > real || others.is_empty() && is_used_for_election(cx.cluster, first) {
         return;
     }
     let (id, agent) = (quote_value(first.id()), quote_value(&first.agent_name()));
@@ -67,21 +67,25 @@ fn check(cx: &mut Context<'_>) {
             format!("{id} and {more} other resources run no service: their agents are for tests")
         }
     };
-    let mut finding = Finding::new(Subject::new("primitive", first.id()), place(first), message)
-        .help("use the agents of the services, or remove the resources");
+    let mut finding = Finding::new(
+        Subject::new("primitive", first.id()),
+        agent_span(first),
+        message,
+    )
+    .help("use the agents of the services, or remove the resources");
     for other in others {
-        finding = finding.related(place(other), "runs no service either");
+        finding = finding.related(agent_span(other), "runs no service either");
     }
     cx.report(finding);
 }
 
-fn place(primitive: &ResolvedPrimitive<'_>) -> Span {
+fn agent_span(primitive: &ResolvedPrimitive<'_>) -> Span {
     let agent = primitive.agent();
     agent.map_or(primitive.primitive.place.tag, Attr::span)
 }
 
-/// Whether the resource is there to be promoted on one node, which other resources or scripts then follow.
-fn elects(cluster: &Cluster<'_>, primitive: &ResolvedPrimitive<'_>) -> bool {
+/// Returns whether the resource exists to elect a node by promotion, which other resources or scripts then follow.
+fn is_used_for_election(cluster: &Cluster<'_>, primitive: &ResolvedPrimitive<'_>) -> bool {
     let Some(resource) = cluster.resource(primitive.id()) else {
         return false;
     };
@@ -94,12 +98,12 @@ fn elects(cluster: &Cluster<'_>, primitive: &ResolvedPrimitive<'_>) -> bool {
         && (!cluster.knows_constraints() || cluster.colocations().iter().any(leads))
 }
 
-/// Whether the resource is more than a test. Fence devices do not count, as clusters for tests have them too.
-fn is_real(primitive: &ResolvedPrimitive<'_>) -> bool {
-    primitive.agent().is_some() && primitive.class() != "stonith" && !is_for_tests(primitive)
+/// Returns whether the resource runs a real service. Fence devices do not count, as test clusters have them too.
+fn runs_real_service(primitive: &ResolvedPrimitive<'_>) -> bool {
+    primitive.agent().is_some() && primitive.class() != "stonith" && !has_test_agent(primitive)
 }
 
-fn is_for_tests(primitive: &ResolvedPrimitive<'_>) -> bool {
+fn has_test_agent(primitive: &ResolvedPrimitive<'_>) -> bool {
     let is = |provider, name| primitive.is_agent("ocf", Some(provider), name);
     is("heartbeat", "Dummy") || is("pacemaker", "Dummy") || is("pacemaker", "Stateful")
 }

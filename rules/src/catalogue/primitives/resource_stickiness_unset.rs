@@ -74,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
     let mut strongest: Vec<(&ClusterResource<'_>, Score, &Location<'_>)> = Vec::new();
     let mut places = HashMap::new();
     for location in cluster.cib.locations() {
-        let Some((resource, score)) = returning(cluster, location) else {
+        let Some((resource, score)) = failback_preference(cluster, location) else {
             continue;
         };
         let at = *places.entry(resource.id()).or_insert_with(|| {
@@ -117,8 +117,9 @@ fn check(cx: &mut Context<'_>) {
     );
 }
 
-/// The resource that moves back to its preferred node, and the score of the preference.
-fn returning<'v, 'c>(
+/// Returns the resource and score, if the constraint makes a resource without stickiness fail back to its preferred
+/// node.
+fn failback_preference<'v, 'c>(
     cluster: &'v Cluster<'c>,
     location: &Location<'c>,
 ) -> Option<(&'v ClusterResource<'c>, Score)> {
@@ -137,7 +138,7 @@ fn returning<'v, 'c>(
             cluster.container_of(resource).is_none() && resolved.class() != "stonith"
         }
         ResourceElement::Group(_) => cluster.container_of(resource).is_none(),
-        // Instances have a stickiness of their own.
+        // Clone instances have a default stickiness.
         ResourceElement::Clone { .. } | ResourceElement::Bundle(_) => false,
     };
     let always = location.lifetime.is_none() && location.role.is_none();

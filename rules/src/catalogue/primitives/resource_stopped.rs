@@ -5,7 +5,7 @@ use cib_model::cluster::ClusterResource;
 use cib_model::value::{Role, Scalar as _};
 
 use crate::context::Context;
-use crate::finding::{Finding, Subject, shown_holder};
+use crate::finding::{Finding, Subject, describe_scope};
 use crate::fix::Safety;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -72,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
             Scope::RscDefaults => {
                 "resources stay stopped by default: `target-role` is `Stopped` in the resource defaults".to_owned()
             }
-            _ => format!("{} stays stopped: its `target-role` is `Stopped`", shown_holder(holder)),
+            _ => format!("{} stays stopped: its `target-role` is `Stopped`", describe_scope(holder)),
         };
         let subject = Subject::new(holder.tag(), holder.id());
         cx.report(

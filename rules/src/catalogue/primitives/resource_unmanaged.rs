@@ -4,7 +4,7 @@ use cib_model::text::quote_value;
 use cib_model::value::{Boolean, Scalar as _};
 
 use crate::context::Context;
-use crate::finding::{Finding, Subject, shown_holder};
+use crate::finding::{Finding, Subject, describe_scope};
 use crate::fix::Safety;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -75,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
         for (holder, setting) in cx.cluster.metas_that_hold(name, |_, value| reads(value)) {
             let message = format!(
                 "`{name}` of {} is {}: {effect}",
-                shown_holder(holder),
+                describe_scope(holder),
                 quote_value(setting.value.as_str())
             );
             let subject = Subject::new(holder.tag(), holder.id());

@@ -60,8 +60,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-/// How often most agents ask to be monitored.
-const USUAL: Duration = Duration::from_seconds(10);
+/// The monitor interval that most agents recommend.
+const DEFAULT_INTERVAL: Duration = Duration::from_seconds(10);
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
@@ -70,8 +70,11 @@ fn check(cx: &mut Context<'_>) {
         if !is_known
             || resource.class() == "stonith"
             || cluster.recurring_monitor(resource).is_some()
-            || !is_to_be_monitored(resource)
-            || cluster.operations(resource).into_iter().any(is_slip)
+            || !needs_monitor(resource)
+            || cluster
+                .operations(resource)
+                .into_iter()
+                .any(is_mistyped_monitor)
         {
             continue;
         }
@@ -86,11 +89,11 @@ fn check(cx: &mut Context<'_>) {
         );
         let subject = Subject::new("primitive", resource.id());
         let finding = Finding::new(subject, place, message);
-        cx.report_advised(finding, |finding| advised(cluster, resource, finding));
+        cx.report_advised(finding, |finding| add_details(cluster, resource, finding));
     }
 }
 
-fn advised<'c>(
+fn add_details<'c>(
     cluster: &Cluster<'c>,
     resource: &ResolvedPrimitive<'c>,
     finding: Finding,
@@ -103,7 +106,7 @@ fn advised<'c>(
         .change(Change::Monitor {
             resource: resource.id().to_owned(),
             role: None,
-            interval: interval.unwrap_or(USUAL).to_string(),
+            interval: interval.unwrap_or(DEFAULT_INTERVAL).to_string(),
             timeout: timeout.map(|timeout| timeout.to_string()),
         });
     let mut operations = cluster.operations(resource).into_iter();
@@ -115,8 +118,8 @@ fn advised<'c>(
     }
 }
 
-/// Whether this is a misspelt recurring monitor, which other rules report.
-fn is_slip(operation: &Operation<'_>) -> bool {
+/// Returns whether this is a recurring monitor with a typo in its name or interval, which other rules report.
+fn is_mistyped_monitor(operation: &Operation<'_>) -> bool {
     let name = operation.name.as_ref().map_or("", Attr::as_str);
     let interval = operation.interval.as_ref();
     let is_unreadable = interval.is_some_and(|interval| interval.get().is_err());
@@ -128,7 +131,7 @@ fn is_monitor(operation: &Operation<'_>) -> bool {
     name.is_some_and(|name| name.as_str() == "monitor")
 }
 
-fn is_to_be_monitored(resource: &ResolvedPrimitive<'_>) -> bool {
+fn needs_monitor(resource: &ResolvedPrimitive<'_>) -> bool {
     let agent = resource.known_agent();
     agent.is_none_or(|agent| !agent.unmonitored)
 }

@@ -6,7 +6,7 @@ use cib_model::facts;
 use cib_model::text::quote_value;
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_holder};
+use crate::finding::{Finding, describe_scope};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -92,10 +92,10 @@ fn finding(held: ScopedSet<'_>, pair: &NvPair<'_>) -> Option<Finding> {
     let message = format!(
         "{} has no effect {place} of {}: it is {kind}",
         quote_value(name),
-        shown_holder(held.holder)
+        describe_scope(held.holder)
     );
-    let finding =
-        Finding::of_name(held, pair, message).help(format!("move {} {target}", quote_value(name)));
+    let finding = Finding::for_pair_name(held, pair, message)
+        .help(format!("move {} {target}", quote_value(name)));
     let (Some(ChangeTarget::Parameters(id)), Some(value)) = (ChangeTarget::of(held), &pair.value)
     else {
         return Some(finding);

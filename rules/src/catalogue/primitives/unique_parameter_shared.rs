@@ -11,7 +11,7 @@ use cib_model::{Cluster, Span};
 use foldhash::{HashMap, HashMapExt as _};
 
 use crate::context::Context;
-use crate::finding::{Finding, Subject, shown_of};
+use crate::finding::{Finding, Subject, quote_masked};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -65,8 +65,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-/// The first resource with these values.
-struct Holder<'c> {
+/// The first resource that uses a combination of unique parameter values.
+struct FirstUser<'c> {
     id: &'c str,
     place: Span,
 }
@@ -82,7 +82,8 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         for (number, group) in agent.unique.iter().enumerate() {
-            let Some((values, setting)) = values_of(cluster, resource, agent, group) else {
+            let Some((values, setting)) = unique_group_values(cluster, resource, agent, group)
+            else {
                 continue;
             };
             let place = setting.value.span();
@@ -91,15 +92,16 @@ fn check(cx: &mut Context<'_>) {
                 Entry::Occupied(first) => cx.report(finding(resource, group, setting, first.get())),
                 Entry::Vacant(free) => {
                     let id = resource.id();
-                    free.insert(Holder { id, place });
+                    free.insert(FirstUser { id, place });
                 }
             }
         }
     }
 }
 
-/// The values of a group, and the first that is set. None if a rule decides, a value is hidden, or none is set.
-fn values_of<'c>(
+/// Returns the joined values of a unique group, and its first non-empty setting. Returns `None` if a value is
+/// conditional or masked, or if none is set.
+fn unique_group_values<'c>(
     cluster: &Cluster<'c>,
     resource: &ResolvedPrimitive<'c>,
     agent: &Agent,
@@ -127,10 +129,10 @@ fn finding(
     resource: &ResolvedPrimitive<'_>,
     group: &[Cow<'static, str>],
     setting: Setting<'_>,
-    first: &Holder<'_>,
+    first: &FirstUser<'_>,
 ) -> Finding {
     let (id, place) = (quote_value(resource.id()), setting.value.span());
-    let value = shown_of(setting.name, setting.value.as_str());
+    let value = quote_masked(setting.name, setting.value.as_str());
     let others = group.iter().filter(|name| *name != setting.name);
     let others: Vec<_> = others.map(|name| quote_value(name)).collect();
     let others = match &others[..] {

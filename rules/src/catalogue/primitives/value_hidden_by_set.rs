@@ -8,7 +8,7 @@ use cib_model::value::Score;
 use foldhash::HashSet;
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_holder};
+use crate::finding::{Finding, describe_scope};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -65,18 +65,21 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let sets: Vec<_> = cluster.held_sets().collect();
     for held in &sets {
-        within_set(cx, *held);
+        check_repeated_names(cx, *held);
     }
-    for sets in sets.chunk_by(are_together).filter(|sets| sets.len() > 1) {
+    for sets in sets
+        .chunk_by(have_same_owner_and_kind)
+        .filter(|sets| sets.len() > 1)
+    {
         let Some(first) = sets.first().copied() else {
             continue;
         };
         // Another rule reports fence devices with several sets.
-        if !is_judged(first) || cluster.fence_device(first.holder.id()).is_some() {
+        if !has_resource_semantics(first) || cluster.fence_device(first.holder.id()).is_some() {
             continue;
         }
         let hidden = cluster.hidden_settings(sets.iter().map(|held| held.set));
-        let meant_to_win = meant_to_win(sets);
+        let meant_to_win = deliberate_overrides(sets);
         for (setting, winner) in hidden {
             if meant_to_win.contains(&std::ptr::from_ref(winner.pair)) {
                 continue;
@@ -88,10 +91,10 @@ fn check(cx: &mut Context<'_>) {
             let message = format!(
                 "this {} of {} never applies: another set overrides it",
                 quote_value(setting.name),
-                shown_holder(first.holder)
+                describe_scope(first.holder)
             );
             cx.report(
-                Finding::of_set(first, setting.value.span(), message)
+                Finding::for_nvset(first, setting.value.span(), message)
                     .related(winner.value.span(), "this value applies")
                     .help("keep one of the values, or give the intended set the higher score"),
             );
@@ -99,10 +102,10 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// A repeated name in one set. If an upgrade removes one of the two, another rule reports that.
-fn within_set(cx: &mut Context<'_>, held: ScopedSet<'_>) {
+/// Reports names that are repeated within one set. If an upgrade removes one of the two, another rule reports that.
+fn check_repeated_names(cx: &mut Context<'_>, held: ScopedSet<'_>) {
     let is_dropped = |upgrade: Upgrade| upgrade.transforms(Version::new(4, 0, 0));
-    if !is_judged(held) || cx.upgrade.is_some_and(is_dropped) {
+    if !has_resource_semantics(held) || cx.upgrade.is_some_and(is_dropped) {
         return;
     }
     for (dropped, kept) in held.set.dropped_pairs() {
@@ -117,23 +120,23 @@ fn within_set(cx: &mut Context<'_>, held: ScopedSet<'_>) {
         let message = format!(
             "this {} of {} never applies: its set contains the name twice",
             quote_value(name.as_str()),
-            shown_holder(held.holder)
+            describe_scope(held.holder)
         );
         cx.report(
-            Finding::of_set(held, value.span(), message)
+            Finding::for_nvset(held, value.span(), message)
                 .related(counts.span(), "this value applies")
                 .help("keep only the intended value"),
         );
     }
 }
 
-/// Whether Pacemaker reads the set in the same way as those of resources.
-fn is_judged(held: ScopedSet<'_>) -> bool {
+/// Returns whether Pacemaker evaluates the set like those of resources.
+fn has_resource_semantics(held: ScopedSet<'_>) -> bool {
     held.holder.meta_kind().is_some() || is_op_defaults(held)
 }
 
-/// The pairs in sets that deliberately override all others.
-fn meant_to_win<'c>(sets: &[ScopedSet<'c>]) -> HashSet<*const NvPair<'c>> {
+/// Returns the pairs in sets with the score `INFINITY`, which deliberately override all others.
+fn deliberate_overrides<'c>(sets: &[ScopedSet<'c>]) -> HashSet<*const NvPair<'c>> {
     let score = |held: &&ScopedSet<'_>| held.set.score.as_ref()?.get().ok();
     let highest = sets
         .iter()
@@ -142,7 +145,7 @@ fn meant_to_win<'c>(sets: &[ScopedSet<'c>]) -> HashSet<*const NvPair<'c>> {
     pairs.map(std::ptr::from_ref).collect()
 }
 
-fn are_together(one: &ScopedSet<'_>, other: &ScopedSet<'_>) -> bool {
+fn have_same_owner_and_kind(one: &ScopedSet<'_>, other: &ScopedSet<'_>) -> bool {
     one.kind == other.kind
         && one.holder.tag() == other.holder.tag()
         && one.holder.id() == other.holder.id()

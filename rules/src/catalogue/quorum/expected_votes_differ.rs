@@ -1,4 +1,4 @@
-//! `expected-votes-differ`: votes that do not add up
+//! `expected-votes-differ`: `expected_votes` is not the sum of the nodes' votes
 
 use std::cmp::Ordering;
 
@@ -7,7 +7,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "expected-votes-differ",
@@ -69,14 +69,15 @@ quorum {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let (Some(entry), Some(expected)) = (
             conf.it.value("quorum.expected_votes"),
             conf.it.timeout("quorum.expected_votes"),
         ) else {
             continue;
         };
-        // The default for the device depends on the votes of the nodes, so its votes must be written here.
+        // The sum is known only if the quorum device's votes are explicit, since their default depends on the nodes'
+        // votes.
         let device = conf.it.quorum_device().map(|device| device.votes());
         let (Some(counted), false) = (conf.it.counted_votes(), device == Some(None)) else {
             continue;
@@ -86,11 +87,11 @@ fn check(cx: &mut Context<'_>) {
             Ordering::Equal => continue,
             Ordering::Less => {
                 let message = format!("{sum}: a minority can have quorum");
-                Finding::of_value(conf, entry, message)
+                Finding::for_corosync_value(conf, entry, message)
             }
             Ordering::Greater => {
                 let message = format!("{sum}: a majority is harder to reach");
-                Finding::of_value(conf, entry, message).severity(Severity::Warning)
+                Finding::for_corosync_value(conf, entry, message).severity(Severity::Warning)
             }
         };
         let mut finding = finding.help("remove `expected_votes`: corosync counts the nodes");

@@ -1,4 +1,4 @@
-//! `fence-delay-with-quorum-device`: a delay that is not needed
+//! `fence-delay-with-quorum-device`: a quorum device makes a fencing delay unnecessary
 
 use cib_model::text::quote_value;
 
@@ -87,6 +87,6 @@ fn check(cx: &mut Context<'_>) {
             setting.name,
             quote_value(device.id())
         );
-        cx.report(Finding::of_device(device, setting.value.span(), message).help(help));
+        cx.report(Finding::for_device(device, setting.value.span(), message).help(help));
     }
 }

@@ -1,4 +1,4 @@
-//! `heuristics-command-relative`: a command without an absolute path
+//! `heuristics-command-relative`: a heuristics command of the quorum device has no absolute path
 
 use cib_model::text::quote_value;
 
@@ -7,7 +7,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::{confs, name};
+use crate::shared::corosync::{corosync_confs, entry_path};
 
 pub(crate) const RULE: Rule = Rule {
     id: "heuristics-command-relative",
@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let mode = conf.it.value("quorum.device.heuristics.mode");
         if !mode.is_some_and(|mode| matches!(mode.value, "on" | "sync")) {
             continue;
@@ -76,9 +76,9 @@ fn check(cx: &mut Context<'_>) {
             let message = format!(
                 "the command {} of {} has no absolute path: `corosync-qdevice` cannot find it",
                 quote_value(command),
-                quote_value(&name(conf, entry))
+                quote_value(&entry_path(conf, entry))
             );
-            let mut finding = Finding::of_value(conf, entry, message);
+            let mut finding = Finding::for_corosync_value(conf, entry, message);
             finding.primary.span = entry.value_span.part(&(0..command.len()));
             cx.report(finding.help("write the absolute path of the command"));
         }

@@ -1,11 +1,11 @@
-//! `heuristics-without-command`: heuristics without a command
+//! `heuristics-without-command`: the quorum device's heuristics are enabled, but have no command
 
 use crate::context::Context;
 use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "heuristics-without-command",
@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     const SECTION: &str = "quorum.device.heuristics";
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let Some(mode) = conf.it.value("quorum.device.heuristics.mode") else {
             continue;
         };
@@ -76,7 +76,7 @@ fn check(cx: &mut Context<'_>) {
             let message =
                 "the heuristics of the quorum device have no command: they cannot decide a tie";
             let help = "add a command `exec_NAME: /path arguments`, or set `mode: off`";
-            cx.report(Finding::of_value(conf, mode, message).help(help));
+            cx.report(Finding::for_corosync_value(conf, mode, message).help(help));
         }
     }
 }

@@ -1,11 +1,11 @@
-//! `last-man-standing-without-wait-for-all`: `last_man_standing` without its safeguard
+//! `last-man-standing-without-wait-for-all`: `last_man_standing` is set without `wait_for_all`
 
 use crate::context::Context;
 use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "last-man-standing-without-wait-for-all",
@@ -49,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let is_on = conf.it.is_on("quorum.last_man_standing");
         let entry = conf.it.value("quorum.last_man_standing").filter(|_| is_on);
         let is_refused =
@@ -57,7 +57,10 @@ fn check(cx: &mut Context<'_>) {
         if let (Some(entry), false, false) = (entry, conf.it.waits_for_all(), is_refused) {
             let message =
                 "`last_man_standing` is set without `wait_for_all`: two partitions can have quorum";
-            cx.report(Finding::of_value(conf, entry, message).help("set `wait_for_all: 1`, too"));
+            cx.report(
+                Finding::for_corosync_value(conf, entry, message)
+                    .help("set `wait_for_all: 1`, too"),
+            );
         }
     }
 }

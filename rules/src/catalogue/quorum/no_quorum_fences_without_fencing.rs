@@ -70,7 +70,7 @@ fn check(cx: &mut Context<'_>) {
         "the policy {} needs fencing, which is disabled: Pacemaker uses `stop`",
         quote_value(setting.value.as_str())
     );
-    let mut finding = Finding::of_option(&setting, message)
+    let mut finding = Finding::for_option(&setting, message)
         .help("enable fencing, or set `no-quorum-policy` to `stop`");
     if let Some(fencing) = cluster.option("fencing-enabled") {
         finding = finding.related(fencing.value.span(), "fencing is disabled");

@@ -1,4 +1,4 @@
-//! `no-quorum-frozen-without-fencing`: a partition that keeps running and is not fenced
+//! `no-quorum-frozen-without-fencing`: `no-quorum-policy` is `freeze` while fencing is disabled
 
 use crate::context::Context;
 use crate::finding::Finding;
@@ -50,7 +50,7 @@ fn check(cx: &mut Context<'_>) {
     };
     let message = "`no-quorum-policy` is `freeze`, but fencing is disabled: after a split, both \
                    partitions run the same resources";
-    let mut finding = Finding::of_option(&setting, message)
+    let mut finding = Finding::for_option(&setting, message)
         .help("enable fencing with a device for every node, or set `no-quorum-policy` to `stop`");
     if let Some(fencing) = cluster.option("fencing-enabled") {
         finding = finding.related(fencing.value.span(), "fencing is disabled");

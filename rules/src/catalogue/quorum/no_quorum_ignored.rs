@@ -8,7 +8,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 use crate::shared::no_quorum::{QuorumRisk, quorum_risk};
 
 pub(crate) const RULE: Rule = Rule {
@@ -57,8 +57,8 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
     let message = "quorum loss is ignored: in a split, each partition fences the other to take over its resources";
-    let finding = Finding::of_option(&setting, message);
-    let two_node = confs(cx).into_iter().find_map(|conf| {
+    let finding = Finding::for_option(&setting, message);
+    let two_node = corosync_confs(cx).into_iter().find_map(|conf| {
         let entry = conf.it.value("quorum.two_node");
         let entry = entry.filter(|_| conf.it.is_two_node())?;
         Some((conf.file, entry.value_span))
@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
         Some((file, place)) => finding
             .help("remove `no-quorum-policy`: with `two_node`, one of two nodes keeps quorum")
             .related_in(file, place, "this replaces `no-quorum-policy=ignore`")
-            // Without `two_node`, the command alone would stop everything when a node fails.
+            // Offer the command only here: without `two_node`, it would stop everything when a node fails.
             .change(Change::unset(ChangeTarget::ClusterOptions, setting.name)),
         None if has_tie_breaker(cx) => finding
             .help(
@@ -81,8 +81,10 @@ fn check(cx: &mut Context<'_>) {
     });
 }
 
-/// Whether corosync.conf has a quorum device or `auto_tie_breaker`, neither of which works with `two_node`.
+/// Returns whether `corosync.conf` has a quorum device or `auto_tie_breaker`, neither of which works with `two_node`.
 fn has_tie_breaker(cx: &Context<'_>) -> bool {
-    let mut splits = confs(cx).into_iter().map(|conf| conf.it.even_split());
+    let mut splits = corosync_confs(cx)
+        .into_iter()
+        .map(|conf| conf.it.even_split());
     splits.any(|split| matches!(split, Some(EvenSplit::Device | EvenSplit::TieBreaker)))
 }

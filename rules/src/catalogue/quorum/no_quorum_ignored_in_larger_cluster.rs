@@ -66,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
          the others"
     );
     cx.report(
-        Finding::of_option(&setting, message)
+        Finding::for_option(&setting, message)
             .help("remove `no-quorum-policy`: with the default, `stop`, the majority continues")
             .change(Change::unset(ChangeTarget::ClusterOptions, setting.name)),
     );

@@ -62,7 +62,7 @@ fn check(cx: &mut Context<'_>) {
         "enable fencing with a device for every node, and remove `no-quorum-policy`; two nodes \
          then need `two_node: 1` in corosync.conf"
     };
-    let mut finding = Finding::of_option(&setting, message).help(help);
+    let mut finding = Finding::for_option(&setting, message).help(help);
     // Two nodes need `two_node` first: without it, everything stops when a node fails.
     let is_larger = cluster.members().is_some_and(|members| members.len() > 2);
     if is_larger && !cluster.is_before_corosync_2() {

@@ -1,4 +1,4 @@
-//! `no-quorum-not-frozen-with-dlm`: DLM needs `freeze`
+//! `no-quorum-not-frozen-with-dlm`: the cluster runs DLM, but `no-quorum-policy` is not `freeze`
 
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cluster::NoQuorumPolicy;
@@ -82,7 +82,7 @@ fn check(cx: &mut Context<'_>) {
     if policy.is_some() && !stops || cluster.garbles_option("no-quorum-policy") {
         return;
     }
-    // Nobody is fenced then, and DLM does not start: another rule reports that.
+    // Without fencing, no node is fenced and DLM does not start. Another rule reports that.
     if cluster.fencing_enabled() == Some(false) {
         return;
     }

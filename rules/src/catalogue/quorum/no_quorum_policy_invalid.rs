@@ -1,4 +1,4 @@
-//! `no-quorum-policy-invalid`: an invalid policy
+//! `no-quorum-policy-invalid`: `no-quorum-policy` has an invalid value
 
 use cib_model::text::{quote_value, suggest};
 use cib_model::{Version, facts};
@@ -94,7 +94,7 @@ fn check(cx: &mut Context<'_>) {
         Some(meant) => format!("did you mean `{meant}`?"),
         None => format!("write one of {}", known().collect::<Vec<_>>().join(", ")),
     };
-    let mut finding = Finding::of_option(&setting, message).help(help);
+    let mut finding = Finding::for_option(&setting, message).help(help);
     if let Some(meant) = meant.filter(|meant| matches!(*meant, "stop" | "freeze" | "demote")) {
         let mut edits = cluster.edits();
         edits.set(setting.value, meant);

@@ -9,7 +9,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::{ConfFile, confs, name, takes};
+use crate::shared::corosync::{ConfFile, allowed_values_help, corosync_confs, entry_path};
 
 pub(crate) const RULE: Rule = Rule {
     id: "qdevice-setting-refused",
@@ -58,30 +58,30 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-/// What `connect_timeout` may be, in milliseconds (`net_min_connect_timeout`, `net_max_connect_timeout`).
+/// The valid range of `connect_timeout` in milliseconds (`net_min_connect_timeout`, `net_max_connect_timeout`).
 const CONNECT_TIMEOUT: std::ops::RangeInclusive<u64> = 1000..=120_000;
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let Some(device) = conf.it.quorum_device() else {
             continue;
         };
         for entry in conf.it.entries().iter().filter(|entry| !entry.is_hidden()) {
-            if let Some(finding) = refused(conf, entry) {
+            if let Some(finding) = check_value(conf, entry) {
                 cx.report(finding);
             }
         }
-        if let Some(finding) = missing(conf, &device) {
+        if let Some(finding) = check_required_settings(conf, &device) {
             cx.report(finding);
         }
-        if let Some((entry, message, help)) = out_of_range(&conf.it, &device) {
-            cx.report(Finding::of_value(conf, entry, message).help(help));
+        if let Some((entry, message, help)) = check_timeout_and_tie_breaker(&conf.it, &device) {
+            cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
         }
     }
 }
 
-/// A value that corosync-qdevice does not accept.
-fn refused(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
+/// Returns a finding if `corosync-qdevice` rejects the value of the entry.
+fn check_value(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
     let section = conf.it.known_section(entry)?;
     let key = section.key(entry.key)?;
     let is_model = section.path == "quorum.device" && entry.key == "model";
@@ -91,14 +91,14 @@ fn refused(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
     }
     let message = format!(
         "{} cannot be {}: `corosync-qdevice` refuses to start",
-        quote_value(&name(conf, entry)),
+        quote_value(&entry_path(conf, entry)),
         quote_value(entry.value)
     );
-    Some(Finding::of_value(conf, entry, message).help(takes(&key.kind)))
+    Some(Finding::for_corosync_value(conf, entry, message).help(allowed_values_help(&key.kind)))
 }
 
-/// A setting that the model `net` requires.
-fn missing(conf: &ConfFile<'_>, device: &QuorumDevice<'_, '_>) -> Option<Finding> {
+/// Returns a finding if a setting that the model `net` requires is missing.
+fn check_required_settings(conf: &ConfFile<'_>, device: &QuorumDevice<'_, '_>) -> Option<Finding> {
     if device.model.value != "net" {
         return None;
     }
@@ -106,7 +106,7 @@ fn missing(conf: &ConfFile<'_>, device: &QuorumDevice<'_, '_>) -> Option<Finding
         .net("host")
         .is_some_and(|host| !host.value.is_empty());
     let is_named = conf.it.value("totem.cluster_name").is_some();
-    // Without the section `totem`, the name is not known.
+    // A file without a `totem` section may be a fragment, so its cluster name is unknown.
     let (message, help) = if !has_host {
         (
             "the quorum device has no `net.host`",
@@ -121,10 +121,10 @@ fn missing(conf: &ConfFile<'_>, device: &QuorumDevice<'_, '_>) -> Option<Finding
         return None;
     };
     let message = format!("{message}: `corosync-qdevice` refuses to start");
-    Some(Finding::of_value(conf, device.model, message).help(help))
+    Some(Finding::for_corosync_value(conf, device.model, message).help(help))
 }
 
-fn out_of_range<'a, 'c>(
+fn check_timeout_and_tie_breaker<'a, 'c>(
     conf: &CorosyncConf<'c>,
     device: &QuorumDevice<'a, 'c>,
 ) -> Option<(&'a Entry<'c>, String, &'static str)> {

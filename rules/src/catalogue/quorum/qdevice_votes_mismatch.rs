@@ -1,11 +1,11 @@
-//! `qdevice-votes-mismatch`: votes that do not fit the algorithm
+//! `qdevice-votes-mismatch`: the votes of the quorum device do not suit its algorithm
 
 use crate::context::Context;
 use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "qdevice-votes-mismatch",
@@ -72,7 +72,7 @@ quorum {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let (Some(device), Some(nodes)) = (conf.it.quorum_device(), conf.it.node_votes()) else {
             continue;
         };
@@ -91,6 +91,6 @@ fn check(cx: &mut Context<'_>) {
             device.algorithm()
         );
         let entry = conf.it.value("quorum.device.votes").unwrap_or(device.model);
-        cx.report(Finding::of_value(conf, entry, message).help(help));
+        cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
     }
 }

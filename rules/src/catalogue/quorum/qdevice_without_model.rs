@@ -5,7 +5,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "qdevice-without-model",
@@ -52,14 +52,18 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let Some(section) = conf.it.section("quorum.device") else {
             continue;
         };
         if conf.it.quorum_device().is_none() {
             let message = "the quorum device has no `model`: corosync ignores it";
-            let finding =
-                Finding::of_setting(conf.file, "quorum.device.model", section.span, message);
+            let finding = Finding::for_corosync_setting(
+                conf.file,
+                "quorum.device.model",
+                section.span,
+                message,
+            );
             cx.report(finding.help("set `model: net`, or remove the section `device`"));
         }
     }

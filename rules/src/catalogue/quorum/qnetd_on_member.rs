@@ -8,7 +8,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "qnetd-on-member",
@@ -74,7 +74,7 @@ quorum {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let Some(host) = conf
             .it
             .quorum_device()
@@ -97,7 +97,7 @@ fn check(cx: &mut Context<'_>) {
             "the host {} of the quorum device is a cluster node: both fail together",
             quote_value(host.value)
         );
-        let mut finding = Finding::of_value(conf, host, message)
+        let mut finding = Finding::for_corosync_value(conf, host, message)
             .help("run `corosync-qnetd` on a host outside the cluster");
         if let Some(own) = own {
             finding = finding.related(own.value_span, "the cluster node");

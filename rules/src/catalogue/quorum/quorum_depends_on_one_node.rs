@@ -9,7 +9,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::{ConfFile, confs};
+use crate::shared::corosync::{ConfFile, corosync_confs};
 
 pub(crate) const RULE: Rule = Rule {
     id: "quorum-depends-on-one-node",
@@ -83,28 +83,29 @@ fn check(cx: &mut Context<'_>) {
     }
     // Watchdog fencing needs `auto_tie_breaker` or a quorum device, so its users have no simple alternative.
     let needs_tie_breaker = cx.cluster.has_watchdog_fencing();
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let members = conf.it.members();
         if members.len() < 2 || members.iter().any(|member| member.id().is_none()) {
             continue;
         }
         let essential = conf.it.essential_members().unwrap_or_default();
-        cx.report_if(unknown_tie_breaker(conf).or_else(|| {
+        cx.report_if(check_tie_breaker_node(conf).or_else(|| {
             let member = essential.first()?;
-            by_votes(conf, member).or_else(|| by_tie_breaker(conf, member, needs_tie_breaker))
+            check_node_votes(conf, member)
+                .or_else(|| check_auto_tie_breaker(conf, member, needs_tie_breaker))
         }));
     }
 }
 
-fn unknown_tie_breaker(conf: &ConfFile<'_>) -> Option<Finding> {
+fn check_tie_breaker_node(conf: &ConfFile<'_>) -> Option<Finding> {
     let entry = conf.it.value("quorum.auto_tie_breaker_node")?;
     (conf.it.is_on("quorum.auto_tie_breaker") && conf.it.tie_breaker_id().is_none()).then(|| {
         let message = "`auto_tie_breaker_node` names no node: with half of the votes, no partition keeps quorum";
-        Finding::of_value(conf, entry, message).help("write the `nodeid` of a node, `lowest` or `highest`")
+        Finding::for_corosync_value(conf, entry, message).help("write the `nodeid` of a node, `lowest` or `highest`")
     })
 }
 
-fn by_votes(conf: &ConfFile<'_>, member: &Member<'_, '_>) -> Option<Finding> {
+fn check_node_votes(conf: &ConfFile<'_>, member: &Member<'_, '_>) -> Option<Finding> {
     let entry = member
         .value("quorum_votes")
         .filter(|_| member.votes() > 1)?;
@@ -118,11 +119,12 @@ fn by_votes(conf: &ConfFile<'_>, member: &Member<'_, '_>) -> Option<Finding> {
         2 => "remove `quorum_votes`, and set `two_node: 1`",
         _ => "remove `quorum_votes`: every node then has one vote",
     };
-    Some(Finding::of_member(conf, member, entry.value_span, message).help(help))
+    Some(Finding::for_corosync_node(conf, member, entry.value_span, message).help(help))
 }
 
-/// `two-node-missing` reports two nodes that have neither `two_node` nor `auto_tie_breaker`.
-fn by_tie_breaker(
+/// Returns a finding if `auto_tie_breaker` makes the node essential. `two-node-missing` reports two nodes with neither
+/// `two_node` nor `auto_tie_breaker`.
+fn check_auto_tie_breaker(
     conf: &ConfFile<'_>,
     member: &Member<'_, '_>,
     is_needed: bool,
@@ -133,7 +135,7 @@ fn by_tie_breaker(
         "`auto_tie_breaker` gives quorum only to {}: if this node fails, the other one stops all resources",
         quote_value(member.label())
     );
-    let finding = Finding::of_value(conf, entry, message);
+    let finding = Finding::for_corosync_value(conf, entry, message);
     Some(if is_needed {
         finding
             .severity(Severity::Info)

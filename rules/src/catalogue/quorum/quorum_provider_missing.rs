@@ -1,4 +1,4 @@
-//! `quorum-provider-missing`: a cluster that does not count votes
+//! `quorum-provider-missing`: `corosync.conf` has no quorum provider
 
 use cib_model::corosync::Generation;
 use cib_model::text::{quote_value, suggest};
@@ -8,7 +8,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::{ConfFile, confs};
+use crate::shared::corosync::{ConfFile, corosync_confs};
 
 pub(crate) const RULE: Rule = Rule {
     id: "quorum-provider-missing",
@@ -61,7 +61,7 @@ quorum {
 
 fn check(cx: &mut Context<'_>) {
     const NAME: &str = "quorum.provider";
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let quorum = conf.it.section("quorum");
         let Some(place) = quorum.or_else(|| conf.it.section("totem")) else {
             continue;
@@ -75,13 +75,13 @@ fn check(cx: &mut Context<'_>) {
                     "{} is not a quorum provider: corosync refuses to start",
                     quote_value(entry.value)
                 );
-                Finding::of_value(conf, entry, message)
+                Finding::for_corosync_value(conf, entry, message)
             }
             // Another rule reports a misspelt name.
-            None if is_misspelt(conf) => continue,
+            None if has_misspelt_provider_key(conf) => continue,
             None => {
                 let message = "the quorum provider is missing: Pacemaker starts no resources";
-                Finding::of_setting(conf.file, NAME, place.span, message)
+                Finding::for_corosync_setting(conf.file, NAME, place.span, message)
             }
         };
         // As a plugin of corosync 1, Pacemaker counted the votes itself.
@@ -99,7 +99,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn is_misspelt(conf: &ConfFile<'_>) -> bool {
+fn has_misspelt_provider_key(conf: &ConfFile<'_>) -> bool {
     conf.it.entries().iter().any(|entry| {
         let section = conf.it.known_section(entry);
         section.is_some_and(|section| section.path == "quorum")

@@ -7,7 +7,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "quorum-setting-ignored",
@@ -52,24 +52,24 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
-        // A quorum device excludes most of these, which is another problem.
+    for conf in corosync_confs(cx) {
+        // A quorum device excludes most of these settings, which `quorum-settings-refused` reports.
         if conf.it.quorum_device().is_some() {
             continue;
         }
-        for (key, message, help) in ignored(&conf.it) {
+        for (key, message, help) in ignored_settings(&conf.it) {
             if let Some(entry) = conf.it.value(&format!("quorum.{key}")) {
-                cx.report(Finding::of_value(conf, entry, message).help(help));
+                cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
             }
         }
     }
 }
 
-/// The key that has no effect, why, and what to do.
-fn ignored(conf: &CorosyncConf<'_>) -> Vec<(&'static str, &'static str, &'static str)> {
+/// Returns each quorum key that would have no effect, with a message and a help text.
+fn ignored_settings(conf: &CorosyncConf<'_>) -> Vec<(&'static str, &'static str, &'static str)> {
     let mut found = Vec::new();
     let breaks_ties = conf.is_on("quorum.auto_tie_breaker");
-    let stands = conf.is_on("quorum.last_man_standing");
+    let is_last_man_standing = conf.is_on("quorum.last_man_standing");
     let is_odd = conf.node_votes().is_some_and(|votes| votes % 2 == 1);
     if breaks_ties && conf.is_on("quorum.two_node") {
         found.push((
@@ -79,7 +79,7 @@ fn ignored(conf: &CorosyncConf<'_>) -> Vec<(&'static str, &'static str, &'static
         ));
     }
     // With `last_man_standing` corosync refuses to start.
-    if breaks_ties && is_odd && !conf.waits_for_all() && !stands {
+    if breaks_ties && is_odd && !conf.waits_for_all() && !is_last_man_standing {
         found.push((
             "auto_tie_breaker",
             "`auto_tie_breaker` has no effect: the number of votes is odd, and `wait_for_all` is \
@@ -95,7 +95,7 @@ fn ignored(conf: &CorosyncConf<'_>) -> Vec<(&'static str, &'static str, &'static
             "set `auto_tie_breaker: 1`, or remove `auto_tie_breaker_node`",
         ));
     }
-    if !stands {
+    if !is_last_man_standing {
         found.push((
             "last_man_standing_window",
             "`last_man_standing_window` has no effect without `last_man_standing: 1`",

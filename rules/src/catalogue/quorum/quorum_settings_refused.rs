@@ -8,7 +8,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::{confs, name};
+use crate::shared::corosync::{corosync_confs, entry_path};
 
 pub(crate) const RULE: Rule = Rule {
     id: "quorum-settings-refused",
@@ -57,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         if let Some(device) = conf.it.quorum_device() {
             for key in [
                 "two_node",
@@ -71,28 +71,30 @@ fn check(cx: &mut Context<'_>) {
                 };
                 let message = format!(
                     "{} and a quorum device exclude each other: corosync refuses to start",
-                    quote_value(&name(conf, entry))
+                    quote_value(&entry_path(conf, entry))
                 );
                 cx.report(
-                    Finding::of_value(conf, entry, message)
+                    Finding::for_corosync_value(conf, entry, message)
                         .related(device.model.value_span, "the quorum device")
                         .help(format!("remove `{key}` on all nodes")),
                 );
             }
-            if let Some((entry, message, help)) = votes(&conf.it) {
-                cx.report(Finding::of_value(conf, entry, message).help(help));
+            if let Some((entry, message, help)) = check_device_votes(&conf.it) {
+                cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
             }
-        } else if let Some(entry) = undecided(&conf.it) {
+        } else if let Some(entry) = conflicting_tie_breaker(&conf.it) {
             let message = "`auto_tie_breaker` and `last_man_standing` exclude each other with an \
                            odd number of votes: corosync refuses to start";
             let help = "set `wait_for_all: 1`, or remove `last_man_standing`";
-            cx.report(Finding::of_value(conf, entry, message).help(help));
+            cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
         }
     }
 }
 
-/// Why corosync cannot calculate the votes of the quorum device.
-fn votes<'a, 'c>(conf: &'a CorosyncConf<'c>) -> Option<(&'a Entry<'c>, String, &'static str)> {
+/// Checks that corosync can compute the quorum device's votes. Returns the offending entry, a message and a help text.
+fn check_device_votes<'a, 'c>(
+    conf: &'a CorosyncConf<'c>,
+) -> Option<(&'a Entry<'c>, String, &'static str)> {
     let device = conf.quorum_device()?;
     let expected = conf.timeout("quorum.expected_votes");
     match (expected, device.votes()) {
@@ -131,7 +133,7 @@ fn votes<'a, 'c>(conf: &'a CorosyncConf<'c>) -> Option<(&'a Entry<'c>, String, &
     }
 }
 
-fn undecided<'a, 'c>(conf: &'a CorosyncConf<'c>) -> Option<&'a Entry<'c>> {
+fn conflicting_tie_breaker<'a, 'c>(conf: &'a CorosyncConf<'c>) -> Option<&'a Entry<'c>> {
     let is_odd = conf.node_votes().is_some_and(|votes| votes % 2 == 1);
     let both = conf.is_on("quorum.auto_tie_breaker") && conf.is_on("quorum.last_man_standing");
     let found = is_odd && both && !conf.waits_for_all();

@@ -1,11 +1,11 @@
-//! `two-node-in-other-cluster`: `two_node` for more than two
+//! `two-node-in-other-cluster`: `two_node` is set in a cluster that does not have two nodes
 
 use crate::context::Context;
 use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "two-node-in-other-cluster",
@@ -62,7 +62,7 @@ quorum {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let Some(entry) = conf
             .it
             .value("quorum.two_node")
@@ -77,14 +77,14 @@ fn check(cx: &mut Context<'_>) {
             0 | 2 => continue,
             1 => {
                 let message = "`two_node` is on, but the cluster has one node";
-                Finding::of_value(conf, entry, message).severity(Severity::Info)
+                Finding::for_corosync_value(conf, entry, message).severity(Severity::Info)
             }
             _ => {
                 let message = format!(
                     "`two_node` is on, but the cluster has {count} nodes: a single isolated node \
                      has quorum, too"
                 );
-                Finding::of_value(conf, entry, message)
+                Finding::for_corosync_value(conf, entry, message)
             }
         };
         cx.report(finding.help("remove `two_node` on all nodes"));

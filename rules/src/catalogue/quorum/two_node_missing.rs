@@ -1,4 +1,4 @@
-//! `two-node-missing`: two nodes that cannot run alone
+//! `two-node-missing`: a two-node cluster does not set `two_node`
 
 use cib_model::cluster::NoQuorumPolicy;
 
@@ -7,7 +7,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "two-node-missing",
@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
         Some((NoQuorumPolicy::Ignore, setting)) => Some(setting),
         _ => None,
     };
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let Some(quorum) = conf.it.section("quorum") else {
             continue;
         };
@@ -93,8 +93,10 @@ fn check(cx: &mut Context<'_>) {
             }
         };
         let finding = match conf.it.value("quorum.two_node").or(expected) {
-            Some(entry) => Finding::of_value(conf, entry, message),
-            None => Finding::of_setting(conf.file, "quorum.two_node", quorum.span, message),
+            Some(entry) => Finding::for_corosync_value(conf, entry, message),
+            None => {
+                Finding::for_corosync_setting(conf.file, "quorum.two_node", quorum.span, message)
+            }
         };
         let mut finding = finding.help("set `two_node: 1` in the section `quorum`");
         if let Some(setting) = &ignored {

@@ -1,11 +1,11 @@
-//! `wait-for-all-off`: a node that starts alone and fences the other
+//! `wait-for-all-off`: `wait_for_all` is off in a two-node cluster
 
 use crate::context::Context;
 use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "wait-for-all-off",
@@ -50,7 +50,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let Some(entry) = conf.it.value("quorum.wait_for_all") else {
             continue;
         };
@@ -59,7 +59,7 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = "`wait_for_all` is off: a node that starts alone has quorum at once and \
                        fences the other";
-        let mut finding = Finding::of_value(conf, entry, message)
+        let mut finding = Finding::for_corosync_value(conf, entry, message)
             .help("remove `wait_for_all`: `two_node` turns it on");
         if let Some(two_node) = conf.it.value("quorum.two_node") {
             finding = finding.related(two_node.value_span, "one vote is enough");

@@ -1,4 +1,4 @@
-//! `watchdog-fencing-without-tie-breaker`: halves that reset together, or not at all
+//! `watchdog-fencing-without-tie-breaker`: watchdog fencing has no tie breaker for an even number of votes
 
 use cib_model::facts::{FenceAgent, Through};
 use cib_model::input::FileId;
@@ -8,7 +8,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "watchdog-fencing-without-tie-breaker",
@@ -76,14 +76,14 @@ quorum {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    // With a shared disk the nodes reach each other, whatever the votes.
+    // With a shared SBD disk, the nodes can fence each other regardless of the votes.
     let is_sbd = |agent: &FenceAgent| agent.through == Some(Through::Disk) && !agent.storage;
     let mut devices = cluster.fence_devices().iter();
     let has_disk = devices.any(|device| device.known.is_some_and(is_sbd));
     if !cluster.has_watchdog_fencing() || has_disk {
         return;
     }
-    for conf in confs(cx) {
+    for conf in corosync_confs(cx) {
         let is_even = conf
             .it
             .node_votes()
@@ -100,11 +100,16 @@ fn check(cx: &mut Context<'_>) {
         let finding = if let Some(entry) = two_node {
             let message = "with `two_node`, both halves of a split keep quorum: watchdog fencing \
                            never resets a node";
-            Finding::of_value(conf, entry, message)
+            Finding::for_corosync_value(conf, entry, message)
         } else {
             let message =
                 "in a split into two halves, neither has quorum: watchdog fencing resets all nodes";
-            Finding::of_setting(conf.file, "quorum.auto_tie_breaker", quorum.span, message)
+            Finding::for_corosync_setting(
+                conf.file,
+                "quorum.auto_tie_breaker",
+                quorum.span,
+                message,
+            )
         };
         let mut finding =
             finding.help("use a quorum device, or set `auto_tie_breaker: 1` instead of `two_node`");

@@ -9,9 +9,9 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::corosync::confs;
+use crate::shared::corosync::corosync_confs;
 
-/// How long corosync waits for the quorum device where nothing is set (corosync.conf(5)).
+/// The default time in milliseconds that corosync waits for the quorum device (corosync.conf(5)).
 const DEFAULT_SYNC_TIMEOUT: u64 = 30_000;
 
 pub(crate) const RULE: Rule = Rule {
@@ -35,7 +35,7 @@ pub(crate) const RULE: Rule = Rule {
   </cluster_property_set>
 </crm_config>
 "#,
-        &[("corosync.conf", DEVICE)],
+        &[("corosync.conf", CONF_WITH_QDEVICE)],
     )],
     good: &[Example::with_files(
         "Longer than the quorum device can take",
@@ -45,12 +45,12 @@ pub(crate) const RULE: Rule = Rule {
   </cluster_property_set>
 </crm_config>
 "#,
-        &[("corosync.conf", DEVICE)],
+        &[("corosync.conf", CONF_WITH_QDEVICE)],
     )],
     check,
 };
 
-const DEVICE: &str = "quorum {
+const CONF_WITH_QDEVICE: &str = "quorum {
   provider: corosync_votequorum
   device {
     model: net
@@ -65,8 +65,8 @@ fn check(cx: &mut Context<'_>) {
     let Some((WatchdogTimeout::Fixed(given), setting)) = cx.cluster.watchdog_timeout() else {
         return;
     };
-    // SBD's own timeout is shorter than this one, or the other nodes would not wait for it.
-    let slow = confs(cx).into_iter().find_map(|conf| {
+    // SBD's watchdog timeout must be shorter than this option, so the option is an upper bound for it.
+    let slow = corosync_confs(cx).into_iter().find_map(|conf| {
         conf.it.quorum_device()?;
         let entry = conf.it.value("quorum.device.sync_timeout");
         let waits = entry.map_or(Some(DEFAULT_SYNC_TIMEOUT), Entry::number)?;
@@ -80,7 +80,7 @@ fn check(cx: &mut Context<'_>) {
         "a watchdog resets its node in less than {given}, but corosync waits up to {waits} for the quorum device"
     );
     let help = "set `SBD_WATCHDOG_TIMEOUT` to more than `sync_timeout`, and `stonith-watchdog-timeout` to twice that value";
-    let mut finding = Finding::of_option(&setting, message).help(help);
+    let mut finding = Finding::for_option(&setting, message).help(help);
     if let Some(entry) = entry {
         finding = finding.related_in(conf.file, entry.value_span, "the longer timeout");
     }

@@ -1,4 +1,4 @@
-//! `container-unknown`: a container that does not exist
+//! `container-unknown`: `container` names a resource that does not exist
 
 use cib_model::text::quote_value;
 

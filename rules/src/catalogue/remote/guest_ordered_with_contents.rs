@@ -82,7 +82,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let node = guest.value.as_str();
-        if !may_run_in(cluster, inner.as_str(), node) {
+        if !may_run_on(cluster, inner.as_str(), node) {
             continue;
         }
         let (inner_id, vm_id, node) = (
@@ -120,8 +120,8 @@ fn subject(order: &Order<'_>) -> Subject {
     Subject::new("rsc_order", order.id.as_ref().map_or("", Attr::as_str))
 }
 
-/// Whether location constraints allow any of these resources on that node.
-fn may_run_in(cluster: &Cluster<'_>, meant: &str, node: &str) -> bool {
+/// Returns whether location constraints allow any resource that `meant` refers to on the node.
+fn may_run_on(cluster: &Cluster<'_>, meant: &str, node: &str) -> bool {
     let Some(node) = cluster.node(node) else {
         return false;
     };

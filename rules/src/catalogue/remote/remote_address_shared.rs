@@ -93,7 +93,7 @@ fn check(cx: &mut Context<'_>) {
             }
         };
         cx.report(
-            Finding::of_resource(host.resource, host.address_span, message)
+            Finding::for_resource(host.resource, host.address_span, message)
                 .related(other, "the other node")
                 .help("give each node its own address"),
         );

@@ -68,7 +68,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    // Most clusters have no remote and no guest nodes.
+    // Built lazily, because most clusters have no remote or guest nodes.
     let members = LazyCell::new(|| -> HashMap<String, Span> {
         let is_member = |node: &&Node<'_>| {
             let kind = node.kind.as_ref();
@@ -123,7 +123,7 @@ fn finding(
         "the remote or guest node {} has the name of {what}: Pacemaker confuses them",
         quote_value(name)
     );
-    Finding::of_resource(resource, span, message)
+    Finding::for_resource(resource, span, message)
         .related(other, "has the same name")
         .help("give the node a unique name")
 }

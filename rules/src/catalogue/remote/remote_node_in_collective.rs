@@ -72,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(container.id())
         );
         cx.report(
-            Finding::of_resource(resource, resource.span(), message)
+            Finding::for_resource(resource, resource.span(), message)
                 .related(container.span(), "contains it")
                 .help(format!(
                     "move {} out of the {}",
@@ -97,7 +97,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(name.value.as_str())
         );
         cx.report(
-            Finding::of_resource(resource, name.value.span(), message)
+            Finding::for_resource(resource, name.value.span(), message)
                 .related(outermost.span(), "contains it")
                 .help(format!(
                     "move {} out of the {}",

@@ -1,4 +1,4 @@
-//! `remote-option-invalid`: a port or time that Pacemaker cannot read
+//! `remote-option-invalid`: an option of a remote or guest node is invalid
 
 use cib_model::cib::Setting;
 use cib_model::cluster::ClusterResource;
@@ -74,10 +74,13 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for resource in cluster.remote_connections() {
-        for (name, kind) in [("port", Kind::Port), ("reconnect_interval", Kind::Interval)] {
+        for (name, kind) in [
+            ("port", ValueKind::Port),
+            ("reconnect_interval", ValueKind::Interval),
+        ] {
             let primitive = cluster.resolved(resource);
             let setting = primitive.and_then(|it| cluster.parameter(it, name));
-            let finding = setting.and_then(|setting| complaint(resource, setting, kind));
+            let finding = setting.and_then(|setting| check_option(resource, setting, kind));
             if let Some(finding) = finding {
                 cx.report(finding);
             }
@@ -85,12 +88,12 @@ fn check(cx: &mut Context<'_>) {
     }
     for (resource, _) in cluster.guests() {
         for (name, kind) in [
-            ("remote-port", Kind::Port),
-            ("remote-connect-timeout", Kind::Timeout),
-            ("remote-addr", Kind::Address),
+            ("remote-port", ValueKind::Port),
+            ("remote-connect-timeout", ValueKind::Timeout),
+            ("remote-addr", ValueKind::Address),
         ] {
             let setting = cluster.own_meta_of(resource, name);
-            let finding = setting.and_then(|setting| complaint(resource, setting, kind));
+            let finding = setting.and_then(|setting| check_option(resource, setting, kind));
             if let Some(finding) = finding {
                 cx.report(finding);
             }
@@ -99,21 +102,25 @@ fn check(cx: &mut Context<'_>) {
 }
 
 #[derive(Debug, Clone, Copy)]
-enum Kind {
+enum ValueKind {
     Port,
     Interval,
     Timeout,
     Address,
 }
 
-fn complaint(resource: &ClusterResource<'_>, setting: Setting<'_>, kind: Kind) -> Option<Finding> {
+fn check_option(
+    resource: &ClusterResource<'_>,
+    setting: Setting<'_>,
+    kind: ValueKind,
+) -> Option<Finding> {
     let text = setting.value.as_str();
     let is_port = || text.parse().is_ok_and(|port: u16| port > 0);
     let (is_right, what) = match kind {
-        Kind::Port => (is_port(), "not a port"),
-        Kind::Interval => (Duration::read(text).is_ok(), "not a time"),
-        Kind::Timeout => (Timeout::read(text).is_ok(), "not a time"),
-        Kind::Address => (!text.is_empty(), "not an address"),
+        ValueKind::Port => (is_port(), "not a port"),
+        ValueKind::Interval => (Duration::read(text).is_ok(), "not a time"),
+        ValueKind::Timeout => (Timeout::read(text).is_ok(), "not a time"),
+        ValueKind::Address => (!text.is_empty(), "not an address"),
     };
     if is_right || setting.is_hidden() {
         return None;
@@ -129,9 +136,9 @@ fn complaint(resource: &ClusterResource<'_>, setting: Setting<'_>, kind: Kind) -
         )
     };
     let help = match kind {
-        Kind::Port => "write a number from 1 to 65535",
-        Kind::Interval | Kind::Timeout => "write a number with a unit, such as `60s`",
-        Kind::Address => "write an address, or remove the option",
+        ValueKind::Port => "write a number from 1 to 65535",
+        ValueKind::Interval | ValueKind::Timeout => "write a number with a unit, such as `60s`",
+        ValueKind::Address => "write an address, or remove the option",
     };
-    Some(Finding::of_resource(resource, setting.value.span(), message).help(help))
+    Some(Finding::for_resource(resource, setting.value.span(), message).help(help))
 }

@@ -92,7 +92,7 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(id)
             );
             cx.report(
-                Finding::of_set(set, expression.place.tag, message)
+                Finding::for_nvset(set, expression.place.tag, message)
                     .help("add `provider` to the expression, for example `provider=\"heartbeat\"`"),
             );
         }

@@ -3,7 +3,7 @@
 use cib_model::cib::{Attr, Condition, ScopedRule, SetKind};
 
 use crate::context::Context;
-use crate::finding::{Finding, Subject, shown_holder};
+use crate::finding::{Finding, Subject, describe_scope};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for held in cx.cluster.held_rules() {
-        // Another rule reports what an upgrade changes for operations.
+        // With an upgrade, `node-expression-in-operation` reports rules for operations.
         let by_upgrade = cx.upgrade.is_some()
             && matches!(held, ScopedRule::Set(_, set) if set.holder.is_operation());
         if by_upgrade {
@@ -72,8 +72,8 @@ fn check(cx: &mut Context<'_>) {
             }
             let message = format!(
                 "{} does not work {}: it is never true",
-                kind(condition),
-                place(held)
+                describe_condition(condition),
+                describe_context(held)
             );
             let tag = condition.place().tag;
             let (primary, other) = match &rule.id_ref {
@@ -94,7 +94,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn kind(condition: &Condition<'_>) -> &'static str {
+fn describe_condition(condition: &Condition<'_>) -> &'static str {
     match condition {
         Condition::Expression(_) => "a node attribute expression",
         Condition::Resource(_) => "an agent expression",
@@ -103,8 +103,8 @@ fn kind(condition: &Condition<'_>) -> &'static str {
     }
 }
 
-/// What the rule is for.
-fn place(held: ScopedRule<'_>) -> String {
+/// Describes the context of a rule for a message, such as "in a location constraint".
+fn describe_context(held: ScopedRule<'_>) -> String {
     match held {
         ScopedRule::Set(_, set) => {
             let kind = match set.kind {
@@ -113,7 +113,7 @@ fn place(held: ScopedRule<'_>) -> String {
                 SetKind::Instance => "attributes",
                 SetKind::Utilization => "utilization",
             };
-            format!("for {kind} of {}", shown_holder(set.holder))
+            format!("for {kind} of {}", describe_scope(set.holder))
         }
         ScopedRule::Location(..) => "in a location constraint".to_owned(),
         ScopedRule::Lifetime(_) => "in a lifetime".to_owned(),

@@ -76,7 +76,7 @@ fn check(cx: &mut Context<'_>) {
                 }
             }
             for duration in &expression.durations {
-                for (name, attr) in unread_in_duration(duration) {
+                for (name, attr) in ignored_duration_parts(duration) {
                     let message = format!("{} has no effect in a duration", quote_value(name));
                     cx.report(
                         Finding::new(subject("duration", duration), attr.name_span(), message)
@@ -93,7 +93,7 @@ fn subject(kind: &'static str, parts: &DateParts<'_>) -> Subject {
     Subject::new(kind, parts.id.as_ref().map_or("", Attr::as_str))
 }
 
-fn unread_in_duration<'p, 'a>(
+fn ignored_duration_parts<'p, 'a>(
     duration: &'p DateParts<'a>,
 ) -> impl Iterator<Item = (&'static str, &'p Attr<'a>)> {
     let parts = [

@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
         for expression in held.rule().date_expressions() {
             for spec in &expression.date_specs {
                 for part in spec.spec_parts() {
-                    if let Some(finding) = beyond(spec, &part) {
+                    if let Some(finding) = check_part_range(spec, &part) {
                         cx.report(finding);
                     }
                 }
@@ -76,7 +76,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn beyond(spec: &DateParts<'_>, part: &SpecPart<'_, '_>) -> Option<Finding> {
+fn check_part_range(spec: &DateParts<'_>, part: &SpecPart<'_, '_>) -> Option<Finding> {
     let range = part.range.filter(|range| !range.is_reversed())?;
     let (name, value) = (quote_value(part.fact.name), quote_value(part.attr.as_str()));
     let below = range.low.is_some_and(|low| low < part.fact.low);

@@ -80,7 +80,14 @@ fn check(cx: &mut Context<'_>) {
                         let help = "write a number or one range such as `9-17`; for several, use one comparison each in a \
                                     rule with `boolean-op=\"or\"`";
                         cx.report(
-                            unread("date_spec", spec, part.fact.name, part.attr, then).help(help),
+                            invalid_part_finding(
+                                "date_spec",
+                                spec,
+                                part.fact.name,
+                                part.attr,
+                                then,
+                            )
+                            .help(help),
                         );
                     }
                 }
@@ -93,7 +100,7 @@ fn check(cx: &mut Context<'_>) {
                         } else {
                             "Pacemaker uses 0"
                         };
-                        let finding = unread("duration", duration, name, attr, then);
+                        let finding = invalid_part_finding("duration", duration, name, attr, then);
                         cx.report(finding.help("write a whole number"));
                     }
                 }
@@ -102,7 +109,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn unread(
+fn invalid_part_finding(
     kind: &'static str,
     of: &DateParts<'_>,
     name: &str,

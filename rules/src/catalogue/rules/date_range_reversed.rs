@@ -79,14 +79,14 @@ fn check(cx: &mut Context<'_>) {
                     }
                 }
             }
-            if let Some(finding) = backwards(cx.cluster, expression) {
+            if let Some(finding) = check_reversed_dates(cx.cluster, expression) {
                 cx.report(finding);
             }
         }
     }
 }
 
-fn backwards(cluster: &Cluster<'_>, expression: &DateExpression<'_>) -> Option<Finding> {
+fn check_reversed_dates(cluster: &Cluster<'_>, expression: &DateExpression<'_>) -> Option<Finding> {
     let [Some(start), end] = expression.dates() else {
         return None;
     };

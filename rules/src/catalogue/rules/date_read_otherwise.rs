@@ -1,4 +1,4 @@
-//! `date-read-otherwise`: pacemaker reads a date differently than intended
+//! `date-read-otherwise`: Pacemaker reads a date differently than intended
 
 use cib_model::cib::Attr;
 use cib_model::text::quote_value;
@@ -74,8 +74,8 @@ fn check(cx: &mut Context<'_>) {
                 if let Some(date) = cx.cluster.date(attr.as_str()) {
                     let id = expression.id.as_ref().map_or("", Attr::as_str);
                     let subject = Subject::new("date_expression", id);
-                    let found =
-                        glued(cx.cluster, &subject, attr).or_else(|| other(subject, attr, date));
+                    let found = check_unspaced_offset(cx.cluster, &subject, attr)
+                        .or_else(|| check_misparsed_date(subject, attr, date));
                     if let Some(finding) = found {
                         cx.report(finding);
                     }
@@ -85,8 +85,12 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// An offset from UTC that the release ignores.
-fn glued(cluster: &Cluster<'_>, subject: &Subject, attr: &Attr<'_>) -> Option<Finding> {
+/// Returns a finding for a UTC offset that this release ignores because no space precedes it.
+fn check_unspaced_offset(
+    cluster: &Cluster<'_>,
+    subject: &Subject,
+    attr: &Attr<'_>,
+) -> Option<Finding> {
     let text = attr.as_str();
     let newest = Date::read(text).ok()?;
     if !newest.has_glued_offset() || cluster.date(text) == Some(newest) {
@@ -113,7 +117,7 @@ fn glued(cluster: &Cluster<'_>, subject: &Subject, attr: &Attr<'_>) -> Option<Fi
     })
 }
 
-fn other(subject: Subject, attr: &Attr<'_>, date: WrittenDate) -> Option<Finding> {
+fn check_misparsed_date(subject: Subject, attr: &Attr<'_>, date: WrittenDate) -> Option<Finding> {
     let value = quote_value(attr.as_str());
     let message = if !date.has_day() {
         format!("{value} has no date: it means this time on the current day")

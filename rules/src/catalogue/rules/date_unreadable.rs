@@ -1,4 +1,4 @@
-//! `date-unreadable`: pacemaker cannot parse a date
+//! `date-unreadable`: Pacemaker cannot parse a date
 
 use cib_model::Version;
 use cib_model::cib::Attr;

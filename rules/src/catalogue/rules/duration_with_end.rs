@@ -1,4 +1,4 @@
-//! `duration-with-end`: pacemaker ignores a duration if the range has an end
+//! `duration-with-end`: Pacemaker ignores a duration if the range has an end
 
 use cib_model::cib::Attr;
 use cib_model::text::quote_value;

@@ -3,7 +3,7 @@
 use cib_model::cib::{Attr, Expression};
 
 use crate::context::Context;
-use crate::finding::{Finding, Subject, shown_of};
+use crate::finding::{Finding, Subject, quote_masked};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -63,13 +63,13 @@ fn check(cx: &mut Context<'_>) {
             };
             let Some((then, help)) = expression
                 .literal()
-                .and_then(|text| mistake(expression, text))
+                .and_then(|text| type_mismatch(expression, text))
             else {
                 continue;
             };
             let id = expression.id.as_ref().map_or("", Attr::as_str);
             let attribute = expression.attribute.as_ref().map_or("", Attr::as_str);
-            let message = format!("{} {then}", shown_of(attribute, value.as_str()));
+            let message = format!("{} {then}", quote_masked(attribute, value.as_str()));
             cx.report(
                 Finding::new(Subject::new("expression", id), value.span(), message).help(help),
             );
@@ -77,8 +77,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// What is wrong with a value, and what to do.
-fn mistake(expression: &Expression<'_>, text: &str) -> Option<(&'static str, &'static str)> {
+/// Returns the message suffix and help text if the value does not match the type of the comparison.
+fn type_mismatch(expression: &Expression<'_>, text: &str) -> Option<(&'static str, &'static str)> {
     const NUMBER: &str = "write a number, or set `type=\"string\"`";
     let operation = expression.operation.as_ref()?.as_str();
     let kind = expression.kind.as_ref().map(Attr::as_str);

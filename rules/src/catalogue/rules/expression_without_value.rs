@@ -77,7 +77,7 @@ fn check(cx: &mut Context<'_>) {
             let message = format!(
                 "the expression {} has no value to compare with {}: {then}",
                 quote_value(id),
-                attribute(expression)
+                quoted_attribute(expression)
             );
             let place = value.map_or(expression.place.tag, Attr::span);
             cx.report(
@@ -88,6 +88,6 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn attribute(expression: &Expression<'_>) -> String {
+fn quoted_attribute(expression: &Expression<'_>) -> String {
     quote_value(expression.attribute.as_ref().map_or("", Attr::as_str))
 }

@@ -72,7 +72,9 @@ fn check(cx: &mut Context<'_>) {
             let Some(name) = &expression.attribute else {
                 continue;
             };
-            let Some(meant) = meant(name.as_str()).filter(|_| !set.contains(name.as_str())) else {
+            let Some(meant) =
+                suggest_builtin_attribute(name.as_str()).filter(|_| !set.contains(name.as_str()))
+            else {
                 continue;
             };
             let id = expression.id.as_ref().map_or("", Attr::as_str);
@@ -91,8 +93,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The built-in attribute that was probably meant, if this is not one.
-fn meant(name: &str) -> Option<&'static str> {
+/// Suggests the built-in node attribute that `name` is a misspelling of.
+fn suggest_builtin_attribute(name: &str) -> Option<&'static str> {
     let own = facts::node_attributes();
     if own.iter().any(|own| own.name == name) {
         return None;

@@ -5,7 +5,7 @@ use cib_model::cib::{Attr, ScopedRule, SetKind};
 use cib_model::text::quote_value;
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_holder};
+use crate::finding::{Finding, describe_scope};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -78,11 +78,11 @@ fn check(cx: &mut Context<'_>) {
             };
             let message = format!(
                 "a rule for {} compares the node attribute {}: {then}",
-                shown_holder(set.holder),
+                describe_scope(set.holder),
                 quote_value(attribute)
             );
             cx.report(
-                Finding::of_set(set, expression.place.tag, message)
+                Finding::for_nvset(set, expression.place.tag, message)
                     .severity(severity)
                     .help("set the option without a rule, or compare the operation, the agent or the date"),
             );

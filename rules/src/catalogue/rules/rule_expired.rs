@@ -6,7 +6,7 @@ use cib_model::text::quote_value;
 use cib_model::value::DateTime;
 
 use crate::context::Context;
-use crate::finding::{Finding, Subject, shown_holder};
+use crate::finding::{Finding, Subject, describe_scope};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -84,7 +84,7 @@ fn check(cx: &mut Context<'_>) {
             }
             ScopedRule::Set(_, set) => {
                 let holder = Subject::new(set.holder.tag(), set.holder.id());
-                (holder, format!("a set of {}", shown_holder(set.holder)))
+                (holder, format!("a set of {}", describe_scope(set.holder)))
             }
             ScopedRule::Lifetime(_) => (Subject::new("rule", id), "a constraint".to_owned()),
         };

@@ -73,24 +73,24 @@ fn check(cx: &mut Context<'_>) {
     if !cx.cluster.knows_resources() {
         return;
     }
-    let mut there = None;
+    let mut index = None;
     for held in cx.cluster.held_rules() {
         let ScopedRule::Set(rule, set) = held else {
             continue;
         };
-        let there = there.get_or_insert_with(|| There::new(cx.cluster));
+        let index = index.get_or_insert_with(|| UsageIndex::new(cx.cluster));
         for condition in rule.all_conditions() {
             if !cx.cluster.is_evaluated(held, condition) {
                 continue;
             }
             let found = match condition {
-                Condition::Resource(expression) => there.agent(expression),
-                Condition::Operation(expression) => there.operation(expression),
+                Condition::Resource(expression) => index.agent(expression),
+                Condition::Operation(expression) => index.operation(expression),
                 _ => None,
             };
             if let Some((severity, place, message, help)) = found {
                 cx.report(
-                    Finding::of_set(set, place, message)
+                    Finding::for_nvset(set, place, message)
                         .severity(severity)
                         .help(help),
                 );
@@ -99,19 +99,19 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// How bad it is, where, what, and what to do.
-type Found = (Severity, Span, String, String);
+/// The severity, span, message and help text of a finding.
+type FindingParts = (Severity, Span, String, String);
 
-/// The agents and operations of the cluster.
-struct There<'c> {
-    /// Every agent, and the same with parts left out, which match any.
+/// An index of the agents and operations that the cluster uses.
+struct UsageIndex<'c> {
+    /// The class, provider and type of every agent, in all combinations with `None` as a wildcard.
     agents: HashSet<[Option<&'c str>; 3]>,
     names: HashSet<&'c str>,
-    /// Names with intervals in milliseconds.
+    /// Pairs of operation name and interval in milliseconds.
     intervals: HashSet<(&'c str, u64)>,
 }
 
-impl<'c> There<'c> {
+impl<'c> UsageIndex<'c> {
     fn new(cluster: &Cluster<'c>) -> Self {
         let mut agents = HashSet::new();
         for primitive in cluster.primitives() {
@@ -146,7 +146,7 @@ impl<'c> There<'c> {
         }
     }
 
-    fn agent(&self, expression: &RscExpression<'_>) -> Option<Found> {
+    fn agent(&self, expression: &RscExpression<'_>) -> Option<FindingParts> {
         let wanted = [&expression.class, &expression.provider, &expression.kind];
         let wanted = wanted.map(|part| part.as_ref().map(Attr::as_str));
         if self.agents.contains(&wanted) {
@@ -166,7 +166,7 @@ impl<'c> There<'c> {
         ))
     }
 
-    fn operation(&self, expression: &OpExpression<'_>) -> Option<Found> {
+    fn operation(&self, expression: &OpExpression<'_>) -> Option<FindingParts> {
         let name = expression.name.as_ref()?;
         if !self.names.contains(name.as_str()) {
             let actions = facts::actions().iter().map(|action| action.name);
@@ -196,7 +196,7 @@ impl<'c> There<'c> {
             ));
         };
         let milliseconds = wanted.milliseconds();
-        // What does not recur needs no operation in the configuration.
+        // Non-recurring operations run even if they are not configured.
         if milliseconds == 0 || self.intervals.contains(&(name.as_str(), milliseconds)) {
             return None;
         }

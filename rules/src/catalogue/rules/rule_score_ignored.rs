@@ -81,14 +81,14 @@ fn check(cx: &mut Context<'_>) {
             format!("the score of the rule {id} has no effect outside a location constraint");
         if let Some(score) = &rule.score {
             cx.report(
-                Finding::of_set(set, score.name_span(), message.clone())
+                Finding::for_nvset(set, score.name_span(), message.clone())
                     .help("remove the score")
                     .fix_by_removing_attribute(cx.cluster, score, Safety::Safe),
             );
         }
         if let Some(attribute) = &rule.score_attribute {
             cx.report(
-                Finding::of_set(set, attribute.name_span(), message)
+                Finding::for_nvset(set, attribute.name_span(), message)
                     .help("remove the score")
                     .fix_by_removing_attribute(cx.cluster, attribute, Safety::Safe),
             );

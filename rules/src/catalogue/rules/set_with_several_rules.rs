@@ -5,7 +5,7 @@ use cib_model::cluster::Upgrade;
 use cib_model::{Cluster, Span, Version};
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_holder};
+use crate::finding::{Finding, describe_scope};
 use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -78,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
         let [first, second, ..] = &held.set.rules[..] else {
             continue;
         };
-        let holder = shown_holder(held.holder);
+        let holder = describe_scope(held.holder);
         let (message, severity) = if ignored {
             let message =
                 format!("a set of {holder} has several rules: Pacemaker 3.0 uses only the first");
@@ -89,19 +89,19 @@ fn check(cx: &mut Context<'_>) {
             );
             (message, Severity::Info)
         };
-        let mut finding = Finding::of_set(held, second.place.tag, message)
+        let mut finding = Finding::for_nvset(held, second.place.tag, message)
             .severity(severity)
             .related(first.place.tag, "the first rule")
             .help("combine the rules into one with `boolean-op=\"or\"`");
-        if let Some(fix) = alternatives(cx.cluster, &held, upgrade) {
+        if let Some(fix) = combine_rules_fix(cx.cluster, &held, upgrade) {
             finding = finding.fix(fix);
         }
         cx.report(finding);
     }
 }
 
-/// One rule around all rules of the set, unless other elements are between them.
-fn alternatives(cluster: &Cluster<'_>, held: &ScopedSet<'_>, upgrade: Upgrade) -> Option<Fix> {
+/// Builds the fix that wraps all rules of the set in one `or` rule. Returns `None` if pairs lie between them.
+fn combine_rules_fix(cluster: &Cluster<'_>, held: &ScopedSet<'_>, upgrade: Upgrade) -> Option<Fix> {
     let (first, last) = (held.set.rules.first()?, held.set.rules.last()?);
     let (start, end) = (first.place.whole.start(), last.place.whole.end());
     let within = |pair: &NvPair<'_>| (start..end).contains(&pair.place.whole.start());

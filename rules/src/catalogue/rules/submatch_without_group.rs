@@ -76,7 +76,7 @@ fn check(cx: &mut Context<'_>) {
         let scored =
             matches!(held, ScopedRule::Location(..)).then_some(rule.score_attribute.as_ref());
         for name in names.chain(scored.flatten()) {
-            let Some(part) = missing(name.as_str(), groups) else {
+            let Some(part) = first_missing_group(name.as_str(), groups) else {
                 continue;
             };
             let message = match groups {
@@ -104,8 +104,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The first reference in a name to a group that does not exist. `%0` needs a pattern, but no group.
-fn missing(name: &str, groups: Option<usize>) -> Option<usize> {
+/// Returns the first `%N` in `name` whose capture group does not exist. `%0` needs a pattern, but no group.
+fn first_missing_group(name: &str, groups: Option<usize>) -> Option<usize> {
     let mut parts = name.split('%').skip(1).filter_map(|rest| {
         let digit = rest.chars().next()?.to_digit(10)?;
         usize::try_from(digit).ok()

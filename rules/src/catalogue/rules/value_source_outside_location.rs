@@ -79,7 +79,9 @@ fn check(cx: &mut Context<'_>) {
                 "the expression {} uses `value-source`, which works only in location constraints",
                 quote_value(id)
             );
-            cx.report(Finding::of_set(set, source.span(), message).help("write the value itself"));
+            cx.report(
+                Finding::for_nvset(set, source.span(), message).help("write the value itself"),
+            );
         }
     }
 }

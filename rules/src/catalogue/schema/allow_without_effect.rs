@@ -1,9 +1,10 @@
-//! `allow-without-effect`: a comment or setting accepts a finding that is not there.
+//! `allow-without-effect`: an allow comment or setting suppresses no finding
 
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
 
-/// Reported by whoever sorts the findings: a rule does not see what others find.
+/// The linter reports this rule when it applies suppressions, because a check function cannot see other rules'
+/// findings.
 pub(crate) static RULE: Rule = Rule {
     id: "allow-without-effect",
     area: Area::Schema,

@@ -48,8 +48,10 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    schema::report(cx, |problem| match problem {
-        Problem::AttributeConflict { name, element, .. } if is_for_ocf_alone(element, name) => {
+    schema::report_problems(cx, |problem| match problem {
+        Problem::AttributeConflict { name, element, .. }
+            if is_provider_attribute(element, name) =>
+        {
             let message = "`provider` is allowed only for agents of the class `ocf`".to_owned();
             Some((message, "remove `provider`".to_owned()))
         }
@@ -64,14 +66,17 @@ fn check(cx: &mut Context<'_>) {
             let message = match others.as_slice() {
                 [] => format!("{name} is not allowed in this {element}"),
                 others => {
-                    let others = schema::listed(others, "and");
+                    let others = schema::quote_list(others, "and");
                     format!("{name} is not allowed in a {element} that has {others}")
                 }
             };
             let help = match (missing.as_slice(), others.as_slice()) {
                 ([], []) => format!("remove {name}"),
-                ([], others) => format!("remove {name}, or {}", schema::listed(others, "and")),
-                (missing, _) => format!("remove {name} and add {}", schema::listed(missing, "and")),
+                ([], others) => format!("remove {name}, or {}", schema::quote_list(others, "and")),
+                (missing, _) => format!(
+                    "remove {name} and add {}",
+                    schema::quote_list(missing, "and")
+                ),
             };
             Some((message, help))
         }
@@ -79,7 +84,7 @@ fn check(cx: &mut Context<'_>) {
     });
 }
 
-/// Whether this is the provider of an agent: only OCF agents have one.
-fn is_for_ocf_alone(element: &str, name: &str) -> bool {
+/// Returns whether the attribute is an agent's `provider`, which only OCF agents have.
+fn is_provider_attribute(element: &str, name: &str) -> bool {
     name == "provider" && matches!(element, "primitive" | "template")
 }

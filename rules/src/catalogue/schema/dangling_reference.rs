@@ -9,7 +9,7 @@ use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
 use crate::shared::schema;
-use crate::shared::suggestions::Suggestions;
+use crate::shared::suggestions::SuggestionBudget;
 
 pub(crate) const RULE: Rule = Rule {
     id: "dangling-reference",
@@ -65,7 +65,7 @@ fn check(cx: &mut Context<'_>) {
         .flat_map(|it| &it.roles)
         .filter_map(|it| it.id.as_ref());
     let roles: Vec<&str> = roles.map(Attr::as_str).collect();
-    let mut suggestions = Suggestions::new();
+    let mut suggestions = SuggestionBudget::new();
     for violation in &cx.judgement.violations {
         let Problem::DanglingReference { id, name } = &violation.problem else {
             continue;

@@ -3,7 +3,7 @@
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
 
-/// The reader of the document reports it: rules see only configurations.
+/// The linter reports this rule while it reads the file, because check functions see only configurations.
 pub(crate) static RULE: Rule = Rule {
     id: "foreign-document",
     area: Area::Schema,

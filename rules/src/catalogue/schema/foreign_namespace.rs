@@ -37,7 +37,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    schema::report(cx, |problem| match problem {
+    schema::report_problems(cx, |problem| match problem {
         Problem::ForeignNamespace { name } => {
             let message = format!(
                 "{} is in an XML namespace: a cluster configuration has none",

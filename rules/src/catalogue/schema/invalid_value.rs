@@ -73,11 +73,14 @@ fn check(cx: &mut Context<'_>) {
             quote_value(element),
             quote_value(value)
         );
-        let message = format!("{message}, which is {}", wrong(*expected, value));
+        let message = format!(
+            "{message}, which is {}",
+            describe_mismatch(*expected, value)
+        );
         let meant = match expected {
             Datatype::OneOf(values) => suggest(value, values.iter().copied()),
             Datatype::Score => suggest(value, ["INFINITY", "-INFINITY"].into_iter()),
-            Datatype::Boolean => boolean(value),
+            Datatype::Boolean => suggest_boolean(value),
             _ => None,
         };
         let Some(meant) = meant else {
@@ -92,8 +95,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Why the value is invalid.
-fn wrong(expected: Datatype, value: &str) -> &'static str {
+/// Returns the phrase that explains why the value is invalid, such as "not a boolean".
+fn describe_mismatch(expected: Datatype, value: &str) -> &'static str {
     match expected {
         Datatype::Id | Datatype::IdRef if value.trim().is_empty() => "empty",
         Datatype::Id | Datatype::IdRef => "not a valid id",
@@ -115,7 +118,9 @@ fn wrong(expected: Datatype, value: &str) -> &'static str {
 fn help(expected: Datatype) -> String {
     let text = match expected {
         Datatype::OneOf(&[only]) | Datatype::Literal(only) => return format!("write `{only}`"),
-        Datatype::OneOf(values) => return format!("write one of {}", schema::listed(values, "or")),
+        Datatype::OneOf(values) => {
+            return format!("write one of {}", schema::quote_list(values, "or"));
+        }
         Datatype::PositiveInteger { max: Some(max) } => {
             return format!("write a number from 1 to {max}");
         }
@@ -135,10 +140,10 @@ fn help(expected: Datatype) -> String {
     text.to_owned()
 }
 
-/// The boolean that a value means. The schema allows only `true` and `false`, although Pacemaker's options allow more.
-fn boolean(value: &str) -> Option<&'static str> {
+/// Suggests `true` or `false` for the value. The schema allows only these two, although Pacemaker's options allow more.
+fn suggest_boolean(value: &str) -> Option<&'static str> {
     let read = Boolean::read(value).ok();
-    let slip = || suggest(value, ["true", "false"].into_iter());
+    let typo = || suggest(value, ["true", "false"].into_iter());
     read.map(|read| if read { "true" } else { "false" })
-        .or_else(slip)
+        .or_else(typo)
 }

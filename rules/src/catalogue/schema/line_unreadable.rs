@@ -1,9 +1,9 @@
-//! `line-unreadable`: a line of a configuration that is not XML cannot be read
+//! `line-unreadable`: a line of crm or pcs text cannot be parsed
 
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
 
-/// The reader of the text reports it: rules see only what could be read.
+/// The linter reports this rule while it parses the text, because check functions see only the parsed lines.
 pub(crate) static RULE: Rule = Rule {
     id: "line-unreadable",
     area: Area::Schema,

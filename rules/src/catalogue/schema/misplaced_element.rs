@@ -55,13 +55,13 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    schema::report_all(cx, |violation| match &violation.problem {
+    schema::report_violations(cx, |violation| match &violation.problem {
         Problem::MisplacedElement {
             name,
             parent,
             places,
         } => {
-            let places = schema::listed(places, "or");
+            let places = schema::quote_list(places, "or");
             let related = violation.related.iter();
             let alike = related.filter(|related| related.role == RelatedRole::Alike);
             let others = match alike.count() {

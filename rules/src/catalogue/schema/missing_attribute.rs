@@ -54,13 +54,13 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    schema::report(cx, |problem| match problem {
+    schema::report_problems(cx, |problem| match problem {
         Problem::MissingAttributes {
             element,
             names,
             instead,
         } => {
-            let names = alternatives(names, instead);
+            let names = format_alternatives(names, instead);
             Some((
                 format!("{} must have the attribute {names}", quote_value(element)),
                 format!("add {names}"),
@@ -70,13 +70,16 @@ fn check(cx: &mut Context<'_>) {
     });
 }
 
-/// `a` and `b`, or `c`.
-fn alternatives(names: &[&str], instead: &[Vec<&str>]) -> String {
+/// Formats alternative sets of attribute names, such as "`a` and `b`, or `c`".
+fn format_alternatives(names: &[&str], instead: &[Vec<&str>]) -> String {
     let others = instead.iter().map(Vec::as_slice);
     let sets: Vec<&[&str]> = std::iter::once(names).chain(others).collect();
     if sets.iter().all(|set| set.len() == 1) {
-        return schema::listed(&sets.concat(), "or");
+        return schema::quote_list(&sets.concat(), "or");
     }
-    let sets: Vec<String> = sets.iter().map(|set| schema::listed(set, "and")).collect();
+    let sets: Vec<String> = sets
+        .iter()
+        .map(|set| schema::quote_list(set, "and"))
+        .collect();
     sets.join(", or ")
 }

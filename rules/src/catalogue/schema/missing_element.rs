@@ -48,11 +48,11 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    schema::report(cx, |problem| match problem {
+    schema::report_problems(cx, |problem| match problem {
         Problem::MissingElement { parent, names } => {
-            let names = schema::listed(names, "or");
+            let names = schema::quote_list(names, "or");
             let message = format!("{} must contain the element {names}", quote_value(parent));
-            // These two cannot be removed.
+            // `cib` and `configuration` cannot be removed.
             let help = match *parent {
                 "cib" | "configuration" => format!("add {names}"),
                 _ => format!("add {names}, or remove {}", quote_value(parent)),

@@ -64,13 +64,13 @@ fn check(cx: &mut Context<'_>) {
         "the configuration is checked with"
     };
     let judged_by = judged.validate_with;
-    schema::report(cx, |problem| {
-        let (what, name, versions) = subject(problem)?;
+    schema::report_problems(cx, |problem| {
+        let (what, name, versions) = describe_setting(problem)?;
         if versions.first.version > judged.version {
             let first = versions.first.validate_with;
             let message = format!(
                 "{what} requires schema {}: {names} `{judged_by}`",
-                schema::versions(versions)
+                schema::describe_range(versions)
             );
             return Some((
                 message,
@@ -83,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
         let instead = facts::replacement(name);
         let message = format!(
             "{what} was removed{}: {names} `{judged_by}`",
-            removed(versions)
+            describe_removal(versions)
         );
         let help = match instead {
             Some(instead) => format!("use {instead}"),
@@ -93,8 +93,8 @@ fn check(cx: &mut Context<'_>) {
     });
 }
 
-/// The missing setting in words, its name, and the versions that have it.
-fn subject<'p>(problem: &'p Problem<'_>) -> Option<(String, &'p str, SchemaRange)> {
+/// Returns a description of the unsupported setting, its name, and the schema versions that have it.
+fn describe_setting<'p>(problem: &'p Problem<'_>) -> Option<(String, &'p str, SchemaRange)> {
     let subject = match problem {
         Problem::ElementOfOtherVersion {
             name,
@@ -131,12 +131,12 @@ fn subject<'p>(problem: &'p Problem<'_>) -> Option<(String, &'p str, SchemaRange
     Some(subject)
 }
 
-/// The version that removed it.
-fn removed(versions: SchemaRange) -> String {
+/// Returns " in schema X" for the first version after the range, or an empty string if there is none.
+fn describe_removal(versions: SchemaRange) -> String {
     let later = facts::schemas()
         .iter()
         .find(|schema| schema.version > versions.last.version);
     later.map_or_else(String::new, |later| {
-        format!(" in schema {}", schema::number(later))
+        format!(" in schema {}", schema::version_number(later))
     })
 }

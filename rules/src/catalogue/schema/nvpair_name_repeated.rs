@@ -5,7 +5,7 @@ use cib_model::cib::{Attr, NvPair, Scope, ScopedSet, SetKind};
 use cib_model::text::quote_value;
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_holder};
+use crate::finding::{Finding, describe_scope};
 use crate::fix::Safety;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -83,17 +83,17 @@ fn check(cx: &mut Context<'_>) {
     for held in cx.cluster.held_sets() {
         for (dropped, kept) in held.set.dropped_pairs() {
             let name = dropped.name.as_ref().map_or("", Attr::as_str);
-            if takes_last(held) {
-                cx.report(of_operation(held, dropped, kept, name));
+            if last_value_wins(held) {
+                cx.report(operation_finding(held, dropped, kept, name));
                 continue;
             }
             let message = format!(
                 "{} of {} is set twice: this value has no effect, and the upgrade removes it",
                 quote_value(name),
-                shown_holder(held.holder)
+                describe_scope(held.holder)
             );
             cx.report(
-                Finding::of_name(held, dropped, message)
+                Finding::for_pair_name(held, dropped, message)
                     .related(kept.place.tag, "this one takes precedence")
                     .help("keep the intended value, and remove the other")
                     .fix_by_removing(cx.cluster, dropped, Safety::Safe),
@@ -102,12 +102,13 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Source: `unpack_operation()` in Pacemaker's `lib/pengine/pe_actions.c` lets later values overwrite earlier ones.
-fn takes_last(held: ScopedSet<'_>) -> bool {
+/// Returns whether the last of several values wins in this set. `unpack_operation()` in Pacemaker's
+/// `lib/pengine/pe_actions.c` lets later values overwrite earlier ones.
+fn last_value_wins(held: ScopedSet<'_>) -> bool {
     held.kind == SetKind::Meta && matches!(held.holder, Scope::Operation(_))
 }
 
-fn of_operation(
+fn operation_finding(
     held: ScopedSet<'_>,
     dropped: &NvPair<'_>,
     kept: &NvPair<'_>,
@@ -116,9 +117,9 @@ fn of_operation(
     let message = format!(
         "{} of {} is set twice: Pacemaker uses the last value, but the upgrade removes this one and keeps another",
         quote_value(name),
-        shown_holder(held.holder)
+        describe_scope(held.holder)
     );
-    Finding::of_name(held, dropped, message)
+    Finding::for_pair_name(held, dropped, message)
         .severity(Severity::Warning)
         .related(kept.place.tag, "the upgrade keeps this value")
         .help("keep the intended value, and remove the other")

@@ -9,7 +9,7 @@ use cib_model::{Version, facts};
 use foldhash::{HashMap, HashMapExt as _};
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_holder};
+use crate::finding::{Finding, describe_scope};
 use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -90,10 +90,10 @@ fn check(cx: &mut Context<'_>) {
             let message = format!(
                 "{} of {} uses the value of {}: the upgrade replaces the reference with a copy",
                 quote_value(name.as_str()),
-                shown_holder(held.holder),
+                describe_scope(held.holder),
                 quote_value(reference.as_str())
             );
-            let mut finding = Finding::of_set(held, reference.name_span(), message)
+            let mut finding = Finding::for_nvset(held, reference.name_span(), message)
                 .help("write an `nvpair` with its own id, name and value");
             let target = by_id.get(reference.as_str()).copied();
             if let Some(target) =
@@ -119,7 +119,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether the value is secret under either name: a copy would show it.
+/// Returns whether either name denotes a secret, which a fix that copies the value would reveal.
 fn is_secret(name: &Attr<'_>, target: &NvPair<'_>) -> bool {
     let names = [Some(name), target.name.as_ref()];
     let mut names = names.into_iter().flatten();

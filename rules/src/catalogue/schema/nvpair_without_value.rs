@@ -5,7 +5,7 @@ use cib_model::cib::{Attr, NvPair};
 use cib_model::text::quote_value;
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_holder};
+use crate::finding::{Finding, describe_scope};
 use crate::fix::Safety;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -63,10 +63,10 @@ fn check(cx: &mut Context<'_>) {
             let message = format!(
                 "{} of {} has no value: the upgrade removes it",
                 quote_value(name),
-                shown_holder(held.holder)
+                describe_scope(held.holder)
             );
             cx.report(
-                Finding::of_name(held, pair, message)
+                Finding::for_pair_name(held, pair, message)
                     .help("add the intended value, or remove the `nvpair`")
                     .fix_by_removing(cx.cluster, pair, Safety::Safe),
             );

@@ -44,7 +44,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    schema::report(cx, |problem| match problem {
+    schema::report_problems(cx, |problem| match problem {
         Problem::RepeatedElement {
             name,
             parent,

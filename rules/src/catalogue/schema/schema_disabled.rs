@@ -73,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(named) = &cx.cluster.cib.validate_with else {
         return;
     };
-    if !cx.judgement.is_open() || !schema::is_none(named.as_str()) {
+    if !cx.judgement.is_open() || !schema::disables_validation(named.as_str()) {
         return;
     }
     let message = format!(
@@ -87,8 +87,8 @@ fn check(cx: &mut Context<'_>) {
         } else {
             Severity::Warning
         });
-    let Some(name) = schema::fitting(cx) else {
-        cx.report(finding.help(schema::FITS_NONE));
+    let Some(name) = schema::newest_accepting_schema(cx) else {
+        cx.report(finding.help(schema::NO_SCHEMA_FITS_HELP));
         return;
     };
     let mut edits = cx.cluster.edits();

@@ -86,19 +86,19 @@ fn check(cx: &mut Context<'_>) {
         Finding::new(Subject::new("document", ""), span, message).severity(severity)
     };
     let mut strangers = cib.extra.attributes.iter();
-    let slip = strangers.find(|it| suggest(&it.name, [NAME].into_iter()).is_some());
-    if let Some(slip) = slip {
-        let span = slip.value.name_span();
+    let typo = strangers.find(|it| suggest(&it.name, [NAME].into_iter()).is_some());
+    if let Some(typo) = typo {
+        let span = typo.value.name_span();
         let mut edits = cx.cluster.edits();
-        edits.rename_attribute(&slip.value, NAME);
+        edits.rename_attribute(&typo.value, NAME);
         let fix = Fix::new(
             Safety::Unsafe,
-            format!("rename {} to `{NAME}`", quote_value(&slip.name)),
+            format!("rename {} to `{NAME}`", quote_value(&typo.name)),
             edits,
         );
         let message = format!(
             "{} is not an attribute of `cib`, and `{NAME}` is missing",
-            quote_value(&slip.name)
+            quote_value(&typo.name)
         );
         return cx.report(
             finding(span, message)
@@ -107,8 +107,8 @@ fn check(cx: &mut Context<'_>) {
         );
     }
     let finding = finding(cx.cluster.root_tag, format!("`{NAME}` is missing"));
-    let Some(name) = schema::fitting(cx) else {
-        cx.report(finding.help(schema::FITS_NONE));
+    let Some(name) = schema::newest_accepting_schema(cx) else {
+        cx.report(finding.help(schema::NO_SCHEMA_FITS_HELP));
         return;
     };
     let mut edits = cx.cluster.edits();

@@ -69,7 +69,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
     let (version, value) = (cx.cluster.version, named.as_str());
-    if !cx.judgement.is_open() || schema::is_none(value) {
+    if !cx.judgement.is_open() || schema::disables_validation(value) {
         return;
     }
     let mut former = facts::former_schemas().iter();

@@ -5,7 +5,7 @@ use cib_model::cib::ScopedSet;
 use cib_model::value::Score;
 
 use crate::context::Context;
-use crate::finding::{Finding, shown_holder};
+use crate::finding::{Finding, describe_scope};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -76,10 +76,10 @@ fn check(cx: &mut Context<'_>) {
         }
         let message = format!(
             "the sets of {} are not sorted by score: the upgrade changes their order, not their effect",
-            shown_holder(second.holder)
+            describe_scope(second.holder)
         );
         cx.report(
-            Finding::of_set(second, stronger.span(), message)
+            Finding::for_nvset(second, stronger.span(), message)
                 .related(first.set.place.tag, "the set before it")
                 .help("write the set with the higher score first"),
         );

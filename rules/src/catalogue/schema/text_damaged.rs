@@ -1,9 +1,9 @@
-//! `text-damaged`: a configuration that is not XML was damaged when somebody copied it
+//! `text-damaged`: crm or pcs text was damaged by copying and pasting
 
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
 
-/// The reader of the text reports it, once for a file.
+/// The linter reports this rule while it parses the text, once per file.
 pub(crate) static RULE: Rule = Rule {
     id: "text-damaged",
     area: Area::Schema,

@@ -71,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
         let (name, element) = (quote_value(name), quote_value(element));
         let lacks = match missing.as_slice() {
             [] => String::new(),
-            missing => format!(", which must have {}", schema::listed(missing, "and")),
+            missing => format!(", which must have {}", schema::quote_list(missing, "and")),
         };
         let message = format!("{name} is not an attribute of {element}{lacks}");
         let Some(meant) = meant else {
@@ -80,7 +80,7 @@ fn check(cx: &mut Context<'_>) {
                     format!("remove {name}, or write it as an `nvpair` if it is an option")
                 }
                 [] => format!("remove {name}"),
-                missing => format!("write {} instead", schema::listed(missing, "and")),
+                missing => format!("write {} instead", schema::quote_list(missing, "and")),
             };
             cx.report(schema::finding(violation, message).help(help));
             continue;

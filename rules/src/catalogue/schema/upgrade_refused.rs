@@ -1,4 +1,4 @@
-//! `upgrade-refused`: a document that the release of the upgrade cannot use
+//! `upgrade-refused`: the target release of the upgrade cannot use the configuration
 
 use cib_model::cib::{Attr, NvPair};
 use cib_model::cluster::{Upgrade, UpgradeEffect};
@@ -12,11 +12,11 @@ use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
 use crate::shared::schema;
 
-/// The results of the transformations that fail on a dangling reference.
-const ACLS: Version = Version::new(2, 0, 0);
-const OPTIONS: Version = Version::new(3, 0, 0);
+/// The target schemas of the two transformations that fail on a dangling reference.
+const ACL_UPGRADE_SCHEMA: Version = Version::new(2, 0, 0);
+const OPTION_UPGRADE_SCHEMA: Version = Version::new(3, 0, 0);
 /// The release that deprecates `none` and a missing `validate-with`.
-const OPEN_DEPRECATED: Version = Version::new(2, 1, 8);
+const NO_SCHEMA_DEPRECATED: Version = Version::new(2, 1, 8);
 
 const CORRECT_FIRST: &str = "correct what `cib-lint --category schema` reports, then check the \
                              upgrade again: its other findings apply only to a valid configuration";
@@ -78,10 +78,10 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let Some(upgrade) = cx.upgrade else { return };
-    if let Some(finding) = of_name(cx, upgrade).or_else(|| of_content(cx, upgrade)) {
+    if let Some(finding) = check_schema_name(cx, upgrade).or_else(|| check_content(cx, upgrade)) {
         cx.report(finding);
     }
-    for (reference, span, what) in references(cx.cluster, upgrade) {
+    for (reference, span, what) in broken_references(cx.cluster, upgrade) {
         let id = quote_value(reference);
         let message = format!(
             "the upgrade to Pacemaker {} fails: {id} is referenced here, but {what}",
@@ -94,8 +94,8 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// A missing schema, or one that the release does not know.
-fn of_name(cx: &Context<'_>, upgrade: Upgrade) -> Option<Finding> {
+/// Returns a finding if `validate-with` is missing, `none`, or unknown to the target release.
+fn check_schema_name(cx: &Context<'_>, upgrade: Upgrade) -> Option<Finding> {
     let target = upgrade.target;
     let named = cx.cluster.cib.validate_with.as_ref();
     let place = named.map_or(cx.cluster.root_tag, Attr::span);
@@ -124,18 +124,18 @@ fn of_name(cx: &Context<'_>, upgrade: Upgrade) -> Option<Finding> {
                 format!("Pacemaker {target} rejects the configuration"),
             )
         } else {
-            let then = format!("this is deprecated since Pacemaker {OPEN_DEPRECATED}");
+            let then = format!("this is deprecated since Pacemaker {NO_SCHEMA_DEPRECATED}");
             (Severity::Info, then)
         };
         let message = format!("`validate-with` is missing: {then}");
         return upgrade
-            .reaches(OPEN_DEPRECATED)
+            .reaches(NO_SCHEMA_DEPRECATED)
             .then(|| finding(message).severity(severity).help(NAME_SCHEMA));
     };
     if value == "none" {
-        return upgrade.reaches(OPEN_DEPRECATED).then(|| {
+        return upgrade.reaches(NO_SCHEMA_DEPRECATED).then(|| {
             finding(format!(
-                "`validate-with` is `none`, which is deprecated since Pacemaker {OPEN_DEPRECATED}: \
+                "`validate-with` is `none`, which is deprecated since Pacemaker {NO_SCHEMA_DEPRECATED}: \
                  the configuration is neither checked nor converted"
             ))
             .severity(Severity::Info)
@@ -154,8 +154,8 @@ fn of_name(cx: &Context<'_>, upgrade: Upgrade) -> Option<Finding> {
     })
 }
 
-/// A document of an older major version that neither its own schema nor a later one accepts.
-fn of_content(cx: &Context<'_>, upgrade: Upgrade) -> Option<Finding> {
+/// Returns a finding if the document has an older major version, and neither its own schema nor a later one accepts it.
+fn check_content(cx: &Context<'_>, upgrade: Upgrade) -> Option<Finding> {
     let (from, to) = (upgrade.from?, upgrade.to?);
     let judgement = cx.judgement;
     let is_whole = cx.cluster.cib.validate_with.is_some() && !judgement.is_asked;
@@ -175,12 +175,15 @@ fn of_content(cx: &Context<'_>, upgrade: Upgrade) -> Option<Finding> {
     Some(Finding::new(Subject::new("document", ""), place, message).help(CORRECT_FIRST))
 }
 
-/// References to elements that a transformation replaces or removes: its result is invalid.
-fn references<'c>(cluster: &Cluster<'c>, upgrade: Upgrade) -> Vec<(&'c str, Span, &'static str)> {
+/// Returns the references to elements that the upgrade replaces or removes, which make its result invalid.
+fn broken_references<'c>(
+    cluster: &Cluster<'c>,
+    upgrade: Upgrade,
+) -> Vec<(&'c str, Span, &'static str)> {
     let configuration = cluster.cib.configuration.as_ref();
     let acls = configuration.and_then(|c| c.acls.as_ref());
     let mut gone = Vec::new();
-    if upgrade.transforms(ACLS) {
+    if upgrade.transforms(ACL_UPGRADE_SCHEMA) {
         let users = acls.into_iter().flat_map(|acls| &acls.users);
         let ids = users.filter_map(|user| user.id.as_ref());
         gone.extend(ids.map(|id| {
@@ -191,7 +194,9 @@ fn references<'c>(cluster: &Cluster<'c>, upgrade: Upgrade) -> Vec<(&'c str, Span
         }));
     }
     for option in cluster.retired_options(Some(upgrade)) {
-        if option.fate == UpgradeEffect::Rewritten(OPTIONS) && option.retired.to.is_none() {
+        if option.fate == UpgradeEffect::Rewritten(OPTION_UPGRADE_SCHEMA)
+            && option.retired.to.is_none()
+        {
             let id = option.pair.id.as_ref().map(Attr::as_str);
             gone.extend(id.map(|id| (id, "the upgrade removes it")));
         }
@@ -225,7 +230,7 @@ fn references<'c>(cluster: &Cluster<'c>, upgrade: Upgrade) -> Vec<(&'c str, Span
         .collect()
 }
 
-/// Whether the upgrade removes this parameter of the fencer.
+/// Returns whether the upgrade removes this fencer parameter.
 fn is_dropped_parameter(pair: &NvPair<'_>, upgrade: Upgrade) -> bool {
     let (Some(name), Some(value)) = (&pair.name, &pair.value) else {
         return false;
@@ -234,6 +239,6 @@ fn is_dropped_parameter(pair: &NvPair<'_>, upgrade: Upgrade) -> bool {
     retired.is_some_and(|retired| {
         let prefix = retired.value_prefix;
         let is_kept = prefix.is_none_or(|prefix| value.as_str().starts_with(prefix));
-        !is_kept && upgrade.fate(retired) == Some(UpgradeEffect::Rewritten(OPTIONS))
+        !is_kept && upgrade.fate(retired) == Some(UpgradeEffect::Rewritten(OPTION_UPGRADE_SCHEMA))
     })
 }

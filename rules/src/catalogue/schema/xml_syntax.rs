@@ -3,7 +3,7 @@
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
 
-/// The reader of the document reports it: rules see only documents that can be read.
+/// The linter reports this rule while it parses the file, because check functions see only parsed documents.
 pub(crate) static RULE: Rule = Rule {
     id: "xml-syntax",
     area: Area::Schema,

@@ -64,11 +64,16 @@ fn check(cx: &mut Context<'_>) {
         };
         let name = status.state.uname.as_ref();
         let place = name.map_or(status.state.place.tag, cib_model::cib::Attr::span);
-        report(cx, status.name, place, words(lost));
+        report(cx, status.name, place, describe_reason(lost));
     }
     if cluster.fencing_enabled() == Some(true) && cluster.fences_unseen() {
         for node in cluster.unseen_members() {
-            report(cx, &node.name, node.span, words(UncleanReason::Unseen));
+            report(
+                cx,
+                &node.name,
+                node.span,
+                describe_reason(UncleanReason::Unseen),
+            );
         }
     }
 }
@@ -82,7 +87,7 @@ fn report(cx: &mut Context<'_>, name: &str, place: Span, words: &str) {
     );
 }
 
-fn words(lost: UncleanReason) -> &'static str {
+fn describe_reason(lost: UncleanReason) -> &'static str {
     match lost {
         UncleanReason::Unseen => "it has not joined since the cluster started",
         UncleanReason::Refused => "the other nodes refused to let it join",

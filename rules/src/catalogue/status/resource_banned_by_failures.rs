@@ -3,7 +3,7 @@
 use cib_model::text::quote_value;
 
 use crate::context::Context;
-use crate::finding::{Finding, Subject, in_command};
+use crate::finding::{Finding, Subject, shell_safe_or};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -82,8 +82,8 @@ fn check(cx: &mut Context<'_>) {
         )
         .help(format!(
             "find out why it failed, then run `crm_resource --cleanup --resource {} --node {}`",
-            in_command(count.resource, "ID"),
-            in_command(count.node.name, "NODE")
+            shell_safe_or(count.resource, "ID"),
+            shell_safe_or(count.node.name, "NODE")
         ));
         for further in values {
             finding = finding.related(further.span(), "also counted");

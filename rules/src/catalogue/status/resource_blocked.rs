@@ -1,9 +1,9 @@
-//! `resource-blocked`: a resource that waits for an administrator
+//! `resource-blocked`: a failed resource is blocked until an administrator intervenes
 
 use cib_model::text::quote_value;
 
 use crate::context::Context;
-use crate::finding::{Finding, Subject, in_command};
+use crate::finding::{Finding, Subject, shell_safe_or};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -88,7 +88,7 @@ fn check(cx: &mut Context<'_>) {
         let mut finding = Finding::new(Subject::new("lrm_resource", history.id), place, message)
             .help(format!(
                 "repair the resource, then run `crm_resource --cleanup --resource {}`",
-                in_command(history.id, "ID")
+                shell_safe_or(history.id, "ID")
             ));
         if let Some(reason) = &operation.exit_reason {
             finding = finding.related(reason.span(), "reported by the agent");

@@ -4,7 +4,7 @@ use cib_model::cib::LrmOperation;
 use cib_model::text::quote_value;
 
 use crate::context::Context;
-use crate::finding::{Finding, Subject, in_command};
+use crate::finding::{Finding, Subject, shell_safe_or};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -91,8 +91,8 @@ fn check(cx: &mut Context<'_>) {
         )
         .help(format!(
             "find out why it failed, then run `crm_resource --cleanup --resource {} --node {}`",
-            in_command(history.id, "ID"),
-            in_command(history.node.name, "NODE")
+            shell_safe_or(history.id, "ID"),
+            shell_safe_or(history.node.name, "NODE")
         ));
         if let Some(reason) = &last.operation.exit_reason {
             finding = finding.related(reason.span(), "reported by the agent");

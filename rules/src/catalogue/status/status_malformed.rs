@@ -121,7 +121,7 @@ fn check_history(cx: &mut Context<'_>, status: &NodeStatus<'_>, resource: &LrmRe
     }
 }
 
-/// The part of a result that Pacemaker cannot read, and why.
+/// Returns the span and description of the first part of an operation result that Pacemaker cannot read.
 fn problem(operation: &LrmOperation<'_>) -> Option<(Span, &'static str)> {
     let tag = operation.place.tag;
     if operation.id.is_none() {

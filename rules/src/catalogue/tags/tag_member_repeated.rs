@@ -55,7 +55,7 @@ fn check(cx: &mut Context<'_>) {
         {
             let name = member.as_str();
             let subject = Subject::new("tag", id);
-            // The name means a resource with the same id.
+            // If a resource has the same id as the tag, the name refers to that resource.
             if name == id && cx.cluster.resource(id).is_none() {
                 let message = format!("the tag {} lists itself", quote_value(id));
                 cx.report(

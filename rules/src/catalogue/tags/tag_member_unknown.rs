@@ -13,7 +13,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::suggestions::Suggestions;
+use crate::shared::suggestions::SuggestionBudget;
 
 pub(crate) const RULE: Rule = Rule {
     id: "tag-member-unknown",
@@ -88,7 +88,7 @@ fn check(cx: &mut Context<'_>) {
         .nodes()
         .filter_map(|node| Some((node.uname.as_ref()?.as_str(), node.id.as_ref()?)))
         .collect();
-    let mut suggestions = Suggestions::new();
+    let mut suggestions = SuggestionBudget::new();
     let mut findings = Vec::new();
     for (tag, member) in members {
         let name = member.as_str();
@@ -108,7 +108,7 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(name)
             );
             help = format!("write {}", quote_value(id.as_str()));
-        } else if let Some(meant) = suggestions.find(|| slip(cluster, name)) {
+        } else if let Some(meant) = suggestions.find(|| suggest_resource(cluster, name)) {
             help = format!("did you mean {}?", quote_value(meant));
         }
         let finding = Finding::new(Subject::new("tag", tag), member.span(), message).help(help);
@@ -123,7 +123,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// The members of all tags, each with its tag.
+/// Returns the members of all tags, each with the id of its tag.
 fn members<'c>(cluster: &Cluster<'c>) -> impl Iterator<Item = (&'c str, &'c Attr<'c>)> {
     cluster.cib.tags().flat_map(|tag| {
         let id = tag.id.as_ref().map_or("", Attr::as_str);
@@ -132,7 +132,7 @@ fn members<'c>(cluster: &Cluster<'c>) -> impl Iterator<Item = (&'c str, &'c Attr
     })
 }
 
-fn slip<'c>(cluster: &Cluster<'c>, name: &str) -> Option<&'c str> {
+fn suggest_resource<'c>(cluster: &Cluster<'c>, name: &str) -> Option<&'c str> {
     let resources = cluster
         .resources()
         .iter()

@@ -59,7 +59,7 @@ fn check(cx: &mut Context<'_>) {
     for template in cluster.cib.templates() {
         let Some(id) = &template.id else { continue };
         let is_used = !cluster.made_from(id.as_str()).is_empty()
-            || lends(cluster, template, &shared)
+            || has_referenced_parts(cluster, template, &shared)
             || constrained.contains(id.as_str());
         if is_used {
             continue;
@@ -72,8 +72,12 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Whether other elements refer to a part of the template.
-fn lends(cluster: &Cluster<'_>, template: &Template<'_>, shared: &HashSet<&str>) -> bool {
+/// Returns whether other elements reference a set, pair or operation list of the template.
+fn has_referenced_parts(
+    cluster: &Cluster<'_>,
+    template: &Template<'_>,
+    shared: &HashSet<&str>,
+) -> bool {
     let sets = template.meta_attributes.iter();
     let sets = sets
         .chain(&template.instance_attributes)
