@@ -15,7 +15,7 @@ inputs:
 runs:
   using: composite
   steps:
-    # Without the target folder: a build that failed may have left one.
+    # The hash excludes the target folder, which a failed build may have left behind.
     - name: Identify the version of cib-lint
       id: version
       shell: bash

@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
-# Builds everything that users install, into target/packages: both commands, a .deb, an .rpm, a Python wheel for each, and the
-# page for a browser.
+# Builds all release artifacts into target/packages: both commands, a .deb, an .rpm, a Python wheel for each command,
+# and the web page.
 #
 #   packaging/build.sh [PROFILE OF cargo]
 #
-# Needs Rust and Python 3 with venv. The first run also puts the tools that it uses into target/packaging-tools.
+# Needs Rust and Python 3 with venv. The first run also installs the packaging tools into target/packaging-tools.
 #
-# The commands run on every Linux with glibc 2.17 (2012) or later, whatever this machine has, because zig links them.
+# The commands are linked with zig, so they run on any Linux with glibc 2.17 (2012) or later, regardless of the build
+# machine.
 set -euo pipefail
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.."
 
@@ -17,7 +18,7 @@ built=target/$target/${profile/#dev/debug}
 tools=$PWD/target/packaging-tools
 packages=$PWD/target/packages
 export PATH=$tools/bin:$tools/python/bin:$PATH
-# Where the tools look for what is built.
+# The packaging tools expect the default target directory.
 unset CARGO_TARGET_DIR CARGO_BUILD_TARGET_DIR CARGO_BUILD_TARGET
 
 install_tools() {
@@ -34,13 +35,13 @@ install_tools() {
     rm -rf "$tools/target"
 }
 
-# Builds the command that a folder's pyproject.toml names, unless it is built, and its wheel.
+# Builds the wheel for the pyproject.toml in a folder, and compiles its command if necessary.
 wheel() {
     (cd "$1" && maturin build --quiet --locked --zig --compatibility "manylinux_${glibc/./_}" --target "$target" \
         --profile "$profile" --out "$packages")
 }
 
-# What a command says of itself: its manual page, and completions for shells.
+# Generates a command's man page and shell completions.
 write_share() {
     local share=$built/share command=$1
     mkdir -p "$share"/{man/man1,bash-completion/completions,fish/vendor_completions.d,zsh/site-functions}
@@ -50,7 +51,7 @@ write_share() {
     "$built/$command" completions zsh >"$share/zsh/site-functions/_$command"
 }
 
-# Copies what belongs to a command to where maturin looks for the data of a wheel.
+# Copies a command's man page and completions to the folder where maturin expects wheel data.
 write_wheel_data() {
     local command=$1 data=$2/$1.data/data file
     (cd "$built" && find share -name "$command*" -o -name "_$command") | while read -r file; do
@@ -69,7 +70,7 @@ wheel .
 wheel cib-gen
 write_share cib-lint
 write_share cib-gen
-# Once more, with what the commands said; this builds no program.
+# Rebuild the wheels with the man pages and completions. Nothing is recompiled.
 write_wheel_data cib-lint .
 write_wheel_data cib-gen cib-gen
 wheel .
@@ -79,7 +80,7 @@ page/build.sh "$built/cib-lint.html"
 
 cp "$built/cib-lint" "$built/cib-gen" "$built/cib-lint.html" "$packages"
 cargo deb --quiet --no-build --no-strip --package cib-lint --target "$target" --profile "$profile" --output "$packages"
-# Every rpm can unpack gzip; that of RHEL 7 cannot unpack the default.
+# Use gzip: the rpm of RHEL 7 cannot unpack the default compression.
 cargo generate-rpm --package cib-lint --target "$target" --profile "$profile" --payload-compress gzip --output "$packages"
 (cd "$packages" && sha256sum -- * >SHA256SUMS)
 ls -l "$packages"

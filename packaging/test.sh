@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Installs what packaging/build.sh has built where there is no cargo, and uses it there.
+# Installs the packages from packaging/build.sh on a system without cargo, and smoke-tests them.
 #
 #   packaging/test.sh
 #
-# As root on Debian, with mmdebstrap, rpm and binutils. It makes a bare Debian in a temporary folder.
+# Run as root on Debian, with mmdebstrap, rpm and binutils. It bootstraps a minimal Debian in a temporary folder.
 set -euo pipefail
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.."
 packages=$PWD/target/packages
@@ -17,7 +17,7 @@ fail() {
 
 inside() { chroot "$root" /usr/bin/env -i PATH="${prefix:-/usr}/bin:/usr/sbin:/usr/bin:/sbin:/bin" HOME=/root LC_ALL=C.UTF-8 "$@"; }
 
-# Lints an example with a mistake, reads the manual, and lets bash complete an option and the id of a rule.
+# Lints a faulty example, reads the man pages, and tests bash completion of an option and a rule id.
 use() {
     local report status=0 command
     ! inside sh -c 'command -v cargo' || fail "there is a cargo"
@@ -33,7 +33,7 @@ use() {
     echo "$1: works"
 }
 
-# What bash makes of a line when somebody presses Tab.
+# Prints the completions that bash offers for a command line.
 completed() {
     # shellcheck disable=SC2016 # for the shell inside
     inside bash -c '

@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
-# Builds the page: cib-lint as one HTML file that works offline.
+# Builds the web page: cib-lint as one HTML file that works offline.
 #
 #   page/build.sh [FILE]        writes target/cib-lint.html, or the file
 #
-# Needs Rust with the target wasm32-unknown-unknown, which rustup adds. Where it cannot, packages of Debian do, and it takes longer.
+# Needs Rust with the target wasm32-unknown-unknown, which rustup adds. Without it, the script falls back to Debian's
+# Rust packages, which is slower.
 set -euo pipefail
 out=${1:+$(realpath -m -- "$1")}
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.."
@@ -12,7 +13,7 @@ out=${out:-$PWD/target/cib-lint.html}
 target=wasm32-unknown-unknown
 cargo=(cargo build)
 if [[ ! -d $(rustc --print sysroot)/lib/rustlib/$target ]] && ! rustup --quiet target add "$target" 2>/dev/null; then
-    # Debian has the standard library for this target as source.
+    # Debian ships the standard library for this target only as source.
     linker=$(compgen -G '/usr/bin/wasm-ld-*' | sort -V | tail -n 1) || linker=
     if [[ ! $linker || ! -x /usr/bin/cargo ]]; then
         echo "${0##*/}: needs the target $target: rustup target add $target" >&2
@@ -25,12 +26,13 @@ fi
 "${cargo[@]}" --profile page --package cib-lint-page --target "$target"
 module=${CARGO_TARGET_DIR:-target}/$target/page/cib_lint_page.wasm
 
-# The page looks and works like a report, and has more.
+# The page extends the styles and script of the HTML report.
 report=cib-lint/src/render/html
 style=$(cat "$report/report.css" page/src/page.css)
 script=$(cat "$report/report.js" page/src/page.js)
 
-# The content security policy: nothing is loaded or sent. A hash is that of a text between two tags.
+# The Content Security Policy forbids all network access. Each hash covers the text of one inline style or script
+# element.
 hash() { printf "'sha256-%s'" "$(openssl dgst -sha256 -binary | base64)"; }
 policy="default-src 'none'; connect-src 'none'; base-uri 'none'; form-action 'none'; worker-src blob:"
 policy+="; style-src $(printf %s "$style" | hash) $(hash <cib-lint/src/fencing/svg/style.css)"

@@ -1,4 +1,4 @@
-// Clicks through the page; page/test.sh has its arguments. Each line that it prints was checked.
+// Browser test of the web page, run by page/test.sh. It prints one line for each passed check.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
@@ -9,7 +9,7 @@ const { chromium } = await import(process.env.PLAYWRIGHT);
 const [page, program, scratch, ...configurations] = process.argv.slice(2);
 const log = `${scratch}/network.json`;
 
-// Whoever connects to it is noticed.
+// A local server that records every request.
 const visits = [];
 const server = createServer((request, response) => {
   visits.push(request.url);
@@ -20,7 +20,7 @@ const { port } = server.address();
 
 const browser = await chromium.launch({
   executablePath: process.env.CHROMIUM,
-  // The browser itself would look for news.
+  // Disable the browser's own background requests.
   args: [
     `--log-net-log=${log}`,
     "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
@@ -40,7 +40,7 @@ await tab.goto(`file://${resolve(page)}`);
 const heading = tab.locator("h1");
 const findings = tab.locator(".finding");
 
-// Waits for the answer about a new text.
+// Runs `ask`, and waits for the new report.
 async function answer(ask) {
   await tab.locator("#result").evaluate((result) => {
     for (const part of result.children) {
@@ -190,7 +190,7 @@ for (const text of ["", "\n"]) {
 assert.deepEqual(complaints, []);
 console.log("the browser complained about nothing");
 
-// The page cannot connect even if it wants to.
+// The Content Security Policy blocks every connection attempt.
 const attempts = await tab.evaluate(async (url) => {
   const fails = (attempt) =>
     attempt.then(
@@ -220,7 +220,7 @@ assert.deepEqual(attempts, { fetch: true, image: true, socket: true, worker: tru
 assert.deepEqual(visits, []);
 console.log(`the policy refuses connections by ${Object.keys(attempts).join(", ")}`);
 
-// One that is allowed shows that the log of the browser has them.
+// Control: an allowed request must appear in the browser's network log.
 const other = await context.newPage();
 await other.goto(`http://127.0.0.1:${port}/allowed`);
 await other.evaluate(() => fetch("/fetched"));
@@ -230,7 +230,7 @@ const { constants, events } = JSON.parse(readFileSync(log, "utf8"));
 const requests = events.filter(
   ({ type, params }) => type === constants.logEventTypes.URL_REQUEST_START_JOB && params?.url,
 );
-// What the browser does on its own account has no origin.
+// Ignore the browser's own requests, which have no origin.
 const ofPages = requests.filter(({ params }) => params.initiator !== "not an origin");
 const hosts = new Set(ofPages.map(({ params }) => new URL(params.url).host));
 assert.deepEqual([...hosts], [`127.0.0.1:${port}`]);

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Clicks through the page in a real browser, and compares what it finds with what the command finds.
+# Tests the web page in a real browser, and compares its findings with those of the command.
 #
 #   page/test.sh [PAGE [CIB-LINT]]        else target/cib-lint.html and target/debug/cib-lint
 #
-# Needs chromium, node and npm. The first run puts the library that moves the browser into target/page-tools.
+# Needs chromium, node and npm. The first run installs Playwright into target/page-tools.
 set -euo pipefail
 page=${1:+$(realpath -- "$1")}
 program=${2:+$(realpath -- "$2")}
@@ -24,7 +24,7 @@ library=playwright-core@1.64.1
 
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
-# What `crm report` makes of a cluster.
+# Build an archive like that of `crm report`.
 mkdir -p "$scratch/report/node1"
 cp tests/fixtures/shown/cib.xml tests/fixtures/article/corosync.conf "$scratch/report/node1"
 touch "$scratch/report/node1/RUNNING"

@@ -1,4 +1,4 @@
-# A component for GitLab CI: checks the configuration of a Pacemaker cluster. docs/ci.md tells how to include it.
+# A GitLab CI component that checks the configuration of a Pacemaker cluster. See docs/ci.md for how to include it.
 spec:
   inputs:
     files:

@@ -1,4 +1,4 @@
-//! What the page shows about files, as JSON.
+//! Builds the JSON responses that the web page displays.
 
 use std::io;
 
@@ -9,9 +9,9 @@ use serde::Serialize;
 
 #[derive(Serialize)]
 struct Answer {
-    /// What there is to say about the files: what cannot be read, what was chosen.
+    /// Notes about the input, such as unreadable files and which files were selected.
     notes: Vec<String>,
-    /// None where there is nothing to check.
+    /// The lint report, or `None` if there is nothing to check.
     report: Option<Report>,
 }
 
@@ -21,7 +21,7 @@ struct Report {
     markdown: String,
 }
 
-/// What is wrong with files, and the sources that it is about.
+/// Lints the files. Returns the decoded sources and the JSON response.
 pub(crate) fn about(files: Vec<(String, Vec<u8>)>, now: DateTime) -> (Vec<SourceFile>, Vec<u8>) {
     let input::Inputs {
         sources,
@@ -32,7 +32,7 @@ pub(crate) fn about(files: Vec<(String, Vec<u8>)>, now: DateTime) -> (Vec<Source
     let report = (!sources.is_empty()).then(|| {
         let mut config = Config::default();
         config.now = Some(now);
-        // As without `--live`: a saved status is out of date.
+        // Skip the status rules, as the command does without `--live`: a saved status is out of date.
         config.rules.retain(|rule| rule.area != Area::Status);
         let mut review = Linter::new(config).review(&sources);
         review.not_checked.splice(..0, not_checked);
@@ -46,14 +46,14 @@ pub(crate) fn about(files: Vec<(String, Vec<u8>)>, now: DateTime) -> (Vec<Source
     (sources, answer)
 }
 
-/// What happens when something fails: for each file HTML, or null.
+/// Simulates failures, and returns a JSON array with an HTML report or `null` for each file.
 pub(crate) fn drills(sources: &[SourceFile]) -> Vec<u8> {
     let drills = drill::of_files(sources, None).into_iter();
     let drills = drills.map(|it| it.map(|report| text(|out| drill::html(&report, out))));
     json(&drills.collect::<Vec<_>>())
 }
 
-/// Texts and lists of them can always be JSON.
+/// Serializes a response. This cannot fail for strings and lists of strings.
 fn json(answer: &impl Serialize) -> Vec<u8> {
     serde_json::to_vec(answer).unwrap_or_default()
 }

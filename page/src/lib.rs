@@ -1,7 +1,8 @@
-//! cib-lint for a browser, as WebAssembly. Bytes go in and out: the page finds functions and memory, and nothing else.
+//! cib-lint as a WebAssembly module for the web page. Its interface is only exported functions and bytes in linear
+//! memory.
 //!
-//! For each file it writes the name and the bytes to where [`room`] says, and calls [`add`]. Then it calls [`check`], and reads
-//! the [`answer`]; and then [`drill`], which takes longer, and reads another one.
+//! For each file, the page writes the name and content to the buffer from [`room`], and calls [`add`]. It then calls
+//! [`check`] and reads the [`answer`]. Finally it calls the slower [`drill`], and reads a second answer.
 
 #![expect(
     unsafe_code,
@@ -15,19 +16,19 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use cib_model::SourceFile;
 use cib_model::value::DateTime;
 
-/// What the page writes, and what it reads.
+/// The input buffer, which the page writes to. It reads the response from `ANSWER`.
 static ROOM: Mutex<Vec<u8>> = Mutex::new(Vec::new());
 static ANSWER: Mutex<Vec<u8>> = Mutex::new(Vec::new());
-/// The files of the cluster, with their names.
+/// The name and content of each file that was added.
 static FILES: Mutex<Vec<(String, Vec<u8>)>> = Mutex::new(Vec::new());
-/// Those that were checked.
+/// The sources from the last check, kept for the failure simulation.
 static SOURCES: Mutex<Vec<SourceFile>> = Mutex::new(Vec::new());
 
 fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Where the page may write so many bytes.
+/// Allocates an input buffer of `length` bytes, and returns its address.
 #[unsafe(no_mangle)]
 pub extern "C" fn room(length: usize) -> *mut u8 {
     let mut room = locked(&ROOM);
@@ -35,7 +36,7 @@ pub extern "C" fn room(length: usize) -> *mut u8 {
     room.as_mut_ptr()
 }
 
-/// Adds a file: so many of the bytes in the room are its name, and the rest is in it.
+/// Adds the file in the input buffer. The first `length_of_name` bytes are its name, and the rest is its content.
 #[unsafe(no_mangle)]
 pub extern "C" fn add(length_of_name: usize) {
     let mut name = std::mem::take(&mut *locked(&ROOM));
@@ -44,7 +45,7 @@ pub extern "C" fn add(length_of_name: usize) {
     locked(&FILES).push((name, bytes));
 }
 
-/// Checks the files that were added. `now` is in seconds since 1970. The answer has so many bytes.
+/// Lints the added files, and returns the length of the JSON response. `now` is in seconds since the Unix epoch.
 #[unsafe(no_mangle)]
 pub extern "C" fn check(now: f64) -> usize {
     let files = std::mem::take(&mut *locked(&FILES));
@@ -55,7 +56,7 @@ pub extern "C" fn check(now: f64) -> usize {
     keep(answer)
 }
 
-/// Works out what happens when something fails, for the files that were checked. The answer has so many bytes.
+/// Simulates failures for the files of the last check, and returns the length of the JSON response.
 #[unsafe(no_mangle)]
 pub extern "C" fn drill() -> usize {
     keep(answer::drills(&locked(&SOURCES)))
@@ -67,7 +68,7 @@ fn keep(answer: Vec<u8>) -> usize {
     length
 }
 
-/// Where the answer is.
+/// Returns the address of the last JSON response.
 #[unsafe(no_mangle)]
 pub extern "C" fn answer() -> *const u8 {
     locked(&ANSWER).as_ptr()

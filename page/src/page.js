@@ -1,10 +1,10 @@
-// Gives configurations to the linter and shows its report. The script of the report is in the same scope.
+// Passes configurations to the linter and shows its report. The HTML report's script runs in the same scope.
 
-// How long somebody who types has to pause, in milliseconds.
+// The debounce delay for typing, in milliseconds.
 const PAUSE = 300;
-// What takes longer is announced.
+// A check that takes longer than this many milliseconds shows a progress message.
 const PATIENCE = 200;
-// A longer text is checked, but cannot be edited here.
+// The largest file that the editor shows, in bytes. Larger files are still checked.
 const MOST_EDITED = 4 << 20;
 
 const [text, chooser, copy, label, message, result] = ["text", "files", "copy", "name", "status", "result"].map((id) =>
@@ -17,10 +17,10 @@ const example = {
   bytes: encoder.encode(document.getElementById("configuration").textContent),
 };
 
-// The linter, in a worker
+// Running the linter in a web worker
 
 let worker;
-// What the worker does: "check", then "drill", then nothing.
+// The worker's current task: "check", then "drill", then "" when idle.
 let task = "";
 let patience;
 
@@ -33,7 +33,7 @@ const linter = compiled();
 linter.then(
   (module) => begin(module, [example]),
   () => {
-    // check() tells why, as soon as there is something to check.
+    // check() reports the error when there is something to check.
   },
 );
 const script = URL.createObjectURL(new Blob([document.getElementById("worker").textContent]));
@@ -78,7 +78,7 @@ async function check(files) {
     show({ notes: [`This browser cannot run cib-lint: ${error.message}`] });
     return;
   }
-  // Nobody waits for the answer about an earlier text any more.
+  // Cancel the check of an earlier text.
   if (task) {
     stop();
   }
@@ -93,11 +93,11 @@ async function check(files) {
   worker.postMessage(files);
 }
 
-// The report
+// Showing the report
 
 let markdown = "";
 
-// Tells what happens. Screen readers also read out what the report shows.
+// Sets the status message. If `isShown` is false, only screen readers announce it.
 function say(words, isShown = true) {
   message.className = isShown ? "" : "quiet";
   message.value = words;
@@ -122,7 +122,7 @@ function show({ notes, report }) {
   markdown = report?.markdown ?? "";
   copy.disabled = !markdown;
   say([...notes, result.querySelector("h1")?.textContent].join(" "), false);
-  // Who follows a reference still needs the text that is here.
+  // Open external links in a new tab, so that the user keeps the text in the editor.
   for (const link of result.querySelectorAll("a[href^=http]")) {
     link.target = "_blank";
   }
@@ -131,7 +131,7 @@ function show({ notes, report }) {
   leaveOut(unwanted);
 }
 
-// The filter stays while somebody corrects one thing after the other.
+// Restores the severity filter, so that it persists while the user edits.
 function leaveOut(severities) {
   const boxes = all("input[name=severity]").filter((box) => severities.includes(box.value));
   for (const box of boxes) {
@@ -142,7 +142,7 @@ function leaveOut(severities) {
   }
 }
 
-// What happens when something fails, below each file that tells it.
+// Appends each failure simulation to the section of its file.
 function showDrills(drills) {
   for (const [at, html] of drills.entries()) {
     if (html) {
@@ -160,7 +160,7 @@ function showDrills(drills) {
   }
 }
 
-// Who reads a finding wants to change its line.
+// Turns the line numbers of findings into buttons that jump to the editor.
 function linkLines() {
   if (!text.value || result.querySelectorAll(".file").length !== 1) {
     return;
@@ -185,7 +185,7 @@ function edit(line) {
   text.scrollLeft = 0;
 }
 
-// What is to be checked
+// Handling input
 
 function rename(name) {
   text.dataset.name = name;
@@ -204,7 +204,7 @@ function checkText() {
   check([{ name: text.dataset.name || "pasted text", bytes: encoder.encode(text.value) }]);
 }
 
-// The text of a file that can be edited. What is packed or has another encoding cannot.
+// Returns a file's text for the editor, or "" if it is too large, compressed or not UTF-8.
 function editable(bytes) {
   if (bytes.length > MOST_EDITED || bytes.includes(0)) {
     return "";
@@ -224,7 +224,7 @@ async function open(list) {
   rename(names);
   text.value = files.length === 1 ? editable(files[0].bytes) : "";
   if (!text.value) {
-    // What is typed then is something else.
+    // The editor is empty, so any text typed next does not belong to these files.
     text.dataset.name = "";
   }
   await check(files);
@@ -238,7 +238,7 @@ text.addEventListener("input", (event) => {
 });
 chooser.addEventListener("change", async () => {
   await open(chooser.files);
-  // So that the same file can be opened again after a change.
+  // Reset the input, so that the same file can be opened again after a change.
   chooser.value = "";
 });
 document.getElementById("example").addEventListener("click", () => {
@@ -281,7 +281,7 @@ addEventListener("paste", (event) => {
     event.preventDefault();
     open(event.clipboardData.files);
   } else if (event.target === text && text.selectionStart === 0 && text.selectionEnd === text.value.length) {
-    // It takes the place of the file.
+    // The pasted text replaces the whole file, so drop the file name.
     rename("");
   }
 });

@@ -1,4 +1,5 @@
-// Checks files in a thread of its own, so that the page never waits. It first gets the compiled linter, and then lists of files.
+// Runs the linter in a web worker, so that the page stays responsive. The first message is the compiled module, and
+// later ones are lists of files.
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 let linter;
@@ -24,13 +25,13 @@ function add({ name, bytes }) {
 addEventListener("message", ({ data }) => {
   if (data.module) {
     linter = new WebAssembly.Instance(data.module).exports;
-    // Browsers compile each function when it is first used. After this the first answer is as quick as the others.
+    // Warm up: browsers compile each function on first use, which would slow down the first real check.
     data.exercise.forEach(add);
     linter.check(0);
     return;
   }
   data.forEach(add);
   postMessage(answer(linter.check(Date.now() / 1000)));
-  // This takes longer, and nobody has to wait for it.
+  // The simulation is slower, so it is sent separately after the report.
   postMessage(answer(linter.drill()));
 });
