@@ -1,14 +1,15 @@
 //! Detects what a file is, and reads the formats other than CIB XML.
 //!
-//! A crm or pcs text is translated into an XML document, and a [`Translation`] maps each span of that document back to the text.
-//! Rules therefore know only the CIB, and another language needs only a reader. Three conventions make this work:
+//! A crm or pcs text is translated into an XML document, and a [`Translation`] maps each span of that document back to
+//! the text. Rules therefore see only a CIB, and a new input language needs only a reader. Three conventions make this
+//! work:
 //!
 //! - What the text only implies has no span, and a finding there is dropped.
 //! - A section that the text does not have is absent from the document. If a section may be incomplete, the reader records that, and
 //!   the rules that need all of it stay silent.
 //! - A reader lists the lines that it has read. Every other call of crm or pcs that could change the configuration is reported.
 //!
-//! [`Companions`] has the related files of a cluster: `corosync.conf` and the files of libvirt.
+//! [`Companions`] contains the related files of a cluster: `corosync.conf` and the libvirt files.
 //!
 //! ```
 //! use cib_model::SourceFile;

@@ -1,8 +1,8 @@
 //! Finds and masks the secrets in a source file.
 //!
-//! A finding is shown with the lines around it, often in a build log or a ticket, so every excerpt is cut from [`masked_text`].
-//! Masking must also work for text that is not well-formed. It therefore does not parse: it scans from `<` to `<`, is exact where
-//! the tag is well-formed, and masks too much where it is not.
+//! A finding is shown with the lines around it, often in a build log or a ticket, so every excerpt is taken from
+//! [`masked_text`]. Masking must also work for XML that is not well-formed, so it does not use a parser. It scans from
+//! one `<` to the next, is exact for well-formed tags, and errs toward masking too much for malformed ones.
 //!
 //! ```
 //! use cib_model::SourceFile;
@@ -31,20 +31,20 @@ use std::borrow::Cow;
 use std::collections::HashSet;
 use std::ops::Range;
 
-use cache::Asked;
+use cache::CheckCache;
 pub use hidden::is_line_withheld;
 pub use messages::Secrets;
 use prefilter::may_contain_secret;
-use tag::{Quoted, Tag};
-use words::{has_secret_as_value, has_secret_word, is_between_lines, is_pair};
+use tag::{Attribute, Tag};
+use words::{has_secret_as_value, has_secret_word, is_between_lines, looks_like_nvpair};
 
 use crate::facts;
 use crate::input::FileKind;
 use crate::text::SourceFile;
 
-/// The bytes of a URI that are, or may be, a password: whoever shows the URI, or a part of it, hides them.
+/// Returns the byte range of a URI that is or may be a password. Mask it before showing any part of the URI.
 ///
-/// Where the URI is mistyped so that a password may have lost its `@`, what could be one is taken for one.
+/// If a typo may have removed the `@`, anything that could be a password is treated as one.
 ///
 /// ```
 /// use cib_model::secrets::password_in_uri;
@@ -53,24 +53,28 @@ use crate::text::SourceFile;
 /// assert_eq!(password_in_uri(uri).map(|range| &uri[range]), Some("hunter/2?"));
 /// ```
 pub fn password_in_uri(uri: &str) -> Option<Range<usize>> {
-    password_in(uri, true)
+    password_in_text(uri, true)
 }
 
-/// The same for any text. What is not `closed` may have lost its end.
-fn password_in(value: &str, closed: bool) -> Option<Range<usize>> {
-    earlier(
+/// Returns the range of a password in a URI or in `passwd=...`. If `closed` is false, the value may be truncated.
+fn password_in_text(value: &str, closed: bool) -> Option<Range<usize>> {
+    extend_to_secret(
         value,
         uri::password(value, closed),
-        keywords::assigned(value),
+        keywords::assigned_value_start(value),
     )
 }
 
-/// The same for a value in a file, which may be a command, too.
+/// Returns the range of a password in an attribute value, which can be a URI, an assignment or a command line.
 fn password_in_value(value: &str, closed: bool) -> Option<Range<usize>> {
-    earlier(value, password_in(value, closed), keywords::told(value))
+    extend_to_secret(
+        value,
+        password_in_text(value, closed),
+        keywords::secret_argument_start(value),
+    )
 }
 
-/// Whether the value of a parameter is a secret, or has one in it: by its name, or as the password of a URI or a command.
+/// Returns whether a parameter is a secret by its name, or has a password in a URI or command in its value.
 ///
 /// ```
 /// use cib_model::secrets::has_secret;
@@ -83,8 +87,8 @@ pub fn has_secret(name: &str, value: &str) -> bool {
     facts::is_secret(name) || password_in_value(value, true).is_some()
 }
 
-/// What begins at `start` goes on to the end.
-fn earlier(
+/// Extends a password range by a second secret, which runs from `start` to the end of the value.
+fn extend_to_secret(
     value: &str,
     password: Option<Range<usize>>,
     start: Option<usize>,
@@ -96,11 +100,12 @@ fn earlier(
     Some(start..value.len())
 }
 
-/// The text of `source` with `*` for every byte of a secret, so that every [`Span`](crate::text::Span) stays right.
+/// Returns the text of `source` with each byte of a secret replaced by `*`, so that every [`Span`](crate::text::Span)
+/// stays valid.
 ///
-/// Secrets are the values of parameters whose name says so ([`facts::is_secret`]), and passwords in URIs. What says
-/// only that there is a secret (`****`, `lrm://`) stays. Of a text that is not well-formed, what might be a secret
-/// counts as one. In a script or guide with commands of crm or pcs, all text that was not read as configuration is masked, too.
+/// Secrets are the values of parameters with a secret name ([`facts::is_secret`]), and passwords in URIs. Placeholders
+/// for secrets (`****`, `lrm://`) are kept. In XML that is not well-formed, anything that might be a secret is masked.
+/// In a script or guide with crm or pcs commands, all text that was not read as configuration is masked too.
 ///
 /// ```
 /// use cib_model::SourceFile;
@@ -119,7 +124,7 @@ pub fn masked_text(source: &SourceFile) -> Cow<'_, str> {
     let mut shown = 0;
     for secret in secrets.iter() {
         masked.push_str(&text[shown..secret.start]);
-        // Line ends stay, so that lines keep their numbers.
+        // Keep line breaks, so that line numbers do not change.
         let star = |c: char| if matches!(c, '\n' | '\r') { c } else { '*' };
         for c in text[secret.clone()].chars() {
             masked.extend(std::iter::repeat_n(star(c), c.len_utf8()));
@@ -130,66 +135,67 @@ pub fn masked_text(source: &SourceFile) -> Cow<'_, str> {
     Cow::Owned(masked)
 }
 
-/// Whether a secret is at `place`, or right behind it.
-pub(crate) fn is_secret_at(source: &SourceFile, place: &Range<usize>) -> bool {
+/// Returns whether a secret overlaps a byte range or starts directly after it.
+pub(crate) fn is_secret_at(source: &SourceFile, range: &Range<usize>) -> bool {
     let mut secrets = source.secrets().iter();
-    secrets.any(|secret| secret.start <= place.end && place.start < secret.end)
+    secrets.any(|secret| secret.start <= range.end && range.start < secret.end)
 }
 
-/// The bytes of all secrets of a file of its kind.
-fn secrets_of(source: &SourceFile) -> Vec<Range<usize>> {
+/// Returns the byte ranges of all secrets in a file, using the rules for its file type.
+fn secrets_in_file(source: &SourceFile) -> Vec<Range<usize>> {
     let text = source.text();
     let content = source.content();
     if !content.starts_with('<') && FileKind::of_settings(content).is_some() {
-        // Other texts may follow the settings, as in what is collected for a support case.
-        let others = secrets_of_any(&settings::without_ordinary_lines(text));
-        return joined([settings::secrets(text), others].concat());
+        // Other files can follow the settings, as in data collected for a support case.
+        let others = secrets_in_any_text(&settings::blank_harmless_lines(text));
+        return merge_ranges([settings::secrets(text), others].concat());
     }
     match FileKind::of(source) {
-        Some(FileKind::Domain) => joined([secrets(text), domain::secrets(text)].concat()),
-        _ => secrets_of_any(text),
+        Some(FileKind::Domain) => merge_ranges([xml_secrets(text), domain::secrets(text)].concat()),
+        _ => secrets_in_any_text(text),
     }
 }
 
-/// The bytes of all secrets of a text that may hold anything.
-fn secrets_of_any(text: &str) -> Vec<Range<usize>> {
-    lines::secrets(text)
-        .unwrap_or_else(|| joined([secrets(text), domain::secrets_within(text)].concat()))
-}
-
-/// The bytes of all secrets of any XML: in order, apart from each other, and between characters.
-fn secrets(text: &str) -> Vec<Range<usize>> {
-    let mut search = Search::new(text);
-    let doubtful = search.doubtful();
-    search.referred = search.referred(&doubtful);
-    let wanted = if search.referred.is_empty() {
-        doubtful
-    } else {
-        pieces(text).collect()
-    };
-    for piece in wanted {
-        search.piece(piece);
-    }
-    joined(search.found)
-}
-
-/// From each `<` up to the next one, and what stands before the first.
-fn pieces(text: &str) -> impl Iterator<Item = Range<usize>> {
-    let mut start = 0;
-    std::iter::from_fn(move || {
-        let piece = (start < text.len()).then(|| piece_at(text, start))?;
-        start = piece.end;
-        Some(piece)
+/// Returns the byte ranges of all secrets in a text of unknown format.
+fn secrets_in_any_text(text: &str) -> Vec<Range<usize>> {
+    lines::secrets(text).unwrap_or_else(|| {
+        merge_ranges([xml_secrets(text), domain::embedded_secrets(text)].concat())
     })
 }
 
-fn piece_at(text: &str, start: usize) -> Range<usize> {
+/// Returns the byte ranges of all secrets in XML. They are sorted, disjoint, and on character boundaries.
+fn xml_secrets(text: &str) -> Vec<Range<usize>> {
+    let mut search = Search::new(text);
+    let suspicious = search.suspicious_chunks();
+    search.secret_ids = search.referenced_ids(&suspicious);
+    let wanted = if search.secret_ids.is_empty() {
+        suspicious
+    } else {
+        chunks(text).collect()
+    };
+    for chunk in wanted {
+        search.scan_chunk(chunk);
+    }
+    merge_ranges(search.found)
+}
+
+/// Splits a text into chunks that each run from one `<` to the next. Text before the first `<` is a chunk too.
+fn chunks(text: &str) -> impl Iterator<Item = Range<usize>> {
+    let mut start = 0;
+    std::iter::from_fn(move || {
+        let chunk = (start < text.len()).then(|| chunk_at(text, start))?;
+        start = chunk.end;
+        Some(chunk)
+    })
+}
+
+fn chunk_at(text: &str, start: usize) -> Range<usize> {
     let skip = usize::from(text[start..].starts_with('<'));
     let next = text[start + skip..].find('<');
     start..next.map_or(text.len(), |at| start + skip + at)
 }
 
-fn joined(mut ranges: Vec<Range<usize>>) -> Vec<Range<usize>> {
+fn merge_ranges(mut ranges: Vec<Range<usize>>) -> Vec<Range<usize>> {
     ranges.retain(|range| !range.is_empty());
     ranges.sort_by_key(|range| (range.start, range.end));
     ranges.dedup_by(|next, last| {
@@ -205,11 +211,11 @@ fn joined(mut ranges: Vec<Range<usize>>) -> Vec<Range<usize>> {
 struct Search<'t> {
     text: &'t str,
     found: Vec<Range<usize>>,
-    /// The end of the last line that holds, behind a malformed tag, what may belong to a value in it.
-    doubt: usize,
-    /// The ids of pairs that are secrets under another name.
-    referred: HashSet<String>,
-    asked: Asked<'t>,
+    /// The offset up to which the text may still belong to a value in an earlier malformed tag.
+    malformed_end: usize,
+    /// The ids of the nvpairs that an nvpair with a secret name refers to.
+    secret_ids: HashSet<String>,
+    cache: CheckCache<'t>,
 }
 
 impl<'t> Search<'t> {
@@ -217,66 +223,67 @@ impl<'t> Search<'t> {
         Self {
             text,
             found: Vec::new(),
-            doubt: 0,
-            referred: HashSet::new(),
-            asked: Asked::default(),
+            malformed_end: 0,
+            secret_ids: HashSet::new(),
+            cache: CheckCache::default(),
         }
     }
 
-    /// The pieces in which there may be secrets, or names of secrets: in most texts a few.
-    fn doubtful(&self) -> Vec<Range<usize>> {
-        let mut doubtful = Vec::new();
+    /// Returns the chunks that may contain a secret or the name of one. Most texts have only a few.
+    fn suspicious_chunks(&self) -> Vec<Range<usize>> {
+        let mut suspicious = Vec::new();
         let mut start = 0;
         while start < self.text.len() {
-            let next = prefilter::behind_harmless_tag(self.text, start, &self.asked);
+            let next = prefilter::skip_harmless_tag(self.text, start, &self.cache);
             start = next.unwrap_or_else(|| {
-                let piece = piece_at(self.text, start);
-                doubtful.push(piece.clone());
-                piece.end
+                let chunk = chunk_at(self.text, start);
+                suspicious.push(chunk.clone());
+                chunk.end
             });
         }
-        doubtful
+        suspicious
     }
 
-    /// The ids of pairs whose value another pair takes for a secret: `<nvpair id-ref="a" name="passwd"/>`.
-    fn referred(&self, pieces: &[Range<usize>]) -> HashSet<String> {
+    /// Returns the ids that nvpairs with a secret name refer to, as in `<nvpair id-ref="a" name="passwd"/>`.
+    fn referenced_ids(&self, chunks: &[Range<usize>]) -> HashSet<String> {
         let text = self.text;
-        let tags = pieces
+        let tags = chunks
             .iter()
-            .filter(|piece| text[piece.start..].starts_with('<'));
-        let tags = tags.map(|piece| Tag::read(text, piece.clone()));
-        let secret = tags.filter(|tag| Names::of(text, tag, &self.asked).secret);
+            .filter(|chunk| text[chunk.start..].starts_with('<'));
+        let tags = tags.map(|chunk| Tag::read(text, chunk.clone()));
+        let secret = tags.filter(|tag| NameCheck::new(text, tag, &self.cache).secret);
         let ids = secret.flat_map(|tag| tag.attributes);
         let ids = ids.filter(|attribute| attribute.is_named(text, "id-ref"));
-        ids.filter_map(|id| tag::decoded(&text[id.value])).collect()
+        ids.filter_map(|id| tag::decode_entities(&text[id.value]))
+            .collect()
     }
 
-    /// A `<` and what follows up to the next one.
-    fn piece(&mut self, piece: Range<usize>) {
-        let words = &self.text[piece.clone()];
-        uri::passwords_in_words(words, piece.start, &mut self.found);
-        let Some(behind) = words.strip_prefix('<') else {
-            return self.words(piece);
+    /// Finds the secrets in one chunk, which runs from a `<` to the next.
+    fn scan_chunk(&mut self, chunk: Range<usize>) {
+        let words = &self.text[chunk.clone()];
+        uri::passwords_in_words(words, chunk.start, &mut self.found);
+        let Some(after) = words.strip_prefix('<') else {
+            return self.scan_text(chunk);
         };
-        if behind.starts_with("!--") {
-            return self.words(piece.start + 4..piece.end);
+        if after.starts_with("!--") {
+            return self.scan_text(chunk.start + 4..chunk.end);
         }
-        let tag = Tag::read(self.text, piece.clone());
+        let tag = Tag::read(self.text, chunk.clone());
         for value in &tag.attributes {
-            self.value(value);
+            self.scan_value(value);
         }
-        if tag.is_whole {
-            self.whole_tag(&tag, piece.end);
-        } else if let Some(start) = self.doubt_in(&tag, words) {
-            self.doubt = tag.end_of_doubt(self.text, self.doubt);
-            self.found.push(start..self.doubt.max(piece.end));
+        if tag.is_well_formed {
+            self.scan_well_formed_tag(&tag, chunk.end);
+        } else if let Some(start) = self.malformed_secret_start(&tag, words) {
+            self.malformed_end = tag.max_value_end(self.text, self.malformed_end);
+            self.found.push(start..self.malformed_end.max(chunk.end));
         }
     }
 
-    /// From where on something in a malformed tag may be a secret.
-    fn doubt_in(&self, tag: &Tag, words: &str) -> Option<usize> {
+    /// Returns the offset from which a malformed tag may contain a secret.
+    fn malformed_secret_start(&self, tag: &Tag, words: &str) -> Option<usize> {
         let is_secret = words.starts_with("<!ENTITY")
-            || Names::of(self.text, tag, &self.asked).may_be_secret(words)
+            || NameCheck::new(self.text, tag, &self.cache).may_be_secret(words)
             || has_secret_word(words);
         if is_secret {
             return Some(tag.name.end);
@@ -288,47 +295,49 @@ impl<'t> Search<'t> {
         })
     }
 
-    fn whole_tag(&mut self, tag: &Tag, end: usize) {
-        let names = Names::of(self.text, tag, &self.asked);
+    fn scan_well_formed_tag(&mut self, tag: &Tag, end: usize) {
+        let names = NameCheck::new(self.text, tag, &self.cache);
         let element = &self.text[tag.name.clone()];
-        let is_secret = names.secret || self.asked.is_secret(element) || self.is_referred(tag);
+        let is_secret =
+            names.secret || self.cache.is_secret(element) || self.is_referenced_as_secret(tag);
         if is_secret || names.may_be_secret(&self.text[tag.name.start..tag.end]) {
             let values = tag.values(self.text);
             self.found
-                .extend(values.map(|value| hidden(self.text, value)));
+                .extend(values.map(|value| range_to_mask(self.text, value)));
         }
         let rest = tag.end..end;
-        // Behind a secret there is nothing but blanks, unless its own quotes have ended it too early.
-        let behind = &self.text[rest.clone()];
-        // The `>` of quoted mail ends a tag that goes on in the next line.
-        let goes_on =
-            || behind.contains('=') && has_secret_word(&self.text[tag.name.start..tag.end]);
-        if !is_between_lines(behind) && (is_secret || goes_on()) {
+        // Only whitespace should follow a tag with a secret. Other text suggests that a quote in the secret ended the
+        // tag early.
+        let after = &self.text[rest.clone()];
+        // In quoted mail, the `>` prefix of the next line can end a multi-line tag early.
+        let continues =
+            || after.contains('=') && has_secret_word(&self.text[tag.name.start..tag.end]);
+        if !is_between_lines(after) && (is_secret || continues()) {
             self.found.push(rest);
         } else {
-            self.words(rest);
+            self.scan_text(rest);
         }
     }
 
-    /// Whether another pair takes the value of this one for a secret.
-    fn is_referred(&self, tag: &Tag) -> bool {
+    /// Returns whether an nvpair with a secret name refers to this tag through `id-ref`.
+    fn is_referenced_as_secret(&self, tag: &Tag) -> bool {
         let mut ids = tag
             .attributes
             .iter()
             .filter(|it| it.is_named(self.text, "id"));
-        !self.referred.is_empty()
+        !self.secret_ids.is_empty()
             && ids.any(|id| {
-                let id = tag::decoded(&self.text[id.value.clone()]);
-                id.is_some_and(|id| self.referred.contains(&id))
+                let id = tag::decode_entities(&self.text[id.value.clone()]);
+                id.is_some_and(|id| self.secret_ids.contains(&id))
             })
     }
 
-    /// One value, whatever the element.
-    fn value(&mut self, attribute: &Quoted) {
+    /// Finds the secrets in one attribute value, regardless of its element.
+    fn scan_value(&mut self, attribute: &Attribute) {
         let range = attribute.value.clone();
         let value = &self.text[range.clone()];
-        if self.asked.is_secret(&self.text[attribute.name.clone()]) {
-            self.found.push(hidden(self.text, range.clone()));
+        if self.cache.is_secret(&self.text[attribute.name.clone()]) {
+            self.found.push(range_to_mask(self.text, range.clone()));
         }
         if attribute.is_closed && !may_contain_secret(value) {
             return;
@@ -338,67 +347,69 @@ impl<'t> Search<'t> {
             .extend(password.map(|found| range.start + found.start..range.start + found.end));
     }
 
-    /// What is no tag: comments, text, and tags that have lost their `<`.
-    fn words(&mut self, piece: Range<usize>) {
-        let words = &self.text[piece.clone()];
+    /// Finds the secrets outside of tags: in comments, text content, and tags that have lost their `<`.
+    fn scan_text(&mut self, chunk: Range<usize>) {
+        let words = &self.text[chunk.clone()];
         if words.trim().is_empty() {
             return;
         }
         let has_value = words.contains('=');
-        if is_pair(words) && (has_value || has_secret_word(words))
+        if looks_like_nvpair(words) && (has_value || has_secret_word(words))
             || has_value && has_secret_as_value(words)
         {
-            self.found.push(piece);
+            self.found.push(chunk);
             return;
         }
-        lines::assigned(words, piece.start, &mut self.found);
-        let mut start = piece.start;
+        lines::push_assigned_secrets(words, chunk.start, &mut self.found);
+        let mut start = chunk.start;
         for line in words.split_inclusive('\n') {
-            let said = line.trim_end().trim_end_matches("-->").trim_end();
-            let secret = keywords::told(said).map(|secret| start + secret..start + said.len());
+            let content = line.trim_end().trim_end_matches("-->").trim_end();
+            let secret = keywords::secret_argument_start(content)
+                .map(|secret| start + secret..start + content.len());
             self.found.extend(secret);
             start += line.len();
         }
     }
 }
 
-/// What the attributes of a tag say about its value.
-struct Names {
-    /// A name that says that the value is secret.
+/// Classifies the `name` attribute of a tag, which decides whether its value is a secret.
+struct NameCheck {
+    /// Whether the name marks the value as a secret.
     secret: bool,
-    /// A name that can be read.
+    /// Whether the tag has a name that could be read reliably.
     known: bool,
-    /// The name may have been in what stands before.
-    is_torn: bool,
+    /// Whether the tag is only a fragment, so that the name may be in the preceding text.
+    is_fragment: bool,
 }
 
-impl Names {
-    fn of<'t>(text: &'t str, tag: &Tag, asked: &Asked<'t>) -> Self {
-        // The last thing before something malformed may be only the beginning of what was meant.
+impl NameCheck {
+    fn new<'t>(text: &'t str, tag: &Tag, cache: &CheckCache<'t>) -> Self {
+        // The last attribute of a malformed tag may be truncated, so do not rely on it.
         let certain =
-            tag.attributes.len() - usize::from(!tag.is_whole && !tag.attributes.is_empty());
+            tag.attributes.len() - usize::from(!tag.is_well_formed && !tag.attributes.is_empty());
         let mut certain = tag.attributes[..certain].iter();
-        // What an expression compares with `attribute` is as secret as what a pair gives to `name`; a permission for
-        // `attribute` has no value.
+        // In a rule expression, `attribute` names the value just as `name` does in an nvpair. An ACL permission has
+        // `attribute` but no value.
         let has_value = tag.attributes.iter().any(|it| it.is_named(text, "value"));
-        let is_name =
-            |it: &&Quoted| it.is_named(text, "name") || has_value && it.is_named(text, "attribute");
+        let is_name = |it: &&Attribute| {
+            it.is_named(text, "name") || has_value && it.is_named(text, "attribute")
+        };
         let mut names = tag.attributes.iter().filter(is_name);
         Self {
-            is_torn: tag.is_torn,
-            known: !tag.is_torn && certain.any(|it| it.is_named(text, "name")),
-            secret: names.any(|name| asked.is_written_secret(&text[name.value.clone()])),
+            is_fragment: tag.is_fragment,
+            known: !tag.is_fragment && certain.any(|it| it.is_named(text, "name")),
+            secret: names.any(|name| cache.is_encoded_secret_name(&text[name.value.clone()])),
         }
     }
 
-    /// Whether the value is secret, or nothing says whose it is.
+    /// Returns whether the value is a secret, or may be one because its name is unknown.
     fn may_be_secret(&self, tag: &str) -> bool {
-        self.secret || !self.known && (self.is_torn || is_pair(tag))
+        self.secret || !self.known && (self.is_fragment || looks_like_nvpair(tag))
     }
 }
 
-/// A secret, unless it only says that there is one.
-fn hidden(text: &str, value: Range<usize>) -> Range<usize> {
+/// Returns the range to mask for a secret value. It is empty for the placeholder `lrm://`.
+fn range_to_mask(text: &str, value: Range<usize>) -> Range<usize> {
     if text[value.clone()].starts_with("lrm://") {
         value.start..value.start
     } else {

@@ -1,4 +1,4 @@
-//! Source files and spans in them, with encodings, compression, edits, and the quoting of values in messages.
+//! Source files and spans, with encodings, compression, edits, and the quoting of values in messages.
 //!
 //! A [`Span`] is a range of bytes in a [`SourceFile`]. Lines and columns are computed only when a finding is shown.
 //!

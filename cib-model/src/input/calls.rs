@@ -10,7 +10,7 @@ mod scanner;
 
 use std::ops::Range;
 
-pub(crate) use effect::{Effect, crm_level, operands};
+pub(crate) use effect::{Effect, configure_end, operands};
 pub(crate) use prose::is_sentence;
 
 /// A program that configures a cluster.
@@ -21,8 +21,8 @@ pub(crate) enum Program {
 }
 
 impl Program {
-    /// Returns the program that a word runs, with or without a path.
-    pub(crate) fn named(word: &str) -> Option<Self> {
+    /// Parses a program name, with or without a path: `pcs`, `/usr/sbin/crm`.
+    pub(crate) fn from_name(word: &str) -> Option<Self> {
         match word.rsplit('/').next() {
             Some("crm") => Some(Self::Crm),
             Some("pcs") => Some(Self::Pcs),
@@ -38,20 +38,20 @@ impl Program {
     }
 }
 
-/// The text before a call on its line.
+/// The kind of text that precedes a crm or pcs call on its line.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Prefix {
     /// Nothing, or only a YAML key such as `command:`.
     Bare,
     /// A shell prompt.
     Prompt,
-    /// A `#` that is probably the prompt of root, but could start a comment.
+    /// A `#` that is probably a root prompt, but could start a comment.
     Hash,
     /// Other commands or wrappers.
     Other,
 }
 
-/// One call. Offsets are bytes of the scanned text.
+/// An invocation of `crm` or `pcs`. Offsets are byte offsets in the scanned text.
 #[derive(Debug, Clone)]
 pub(crate) struct Call {
     pub(crate) program: Program,
@@ -67,11 +67,11 @@ pub(crate) struct Call {
 impl Call {
     /// Returns what the call does to the configuration.
     pub(crate) fn effect(&self, text: &str) -> Effect {
-        Effect::of(self.program, &text[self.arguments.clone()])
+        Effect::classify(self.program, &text[self.arguments.clone()])
     }
 }
 
-/// The calls and the comments of a text, in order.
+/// The crm and pcs calls and the comments of a text, in source order.
 #[derive(Debug, Default)]
 pub(crate) struct Calls {
     pub(crate) all: Vec<Call>,
@@ -81,9 +81,10 @@ pub(crate) struct Calls {
 impl Calls {
     pub(crate) fn find(text: &str) -> Self {
         let mut calls = Self::default();
-        for block in lines::blocks(text) {
+        for block in lines::markdown_blocks(text) {
             let mut found = scanner::scan(text, block.clone(), false);
-            // Guides show the prompt of root as `#`. Next to calls without a prompt, it starts a comment.
+            // Guides show the root prompt as `#`. In a block that has calls without a prompt, `#` starts a comment
+            // instead.
             let is_bare = |call: &Call| {
                 call.prefix == Prefix::Bare && !matches!(call.effect(text), Effect::Unknown { .. })
             };

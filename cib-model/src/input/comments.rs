@@ -1,12 +1,14 @@
-//! The comments of a document. Pacemaker keeps them, and a tool may find instructions for itself there.
+//! Finds the comments in a configuration. Pacemaker preserves comments, so tools can use them for directives.
 
 use crate::input::crmsh;
 use crate::input::translation::Translation;
 use crate::text::SourceFile;
 use crate::xml::{Comment, Document};
 
-/// The comments that contain a word, in the order of the text. In the language of crmsh they are lines that begin with `#`.
-/// Any other text that is not well-formed has none.
+/// Returns the comments that contain `word`, in source order.
+///
+/// In crmsh syntax, a comment is a line that begins with `#`. For any other text that is not well-formed XML, the
+/// result is empty.
 ///
 /// ```
 /// use cib_model::SourceFile;
@@ -18,7 +20,7 @@ use crate::xml::{Comment, Document};
 /// assert_eq!(source.slice(comments[0].covers.unwrap()), "<node id='1'/>");
 /// ```
 pub fn comments_with<'a>(source: &'a SourceFile, word: &str) -> Vec<Comment<'a>> {
-    // Most documents have none, and are not parsed again.
+    // Most documents do not contain the word, so avoid parsing them again.
     if memchr::memmem::find(source.text().as_bytes(), word.as_bytes()).is_none() {
         return Vec::new();
     }

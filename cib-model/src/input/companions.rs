@@ -1,4 +1,4 @@
-//! The files of a cluster: its configuration, and those that stand beside it.
+//! Files that accompany a CIB: `corosync.conf`, libvirt daemon settings and libvirt domains.
 
 use std::net::IpAddr;
 
@@ -8,39 +8,39 @@ use crate::libvirt::{Domain, LibvirtdConf};
 use crate::text::{SourceFile, Span};
 use crate::xml::XmlError;
 
-/// One of the files of a cluster.
+/// Identifies one of the input files of a cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum FileId {
-    /// The configuration itself.
+    /// The CIB itself.
     Cib,
-    /// The file at this place among all that were given together.
+    /// The related file at this index in the list passed to [`Companions::read`].
     Companion(usize),
 }
 
-/// The files that stand beside the configuration of a cluster.
+/// The parsed corosync and libvirt files that accompany a CIB.
 #[derive(Debug, Default)]
 pub struct Companions<'c> {
-    /// `corosync.conf`, perhaps that of several nodes.
+    /// The `corosync.conf` files, possibly from several nodes.
     pub corosync: Vec<InFile<CorosyncConf<'c>>>,
-    /// The settings of libvirt's daemons, perhaps those of several hosts.
+    /// The libvirt daemon configurations, possibly from several hosts.
     pub daemons: Vec<InFile<LibvirtdConf<'c>>>,
-    /// The domains of libvirt.
+    /// The libvirt domain definitions.
     pub domains: Vec<InFile<Domain<'c>>>,
-    /// Files that are XML but not well-formed.
+    /// The parse errors of XML files that are not well-formed.
     pub malformed: Vec<InFile<XmlError>>,
 }
 
-/// Something that was read from a file.
+/// A parsed value, together with the file that it came from.
 #[derive(Debug)]
 pub struct InFile<T> {
-    /// The file.
+    /// The file that the value came from.
     pub file: FileId,
-    /// What was read.
+    /// The parsed value.
     pub it: T,
 }
 
 impl<'c> Companions<'c> {
-    /// Returns the file and span of the link address `host` of a node, if `corosync.conf` gives the node that address.
+    /// Returns the file and span where `corosync.conf` lists `host` as a link address of `node`.
     pub fn link_address(&self, node: &str, host: &str) -> Option<(FileId, Span)> {
         let ip = host.parse::<IpAddr>().ok();
         let is_host = |address: &str| {
@@ -57,7 +57,7 @@ impl<'c> Companions<'c> {
         })
     }
 
-    /// What stands in these files; a CIB among them is passed over.
+    /// Parses the corosync and libvirt files among `sources`, and skips all other files.
     pub fn read(sources: &'c [SourceFile]) -> Self {
         let mut companions = Self::default();
         for (at, source) in sources.iter().enumerate() {
@@ -81,7 +81,7 @@ impl<'c> Companions<'c> {
         companions
     }
 
-    /// Whether there are none.
+    /// Returns whether there are no related files.
     pub fn is_empty(&self) -> bool {
         let parsed = self.corosync.is_empty() && self.daemons.is_empty() && self.domains.is_empty();
         parsed && self.malformed.is_empty()

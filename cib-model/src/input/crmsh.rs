@@ -1,7 +1,7 @@
-//! The language of crmsh: what `crm configure show` prints, and what people write for it.
+//! Translates crmsh syntax into a CIB: both the output of `crm configure show` and hand-written commands.
 //!
-//! A text is cut into lines ([`lines`]), commands ([`commands`]) and words ([`words`]); each command becomes an element of a
-//! CIB, and [`assembly`] puts these where they belong. What crmsh makes of a command was tried with crmsh 1.2.6 to 5.1.
+//! [`lex`] splits the text into lines, commands and words, [`parse`] turns each command into a CIB element, and
+//! [`builder`] puts the elements into their sections. The behavior was tested with crmsh 1.2.6 to 5.1.
 
 mod builder;
 mod detect;
@@ -11,50 +11,50 @@ mod parse;
 mod references;
 mod section;
 
-use builder::Assembly;
-pub(crate) use detect::{is_all, is_command};
+use builder::ConfigBuilder;
+pub(crate) use detect::{is_command, is_crm_text};
 pub(crate) use lex::comments::comments;
 use lex::cursor::Cursor;
-pub(crate) use lex::keywords::effect_of;
-use parse::acls::Syntax;
+pub(crate) use lex::keywords::subcommand_effect;
+use parse::acls::AclSyntax;
 use parse::definitions::Context;
 use section::Section;
 
 use crate::cib::gap::Gap;
-use crate::input::draft::{Draft, Phrase, Repair, Repairs};
+use crate::input::draft::{Draft, Repair, Repairs, SpannedText};
 use crate::input::translation::Translation;
 use crate::text::{Language, SourceFile, Span, SyntaxError, quote_value};
 
-/// Translates a text in the language of crmsh.
+/// Translates a text in crmsh syntax into CIB XML.
 pub(crate) fn translate(source: &SourceFile) -> Translation {
     let mut repairs = Repairs::default();
-    let commands = lex::commands::read(source, &mut repairs);
+    let commands = lex::commands::split_commands(source, &mut repairs);
     let has_unread = !commands.unread.is_empty();
-    let is_old = |command: &Phrase| command.text().starts_with("user ");
+    let is_old = |command: &SpannedText| command.text().starts_with("user ");
     let mut reader = Reader {
-        assembly: Assembly::new(commands.calls > 1 || is_history(source.text())),
+        builder: ConfigBuilder::new(commands.calls > 1 || is_call_sequence(source.text())),
         unread: commands.unread,
         ignored: Vec::new(),
         commands: commands.rejected,
         repairs,
         syntax: if commands.all.iter().any(is_old) {
-            Syntax::Old
+            AclSyntax::Old
         } else {
-            Syntax::New
+            AclSyntax::New
         },
-        names_options: false,
+        has_complete_options: false,
         is_partial: has_unread,
     };
     for command in &commands.all {
-        reader.read(command);
+        reader.read_command(command);
     }
-    // What a set of options has is right without what it lacks.
+    // A truncated `property` command is still usable: the options before the cut are valid.
     if let Some(cut) = commands
         .cut
         .filter(|cut| cut.text().starts_with("property "))
     {
-        reader.read(&cut);
-        reader.names_options = false;
+        reader.read_command(&cut);
+        reader.has_complete_options = false;
     }
     let draft = Draft {
         output: commands.actions,
@@ -64,72 +64,72 @@ pub(crate) fn translate(source: &SourceFile) -> Translation {
 }
 
 struct Reader {
-    assembly: Assembly,
+    builder: ConfigBuilder,
     unread: Vec<SyntaxError>,
-    /// Commands that are right, and not carried out.
+    /// Diagnostics for commands that are valid but are not applied.
     ignored: Vec<SyntaxError>,
-    /// The commands that were read or rejected.
+    /// The spans of the commands that were read or rejected.
     commands: Vec<Span>,
     repairs: Repairs,
-    syntax: Syntax,
-    /// Whether there is a set of cluster options with its id, as crm prints it: it has all options.
-    names_options: bool,
-    /// Whether something could not be read, so that there is more than what is known.
+    syntax: AclSyntax,
+    /// Whether the text has a cluster option set with an id. crm prints sets that way, so it contains all options.
+    has_complete_options: bool,
+    /// Whether part of the text could not be read, so that the configuration may be incomplete.
     is_partial: bool,
 }
 
 impl Reader {
-    fn read(&mut self, command: &Phrase) {
-        match self.command(command) {
+    fn read_command(&mut self, command: &SpannedText) {
+        match self.apply_command(command) {
             Ok(()) => {}
-            // Prose can begin with a word of the language.
+            // An ordinary sentence can begin with a crm keyword.
             Err(_) if is_prose(command.text()) => {
-                return self.repairs.note(Repair::Skipped, command.place());
+                return self.repairs.note(Repair::Skipped, command.span());
             }
-            Err(flaw) => self.reject(command, flaw),
+            Err(error) => self.reject(command, error),
         }
-        self.commands.push(command.place());
+        self.commands.push(command.span());
     }
 
-    fn command(&mut self, command: &Phrase) -> Result<(), SyntaxError> {
+    fn apply_command(&mut self, command: &SpannedText) -> Result<(), SyntaxError> {
         let text = command.text();
         let keyword = text.split_whitespace().next().unwrap_or_default();
         if keyword.eq_ignore_ascii_case("xml") {
-            let raw = parse::raw::read(command.part(keyword.len()..text.len()))?;
-            self.names_options |= raw.section == Section::Options;
-            self.assembly.put_raw(raw, command);
+            let raw = parse::raw::parse(command.slice(keyword.len()..text.len()))?;
+            self.has_complete_options |= raw.section == Section::Options;
+            self.builder.add_raw(raw, command);
             return Ok(());
         }
-        self.note_signs(command);
+        self.note_typography(command);
         let words = lex::words::split(command)?;
         let mut cursor = Cursor::new(&words);
         let Some(first) = cursor.next() else {
             return Ok(());
         };
-        let place = first.place();
+        let span = first.span();
         let keyword = first.text().to_ascii_lowercase();
         let context = Context {
             syntax: self.syntax,
             nodes: match &*keyword {
-                "fencing_topology" | "fencing-topology" => self.assembly.nodes(),
+                "fencing_topology" | "fencing-topology" => self.builder.node_names(),
                 _ => Vec::new(),
             },
         };
-        if let Some(definition) = parse::definitions::read(&keyword, &mut cursor, place, &context) {
+        if let Some(definition) = parse::definitions::parse(&keyword, &mut cursor, span, &context) {
             let definition = definition?;
-            let is_of_options = definition.section == Section::Options;
-            self.names_options |= definition.is_complete && is_of_options;
-            self.assembly.put(definition, command);
+            let is_options = definition.section == Section::Options;
+            self.has_complete_options |= definition.is_complete && is_options;
+            self.builder.add(definition, command);
             return Ok(());
         }
         match &*keyword {
             "monitor" => {
                 let (resource, operation) =
-                    parse::resources::operations::monitor(&mut cursor, place)?;
-                self.assembly.add_operation(&resource, operation);
+                    parse::resources::operations::parse_monitor(&mut cursor, span)?;
+                self.builder.add_operation(&resource, operation);
             }
-            "erase" => self.assembly = Assembly::default(),
-            "delete" | "rm" => self.assembly.remove(&words),
+            "erase" => self.builder = ConfigBuilder::default(),
+            "delete" | "rm" => self.builder.remove(&words),
             other => {
                 self.is_partial = true;
                 self.ignored.push(SyntaxError {
@@ -139,15 +139,15 @@ impl Reader {
                     ),
                     help: "run the command, then check the output of `crm configure show`"
                         .to_owned(),
-                    span: place,
+                    span,
                 });
             }
         }
         Ok(())
     }
 
-    /// Notes what word processors and web pages have put in the place of other characters.
-    fn note_signs(&mut self, command: &Phrase) {
+    /// Records the typographic quotes, dashes and no-break spaces that word processors and web pages introduce.
+    fn note_typography(&mut self, command: &SpannedText) {
         let text = command.text();
         for (repair, signs) in [
             (Repair::Quotes, &['“', '”', '„', '«'][..]),
@@ -155,28 +155,28 @@ impl Reader {
             (Repair::Blanks, &['\u{a0}'][..]),
         ] {
             if let Some((at, sign)) = text.match_indices(signs).next() {
-                let place = command.part(at..at + sign.len()).place();
-                self.repairs.note(repair, place);
+                let span = command.slice(at..at + sign.len()).span();
+                self.repairs.note(repair, span);
             }
         }
     }
 
-    fn reject(&mut self, command: &Phrase, mut flaw: SyntaxError) {
+    fn reject(&mut self, command: &SpannedText, mut error: SyntaxError) {
         let mut words = command.text().split_whitespace();
         let name = [words.next(), words.next()].into_iter().flatten();
         let name = quote_value(&name.collect::<Vec<_>>().join(" "));
-        flaw.message = format!("crm rejects {name}: {}", flaw.message);
+        error.message = format!("crm rejects {name}: {}", error.message);
         self.is_partial = true;
-        self.unread.push(flaw);
+        self.unread.push(error);
     }
 
     fn finish(mut self) -> Draft {
-        self.is_partial |= self.assembly.resolve();
-        let has = |section| self.assembly.has(section);
-        // crm prints nodes first and options behind everything that they are for.
-        let is_print = has(Section::Nodes) && self.names_options && !self.is_partial;
-        let is_whole = self.names_options && !self.is_partial;
-        let known: &[Section] = if is_print {
+        self.is_partial |= self.builder.resolve();
+        let has = |section| self.builder.has(section);
+        // crm prints nodes first and options after resources and constraints, so a text with both is a complete dump.
+        let is_full_dump = has(Section::Nodes) && self.has_complete_options && !self.is_partial;
+        let is_whole = self.has_complete_options && !self.is_partial;
+        let known: &[Section] = if is_full_dump {
             &[Section::Resources, Section::Constraints]
         } else {
             &[]
@@ -185,12 +185,12 @@ impl Reader {
         if !is_whole {
             gaps.extend([Gap::Resources, Gap::Constraints]);
         }
-        if !self.names_options {
+        if !self.has_complete_options {
             gaps.push(Gap::Options);
         }
-        let (configuration, flaws) = self.assembly.finish(known, is_whole);
+        let (configuration, errors) = self.builder.finish(known, is_whole);
         let mut unread = self.unread;
-        unread.extend(flaws);
+        unread.extend(errors);
         Draft {
             configuration,
             gaps,
@@ -198,24 +198,24 @@ impl Reader {
             ignored: self.ignored,
             commands: self.commands,
             output: Vec::new(),
-            damage: self.repairs.flaw("crm configure show > cluster.crm"),
+            damage: self.repairs.into_error("crm configure show > cluster.crm"),
         }
     }
 }
 
-/// Whether crm is called several times.
-fn is_history(text: &str) -> bool {
+/// Returns whether the text calls `crm configure` more than once.
+fn is_call_sequence(text: &str) -> bool {
     text.matches("crm configure").nth(1).is_some()
 }
 
-/// Whether a line is a sentence rather than a command.
+/// Returns whether a line is a sentence rather than a command.
 fn is_prose(text: &str) -> bool {
     let ends_so = text.ends_with(['.', ',', '?', '!']) || text.ends_with(':') && text.contains(' ');
-    ends_so && !has_syntax(text)
+    ends_so && !has_crm_syntax(text)
 }
 
-/// Returns whether a line has a pair, an agent, or a score before its last word.
-fn has_syntax(text: &str) -> bool {
+/// Returns whether a line contains `name=value`, an agent name, or a score before its last word.
+fn has_crm_syntax(text: &str) -> bool {
     const SCORES: [&str; 5] = ["inf", "infinity", "mandatory", "optional", "serialize"];
     let mut words = text.split_whitespace().skip(2);
     let is_score = |word: &str| {

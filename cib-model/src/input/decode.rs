@@ -1,13 +1,14 @@
-//! The bytes of a file to a text and back: unpacked, and in the encoding that the file has.
+//! Converts between the bytes of a file and its text, including decompression and character encodings.
 
-/// The largest archive on standard input, in bytes. One in a file is read as it is unpacked.
-const ARCHIVE: usize = u32::MAX as usize;
+/// The maximum size of an archive on standard input, in bytes. An archive in a file is streamed instead.
+const MAX_ARCHIVE_SIZE: usize = u32::MAX as usize;
 
-/// How much is looked at to see whether the rest is worth reading.
-const START: u16 = 4096;
+/// The number of bytes that are inspected to decide whether the rest is worth reading.
+const PROBE_SIZE: u16 = 4096;
 
-/// The bytes of a file or a stream, as many as [`SourceFile::from_bytes`] needs: of a device or an image of a disk only the
-/// start, and no more of a text than tells that it is too large.
+/// Reads as many bytes from a file or stream as [`SourceFile::from_bytes`] needs.
+///
+/// Binary input, such as a device or disk image, is cut after its first bytes. Text is cut just past the size limit.
 ///
 /// ```
 /// use std::io;
@@ -22,16 +23,19 @@ const START: u16 = 4096;
 ///
 /// # Errors
 ///
-/// What the reader says.
+/// Returns any I/O error from `reader`.
 pub fn read_limited(mut reader: impl io::Read) -> io::Result<Vec<u8>> {
-    let mut bytes = Vec::with_capacity(START.into());
-    reader.by_ref().take(START.into()).read_to_end(&mut bytes)?;
-    let most = match SourceFile::from_bytes("", bytes.clone()) {
+    let mut bytes = Vec::with_capacity(PROBE_SIZE.into());
+    reader
+        .by_ref()
+        .take(PROBE_SIZE.into())
+        .read_to_end(&mut bytes)?;
+    let limit = match SourceFile::from_bytes("", bytes.clone()) {
         Err(SourceError::Binary) => return Ok(bytes),
-        Err(SourceError::Archive | SourceError::Damaged(_)) => ARCHIVE,
+        Err(SourceError::Archive | SourceError::Damaged(_)) => MAX_ARCHIVE_SIZE,
         _ => limits::TEXT,
     };
-    let rest = (most + 1).saturating_sub(bytes.len());
+    let rest = (limit + 1).saturating_sub(bytes.len());
     reader.take(rest as u64).read_to_end(&mut bytes)?;
     Ok(bytes)
 }
@@ -51,82 +55,82 @@ use crate::text::compression::{self, UnpackError, is_archive};
 use crate::text::encoding::{is_binary, latin1};
 use crate::text::{Compression, Encoding, Position, SourceFile, limits};
 
-/// Why bytes are not a text that a configuration could be read from.
+/// The reason why the bytes of a file cannot be decoded as text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum SourceError {
-    /// There is nothing, or nothing but blanks.
+    /// The file is empty or contains only whitespace.
     #[error("is empty")]
     Empty,
-    /// Up to version 0.1 the answer to UTF-16, which is read now.
+    /// No longer returned. Versions up to 0.1 rejected UTF-16 with this error.
     #[error("is encoded in UTF-16; convert it to UTF-8, for example with iconv -f UTF-16 -t UTF-8")]
     Utf16,
-    /// Up to version 0.1 the answer to bytes that are not UTF-8. Now it is [`SourceError::Misencoded`].
+    /// No longer returned. Versions up to 0.1 used this for invalid UTF-8, which is now [`SourceError::Misencoded`].
     #[error("is not text in UTF-8 (byte {offset} is the first invalid one)")]
     NotUtf8 {
-        /// Offset in bytes.
+        /// The offset of the first invalid byte.
         offset: usize,
     },
-    /// The bytes are not valid in the encoding that the text has: the one that it declares, or UTF-8.
-    #[error("is not valid {encoding} at line {}, column {}; {}", .position.line, .position.column, cure(*.encoding))]
+    /// The bytes are invalid in the declared encoding, or in UTF-8 if none is declared.
+    #[error("is not valid {encoding} at line {}, column {}; {}", .position.line, .position.column, encoding_advice(*.encoding))]
     Misencoded {
-        /// The encoding.
+        /// The expected encoding.
         encoding: Encoding,
-        /// Where the first byte stands that is not valid.
+        /// The position of the first invalid byte.
         position: Position,
     },
-    /// The XML declaration names an encoding that the text cannot have.
+    /// The XML declaration names an encoding that does not match the bytes.
     #[error("declares the wrong encoding at line {}, column {}; write `{encoding}` there", .position.line, .position.column)]
     Misdeclared {
-        /// The encoding that it has.
+        /// The actual encoding.
         encoding: Encoding,
-        /// Where the declaration names the other one.
+        /// The position of the encoding name in the declaration.
         position: Position,
     },
-    /// XML in UTF-16 without a byte order mark and without an XML declaration, which libxml2 takes for UTF-8.
+    /// The file is XML in UTF-16 without a byte order mark or XML declaration. libxml2 would read it as UTF-8.
     #[error(
         "is in {encoding} without a byte order mark: Pacemaker cannot parse it; save it as UTF-8, for example with `iconv -f {encoding} -t UTF-8`"
     )]
     Unmarked {
-        /// The encoding.
+        /// The actual encoding.
         encoding: Encoding,
     },
-    /// The XML declaration names an encoding that does not exist, or one that is not read here in a text that is more than
+    /// The XML declaration names an encoding that does not exist, or an unsupported one while the text is not pure
     /// ASCII.
     #[error("declares an unknown encoding at line {}, column {}; save it as UTF-8 and write `UTF-8` there", .position.line, .position.column)]
     UnknownEncoding {
-        /// Where the declaration names it.
+        /// The position of the encoding name in the declaration.
         position: Position,
     },
-    /// NUL bytes: a program or an image, not a text.
+    /// The file contains NUL bytes, as programs and images do.
     #[error("is a binary file")]
     Binary,
-    /// Several files in one, perhaps compressed: tar, ZIP, 7z.
+    /// The file is an archive (tar, ZIP or 7z), possibly compressed.
     #[error("is an archive of several files; unpack it and name the files of one cluster")]
     Archive,
-    /// Compressed data that does not unpack.
+    /// The compressed data is truncated or corrupt.
     #[error("is truncated or damaged: its {0} data cannot be unpacked; copy or save it again")]
     Damaged(Compression),
-    /// Data in a format of compression that is not read here.
+    /// The compression format is not supported.
     #[error(
         "is compressed with {format}, which is not supported; unpack it first with `{unpacker}`"
     )]
     UnreadCompression {
-        /// The format.
+        /// The name of the compression format.
         format: &'static str,
-        /// The program that unpacks it.
+        /// The command that decompresses the format.
         unpacker: &'static str,
     },
-    /// Compressed data that unpacks to more than any configuration has.
+    /// The decompressed data is larger than [`limits::UNPACKED`].
     #[error("unpacks to more than 128 MiB: a cluster configuration is much smaller")]
     UnpacksTooLarge,
-    /// More bytes than any configuration has ([`limits::TEXT`]).
+    /// The file is larger than [`limits::TEXT`].
     #[error("is larger than 512 MiB: a cluster configuration is much smaller")]
     TooLarge,
 }
 
-/// What to do about bytes that are not valid in an encoding.
-fn cure(encoding: Encoding) -> &'static str {
+/// Returns the advice for bytes that are invalid in `encoding`.
+fn encoding_advice(encoding: Encoding) -> &'static str {
     if encoding.is_utf8() {
         "save it as UTF-8, for example with `iconv -f ISO-8859-1 -t UTF-8`"
     } else {
@@ -135,7 +139,7 @@ fn cure(encoding: Encoding) -> &'static str {
 }
 
 impl SourceError {
-    fn of_packed(compression: Compression, error: UnpackError) -> Self {
+    fn from_unpack_error(compression: Compression, error: UnpackError) -> Self {
         match error {
             UnpackError::Damaged => Self::Damaged(compression),
             UnpackError::Archive => Self::Archive,
@@ -145,7 +149,7 @@ impl SourceError {
     }
 }
 
-/// A text has a character that its encoding does not have.
+/// The error for a character that the file's encoding cannot represent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error(
     "U+{:04X} at line {}, column {} does not exist in {encoding}; save the file as UTF-8 first",
@@ -153,30 +157,30 @@ impl SourceError {
 )]
 #[non_exhaustive]
 pub struct EncodingError {
-    /// The character.
+    /// The character that cannot be encoded.
     pub character: char,
-    /// Where it stands.
+    /// The position of the character.
     pub position: Position,
-    /// The encoding of the text.
+    /// The target encoding.
     pub encoding: Encoding,
 }
 
 impl SourceFile {
-    /// A source from bytes of unknown origin: a text in UTF-8, UTF-16 or the encoding that its XML declaration names, which
-    /// may be compressed.
+    /// Decodes the bytes of a file, which may be compressed. Supports UTF-8, UTF-16 and the encoding in the XML
+    /// declaration.
     ///
     /// # Errors
     ///
-    /// [`SourceError`] says why the bytes are no text.
+    /// Returns a [`SourceError`] if the bytes cannot be decoded as text.
     pub fn from_bytes(name: impl Into<String>, bytes: Vec<u8>) -> Result<Self, SourceError> {
         let compression = Compression::of(&bytes);
-        if let Some((format, unpacker)) = compression::unread(&bytes) {
+        if let Some((format, unpacker)) = compression::unsupported_format(&bytes) {
             return Err(SourceError::UnreadCompression { format, unpacker });
         }
         let bytes = match compression {
             Some(compression) => {
                 let unpacked = compression.unpack(&bytes);
-                unpacked.map_err(|error| SourceError::of_packed(compression, error))?
+                unpacked.map_err(|error| SourceError::from_unpack_error(compression, error))?
             }
             None => bytes,
         };
@@ -187,18 +191,18 @@ impl SourceFile {
             return Err(SourceError::TooLarge);
         }
         let (text, encoding) = decode(bytes)?;
-        // A text may take more bytes in UTF-8 than it had.
+        // Conversion to UTF-8 can make the text larger.
         if u32::try_from(text.len()).is_err() {
             return Err(SourceError::TooLarge);
         }
-        let source = with_line_feeds(Self::decoded(name, text, encoding, compression));
+        let source = convert_mac_line_endings(Self::decoded(name, text, encoding, compression));
         if source.content().is_empty() {
             return Err(SourceError::Empty);
         }
         Ok(source)
     }
 
-    /// The text as bytes in the [encoding](Self::encoding) of its file.
+    /// Encodes the text in the [encoding](Self::encoding) of its file.
     ///
     /// ```
     /// use cib_model::SourceFile;
@@ -212,7 +216,7 @@ impl SourceFile {
     ///
     /// # Errors
     ///
-    /// [`EncodingError`] names a character that does not exist there.
+    /// Returns an [`EncodingError`] for the first character that the encoding cannot represent.
     pub fn to_bytes(&self) -> Result<Cow<'_, [u8]>, EncodingError> {
         let encoding = self.encoding();
         encoding.encode(self.text()).map_err(|at| EncodingError {
@@ -223,9 +227,10 @@ impl SourceFile {
     }
 }
 
-/// Ends lines as today that end as those of old programs for the Mac. XML has no lines, and daemons read their settings as
-/// one.
-fn with_line_feeds(source: SourceFile) -> SourceFile {
+/// Converts classic Mac line endings (CR only) to LF.
+///
+/// XML is left alone because it is not line-based, and daemon settings because the daemons would read them as one line.
+fn convert_mac_line_endings(source: SourceFile) -> SourceFile {
     let (text, content) = (source.text(), source.content());
     let has = |byte| memchr::memchr(byte, text.as_bytes()).is_some();
     let is_one_line = has(b'\r') && !has(b'\n');
@@ -236,62 +241,63 @@ fn with_line_feeds(source: SourceFile) -> SourceFile {
     }
 }
 
-/// The text of a file and its encoding, found as libxml2 finds it: a byte order mark or the zeros of UTF-16 come before
-/// the XML declaration, and without all of them it is UTF-8.
+/// Detects the encoding as libxml2 does, and decodes the bytes.
+///
+/// A byte order mark or the zero bytes of UTF-16 take precedence over the XML declaration. The default is UTF-8.
 fn decode(bytes: Vec<u8>) -> Result<(String, Encoding), SourceError> {
     if is_binary(&bytes) {
         return Err(SourceError::Binary);
     }
-    let encoding = match Encoding::of_start(&bytes) {
+    let encoding = match Encoding::detect_from_start(&bytes) {
         Some(encoding) => encoding,
-        None => declared(&bytes)?,
+        None => declared_encoding(&bytes)?,
     };
     let text = encoding.decode(bytes).map_err(|valid| {
-        let position = end_of(valid);
+        let position = end_position(valid);
         SourceError::Misencoded { encoding, position }
     })?;
-    // A program, or UTF-32.
+    // NUL characters indicate a binary file or UTF-32.
     if memchr::memchr(0, text.as_bytes()).is_some() {
         return Err(SourceError::Binary);
     }
     if encoding.is_utf16() && text.starts_with('<') && !text.starts_with("<?xml") {
         return Err(SourceError::Unmarked { encoding });
     }
-    let is_true = |name: &str| {
-        let named = Encoding::named(name);
-        // UTF-8 is what a shell leaves there that saves a text in UTF-16, and libxml2 ignores it.
+    let matches_encoding = |name: &str| {
+        let named = Encoding::from_name(name);
+        // A shell that saves text as UTF-16 leaves a UTF-8 declaration unchanged, and libxml2 ignores it.
         named.is_some_and(|it| it == encoding || it.is_utf8())
             || name.eq_ignore_ascii_case("UTF-16")
     };
     if encoding.is_utf16()
-        && let Some(name) = name_in_declaration(&text)
-        && !is_true(&text[name.clone()])
+        && let Some(name) = encoding_name_range(&text)
+        && !matches_encoding(&text[name.clone()])
     {
-        let position = end_of(text[..name.start].to_owned());
+        let position = end_position(text[..name.start].to_owned());
         return Err(SourceError::Misdeclared { encoding, position });
     }
     Ok((text, encoding))
 }
 
-/// What the XML declaration says of a text in which ASCII is ASCII.
-fn declared(bytes: &[u8]) -> Result<Encoding, SourceError> {
-    const LONGEST: usize = 1000;
-    let start = latin1(&bytes[..bytes.len().min(LONGEST)]);
-    let Some(range) = name_in_declaration(&start) else {
-        return Ok(if is_read_as_bytes(bytes) {
+/// Returns the encoding of ASCII-compatible bytes, according to their XML declaration if they have one.
+fn declared_encoding(bytes: &[u8]) -> Result<Encoding, SourceError> {
+    const MAX_DECLARATION_LENGTH: usize = 1000;
+    let start = latin1(&bytes[..bytes.len().min(MAX_DECLARATION_LENGTH)]);
+    let Some(range) = encoding_name_range(&start) else {
+        return Ok(if ignores_encoding(bytes) {
             Encoding::LATIN1
         } else {
             Encoding::default()
         });
     };
     let name = &start[range.clone()];
-    match Encoding::named(name) {
-        // What .NET writes into a text that it then saves as UTF-8. Pacemaker reads that.
+    match Encoding::from_name(name) {
+        // .NET declares UTF-16 even when it saves the text as UTF-8. Pacemaker accepts that.
         Some(_) if name.eq_ignore_ascii_case("UTF-16") => Ok(Encoding::default()),
         Some(encoding) if !encoding.is_utf16() => Ok(encoding),
         None if bytes.is_ascii() && is_code_page(name) => Ok(Encoding::default()),
         named => {
-            let position = end_of(start[..range.start].to_owned());
+            let position = end_position(start[..range.start].to_owned());
             Err(match named {
                 Some(_) => SourceError::Misdeclared {
                     encoding: Encoding::default(),
@@ -303,17 +309,19 @@ fn declared(bytes: &[u8]) -> Result<Encoding, SourceError> {
     }
 }
 
-/// Whether a name that is not known here is one that libxml2 may know, through iconv: `CP850`, `IBM437`, `UTF_8`. Any other,
-/// such as `UFT-8`, keeps Pacemaker from reading the file.
+/// Returns whether libxml2 may support an unknown encoding name through iconv, such as `CP850`, `IBM437` or `UTF_8`.
+///
+/// Any other name, such as `UFT-8`, makes Pacemaker reject the file.
 fn is_code_page(name: &str) -> bool {
     const FAMILIES: [&str; 6] = ["CP", "IBM", "ISO", "KOI", "MAC", "UTF"];
     let name = name.to_ascii_uppercase();
     FAMILIES.iter().any(|family| name.starts_with(family))
 }
 
-/// Whether this is a file that its program reads as bytes, whatever letters they are: `corosync -t` takes an accent of any
-/// encoding in a comment or a value, and so does libvirt's daemon. Shells pass any bytes to crm and pcs.
-fn is_read_as_bytes(bytes: &[u8]) -> bool {
+/// Returns whether bytes that are not UTF-8 belong to a file format that ignores encodings.
+///
+/// `corosync -t` and the libvirt daemon accept any bytes in comments and values. Shells pass any bytes to crm and pcs.
+fn ignores_encoding(bytes: &[u8]) -> bool {
     if bytes.starts_with(b"<") || std::str::from_utf8(bytes).is_ok() {
         return false;
     }
@@ -323,8 +331,8 @@ fn is_read_as_bytes(bytes: &[u8]) -> bool {
         || Translation::reads(&SourceFile::new("", text))
 }
 
-/// Where an XML declaration names an encoding.
-fn name_in_declaration(text: &str) -> Option<Range<usize>> {
+/// Returns the range of the encoding name in the XML declaration.
+fn encoding_name_range(text: &str) -> Option<Range<usize>> {
     const KEY: &str = "encoding";
     let text_start = text.len() - text.trim_start_matches('\u{feff}').len();
     let declaration = text[text_start..].strip_prefix("<?xml")?;
@@ -338,7 +346,7 @@ fn name_in_declaration(text: &str) -> Option<Range<usize>> {
     Some(at..at + name.len())
 }
 
-/// The place behind a text.
-fn end_of(text: String) -> Position {
+/// Returns the line and column at the end of `text`.
+fn end_position(text: String) -> Position {
     SourceFile::new("", text).position(u32::MAX)
 }

@@ -1,4 +1,4 @@
-//! What a file is.
+//! Detects the type of an input file from its content.
 
 pub(crate) mod other_formats;
 
@@ -9,21 +9,21 @@ use crate::text::SourceFile;
 use crate::xml::Root;
 use crate::xml::root::{self, root_tag};
 
-/// What a file is, by its content.
+/// The type of an input file, detected from its content.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FileKind {
-    /// A CIB or a section of one, or XML that cannot be told from one.
+    /// A CIB, a section of a CIB, or XML that could be either.
     Cib,
-    /// `corosync.conf`.
+    /// A `corosync.conf` file.
     Corosync,
-    /// `libvirtd.conf`, or that of one of the daemons that took its place.
+    /// `libvirtd.conf`, or the configuration of one of the modular daemons that replace `libvirtd`.
     Libvirtd,
-    /// A domain of libvirt, as `virsh dumpxml` prints it.
+    /// A libvirt domain, as `virsh dumpxml` prints it.
     Domain,
 }
 
 impl FileKind {
-    /// What a file is. None for one that is nothing of all this.
+    /// Detects the type of a file. Returns `None` if it is not one of the known types.
     ///
     /// ```
     /// use cib_model::input::FileKind;
@@ -40,7 +40,7 @@ impl FileKind {
         let text = source.content();
         if text.starts_with('<') {
             return match root_tag(text) {
-                // libvirt keeps what it knows of a running domain in a `domstatus` around it.
+                // libvirt wraps a running domain in a `<domstatus>` element.
                 Some("domain" | "domstatus") => Some(Self::Domain),
                 Some(tag) if root::is_part(tag, text) => Some(Self::Cib),
                 Some(_) if root::is_page(text) => {
@@ -54,14 +54,14 @@ impl FileKind {
             };
         }
         let kind = Self::of_settings(text)?;
-        // Several files that somebody pasted into one: the CIB says the most, and the rest is text around it.
+        // If several files were pasted into one, prefer the CIB and treat the rest as surrounding text.
         let has_cib = text
             .lines()
             .any(|line| root_tag(line) == Some("cib") && line.starts_with('<'));
         Some(if has_cib { Self::Cib } else { kind })
     }
 
-    /// The kind of settings in a text that is no XML, though other texts may follow them.
+    /// Detects corosync or libvirt daemon settings in a non-XML text, even if other text follows them.
     pub(crate) fn of_settings(text: &str) -> Option<Self> {
         let kinds = [
             (Self::Corosync, corosync::recognises(text)),
@@ -72,7 +72,8 @@ impl FileKind {
             .find_map(|(kind, is_it)| is_it.then_some(kind))
     }
 
-    /// Whether a file is to be read as a CIB: what is no other kind either is one, or is said to be none.
+    /// Returns whether a file should be parsed as a CIB. Files of unknown type are, so that the parser reports what is
+    /// wrong.
     pub fn is_read_as_cib(source: &SourceFile) -> bool {
         matches!(Self::of(source), Some(Self::Cib) | None)
     }

@@ -1,4 +1,4 @@
-//! The result of reading a crm or pcs text: elements whose texts know their source spans.
+//! The intermediate result of reading a crm or pcs text: XML elements whose names and values have source spans.
 
 pub(super) mod element;
 pub(super) mod repairs;
@@ -8,26 +8,26 @@ pub(super) mod writer;
 
 pub(super) use element::Element;
 pub(super) use repairs::{Repair, Repairs};
-pub(super) use spanned_text::Phrase;
+pub(super) use spanned_text::SpannedText;
 
 use crate::cib::gap::Gap;
 use crate::text::{Span, SyntaxError};
 
-/// What a reader has made of a text.
+/// The result of reading a crm or pcs text, before it is written as XML.
 #[derive(Debug)]
 pub(crate) struct Draft {
-    /// `<configuration>` with the sections that the text has.
+    /// The `<configuration>` element, with only the sections that the text contains.
     pub(crate) configuration: Element,
-    /// What the text leaves open.
+    /// The parts of the configuration that the text may omit.
     pub(crate) gaps: Vec<Gap>,
-    /// What could not be read.
+    /// Errors for the parts of the text that could not be read.
     pub(crate) unread: Vec<SyntaxError>,
-    /// What is right, and was not taken into account.
+    /// Diagnostics for commands that are valid but were not applied.
     pub(crate) ignored: Vec<SyntaxError>,
-    /// What had to be repaired.
+    /// A summary of the copy-and-paste damage that was repaired.
     pub(crate) damage: Option<SyntaxError>,
-    /// The commands that were read or rejected.
+    /// The spans of the commands that were read or rejected.
     pub(crate) commands: Vec<Span>,
-    /// All other lines that were read or rejected, such as the output of a tool.
+    /// The spans of all other lines that were read or rejected, such as tool output.
     pub(crate) output: Vec<Span>,
 }

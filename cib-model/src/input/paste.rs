@@ -1,4 +1,4 @@
-//! A text as it was before terminals, mail, tickets and web pages put something around its lines.
+//! Cleans up pasted text: removes what terminals, mail, tickets and web pages add to its lines.
 
 mod entities;
 mod fences;
@@ -10,104 +10,111 @@ use std::borrow::Borrow;
 
 use super::calls;
 use super::draft::repairs::{Repair, Repairs};
-use crate::input::draft::Phrase;
+use crate::input::draft::SpannedText;
 
-/// Its lines, as long as they were. `is_whole` tells lines that are no rest of another one.
-pub(crate) fn read(
+/// Returns the cleaned lines of a text, with wrapped lines rejoined. `starts_new_line` recognizes lines that are not a wrapped
+/// remainder.
+pub(crate) fn unwrapped_lines(
     text: &str,
     repairs: &mut Repairs,
-    is_whole: impl Fn(&str) -> bool,
-) -> Vec<Phrase> {
-    let mut all: Vec<_> = lines(text, repairs).collect();
+    starts_new_line: impl Fn(&str) -> bool,
+) -> Vec<SpannedText> {
+    let mut all: Vec<_> = clean_lines(text, repairs).collect();
     if is_double_spaced(&all) {
         all = all.into_iter().step_by(2).collect();
     }
     if is_padded(&all) {
         for line in &mut all {
-            *line = line.part(0..line.text().trim_end().len());
+            *line = line.slice(0..line.text().trim_end().len());
         }
     }
-    wrapped::joined(all, repairs, is_whole)
+    wrapped::rejoin(all, repairs, starts_new_line)
 }
 
-/// The same for commands, between which a line may be anything. Only a terminal breaks them, and then it shows prompts.
-pub(crate) fn text(text: &str, repairs: &mut Repairs, is_prompt: impl Fn(&str) -> bool) -> Phrase {
+/// Cleans up a text that mixes commands with arbitrary lines. Rejoins wrapped lines only if prompts show that it comes
+/// from a terminal.
+pub(crate) fn clean_script(
+    text: &str,
+    repairs: &mut Repairs,
+    is_prompt: impl Fn(&str) -> bool,
+) -> SpannedText {
     let is_script = calls::is_script(text) || !text.lines().any(&is_prompt);
     let is_output = |line: &str| {
         ["Error: ", "Warning: "]
             .iter()
             .any(|it| line.starts_with(it))
     };
-    let is_whole = |line: &str| {
+    let starts_new_line = |line: &str| {
         is_script || is_prompt(line) || is_output(line) || line.trim_start().starts_with("pcs ")
     };
-    joined(read(text, repairs, is_whole))
+    join_lines(unwrapped_lines(text, repairs, starts_new_line))
 }
 
 /// Joins lines into one text, with a line feed after each.
-pub(crate) fn joined(lines: impl IntoIterator<Item = impl Borrow<Phrase>>) -> Phrase {
-    let mut whole = Phrase::default();
+pub(crate) fn join_lines(lines: impl IntoIterator<Item = impl Borrow<SpannedText>>) -> SpannedText {
+    let mut whole = SpannedText::default();
     for line in lines {
         let line = line.borrow();
-        let end = line.part(line.text().len()..line.text().len()).place();
+        let end = line.slice(line.text().len()..line.text().len()).span();
         whole.push(line);
-        whole.push(&Phrase::instead("\n", end));
+        whole.push(&SpannedText::replaced("\n", end));
     }
     whole
 }
 
-/// The same as the lines are now.
-pub(crate) fn lines<'t>(
+/// Returns the lines of a text without escape codes, line prefixes, code fences and HTML entities. Does not rejoin
+/// wrapped lines.
+pub(crate) fn clean_lines<'t>(
     text: &'t str,
     repairs: &'t mut Repairs,
-) -> impl Iterator<Item = Phrase> + 't {
-    let has_entities = entities::are_in(text);
-    let mark = marks::common(text);
+) -> impl Iterator<Item = SpannedText> + 't {
+    let has_entities = entities::is_html_escaped(text);
+    let mark = marks::common_prefix(text);
     let mut start = 0;
-    // A shell that waits for the rest of a command prints `> `, and nobody has to be told.
-    let mut is_asked = false;
+    // A shell prints `> ` while it waits for the rest of a command. That is not damage, so it is not reported.
+    let mut awaits_continuation = false;
     text.split_inclusive('\n').map(move |raw| {
-        let line = Phrase::same(raw.trim_end_matches(['\n', '\r']), start);
+        let line = SpannedText::verbatim(raw.trim_end_matches(['\n', '\r']), start);
         start += raw.len();
-        let mut line = terminal::shown(&line);
-        let quoted = marks::quotes(line.text());
+        let mut line = terminal::strip_controls(&line);
+        let quoted = marks::quote_prefix_length(line.text());
         let marked = match mark {
             Some(mark) => mark.length(line.text()),
-            None if is_asked => marks::prompt(line.text()),
+            None if awaits_continuation => marks::continuation_prompt_length(line.text()),
             None => quoted,
         };
         if quoted == 0 {
-            is_asked = line.text().ends_with('\\') || line.text().contains("<<");
+            awaits_continuation = line.text().ends_with('\\') || line.text().contains("<<");
         }
         if marked > 0 {
-            if !is_asked {
-                repairs.note(Repair::Marks, line.part(0..marked).place());
+            if !awaits_continuation {
+                repairs.note(Repair::Marks, line.slice(0..marked).span());
             }
-            line = line.part(marked..line.text().len());
+            line = line.slice(marked..line.text().len());
         }
-        line = fences::without(&line);
+        line = fences::strip(&line);
         if has_entities {
-            line = entities::decoded(&line, repairs);
+            line = entities::decode(&line, repairs);
         }
         line
     })
 }
 
-/// Whether there is an empty line behind each line.
-fn is_double_spaced(lines: &[Phrase]) -> bool {
+/// Returns whether every second line is empty.
+fn is_double_spaced(lines: &[SpannedText]) -> bool {
     lines.len() > 4 && lines.iter().skip(1).step_by(2).all(is_blank)
 }
 
-/// Whether blanks make all lines as long as the window that they were copied from.
-fn is_padded(lines: &[Phrase]) -> bool {
-    let length = |line: &Phrase| line.text().chars().count();
+/// Returns whether all lines are padded with spaces to the width of the window that they were copied from.
+fn is_padded(lines: &[SpannedText]) -> bool {
+    let length = |line: &SpannedText| line.text().chars().count();
     let (padded, full): (Vec<_>, Vec<_>) =
         lines.iter().partition(|line| line.text().ends_with(' '));
     let width = padded.into_iter().map(length).max();
     width.is_some_and(|width| full.into_iter().all(|line| length(line) >= width))
 }
 
-fn is_blank(line: &Phrase) -> bool {
+fn is_blank(line: &SpannedText) -> bool {
     line.text().trim().is_empty()
 }
 
@@ -116,13 +123,13 @@ mod tests {
     use super::*;
 
     fn texts(text: &str) -> Vec<String> {
-        let is_whole = |line: &str| line.starts_with("node ");
-        let lines = read(text, &mut Repairs::default(), is_whole).into_iter();
+        let starts_new_line = |line: &str| line.starts_with("node ");
+        let lines = unwrapped_lines(text, &mut Repairs::default(), starts_new_line).into_iter();
         lines.map(|line| line.text().to_owned()).collect()
     }
 
     #[test]
-    fn quotations_in_mail_and_lists_lose_their_marks() {
+    fn strips_mail_quotation_prefixes() {
         for text in [
             "> node a\n>   x\n",
             "> > node a\n> >   x\n",
@@ -140,10 +147,10 @@ mod tests {
     }
 
     #[test]
-    fn only_a_terminal_breaks_commands() {
+    fn rejoins_commands_only_in_terminal_sessions() {
         let is_prompt = |line: &str| line.starts_with("$ ");
         let lines = |text: &str| {
-            let text = super::text(text, &mut Repairs::default(), is_prompt);
+            let text = clean_script(text, &mut Repairs::default(), is_prompt);
             text.text().lines().count()
         };
         let command = "x".repeat(78);
@@ -154,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn an_empty_line_behind_every_line_is_none() {
+    fn removes_double_spacing() {
         let text = "node a \\\n\n  x\n\nnode b\n\nnode c\n\n";
         assert_eq!(texts(text), ["node a \\", "  x", "node b", "node c"]);
         let text = "node a\n\nnode b\nnode c\n\nnode d\n";

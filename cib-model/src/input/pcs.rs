@@ -1,8 +1,8 @@
-//! What pcs prints of a configuration.
+//! Translates pcs output and pcs commands into a CIB.
 //!
-//! `pcs config` is made for eyes: it loses things, and nearly every release prints something in another way. So a text is cut
-//! into sections ([`headings`]) and lines with what is below them ([`outline`]), and each reader knows all forms of what it
-//! reads. What pcs does not show is a gap.
+//! `pcs config` is meant for human readers: it omits information, and its format changes in nearly every release. The
+//! text is therefore split into sections ([`lex::headings`]) and a tree of indented lines ([`lex::outline`]), and each
+//! parser accepts all known formats. Anything that pcs omits is recorded as a [`Gap`].
 
 mod builder;
 mod commands;
@@ -14,117 +14,117 @@ mod nvsets;
 mod pairs;
 mod state;
 
-use builder::Sheet;
+use builder::DraftBuilder;
 pub(crate) use detect::is_output_line;
-pub(crate) use json::is_one as is_json;
+pub(crate) use json::is_json;
 use lex::headings::Section;
 use lex::lines::Line;
 use lex::outline::Entry;
-use state::Made;
+use state::State;
 
 use crate::cib::gap::Gap;
 use crate::input::detect::other_formats::OtherFormat;
-use crate::input::draft::{Element, Phrase, Repair, Repairs};
+use crate::input::draft::{Element, Repair, Repairs, SpannedText};
 use crate::input::translation::{Translation, has_line};
 use crate::text::{Language, SourceFile, Span};
 
-/// Whether a text is the output of `pcs config`, or a part of it. `said` are its lines without messages.
-pub(crate) fn is_output<'t>(text: &str, said: impl Iterator<Item = &'t str>) -> bool {
-    json::is_one(text) || detect::is_all(said)
+/// Returns whether a text is all or part of the output of `pcs config`. `lines` are its lines without log messages.
+pub(crate) fn is_output<'t>(text: &str, lines: impl Iterator<Item = &'t str>) -> bool {
+    is_json(text) || detect::is_config_output(lines)
 }
 
-/// Translates the output of `pcs config`, commands of pcs, or a text with both.
+/// Translates the output of `pcs config`, pcs commands, or a text with both.
 pub(crate) fn translate(source: &SourceFile) -> Translation {
-    if json::is_one(source.text()) {
+    if is_json(source.text()) {
         return json::translate(source);
     }
     let mut repairs = Repairs::default();
-    let made = commands::read(source, &mut repairs);
+    let state = commands::replay(source, &mut repairs);
     let has_output = OtherFormat::of(source) == Some(OtherFormat::Pcs)
         || has_line(source.text(), is_output_line);
-    let sheet = if has_output {
-        // The text is split into lines again, which notes the same repairs.
+    let builder = if has_output {
+        // The text is split into lines again, which would record each repair twice.
         repairs = Repairs::default();
-        let mut sheet = read_output(source, &made, &mut repairs);
-        if !made.sheet.commands.is_empty() {
-            made.merge_into(&mut sheet);
+        let mut builder = read_output(source, &state, &mut repairs);
+        if !state.builder.commands.is_empty() {
+            state.merge_into(&mut builder);
         }
-        sheet
+        builder
     } else {
-        let mut sheet = made.finish();
+        let mut builder = state.finish();
         for gap in Gap::OF_EXCERPT {
-            sheet.lacks(gap);
+            builder.add_gap(gap);
         }
-        sheet
+        builder
     };
-    let mut draft = sheet.finish();
-    draft.damage = repairs.flaw("pcs config > cluster.txt");
+    let mut draft = builder.finish();
+    draft.damage = repairs.into_error("pcs config > cluster.txt");
     Translation::new(source, Language::Pcs, draft)
 }
 
-/// Reads the output of pcs from the lines that are not part of a command.
-fn read_output(source: &SourceFile, made: &Made, repairs: &mut Repairs) -> Sheet {
-    let mut lines = lex::lines::read(source, repairs);
-    lines.retain(|line| !made.sheet.has_command_in(line.text.place()));
-    let place = lines.first().map(|line| line.text.place());
+/// Reads pcs output from the lines that are not part of a command.
+fn read_output(source: &SourceFile, state: &State, repairs: &mut Repairs) -> DraftBuilder {
+    let mut lines = lex::lines::read_lines(source, repairs);
+    lines.retain(|line| !state.builder.has_command_in(line.text.span()));
+    let span = lines.first().map(|line| line.text.span());
     let is_flat = lines.len() > 3 && lines.iter().all(|line| line.indent == 0);
     let is_cut = lines
         .iter()
         .any(|line| detect::is_omission(line.text.text()));
     let first = lines.first().map(|line| line.text.clone());
-    let sections = sections(lines).into_iter();
+    let sections = split_sections(lines).into_iter();
     let sections: Vec<_> = sections
-        .map(|(heading, lines)| (heading, lex::outline::of(lines)))
+        .map(|(heading, lines)| (heading, lex::outline::build_tree(lines)))
         .collect();
     let shared = sections
         .iter()
-        .flat_map(|(_, entries)| config::operations::shared(entries));
-    let start = place.unwrap_or(Span::new(0, 0));
-    let mut sheet = Sheet::new(start, shared.collect());
+        .flat_map(|(_, entries)| config::operations::agents_with_operations(entries));
+    let start = span.unwrap_or(Span::new(0, 0));
+    let mut builder = DraftBuilder::new(start, shared.collect());
     if let Some(first) = first.filter(|_| is_flat) {
-        sheet.cannot_read(&first, "lines with their indentation");
+        builder.report_unreadable(&first, "lines with their indentation");
     }
     let mut headings = Vec::new();
     for (heading, entries) in sections {
         match heading {
             Some(heading) => {
-                let section = Section::of(heading.text()).unwrap_or(Section::Other);
-                read(section, &heading, &entries, &mut sheet);
-                sheet.output.push(heading.place());
+                let section = Section::from_heading(heading.text()).unwrap_or(Section::Other);
+                read_section(section, &heading, &entries, &mut builder);
+                builder.output.push(heading.span());
                 for entry in &entries {
-                    sheet.note_read(entry);
+                    builder.note_read(entry);
                 }
                 headings.push(heading.text().to_owned());
             }
-            None => without_heading(&entries, &mut sheet, repairs),
+            None => read_without_heading(&entries, &mut builder, repairs),
         }
     }
     let has = |start: &str| headings.iter().any(|heading| heading.starts_with(start));
-    // All that is between the first and the last of them is there, or does not exist.
+    // With both the first and the last heading, the output is complete, so a missing section is known to be empty.
     if has("Cluster Name:") && has("Cluster Properties:") && !is_flat && !is_cut {
         for section in ["resources", "constraints", "fencing-topology"] {
-            sheet.section(section, start);
+            builder.section(section, start);
         }
     } else {
-        sheet.lacks(Gap::Resources);
-        sheet.lacks(Gap::Constraints);
+        builder.add_gap(Gap::Resources);
+        builder.add_gap(Gap::Constraints);
     }
     if is_cut {
-        sheet.lacks(Gap::Options);
+        builder.add_gap(Gap::Options);
     }
-    sheet
+    builder
 }
 
-/// Lines with the heading that they stand below. What is not indented below one does not belong to it.
-fn sections(lines: Vec<Line>) -> Vec<(Option<Phrase>, Vec<Line>)> {
+/// Groups lines by section heading. A line belongs to a heading only if it is indented below it.
+fn split_sections(lines: Vec<Line>) -> Vec<(Option<SpannedText>, Vec<Line>)> {
     let mut sections = vec![(None, Vec::new())];
     let mut indent = None;
     for line in lines {
         let text = line.text.text();
-        if detect::is_omission(text) || detect::is_other(text) && !detect::is_prompt(text) {
+        if detect::is_omission(text) || detect::is_ignorable(text) && !detect::is_prompt(text) {
             continue;
         }
-        if Section::of(text).is_some() {
+        if Section::from_heading(text).is_some() {
             indent = Some(line.indent);
             sections.push((Some(line.text), Vec::new()));
             continue;
@@ -140,89 +140,98 @@ fn sections(lines: Vec<Line>) -> Vec<(Option<Phrase>, Vec<Line>)> {
     sections
 }
 
-fn read(section: Section, heading: &Phrase, entries: &[Entry], sheet: &mut Sheet) {
-    let place = heading.place();
+fn read_section(
+    section: Section,
+    heading: &SpannedText,
+    entries: &[Entry],
+    builder: &mut DraftBuilder,
+) {
+    let span = heading.span();
     match section {
         Section::Other => {}
-        Section::Nodes => sheet.nodes.add(entries),
-        Section::OfNodes(of) => config::nodes::read(of, entries, sheet),
+        Section::Nodes => builder.nodes.add(entries),
+        Section::NodeSets(of) => config::nodes::read(of, entries, builder),
         Section::Resources => {
-            sheet.section("resources", place);
+            builder.section("resources", span);
             for entry in entries {
-                resource(entry, sheet);
+                read_resource(entry, builder);
             }
         }
         Section::Levels => {
-            sheet.section("fencing-topology", place);
+            builder.section("fencing-topology", span);
             for entry in entries {
-                config::levels::read(entry, sheet);
+                config::levels::read(entry, builder);
             }
         }
         Section::Locations => {
-            sheet.section("constraints", place);
+            builder.section("constraints", span);
             for entry in entries {
-                config::locations::read(entry, sheet);
+                config::locations::read(entry, builder);
             }
         }
         Section::Relations(relation) => {
-            sheet.section("constraints", place);
+            builder.section("constraints", span);
             for entry in entries {
-                config::relations::read(entry, relation, sheet);
+                config::relations::read(entry, relation, builder);
             }
         }
         Section::Alerts => {
             for entry in entries {
-                config::alerts::read(entry, sheet);
+                config::alerts::read(entry, builder);
             }
         }
-        Section::ResourceDefaults => config::defaults::of("rsc_defaults", heading, entries, sheet),
-        Section::OperationDefaults => config::defaults::of("op_defaults", heading, entries, sheet),
+        Section::ResourceDefaults => {
+            config::defaults::read_defaults("rsc_defaults", heading, entries, builder)
+        }
+        Section::OperationDefaults => {
+            config::defaults::read_defaults("op_defaults", heading, entries, builder)
+        }
         Section::Options => {
-            let id = lex::split::behind(heading, "Cluster Properties:".len());
-            config::defaults::options(heading, &id, entries, sheet);
+            let id = lex::split::trimmed_from(heading, "Cluster Properties:".len());
+            config::defaults::read_cluster_options(heading, &id, entries, builder);
         }
         Section::Tags => {
             for entry in entries {
-                tag(entry, sheet);
+                read_tag(entry, builder);
             }
         }
     }
 }
 
-fn resource(entry: &Entry, sheet: &mut Sheet) {
-    if !config::resources::is_one(entry) {
-        return sheet.cannot_read_entry(entry, "`Resource: ID (class=CLASS type=TYPE)`");
+fn read_resource(entry: &Entry, builder: &mut DraftBuilder) {
+    if !config::resources::is_resource(entry) {
+        return builder.report_unreadable_entry(entry, "`Resource: ID (class=CLASS type=TYPE)`");
     }
-    if let Some(resource) = config::resources::read(entry, sheet) {
-        sheet.put("resources", resource);
+    if let Some(resource) = config::resources::read(entry, builder) {
+        builder.add_to_section("resources", resource);
     }
 }
 
-fn tag(entry: &Entry, sheet: &mut Sheet) {
+fn read_tag(entry: &Entry, builder: &mut DraftBuilder) {
     if entry.text.text().starts_with("No tags") {
         return;
     }
-    let mut tag = Element::new("tag", entry.text.place()).with("id", entry.text.clone());
-    for member in &entry.below {
+    let mut tag = Element::new("tag", entry.text.span()).with("id", entry.text.clone());
+    for member in &entry.children {
         let id = member.text.clone();
-        tag.push(Element::new("obj_ref", id.place()).with("id", id));
+        tag.push(Element::new("obj_ref", id.span()).with("id", id));
     }
-    sheet.put("tags", tag);
+    builder.add_to_section("tags", tag);
 }
 
-/// Resources and levels alone have no heading: `pcs resource config`, `pcs stonith level`. All else is other text.
-fn without_heading(entries: &[Entry], sheet: &mut Sheet, repairs: &mut Repairs) {
+/// Reads entries without a heading, as `pcs resource config` and `pcs stonith level` print them. Skips all other text.
+fn read_without_heading(entries: &[Entry], builder: &mut DraftBuilder, repairs: &mut Repairs) {
     for entry in entries {
         let text = entry.text.text();
-        if config::resources::is_one(entry) {
-            resource(entry, sheet);
-            sheet.note_read(entry);
-        } else if text.starts_with("Target") && !entry.below.is_empty() {
-            config::levels::read(entry, sheet);
-            sheet.note_read(entry);
-        } else if !detect::is_other(text) {
+        if config::resources::is_resource(entry) {
+            read_resource(entry, builder);
+            builder.note_read(entry);
+        } else if text.starts_with("Target") && !entry.children.is_empty() {
+            config::levels::read(entry, builder);
+            builder.note_read(entry);
+        } else if !detect::is_ignorable(text) {
             for line in entry.walk() {
-                repairs.note(Repair::Skipped, line.text.place());
+                repairs.note(Repair::Skipped, line.text.span());
             }
         }
     }

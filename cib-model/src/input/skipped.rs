@@ -1,6 +1,7 @@
-//! Reports every call of `crm` or `pcs` that could change the configuration and that no reader has read.
+//! Reports every call of `crm` or `pcs` that could change the configuration but was not read.
 //!
-//! This check does not depend on the forms that the readers follow. It looks at every word that names one of the programs.
+//! This check is independent of the syntax that the readers support: it inspects every word that names one of the
+//! programs.
 
 mod loose;
 mod reason;
@@ -11,28 +12,28 @@ use reason::Reason;
 
 use super::calls::{self, Call, Calls, Effect, Prefix, Program, is_sentence};
 use super::paste;
-use crate::input::draft::{Phrase, Repairs, values};
+use crate::input::draft::{Repairs, SpannedText, values};
 use crate::text::{Language, Span, SyntaxError, quote_value};
 
 /// The number of bytes before and after a program's name that are examined.
-const CONTEXT: usize = 1000;
+const CONTEXT_BYTES: usize = 1000;
 
-/// A call that was not read.
+/// A crm or pcs call that was not read.
 #[derive(Debug)]
-pub(crate) struct Skipped {
-    pub(crate) flaw: SyntaxError,
-    /// The whole call.
+pub(crate) struct SkippedCall {
+    pub(crate) error: SyntaxError,
+    /// The span of the whole call.
     pub(crate) command: Span,
-    /// Whether the call was understood, and only its change was not applied.
+    /// Whether the call is valid, and only its change was not applied.
     pub(crate) is_understood: bool,
 }
 
-/// Returns the skipped calls of a text. `read` has the commands that a reader has read, in order.
-pub(crate) fn find(text: &str, language: Language, read: &[Span]) -> Vec<Skipped> {
-    let all = paste::joined(paste::lines(text, &mut Repairs::default()));
+/// Returns the skipped calls of a text. `read` lists the spans of the commands that were read, in order.
+pub(crate) fn find(text: &str, language: Language, read: &[Span]) -> Vec<SkippedCall> {
+    let all = paste::join_lines(paste::clean_lines(text, &mut Repairs::default()));
     let text = all.text();
     let calls = Calls::find(text);
-    let search = Search {
+    let search = CallChecker {
         all: &all,
         language,
         read,
@@ -54,7 +55,7 @@ pub(crate) fn find(text: &str, language: Language, read: &[Span]) -> Vec<Skipped
     let mut done = 0;
     for word in loose::words(text) {
         if word.start >= done
-            && let Some(mention) = search.mention(word)
+            && let Some(mention) = search.parse_mention(word)
         {
             done = mention.subcommands.end;
             skipped.extend(search.check(&mention));
@@ -63,12 +64,12 @@ pub(crate) fn find(text: &str, language: Language, read: &[Span]) -> Vec<Skipped
     skipped
 }
 
-/// A word that runs `crm` or `pcs`, or may do so.
+/// A word that invokes `crm` or `pcs`, or may do so.
 struct Mention<'s> {
     program: Program,
-    /// The call, if the readers can follow its form.
+    /// The parsed call, if its form is supported.
     call: Option<&'s Call>,
-    /// From the program's name to the end of its second subcommand.
+    /// The range from the program name to the end of the second subcommand.
     subcommands: Range<usize>,
     arguments: Range<usize>,
     /// The text of the arguments.
@@ -85,26 +86,26 @@ impl Mention<'_> {
         self.written.contains('=')
     }
 
-    /// Returns whether more than two subcommands follow the name.
+    /// Returns whether more than two words follow the program name.
     fn has_operands(&self) -> bool {
         self.written.split_whitespace().nth(2).is_some()
     }
 }
 
-struct Search<'t> {
-    all: &'t Phrase,
+struct CallChecker<'t> {
+    all: &'t SpannedText,
     language: Language,
     read: &'t [Span],
     calls: Calls,
-    /// Whether the text probably contains the file that it loads.
+    /// Whether the text probably includes the content of any file that it loads.
     shows_file: bool,
 }
 
-impl Search<'_> {
-    fn mention(&self, word: Range<usize>) -> Option<Mention<'_>> {
+impl CallChecker<'_> {
+    fn parse_mention(&self, word: Range<usize>) -> Option<Mention<'_>> {
         let text = self.all.text();
         let name = &text[word.clone()];
-        let named = Program::named(name);
+        let named = Program::from_name(name);
         let lower = name.to_ascii_lowercase();
         let is_alias = ["pcs", "crm", "cibadmin", "}}"]
             .iter()
@@ -136,7 +137,7 @@ impl Search<'_> {
         };
         if named.is_some()
             && is_incomplete
-            && let Some(longer) = loose::continued(program, text, &arguments)
+            && let Some(longer) = loose::extend_arguments(program, text, &arguments)
         {
             (arguments, effect) = (longer, Effect::Changes);
         }
@@ -149,8 +150,8 @@ impl Search<'_> {
         let is_command = !matches!(
             effect,
             Effect::Unknown {
-                has_subject: false,
-                meant: None
+                has_known_subcommand: false,
+                suggestion: None
             }
         );
         (is_command || call.is_some()).then_some(Mention {
@@ -169,8 +170,8 @@ impl Search<'_> {
         next.is_some_and(|comment| comment.start <= at)
     }
 
-    fn check(&self, mention: &Mention<'_>) -> Option<Skipped> {
-        let span = self.all.part(mention.subcommands.clone()).place();
+    fn check(&self, mention: &Mention<'_>) -> Option<SkippedCall> {
+        let span = self.all.slice(mention.subcommands.clone()).span();
         if mention.effect == Effect::Nothing || self.is_read(mention, span) {
             return None;
         }
@@ -178,16 +179,16 @@ impl Search<'_> {
         let mut words = self.all.text()[mention.subcommands.clone()].split_whitespace();
         let name = quote_value(words.next().unwrap_or_default());
         let (message, help) = reason.explain(&name, mention.program);
-        Some(Skipped {
-            flaw: SyntaxError {
+        Some(SkippedCall {
+            error: SyntaxError {
                 message,
                 help,
                 span,
             },
             command: self
                 .all
-                .part(mention.subcommands.start..mention.arguments.end)
-                .place(),
+                .slice(mention.subcommands.start..mention.arguments.end)
+                .span(),
             is_understood: matches!(
                 reason,
                 Reason::Unsupported | Reason::File | Reason::Ambiguous
@@ -201,7 +202,7 @@ impl Search<'_> {
         let is_inside = self.read[..next]
             .last()
             .is_some_and(|it| it.end() >= span.end());
-        let before = self.before(mention);
+        let before = self.text_before(mention);
         let is_open = |(start, quote)| {
             before
                 .rsplit_once::<&str>(start)
@@ -220,22 +221,23 @@ impl Search<'_> {
     }
 
     /// Returns the text before a mention on its line.
-    fn before(&self, mention: &Mention<'_>) -> &str {
+    fn text_before(&self, mention: &Mention<'_>) -> &str {
         let text = &self.all.text()[..mention.subcommands.start];
-        let start =
-            (text.len().saturating_sub(CONTEXT)..text.len()).find(|at| text.is_char_boundary(*at));
+        let start = (text.len().saturating_sub(CONTEXT_BYTES)..text.len())
+            .find(|at| text.is_char_boundary(*at));
         let text = &text[start.unwrap_or(text.len())..];
         text.rsplit('\n').next().unwrap_or_default()
     }
 
-    /// Returns why a call was not read. None if the text only talks about the program.
+    /// Returns why a call was not read, or `None` if the text only mentions the program.
     fn reason(&self, mention: &Mention<'_>) -> Option<Reason> {
         match mention.effect {
             Effect::Nothing => None,
             Effect::ReadsInput => self.reason_for_input(mention),
-            Effect::Unknown { has_subject, meant } => {
-                self.reason_for_unknown(mention, has_subject, meant)
-            }
+            Effect::Unknown {
+                has_known_subcommand,
+                suggestion,
+            } => self.reason_for_unknown(mention, has_known_subcommand, suggestion),
             Effect::Loads => (self.is_call(mention) && !self.shows_file).then_some(Reason::File),
             Effect::Unsupported => self.is_call(mention).then_some(Reason::Unsupported),
             Effect::Changes => self.reason_for_change(mention),
@@ -258,9 +260,9 @@ impl Search<'_> {
         })
     }
 
-    /// Handles `crm configure` without a command. The reader of crm follows only here-documents.
+    /// Handles `crm configure` that reads standard input. The crm reader supports only here-documents.
     fn reason_for_input(&self, mention: &Mention<'_>) -> Option<Reason> {
-        let before = self.before(mention);
+        let before = self.text_before(mention);
         let has_document = [before, mention.written]
             .iter()
             .any(|it| it.contains("<<") && !it.contains("<<<"));
@@ -278,28 +280,31 @@ impl Search<'_> {
     fn reason_for_unknown(
         &self,
         mention: &Mention<'_>,
-        has_subject: bool,
-        meant: Option<&'static str>,
+        has_known_subcommand: bool,
+        suggestion: Option<&'static str>,
     ) -> Option<Reason> {
         let mut subcommands = calls::operands(mention.program, mention.written).take(2);
         let is_variable = subcommands.any(|it| values::is_unknown(it) || it.starts_with('$'));
         // `# pcs resource management` is a heading.
-        let is_similar = meant.is_some() || has_subject && mention.prefix() != Some(Prefix::Hash);
+        let is_similar =
+            suggestion.is_some() || has_known_subcommand && mention.prefix() != Some(Prefix::Hash);
         let is_likely = is_similar && mention.has_operands();
         let is_call = match mention.call {
-            Some(_) => self.is_certain(mention) || mention.has_values() || is_likely || is_variable,
+            Some(_) => {
+                self.is_executed(mention) || mention.has_values() || is_likely || is_variable
+            }
             None => mention.has_values() && (is_likely || is_variable),
         };
         is_call.then_some(if is_variable {
             Reason::Form
         } else {
-            Reason::Unknown(meant)
+            Reason::Unknown(suggestion)
         })
     }
 
     /// Returns whether a mention with known subcommands is a call, and not part of a sentence or message.
     fn is_call(&self, mention: &Mention<'_>) -> bool {
-        if self.is_certain(mention) || mention.has_values() {
+        if self.is_executed(mention) || mention.has_values() {
             return true;
         }
         match mention.prefix() {
@@ -308,8 +313,8 @@ impl Search<'_> {
             None => {
                 let is_permission = ["Cmnd_Alias", "NOPASSWD:"]
                     .iter()
-                    .any(|it| self.before(mention).contains(it));
-                let sentence = [self.introduction(mention), mention.written].concat();
+                    .any(|it| self.text_before(mention).contains(it));
+                let sentence = [self.preceding_words(mention), mention.written].concat();
                 mention.has_operands()
                     && !(is_permission
                         || self.is_inline_code(mention)
@@ -320,7 +325,7 @@ impl Search<'_> {
     }
 
     /// Returns whether a mention is in a position where a shell runs it.
-    fn is_certain(&self, mention: &Mention<'_>) -> bool {
+    fn is_executed(&self, mention: &Mention<'_>) -> bool {
         mention
             .prefix()
             .is_some_and(|it| it == Prefix::Prompt || calls::is_script(self.all.text()))
@@ -328,21 +333,25 @@ impl Search<'_> {
 
     /// Returns whether a mention is between backticks in Markdown or reStructuredText.
     fn is_inline_code(&self, mention: &Mention<'_>) -> bool {
-        let backticks = self.before(mention).replace("``", "`").matches('`').count();
+        let backticks = self
+            .text_before(mention)
+            .replace("``", "`")
+            .matches('`')
+            .count();
         backticks % 2 == 1 && !calls::is_script(self.all.text())
     }
 
     /// Returns the words before a mention, up to the previous separator.
-    fn introduction(&self, mention: &Mention<'_>) -> &str {
-        let mut commands = self.before(mention).rsplit([';', '|', '&']);
+    fn preceding_words(&self, mention: &Mention<'_>) -> &str {
+        let mut commands = self.text_before(mention).rsplit([';', '|', '&']);
         commands.next().unwrap_or_default()
     }
 
     /// Returns whether a mention is part of a message that a script prints, and that goes to no file or other command.
     fn is_printed(&self, mention: &Mention<'_>) -> bool {
         let (before, after) = self.all.text().split_at(mention.arguments.end);
-        let mut rest = after.chars().take(CONTEXT).take_while(|c| *c != '\n');
-        let mut words = self.introduction(mention).split_whitespace();
+        let mut rest = after.chars().take(CONTEXT_BYTES).take_while(|c| *c != '\n');
+        let mut words = self.preceding_words(mention).split_whitespace();
         words.any(|it| matches!(it, "echo" | "printf"))
             && !before[mention.arguments.start..].contains(['|', '>'])
             && !rest.any(|c| matches!(c, '|' | '>'))

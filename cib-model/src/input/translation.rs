@@ -1,26 +1,26 @@
-//! Configurations in the words of other tools, as a CIB in XML whose every place is known in those words.
+//! Translates crm and pcs texts into CIB XML, with a source map back to the original text.
 //!
-//! Parser, view, validator and rules know only a CIB. So a text of another tool is not read into the model: it is
-//! translated into a document, and what is found there is reported at its place in the text.
+//! The parser, cluster model, validator and rules only understand a CIB. A crm or pcs text is therefore translated into
+//! an XML document, and findings in that document are mapped back to their spans in the text.
 //!
 //! # How to write a reader
 //!
-//! 1. Cut the text into [`Phrase`]s: names and values that know where they are. [`Phrase::same`] is a piece of the text,
-//!    [`push`](Phrase::push) puts pieces together (quotes in a word, a value of several words),
-//!    [`part`](Phrase::part) and [`split_once`](Phrase::split_once) take them apart, [`Phrase::instead`] is what Pacemaker
-//!    knows under another name, and [`Phrase::nowhere`] what is assumed: a finding there is dropped.
-//! 2. Put [`Element`]s together in any order, and each where it belongs in a `<configuration>`. A section that the text says
-//!    nothing of is left out: an absent section is not known, an empty one has nothing in it.
-//! 3. An element that the text gives no id gets one by [`Element::with_id_like`]. An attribute that the text does not give
-//!    is left out; one that it hides gets the value [`HIDDEN`], which every rule takes for unknown.
-//! 4. What cannot be read is a [`SyntaxError`] in [`Draft::unread`], and the rest is translated all the same. What had to be
-//!    repaired is told once, in [`Draft::damage`].
-//! 5. What the text leaves open about sections that it has is a [`Gap`].
-//! 6. List what was read in [`Draft::commands`] and [`Draft::output`]. Any other call of `crm` or `pcs` that could change the
-//!    configuration is reported ([`skipped`]), and no other text is shown in excerpts.
+//! 1. Split the text into [`SpannedText`] values. [`SpannedText::verbatim`] copies a piece of the source,
+//!    [`push`](SpannedText::push) concatenates pieces, and [`slice`](SpannedText::slice) and
+//!    [`split_once`](SpannedText::split_once) split them. Use [`SpannedText::replaced`] for text that Pacemaker spells
+//!    differently, and [`SpannedText::synthetic`] for assumed values, where findings are dropped.
+//! 2. Build [`Element`]s in any order, and put them into a `<configuration>`. Omit any section that the text does not
+//!    mention: an absent section is unknown, while an empty one is known to be empty.
+//! 3. Use [`Element::with_default_id`] for an element without an id. Omit attributes that the text does not specify.
+//!    Give a masked attribute the value [`HIDDEN`], which every rule treats as unknown.
+//! 4. Report unreadable parts as a [`SyntaxError`] in [`Draft::unread`], and translate the rest. Summarize all repairs
+//!    in [`Draft::damage`].
+//! 5. Record a [`Gap`] for each section that is present but may be incomplete.
+//! 6. List the spans that were read in [`Draft::commands`] and [`Draft::output`]. Any other call of `crm` or `pcs` that
+//!    could change the configuration is reported ([`skipped`]), and no other text is shown in excerpts.
 
 use super::calls::{Calls, Effect, Program};
-use super::draft::writer::Places;
+use super::draft::writer::SourceMap;
 use super::draft::{Draft, Element, Repairs};
 use crate::cib::gap::Gap;
 use crate::cib::{Parsed, parse};
@@ -31,29 +31,29 @@ use crate::input::{crmsh, pcs};
 use crate::text::{Language, SourceFile, Span, SyntaxError};
 use crate::xml::{XmlError, root};
 
-/// A configuration in other words than XML, and the CIB that it stands for.
+/// A crm or pcs text translated into CIB XML, with a source map back to the text.
 #[derive(Debug)]
 pub struct Translation {
     source: SourceFile,
-    places: Places,
+    source_map: SourceMap,
     gaps: Vec<Gap>,
     unread: Vec<SyntaxError>,
     ignored: Vec<SyntaxError>,
     damage: Option<SyntaxError>,
     language: Language,
-    /// The commands and lines of output that were read or reported, in order.
+    /// The spans of the commands and output lines that were read or reported, in order.
     statements: Vec<Span>,
 }
 
-/// The words of a text.
-enum Wording {
+/// The tool whose syntax a text uses.
+enum Dialect {
     Crm,
-    /// The output of pcs, its commands, or both.
+    /// pcs output, pcs commands, or both.
     Pcs,
 }
 
-impl Wording {
-    fn of(source: &SourceFile) -> Option<Self> {
+impl Dialect {
+    fn detect(source: &SourceFile) -> Option<Self> {
         let text = source.content();
         if text.starts_with('<') || FileKind::of(source).is_some() {
             return None;
@@ -61,16 +61,17 @@ impl Wording {
         match OtherFormat::of(source) {
             Some(OtherFormat::Crm) => Some(Self::Crm),
             Some(OtherFormat::Pcs | OtherFormat::PcsCommands) => Some(Self::Pcs),
-            // In tickets the status stands before the configuration.
+            // In support tickets, the cluster status often precedes the configuration.
             Some(OtherFormat::Status) if has_line(text, pcs::is_output_line) => Some(Self::Pcs),
-            Some(OtherFormat::Status) => Self::of_calls(text),
+            Some(OtherFormat::Status) => Self::detect_from_calls(text),
             Some(_) => None,
-            None => Self::among(text),
+            None => Self::detect_embedded(text),
         }
     }
 
-    /// The words of a configuration that stands among other text. One in XML says more.
-    fn among(text: &str) -> Option<Self> {
+    /// Detects crm or pcs syntax that is embedded in other text. Returns `None` if there is also an XML CIB, which is
+    /// more complete.
+    fn detect_embedded(text: &str) -> Option<Self> {
         if has_xml(text) {
             None
         } else if has_line(text, crmsh::is_command) {
@@ -78,16 +79,17 @@ impl Wording {
         } else if pcs::is_json(text) || has_line(text, pcs::is_output_line) {
             Some(Self::Pcs)
         } else {
-            Self::of_calls(text)
+            Self::detect_from_calls(text)
         }
     }
 
     /// Returns the tool that a text calls to change a configuration.
-    fn of_calls(text: &str) -> Option<Self> {
+    fn detect_from_calls(text: &str) -> Option<Self> {
         if !text.contains("pcs") && !text.contains("crm ") {
             return None;
         }
-        let all = super::paste::joined(super::paste::lines(text, &mut Repairs::default()));
+        let all =
+            super::paste::join_lines(super::paste::clean_lines(text, &mut Repairs::default()));
         let text = all.text();
         let first = Calls::find(text).all.into_iter().find(|call| {
             let mut operands = super::calls::operands(call.program, &text[call.arguments.clone()]);
@@ -96,7 +98,7 @@ impl Wording {
         match first.map(|call| call.program) {
             Some(Program::Crm) => Some(Self::Crm),
             Some(Program::Pcs) => Some(Self::Pcs),
-            // A script whose calls all have an unknown form is read, so that they are reported.
+            // Accept a script even if no call has a supported form, so that its calls are reported.
             None if super::calls::is_script(text) => {
                 let skipped = super::skipped::find(text, Language::Pcs, &[]);
                 skipped
@@ -109,7 +111,7 @@ impl Wording {
     }
 }
 
-/// Whether a configuration in XML is in a text. crmsh writes what it has no words for as `xml <acls>`.
+/// Returns whether a text contains a CIB in XML. Raw XML in a crmsh command, such as `xml <acls>`, does not count.
 pub(crate) fn has_xml(text: &str) -> bool {
     root::start_of_root(text).is_some_and(|root| {
         let line = text[..root].rfind('\n').map_or(0, |end| end + 1);
@@ -119,13 +121,13 @@ pub(crate) fn has_xml(text: &str) -> bool {
     })
 }
 
-/// Returns whether a line of a pasted text passes a test.
-pub(crate) fn has_line(text: &str, is_it: fn(&str) -> bool) -> bool {
-    super::paste::lines(text, &mut Repairs::default()).any(|line| is_it(line.text()))
+/// Returns whether any line of a pasted text matches a predicate.
+pub(crate) fn has_line(text: &str, predicate: fn(&str) -> bool) -> bool {
+    super::paste::clean_lines(text, &mut Repairs::default()).any(|line| predicate(line.text()))
 }
 
 impl Translation {
-    /// Translates a text of another tool, also one among other text. None for everything else.
+    /// Translates a crm or pcs text, which may be embedded in other text. Returns `None` for any other input.
     ///
     /// ```
     /// use cib_model::SourceFile;
@@ -136,26 +138,26 @@ impl Translation {
     /// let parsed = translation.parse()?;
     /// let vip = parsed.cib.primitives().next().unwrap();
     /// let ip = vip.instance_attributes[0].pairs[0].value.as_ref().unwrap();
-    /// let place = translation.original(ip.span()).unwrap();
-    /// assert_eq!(source.slice(place), "192.0.2.1");
+    /// let span = translation.original(ip.span()).unwrap();
+    /// assert_eq!(source.slice(span), "192.0.2.1");
     /// # Ok::<(), cib_model::XmlError>(())
     /// ```
     pub fn of(source: &SourceFile) -> Option<Self> {
-        let wording = Wording::of(source)?;
-        Some(match wording {
-            Wording::Crm => crmsh::translate(source),
-            Wording::Pcs => pcs::translate(source),
+        let dialect = Dialect::detect(source)?;
+        Some(match dialect {
+            Dialect::Crm => crmsh::translate(source),
+            Dialect::Pcs => pcs::translate(source),
         })
     }
 
-    /// Whether a text is one that can be translated.
+    /// Returns whether a text is in crm or pcs syntax, and so can be translated.
     pub fn reads(source: &SourceFile) -> bool {
-        Wording::of(source).is_some()
+        Dialect::detect(source).is_some()
     }
 
     pub(crate) fn new(original: &SourceFile, language: Language, draft: Draft) -> Self {
         let mut gaps = draft.gaps;
-        if names_unknown_nodes(&draft.configuration) && !gaps.contains(&Gap::Nodes) {
+        if has_placeholder_node(&draft.configuration) && !gaps.contains(&Gap::Nodes) {
             gaps.push(Gap::Nodes);
         }
         let written = super::draft::writer::write(&draft.configuration);
@@ -165,19 +167,19 @@ impl Translation {
         for call in super::skipped::find(original.text(), language, &statements) {
             statements.push(call.command);
             if call.is_understood {
-                ignored.push(call.flaw);
+                ignored.push(call.error);
             } else {
-                unread.push(call.flaw);
+                unread.push(call.error);
             }
         }
         statements.extend(draft.output);
         statements.retain(|span| !span.is_none());
         statements.sort_unstable();
-        unread.sort_by_key(|flaw| flaw.span);
-        ignored.sort_by_key(|flaw| flaw.span);
+        unread.sort_by_key(|error| error.span);
+        ignored.sort_by_key(|error| error.span);
         Self {
             source: SourceFile::new(original.name(), written.text),
-            places: written.places,
+            source_map: written.source_map,
             gaps,
             unread,
             ignored,
@@ -187,66 +189,66 @@ impl Translation {
         }
     }
 
-    /// The tool whose words these are.
+    /// Returns the language of the original text.
     pub fn language(&self) -> Language {
         self.language
     }
 
-    /// The configuration as XML.
+    /// Returns the generated XML.
     pub fn source(&self) -> &SourceFile {
         &self.source
     }
 
-    /// The configuration, which knows what the text leaves open.
+    /// Parses the generated XML, and records which parts of the configuration the text may omit.
     ///
     /// # Errors
     ///
-    /// [`XmlError`] if the translation is not well-formed, which no text should cause.
+    /// Returns an [`XmlError`] if the generated XML is not well-formed, which would be a bug.
     pub fn parse(&self) -> Result<Parsed<'_>, XmlError> {
         let mut parsed = parse(&self.source)?;
         parsed.gaps.clone_from(&self.gaps);
         Ok(parsed)
     }
 
-    /// Where a place of the [XML](Self::source) is in the text. None for what the text does not have, but implies: there is
-    /// nothing to say about it.
-    pub fn original(&self, place: Span) -> Option<Span> {
-        if place.is_none() {
+    /// Maps a span of the [XML](Self::source) to the original text. Returns `None` for content that the text only
+    /// implies, where findings should be dropped.
+    pub fn original(&self, span: Span) -> Option<Span> {
+        if span.is_none() {
             return None;
         }
-        self.places.original(place)
+        self.source_map.original(span)
     }
 
-    /// What could not be read, in the order of the text. The rest was.
+    /// Returns the errors for the parts of the text that could not be read, in source order. The rest was translated.
     pub fn unread(&self) -> &[SyntaxError] {
         &self.unread
     }
 
-    /// Commands that change the configuration and were not carried out, although they are right.
+    /// Returns the diagnostics for valid commands that change the configuration but were not applied.
     pub fn ignored(&self) -> &[SyntaxError] {
         &self.ignored
     }
 
-    /// Returns the commands and lines of output that were read or reported, in order.
+    /// Returns the spans of the commands and output lines that were read or reported, in order.
     pub(crate) fn statements(&self) -> &[Span] {
         &self.statements
     }
 
-    /// What had to be repaired before the text could be read: how often, and where first.
+    /// Returns a summary of the copy-and-paste damage that was repaired, with the span of the first repair.
     pub fn damage(&self) -> Option<&SyntaxError> {
         self.damage.as_ref()
     }
 }
 
-/// Whether a node is named by something that a shell, a template or a person has yet to fill in.
-fn names_unknown_nodes(element: &Element) -> bool {
+/// Returns whether any node name is a placeholder, such as a shell or template variable.
+fn has_placeholder_node(element: &Element) -> bool {
     let name = match element.tag() {
         "node" => element.value("uname"),
         "rsc_location" => element.value("node"),
         _ => None,
     };
     name.is_some_and(|name| values::is_unknown(name.text()))
-        || element.elements().any(names_unknown_nodes)
+        || element.elements().any(has_placeholder_node)
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! What was asked of a text before: it has few names and values, and each many times.
+//! Caches secret checks, because a document repeats a few names and values many times.
 
 use std::cell::RefCell;
 
@@ -7,29 +7,30 @@ use crate::facts;
 use crate::text::hash::HashMap;
 
 #[derive(Default)]
-pub(super) struct Asked<'t> {
+pub(super) struct CheckCache<'t> {
     names: RefCell<HashMap<&'t str, bool>>,
     values: RefCell<HashMap<&'t str, bool>>,
 }
 
-impl<'t> Asked<'t> {
-    /// Whether a name is that of a secret.
+impl<'t> CheckCache<'t> {
+    /// Returns whether a name denotes a secret.
     pub(super) fn is_secret(&self, name: &'t str) -> bool {
         let mut names = self.names.borrow_mut();
         *names.entry(name).or_insert_with(|| facts::is_secret(name))
     }
 
-    /// The same for a name that is written in the value of an attribute. One that cannot be read may be any.
-    pub(super) fn is_written_secret(&self, written: &'t str) -> bool {
+    /// Returns whether an attribute value, which may contain entities, is the name of a secret. A name that cannot be
+    /// decoded counts as one.
+    pub(super) fn is_encoded_secret_name(&self, encoded: &'t str) -> bool {
         let is_plain = |byte: u8| byte != b'&' && !byte.is_ascii_control();
-        if written.bytes().all(is_plain) {
-            return self.is_secret(written.trim());
+        if encoded.bytes().all(is_plain) {
+            return self.is_secret(encoded.trim());
         }
-        let name = tag::decoded(written);
+        let name = tag::decode_entities(encoded);
         name.is_none_or(|name| facts::is_secret(name.trim()))
     }
 
-    /// Whether there is a password in the value of an attribute, or in a word of it.
+    /// Returns whether an attribute value, or any word in it, contains a password.
     pub(super) fn has_password(&self, value: &'t str) -> bool {
         let mut values = self.values.borrow_mut();
         *values.entry(value).or_insert_with(|| {

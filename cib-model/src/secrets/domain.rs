@@ -1,14 +1,14 @@
-//! The secrets in a domain of libvirt, besides what is one in any XML: the text of elements that may hold anything, and
-//! what is handed on to others, as `<qemu:arg value="...">` is.
+//! Finds the secrets that are specific to libvirt domains: free-form element text, and values that are passed to other
+//! programs, as in `<qemu:arg value="...">`.
 
 use std::ops::Range;
 
 use super::tag::Tag;
 use crate::facts;
 
-const START: &str = "<domain";
+const DOMAIN_START: &str = "<domain";
 
-/// The bytes that may not be shown. Of a tag that is malformed, that is all behind its name.
+/// Returns the byte ranges to mask in a domain. In a malformed tag, everything after the element name is masked.
 pub(super) fn secrets(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     let mut start = text.find('<').unwrap_or(text.len());
@@ -16,20 +16,20 @@ pub(super) fn secrets(text: &str) -> Vec<Range<usize>> {
         let next = text[start + 1..].find('<');
         let end = next.map_or(text.len(), |at| start + 1 + at);
         if !text[start..].starts_with("<!--") {
-            piece(text, start..end, &mut found);
+            scan_chunk(text, start..end, &mut found);
         }
         start = end;
     }
     found
 }
 
-/// The same for the domains in a text that holds something else, too.
-pub(super) fn secrets_within(text: &str) -> Vec<Range<usize>> {
+/// Returns the byte ranges to mask in all domains that are embedded in a larger text.
+pub(super) fn embedded_secrets(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     let mut from = 0;
-    while let Some(at) = text[from..].find(START) {
+    while let Some(at) = text[from..].find(DOMAIN_START) {
         let start = from + at;
-        from = start + START.len();
+        from = start + DOMAIN_START.len();
         let ends_name = |c: char| c.is_whitespace() || matches!(c, '>' | '/');
         if !text[from..].starts_with(ends_name) {
             continue;
@@ -42,19 +42,19 @@ pub(super) fn secrets_within(text: &str) -> Vec<Range<usize>> {
     found
 }
 
-/// A `<` and what follows up to the next one.
-fn piece(text: &str, piece: Range<usize>, found: &mut Vec<Range<usize>>) {
-    let tag = Tag::read(text, piece.clone());
+/// Finds the secrets in one chunk, which runs from a `<` to the next.
+fn scan_chunk(text: &str, chunk: Range<usize>, found: &mut Vec<Range<usize>>) {
+    let tag = Tag::read(text, chunk.clone());
     let name = &text[tag.name.clone()];
-    if !tag.is_whole {
-        found.push(tag.name.end..piece.end);
+    if !tag.is_well_formed {
+        found.push(tag.name.end..chunk.end);
         return;
     }
     if name.contains(':') {
         let values = tag.attributes.iter();
         found.extend(values.map(|attribute| attribute.value.clone()));
     }
-    if !facts::is_shown_in_domains(name) && !text[tag.end..piece.end].trim().is_empty() {
-        found.push(tag.end..piece.end);
+    if !facts::is_shown_in_domains(name) && !text[tag.end..chunk.end].trim().is_empty() {
+        found.push(tag.end..chunk.end);
     }
 }

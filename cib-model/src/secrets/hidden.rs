@@ -1,12 +1,12 @@
-//! The bytes of a source that must not be shown, found once.
+//! Computes and caches the byte ranges of a source file that must not be shown.
 
 use std::borrow::Cow;
 use std::ops::Range;
 
-use super::{joined, secrets_of, translated, withheld};
+use super::{merge_ranges, secrets_in_file, translated, withheld};
 use crate::input::Translation;
 use crate::text::SourceFile;
-use crate::text::source::Hidden;
+use crate::text::source::HiddenRanges;
 
 /// Returns whether the line at `offset` is part of a script or guide and was not read as configuration.
 ///
@@ -22,37 +22,37 @@ use crate::text::source::Hidden;
 /// ```
 pub fn is_line_withheld(source: &SourceFile, offset: u32) -> bool {
     let line = source.line_span(offset);
-    let withheld = &source.hidden_found_by(hidden_in).withheld;
+    let withheld = &source.hidden_or_init(find_hidden).withheld;
     let first = withheld.get(withheld.partition_point(|it| it.start < line.range().start));
     first
         .is_some_and(|it| it.end <= line.range().end && it.len() == source.slice(line).trim().len())
 }
 
 impl SourceFile {
-    /// Returns the bytes of its secrets, in order.
+    /// Returns the byte ranges of the file's secrets, in order.
     pub(super) fn secrets(&self) -> &[Range<usize>] {
-        &self.hidden_found_by(hidden_in).secrets
+        &self.hidden_or_init(find_hidden).secrets
     }
 
-    /// Returns all bytes that must not be shown, in order.
+    /// Returns all byte ranges that must not be shown, in order.
     pub(super) fn masked(&self) -> Cow<'_, [Range<usize>]> {
-        let Hidden { secrets, withheld } = self.hidden_found_by(hidden_in);
+        let HiddenRanges { secrets, withheld } = self.hidden_or_init(find_hidden);
         if withheld.is_empty() {
             Cow::Borrowed(secrets)
         } else {
-            Cow::Owned(joined([&secrets[..], withheld].concat()))
+            Cow::Owned(merge_ranges([&secrets[..], withheld].concat()))
         }
     }
 }
 
-fn hidden_in(source: &SourceFile) -> Hidden {
+fn find_hidden(source: &SourceFile) -> HiddenRanges {
     match Translation::of(source) {
-        Some(translation) => Hidden {
-            secrets: translated::secrets_of(source, &translation),
-            withheld: withheld::of(source.text(), &translation),
+        Some(translation) => HiddenRanges {
+            secrets: translated::secrets(source, &translation),
+            withheld: withheld::ranges(source.text(), &translation),
         },
-        None => Hidden {
-            secrets: secrets_of(source),
+        None => HiddenRanges {
+            secrets: secrets_in_file(source),
             withheld: Vec::new(),
         },
     }

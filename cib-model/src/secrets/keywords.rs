@@ -1,60 +1,64 @@
-//! Secrets in texts that name them: `passwd=hunter2`, `--password hunter2`, `password: hunter2`, `sshpass -p hunter2`.
+//! Finds secrets that follow a keyword: `passwd=hunter2`, `--password hunter2`, `password: hunter2`, `sshpass -p
+//! hunter2`.
 
 use std::cell::LazyCell;
 use std::ops::Range;
 
 use crate::facts::{self, PasswordOption};
 
-pub(super) fn is_word(c: char) -> bool {
+pub(super) fn is_word_char(c: char) -> bool {
     c.is_ascii_alphanumeric() || matches!(c, '_' | '-')
 }
 
-/// Where the value begins in `passwd=hunter2`.
-pub(super) fn assigned(text: &str) -> Option<usize> {
+/// Returns the offset of the value in the first assignment to a secret name, such as `passwd=hunter2`.
+pub(super) fn assigned_value_start(text: &str) -> Option<usize> {
     text.match_indices('=').find_map(|(at, _)| {
         let name = text[..at].trim_end();
-        let name = name.rsplit(|c| !is_word(c)).next().unwrap_or_default();
+        let name = name.rsplit(|c| !is_word_char(c)).next().unwrap_or_default();
         facts::is_secret(name).then_some(at + 1)
     })
 }
 
-/// Where the secret begins that a command is told, or a sentence tells.
-pub(super) fn told(text: &str) -> Option<usize> {
-    // Most values are one word, and all of a text is gone through.
+/// Returns the offset of the first secret in a command line or sentence, such as `--password hunter2` or `password:
+/// hunter2`.
+pub(super) fn secret_argument_start(text: &str) -> Option<usize> {
+    // Fast path: this runs on every value of a text, and most values are a single word.
     if !text.contains([' ', '\t', '\n']) && !text.contains(':') {
         return None;
     }
-    let by_name = behind_name(text);
-    let by_option = behind_option(text);
+    let by_name = start_after_name(text);
+    let by_option = start_after_option(text);
     by_name.into_iter().chain(by_option).min()
 }
 
-/// Behind the name of a secret and a colon or, where that is sure, a blank.
-fn behind_name(text: &str) -> Option<usize> {
+/// Returns the offset of the value after a secret name and a colon, or after a secret name and a space if that is
+/// unambiguous.
+fn start_after_name(text: &str) -> Option<usize> {
     let is_command = LazyCell::new(|| is_command(text));
     let mut at = 0;
-    text.split_inclusive(|c| !is_word(c)).find_map(|piece| {
-        let name = piece.trim_end_matches(|c| !is_word(c));
-        let end = at + name.len();
-        at += piece.len();
-        // The last part of a path names no secret: `/run/secret:/run/secret`.
-        let is_path = text[..end - name.len()].ends_with(['/', '.']);
-        if is_path || !may_be_name(name) {
-            return None;
-        }
-        let start = value_behind(text, name, end, || *is_command)?;
-        facts::is_secret(name).then_some(start)
-    })
+    text.split_inclusive(|c| !is_word_char(c))
+        .find_map(|piece| {
+            let name = piece.trim_end_matches(|c| !is_word_char(c));
+            let end = at + name.len();
+            at += piece.len();
+            // The last component of a path is not a secret name: `/run/secret:/run/secret`.
+            let is_path = text[..end - name.len()].ends_with(['/', '.']);
+            if is_path || !may_be_name(name) {
+                return None;
+            }
+            let start = value_start_after(text, name, end, || *is_command)?;
+            facts::is_secret(name).then_some(start)
+        })
 }
 
-/// Whether it is worth a closer look: what has digits within is a number, a date or an identifier.
+/// Returns whether a word could be a secret name. A word with inner digits is a number, date or identifier instead.
 fn may_be_name(word: &str) -> bool {
     let letters = word.trim_end_matches(|c: char| c.is_ascii_digit());
     letters.len() > 1 && !letters.contains(|c: char| c.is_ascii_digit())
 }
 
-/// Where the value begins that belongs to the name which ends at `end`.
-fn value_behind(
+/// Returns the offset of the value that belongs to the name that ends at `end`.
+fn value_start_after(
     text: &str,
     name: &str,
     end: usize,
@@ -72,24 +76,24 @@ fn value_behind(
     }
     let is_apart = value.len() < rest.len() && !value.is_empty();
     let is_option = name.starts_with('-') || is_command();
-    // In a sentence a password has the last word: `the password of the board` tells none.
-    let is_told = if is_option {
+    // In a sentence, only the last word can be a password: `the password of the board` contains none.
+    let is_secret_value = if is_option {
         !value.starts_with('-')
     } else {
         !value.trim_end().contains(char::is_whitespace)
     };
-    (is_apart && is_told).then_some(text.len() - value.len())
+    (is_apart && is_secret_value).then_some(text.len() - value.len())
 }
 
-/// Whether a text looks like a program with its arguments.
+/// Returns whether a text looks like a command line.
 fn is_command(text: &str) -> bool {
     let mut words = text.split_whitespace();
     let has_path = text.trim_start().starts_with('/');
     has_path || words.any(|word| word.len() > 1 && word.starts_with('-'))
 }
 
-/// Behind the option by which a program takes a password.
-fn behind_option(text: &str) -> Option<usize> {
+/// Returns the offset of the value of a known password option, such as `-p` of `sshpass`.
+fn start_after_option(text: &str) -> Option<usize> {
     let mut words = text.split_whitespace();
     if !words.any(|word| word.starts_with('-')) {
         return None;
@@ -101,7 +105,7 @@ fn behind_option(text: &str) -> Option<usize> {
         at += piece.len();
         let word = piece.trim_end();
         if !word.starts_with('-') {
-            // `cmd="/usr/bin/mysql` names a program, too.
+            // Also recognize the program in a word such as `cmd="/usr/bin/mysql`.
             let program = word.rsplit(['/', '=', '"', '\'', ';', '(', '`']).next();
             let own = facts::password_options(program.unwrap_or(word));
             let new = own.filter(|option| !options.contains(option));
@@ -109,36 +113,37 @@ fn behind_option(text: &str) -> Option<usize> {
             return None;
         }
         options.iter().find_map(|option| {
-            let value = start_of_value(word, option.name, start..at)?;
+            let value = option_value_start(word, option.name, start..at)?;
             match option.behind {
-                Some(sign) => behind_user(text, value, sign),
+                Some(sign) => password_start_in_login(text, value, sign),
                 None => Some(value),
             }
         })
     })
 }
 
-/// Where the value of this option begins: in the same word, which stands at `place`, or behind it.
-fn start_of_value(word: &str, option: &str, place: Range<usize>) -> Option<usize> {
+/// Returns the offset of the value if `word`, at the range `span`, is this option. The value is attached or is the next
+/// word.
+fn option_value_start(word: &str, option: &str, span: Range<usize>) -> Option<usize> {
     let rest = word.strip_prefix(option)?;
     if rest.is_empty() {
-        return Some(place.end);
+        return Some(span.end);
     }
     let is_long = option.starts_with("--");
-    let start = place.start + option.len() + usize::from(is_long);
+    let start = span.start + option.len() + usize::from(is_long);
     (!is_long || rest.starts_with('=')).then_some(start)
 }
 
-/// Where the password begins in `user:password`.
-fn behind_user(text: &str, start: usize, sign: &str) -> Option<usize> {
+/// Returns the offset of the password in `user:password`, where `sign` is the separator.
+fn password_start_in_login(text: &str, start: usize, sign: &str) -> Option<usize> {
     let login = text[start..].split(char::is_whitespace).next()?;
     let (user, password) = login.split_once(sign)?;
-    // Containers have `--user 1000:1000`.
+    // `--user 1000:1000` for a container is a user and group id, not a login.
     let is_number = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
     if password.is_empty() || is_number(user) && is_number(password) {
         return None;
     }
-    // The quotes tell where the password ends.
+    // Include the opening quote, so that the caller can find the end of the password.
     let is_quoted = user.starts_with(['"', '\'']);
     Some(if is_quoted {
         start

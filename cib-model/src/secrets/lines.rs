@@ -1,36 +1,36 @@
-//! The secrets in a text that is no XML: a specification, or what other tools write, `params ip=h passwd=hunter2`.
+//! Finds the secrets in non-XML text, such as a cib-gen specification or `params ip=h passwd=hunter2`.
 
 use std::ops::Range;
 
-use super::{has_secret_word, is_pair, joined, keywords, uri};
+use super::{has_secret_word, keywords, looks_like_nvpair, merge_ranges, uri};
 
-/// The longest line in which what is behind a secret is shown.
-const LONGEST: usize = 10_000;
+/// The maximum length of a line in which the text after a secret is still shown.
+const MAX_LINE_LENGTH: usize = 10_000;
 
-/// The bytes of the secrets; none where this may be a piece of XML.
+/// Returns the byte ranges of the secrets, or `None` if the text may be an XML fragment.
 pub(super) fn secrets(text: &str) -> Option<Vec<Range<usize>>> {
     if text.contains('<') || text.contains("/>") {
         return None;
     }
-    // The name of a pair can stand behind its value.
-    if is_pair(text) && has_secret_word(text) {
+    // The name of an nvpair can come after its value, so mask the whole text.
+    if looks_like_nvpair(text) && has_secret_word(text) {
         return Some(std::iter::once(0..text.len()).collect());
     }
     Some(named_secrets(text))
 }
 
-/// Returns the bytes of the secrets that follow their names, and of passwords in URIs.
+/// Returns the byte ranges of the secrets that follow their names, and of passwords in URIs.
 pub(super) fn named_secrets(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     uri::passwords_in_words(text, 0, &mut found);
     let mut start = 0;
     for line in text.split_inclusive('\n') {
         let mut at = 0;
-        let said = line.trim_end();
-        while let Some(secret) = next(&said[at..]) {
-            // In a line that nobody reads, what follows is not looked at again for each secret.
-            let end = if said.len() > LONGEST {
-                said.len()
+        let content = line.trim_end();
+        while let Some(secret) = first_secret(&content[at..]) {
+            // Mask the rest of a very long line at once, because rescanning it for each secret would be quadratic.
+            let end = if content.len() > MAX_LINE_LENGTH {
+                content.len()
             } else {
                 at + secret.end
             };
@@ -39,38 +39,42 @@ pub(super) fn named_secrets(text: &str) -> Vec<Range<usize>> {
         }
         start += line.len();
     }
-    joined(found)
+    merge_ranges(found)
 }
 
-/// The values in `passwd=hunter2` of a text that stands at `offset`.
-pub(super) fn assigned(text: &str, offset: usize, found: &mut Vec<Range<usize>>) {
+/// Appends the ranges of the values in assignments such as `passwd=hunter2`. `offset` is the position of `text` in the
+/// file.
+pub(super) fn push_assigned_secrets(text: &str, offset: usize, found: &mut Vec<Range<usize>>) {
     let mut at = 0;
-    while let Some(start) = keywords::assigned(&text[at..]) {
+    while let Some(start) = keywords::assigned_value_start(&text[at..]) {
         at += start;
-        if let Some(secret) = value(&text[at..]) {
+        if let Some(secret) = leading_value(&text[at..]) {
             found.push(offset + at + secret.start..offset + at + secret.end);
             at += secret.end;
         }
     }
 }
 
-/// The first secret of a line that says its name.
-fn next(line: &str) -> Option<Range<usize>> {
-    let ways = [keywords::assigned(line), keywords::told(line)];
+/// Returns the range of the first secret in a line that follows a secret name or password option.
+fn first_secret(line: &str) -> Option<Range<usize>> {
+    let ways = [
+        keywords::assigned_value_start(line),
+        keywords::secret_argument_start(line),
+    ];
     let start = ways.into_iter().flatten().min()?;
-    let secret = value(&line[start..])?;
+    let secret = leading_value(&line[start..])?;
     Some(start + secret.start..start + secret.end)
 }
 
-/// The value that a text begins with.
-fn value(text: &str) -> Option<Range<usize>> {
+/// Returns the range of the quoted or unquoted value at the start of `text`.
+fn leading_value(text: &str) -> Option<Range<usize>> {
     let value = text.trim_start();
     let start = text.len() - value.len();
     let quote = value.chars().next().filter(|c| matches!(c, '"' | '\''));
     let end = match quote {
-        // What begins with three of them goes on in other lines, and what has no second one may be anything.
+        // A triple-quoted or unclosed value has no reliable end, so mask the rest of the text.
         Some(quote) if !value.starts_with("\"\"\"") => {
-            closing(value, quote).filter(|end| !opens_another(value, *end))
+            closing_quote_end(value, quote).filter(|end| !opens_next_value(value, *end))
         }
         Some(_) => None,
         None => value.find(char::is_whitespace),
@@ -79,14 +83,15 @@ fn value(text: &str) -> Option<Range<usize>> {
     (end > 0).then_some(start..start + end)
 }
 
-/// Whether the quote before this place belongs to the next value, as in `a="b c="d"`: then that of the first is missing.
-fn opens_another(text: &str, end: usize) -> bool {
+/// Returns whether the quote before `end` opens the next value, as in `a="b c="d"`, where the first closing quote is
+/// missing.
+fn opens_next_value(text: &str, end: usize) -> bool {
     let before = text[..end].trim_end_matches(['"', '\'']);
     before.ends_with('=') && text[end..].starts_with(|c: char| !c.is_whitespace())
 }
 
-/// Behind the quote that ends a value, which a backslash may keep from ending it.
-fn closing(value: &str, quote: char) -> Option<usize> {
+/// Returns the offset after the first unescaped closing quote.
+fn closing_quote_end(value: &str, quote: char) -> Option<usize> {
     let mut is_escaped = false;
     let ends = value.char_indices().skip(1).find(|(_, c)| {
         let ends = *c == quote && !is_escaped;

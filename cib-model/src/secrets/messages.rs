@@ -1,9 +1,9 @@
-//! Texts that quote a file, without its secrets.
+//! Redacts secrets in messages that quote a file.
 //!
-//! A message quotes values between backticks, cut after some characters, and everything around them is its own. So what
-//! is between backticks is held against the secrets of the files, wherever in a value they are. A word that the files
-//! also show elsewhere is no secret to anybody who reads them, and stays: with the password `db` every message about the
-//! resource `db` would be useless.
+//! A message quotes values between backticks and truncates long ones; the text around them never comes from the file.
+//! Only the quoted parts are therefore compared with the secrets, at any position in the value. A word that also
+//! appears unmasked in the files is already visible, so it is kept: otherwise the password `db` would ruin every
+//! message about the resource `db`.
 
 use std::borrow::Cow;
 use std::cell::OnceCell;
@@ -13,14 +13,14 @@ use std::ops::Bound;
 use super::{tag, uri};
 use crate::text::{SourceFile, is_printable};
 
-/// What stands for a secret.
-const STARS: &str = "****";
-/// What ends a value that was cut.
-const CUT: char = '…';
-/// A secret that is part of a longer value is told by so many bytes.
-const SHORTEST_PART: usize = 4;
+/// The replacement for a secret.
+const MASK: &str = "****";
+/// The character that ends a truncated value.
+const ELLIPSIS: char = '…';
+/// The minimum length in bytes of a secret that is searched for inside longer values.
+const MIN_SUBSTRING_LENGTH: usize = 4;
 
-/// The secrets of some files, which are looked for only when there is a text to hide them in.
+/// Redacts the secrets of a set of files from messages and values. The files are scanned lazily, on first use.
 ///
 /// ```
 /// use cib_model::secrets::Secrets;
@@ -35,22 +35,22 @@ const SHORTEST_PART: usize = 4;
 #[derive(Debug)]
 pub struct Secrets<'s> {
     sources: Vec<&'s SourceFile>,
-    known: OnceCell<Known>,
-    /// The words that the files show.
+    known: OnceCell<SecretIndex>,
+    /// The words that appear unmasked in the files.
     shown: OnceCell<HashSet<&'s str>>,
 }
 
-/// Secrets as messages may quote them.
+/// The secrets of the files, in every form in which a message can quote them.
 #[derive(Debug, Default)]
-struct Known {
+struct SecretIndex {
     all: BTreeSet<String>,
-    /// Those that are also looked for within a value, by how they begin.
-    parts: HashMap<[u8; SHORTEST_PART], Vec<String>>,
+    /// The secrets that are also searched for inside longer values, indexed by their first bytes.
+    parts: HashMap<[u8; MIN_SUBSTRING_LENGTH], Vec<String>>,
     has_backtick: bool,
 }
 
 impl<'s> Secrets<'s> {
-    /// Those of these files.
+    /// Creates a redactor for the secrets in these files.
     pub fn of(sources: impl IntoIterator<Item = &'s SourceFile>) -> Self {
         Self {
             sources: sources.into_iter().collect(),
@@ -59,29 +59,29 @@ impl<'s> Secrets<'s> {
         }
     }
 
-    /// Whether the files have no secrets, so that there is nothing to hide.
+    /// Returns whether the files contain no secrets.
     pub fn is_empty(&self) -> bool {
-        self.known().all.is_empty()
+        self.index().all.is_empty()
     }
 
-    /// Puts stars for the secrets that a message quotes between backticks.
+    /// Replaces the secrets that a message quotes between backticks with `****`.
     pub fn hide_in_message(&self, message: &mut String) {
-        if message.contains('`') && !self.known().all.is_empty() {
-            self.hide(message, false);
+        if message.contains('`') && !self.index().all.is_empty() {
+            self.redact(message, false);
         }
     }
 
-    /// Puts stars for the secrets in a value of a file.
+    /// Replaces the secrets in a value from one of the files with `****`.
     pub fn hide_in_value(&self, value: &mut String) {
-        if !value.is_empty() && !self.known().all.is_empty() {
-            self.hide(value, true);
+        if !value.is_empty() && !self.index().all.is_empty() {
+            self.redact(value, true);
         }
     }
 
-    fn hide(&self, text: &mut String, all_is_quoted: bool) {
-        // A backtick in a secret could end the quotation too early.
-        let is_open = all_is_quoted || self.known().has_backtick;
-        let is_cut = text.contains(CUT);
+    fn redact(&self, text: &mut String, all_is_quoted: bool) {
+        // If a secret contains a backtick, quoted parts cannot be delimited reliably, so treat all text as quoted.
+        let is_open = all_is_quoted || self.index().has_backtick;
+        let is_cut = text.contains(ELLIPSIS);
         let mut shown = String::new();
         let mut is_quoted = is_open;
         let (mut at, mut done) = (0, 0);
@@ -91,15 +91,15 @@ impl<'s> Secrets<'s> {
             let secret = if !is_quoted {
                 None
             } else if begins {
-                self.value_at(rest)
-                    .or_else(|| self.part_at(text, at, is_cut))
+                self.match_whole_value(rest)
+                    .or_else(|| self.match_substring(text, at, is_cut))
             } else {
-                self.part_at(text, at, is_cut)
+                self.match_substring(text, at, is_cut)
             };
             begins = false;
             if let Some((before, length)) = secret {
                 shown.push_str(&text[done..at + before]);
-                shown.push_str(STARS);
+                shown.push_str(MASK);
                 at += before + length;
                 done = at;
                 continue;
@@ -117,43 +117,48 @@ impl<'s> Secrets<'s> {
         }
     }
 
-    /// What is secret in the value that begins here, told by its place: all of it, or the password of a URI, however
-    /// short. So many bytes before it, and so many of it.
-    fn value_at(&self, rest: &str) -> Option<(usize, usize)> {
+    /// Returns the offset and length of the secret if the quoted value at the start of `rest` is a secret or a URI with
+    /// a password. This also finds very short secrets.
+    fn match_whole_value(&self, rest: &str) -> Option<(usize, usize)> {
         let value = &rest[..rest.find('`').unwrap_or(rest.len())];
-        let is_secret = |text: &str| match text.strip_suffix(CUT) {
-            Some(start) => !start.is_empty() && self.known().begins_with(start),
-            None => self.known().all.contains(text),
+        let is_secret = |text: &str| match text.strip_suffix(ELLIPSIS) {
+            Some(start) => !start.is_empty() && self.index().has_secret_with_prefix(start),
+            None => self.index().all.contains(text),
         };
-        if is_secret(value) && !self.shows(value) {
-            return Some((0, value.trim_end_matches(CUT).len()));
+        if is_secret(value) && !self.is_visible(value) {
+            return Some((0, value.trim_end_matches(ELLIPSIS).len()));
         }
         let password = uri::password(value, true).filter(|it| is_secret(&value[it.clone()]))?;
         Some((password.start, password.len()))
     }
 
-    /// The secret that begins at this place within a value. `is_cut` says whether any value of the text was cut.
-    fn part_at(&self, text: &str, at: usize, is_cut: bool) -> Option<(usize, usize)> {
+    /// Returns the relative offset and length of a secret that starts at `at` inside a value. `is_cut` is set if the
+    /// text has a truncated value.
+    fn match_substring(&self, text: &str, at: usize, is_cut: bool) -> Option<(usize, usize)> {
         let rest = &text[at..];
         let start = rest.as_bytes().first_chunk()?;
-        let known = self.known();
+        let known = self.index();
         let parts = known.parts.get(start).into_iter().flatten();
-        let fits = parts.filter(|part| rest.starts_with(&***part) && stands_apart(text, at, part));
+        let fits =
+            parts.filter(|part| rest.starts_with(&***part) && is_separate_match(text, at, part));
         let longest = fits.max_by_key(|part| part.len());
-        if let Some(part) = longest.filter(|part| !self.shows(part)) {
+        if let Some(part) = longest.filter(|part| !self.is_visible(part)) {
             return Some((0, part.len()));
         }
-        // The value may have been cut within the secret.
+        // The value may have been truncated in the middle of the secret.
         if !is_cut {
             return None;
         }
-        let (cut, _) = rest.split_once(CUT).filter(|(cut, _)| !cut.contains('`'))?;
-        (!cut.is_empty() && known.begins_with(cut) && !self.shows(cut)).then_some((0, cut.len()))
+        let (cut, _) = rest
+            .split_once(ELLIPSIS)
+            .filter(|(cut, _)| !cut.contains('`'))?;
+        (!cut.is_empty() && known.has_secret_with_prefix(cut) && !self.is_visible(cut))
+            .then_some((0, cut.len()))
     }
 
-    fn known(&self) -> &Known {
+    fn index(&self) -> &SecretIndex {
         self.known.get_or_init(|| {
-            let mut known = Known::default();
+            let mut known = SecretIndex::default();
             for source in &self.sources {
                 for range in source.secrets() {
                     known.add(&source.text()[range.clone()]);
@@ -163,19 +168,22 @@ impl<'s> Secrets<'s> {
         })
     }
 
-    /// Whether the files show this word where it is no secret.
-    fn shows(&self, word: &str) -> bool {
+    /// Returns whether a word appears unmasked anywhere in the files.
+    fn is_visible(&self, word: &str) -> bool {
         let shown = self.shown.get_or_init(|| {
-            let texts = self.sources.iter().flat_map(|source| shown_texts(source));
-            let words = texts.flat_map(|text| text.split(|c| !is_word(c)));
+            let texts = self
+                .sources
+                .iter()
+                .flat_map(|source| unmasked_parts(source));
+            let words = texts.flat_map(|text| text.split(|c| !is_word_char(c)));
             words.filter(|word| !word.is_empty()).collect()
         });
         shown.contains(word)
     }
 }
 
-/// What is before, between and behind the secrets of a file.
-fn shown_texts(source: &SourceFile) -> impl Iterator<Item = &str> {
+/// Returns the unmasked parts of a file.
+fn unmasked_parts(source: &SourceFile) -> impl Iterator<Item = &str> {
     let mut start = 0;
     let end = source.text().len();
     let masked = source.masked().into_owned().into_iter();
@@ -186,31 +194,31 @@ fn shown_texts(source: &SourceFile) -> impl Iterator<Item = &str> {
     })
 }
 
-impl Known {
-    /// A secret as it is written in a file.
+impl SecretIndex {
+    /// Adds a secret, given as its raw source text, in all forms in which a message can quote it.
     fn add(&mut self, written: &str) {
         let is_quote = |c: char| c.is_whitespace() || matches!(c, '"' | '\'');
         for whole in [written, written.trim_matches(is_quote)] {
-            self.insert(as_shown(whole));
-            self.insert(as_read(whole).into_owned());
+            self.insert(escape_unprintable(whole));
+            self.insert(decode_and_escape(whole).into_owned());
         }
-        // Lists are taken apart before they are quoted.
-        let text = as_read(written);
+        // Messages can quote single items of a list, so add each word too.
+        let text = decode_and_escape(written);
         let mut name = "";
-        for piece in text.split_inclusive(|c: char| !is_word(c)) {
-            let word = piece.trim_end_matches(|c| !is_word(c));
-            let is_name = piece.ends_with('=') || NAMING.contains(&name);
+        for piece in text.split_inclusive(|c: char| !is_word_char(c)) {
+            let word = piece.trim_end_matches(|c| !is_word_char(c));
+            let is_name = piece.ends_with('=') || NAME_ATTRIBUTES.contains(&name);
             if !word.is_empty() {
                 name = if piece.ends_with('=') { word } else { "" };
             }
-            if word.len() >= SHORTEST_PART && !is_name {
+            if word.len() >= MIN_SUBSTRING_LENGTH && !is_name {
                 self.insert(word.to_owned());
             }
         }
     }
 
     fn insert(&mut self, secret: String) {
-        // Stars only say that there is a secret.
+        // A value that is only asterisks is already masked.
         if secret.trim_matches('*').is_empty() || self.all.contains(&secret) {
             return;
         }
@@ -221,32 +229,33 @@ impl Known {
         self.all.insert(secret);
     }
 
-    /// Whether a secret begins so.
-    fn begins_with(&self, start: &str) -> bool {
+    /// Returns whether any secret starts with this prefix.
+    fn has_secret_with_prefix(&self, start: &str) -> bool {
         let from = (Bound::Included(start), Bound::Unbounded);
         let mut from = self.all.range::<str, _>(from);
         from.next().is_some_and(|secret| secret.starts_with(start))
     }
 }
 
-/// Attributes whose value is a name, also in what is hidden because it is malformed.
-const NAMING: [&str; 4] = ["id", "id-ref", "name", "type"];
+/// Attributes whose values are names rather than secrets, even inside a malformed tag that is masked completely.
+const NAME_ATTRIBUTES: [&str; 4] = ["id", "id-ref", "name", "type"];
 
-fn is_word(c: char) -> bool {
+fn is_word_char(c: char) -> bool {
     c.is_alphanumeric() || matches!(c, '_' | '-' | '.')
 }
 
-/// Whether a secret is not just some letters of a longer word: `list` in `pcmk_host_list`.
-fn stands_apart(text: &str, at: usize, secret: &str) -> bool {
+/// Returns whether a match counts as the secret. A plain lowercase word does not count inside a longer word: `list` in
+/// `pcmk_host_list`.
+fn is_separate_match(text: &str, at: usize, secret: &str) -> bool {
     let is_plain = secret.chars().all(|c| c.is_ascii_lowercase() || c == '_');
     let is_letter = |c: char| c.is_alphanumeric() || c == '_';
     let before = text[..at].chars().next_back();
-    let behind = text[at + secret.len()..].chars().next();
-    !is_plain || !before.is_some_and(is_letter) && !behind.is_some_and(is_letter)
+    let after = text[at + secret.len()..].chars().next();
+    !is_plain || !before.is_some_and(is_letter) && !after.is_some_and(is_letter)
 }
 
-/// A value as XML reads it, with every character escaped that no message shows as it is.
-fn as_read(written: &str) -> Cow<'_, str> {
+/// Decodes an attribute value as an XML parser does, and escapes unprintable characters as messages do.
+fn decode_and_escape(written: &str) -> Cow<'_, str> {
     let is_plain = |c: char| is_printable(c) && c != '&';
     if written.chars().all(is_plain) {
         return Cow::Borrowed(written);
@@ -255,9 +264,9 @@ fn as_read(written: &str) -> Cow<'_, str> {
     let mut read = String::with_capacity(written.len());
     let mut rest = &*written;
     while let Some(first) = rest.chars().next() {
-        let (c, length) = tag::first(rest).unwrap_or((first, first.len_utf8()));
+        let (c, length) = tag::decode_first_char(rest).unwrap_or((first, first.len_utf8()));
         match c {
-            // What is written as it is becomes a blank in an attribute.
+            // XML normalizes literal line breaks and tabs in attributes to spaces.
             '\n' | '\r' | '\t' if length == 1 => read.push(' '),
             c if is_printable(c) => read.push(c),
             c => read.extend(c.escape_unicode()),
@@ -267,8 +276,8 @@ fn as_read(written: &str) -> Cow<'_, str> {
     Cow::Owned(read)
 }
 
-/// The same for a text that is quoted as it is written.
-fn as_shown(written: &str) -> String {
+/// Escapes unprintable characters as messages do, without decoding entities.
+fn escape_unprintable(written: &str) -> String {
     let mut shown = String::with_capacity(written.len());
     for c in written.chars() {
         if is_printable(c) {
@@ -285,56 +294,60 @@ mod tests {
     use super::*;
 
     #[track_caller]
-    fn says(text: &str, message: &str, expected: &str) {
+    fn assert_redacts(text: &str, message: &str, expected: &str) {
         let source = SourceFile::new("t", text);
         let mut shown = message.to_owned();
         Secrets::of([&source]).hide_in_message(&mut shown);
         assert_eq!(shown, expected);
     }
 
-    fn pair(value: &str) -> String {
+    fn password_pair(value: &str) -> String {
         format!("<nvpair id='p' name='passwd' value='{value}'/><primitive id='db'/>")
     }
 
     #[test]
-    fn only_what_is_quoted_is_hidden() {
-        says(
-            &pair("hunter2"),
+    fn redacts_only_quoted_text() {
+        assert_redacts(
+            &password_pair("hunter2"),
             "`hunter2` and hunter2",
             "`****` and hunter2",
         );
-        says(
-            &pair("ignored"),
+        assert_redacts(
+            &password_pair("ignored"),
             "ignored: `x` is ignored",
             "ignored: `x` is ignored",
         );
-        says("<nvpair name='a' value='b'/>", "`b`", "`b`");
+        assert_redacts("<nvpair name='a' value='b'/>", "`b`", "`b`");
     }
 
     #[test]
-    fn a_secret_is_found_within_a_value_and_where_that_is_cut() {
-        says(&pair("hunter2"), "`a:hunter2;b`", "`a:****;b`");
-        says(&pair("hunter2"), "`run -phunter2`", "`run -p****`");
-        says(&pair("a long secret"), "`x=a long s…`", "`x=****…`");
-        says(&pair("a long secret"), "`a…`", "`****…`");
-        says(&pair("one two;three"), "`three`", "`****`");
+    fn redacts_secret_inside_longer_or_truncated_value() {
+        assert_redacts(&password_pair("hunter2"), "`a:hunter2;b`", "`a:****;b`");
+        assert_redacts(&password_pair("hunter2"), "`run -phunter2`", "`run -p****`");
+        assert_redacts(
+            &password_pair("a long secret"),
+            "`x=a long s…`",
+            "`x=****…`",
+        );
+        assert_redacts(&password_pair("a long secret"), "`a…`", "`****…`");
+        assert_redacts(&password_pair("one two;three"), "`three`", "`****`");
     }
 
     #[test]
-    fn what_the_file_shows_elsewhere_stays() {
-        says(
-            &pair("db"),
+    fn keeps_words_that_are_visible_elsewhere() {
+        assert_redacts(
+            &password_pair("db"),
             "`db` has the password `db`",
             "`db` has the password `db`",
         );
-        says(&pair("1"), "`1.1.24`, `x1`", "`1.1.24`, `x1`");
-        says(
-            &pair("list"),
+        assert_redacts(&password_pair("1"), "`1.1.24`, `x1`", "`1.1.24`, `x1`");
+        assert_redacts(
+            &password_pair("list"),
             "use `pcmk_host_list`",
             "use `pcmk_host_list`",
         );
         let uri = "<nvpair name='uri' value='lxc+ssh://root:db@h/'/><primitive id='db'/>";
-        says(
+        assert_redacts(
             uri,
             "`db`, `lxc+ssh://root:db@h/`",
             "`db`, `lxc+ssh://root:****@h/`",
@@ -342,21 +355,25 @@ mod tests {
     }
 
     #[test]
-    fn a_secret_is_known_however_it_is_written() {
-        says(
-            &pair("a&amp;b&quot;c"),
+    fn redacts_encoded_and_decoded_forms() {
+        assert_redacts(
+            &password_pair("a&amp;b&quot;c"),
             "`a&b\"c`, `a&amp;b&quot;c`",
             "`****`, `****`",
         );
-        says(&pair("hun\nter"), "`hun ter`", "`****`");
-        says(&pair("hun&#10;ter"), "`hun\\u{a}ter`", "`****`");
-        says(&pair("hun`ter"), "`p` is `hun`ter`", "`p` is `****`");
-        says(&pair("****"), "`****`", "`****`");
+        assert_redacts(&password_pair("hun\nter"), "`hun ter`", "`****`");
+        assert_redacts(&password_pair("hun&#10;ter"), "`hun\\u{a}ter`", "`****`");
+        assert_redacts(
+            &password_pair("hun`ter"),
+            "`p` is `hun`ter`",
+            "`p` is `****`",
+        );
+        assert_redacts(&password_pair("****"), "`****`", "`****`");
     }
 
     #[test]
-    fn names_in_what_is_hidden_as_a_whole_are_no_secrets() {
+    fn keeps_names_from_masked_malformed_tag() {
         let broken = "<nvpair id=\"p\" name=\"passwd\" value=hunter2/>";
-        says(broken, "`passwd` `hunter2`", "`passwd` `****`");
+        assert_redacts(broken, "`passwd` `hunter2`", "`passwd` `****`");
     }
 }

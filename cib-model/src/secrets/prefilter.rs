@@ -1,16 +1,17 @@
-//! Skips the tags that cannot contain a secret. That is nearly all tags of a configuration, and a status has thousands.
+//! Quickly skips the tags that cannot contain a secret. These are nearly all tags, and a status section has thousands.
 //!
-//! This goes over every byte once and keeps nothing. It knows only how tags are usually written. What is written
-//! otherwise, or could be a secret, is left to [`Search::piece`](super::Search::piece), which alone says what is one.
+//! The prefilter makes a single pass and only accepts conventionally written tags. Anything unusual or suspicious is
+//! left to [`Search::scan_chunk`](super::Search::scan_chunk), which alone decides what is a secret.
 
-use super::cache::Asked;
+use super::cache::CheckCache;
 
-/// Where the next `<` is, or the text ends, if at `start` a tag begins that has no secret in it, names none, and has only
-/// blanks behind it.
-pub(super) fn behind_harmless_tag<'t>(
+/// Returns the offset of the next `<`, or the end of the text, if the tag at `start` is harmless.
+///
+/// A harmless tag contains no secret or secret name, and is followed only by whitespace.
+pub(super) fn skip_harmless_tag<'t>(
     text: &'t str,
     start: usize,
-    asked: &Asked<'t>,
+    cache: &CheckCache<'t>,
 ) -> Option<usize> {
     let mut scanner = Scanner {
         text,
@@ -18,126 +19,126 @@ pub(super) fn behind_harmless_tag<'t>(
         at: start,
         may_be_pair: false,
     };
-    scanner.pass(b'<')?;
-    if scanner.pass(b'/').is_some() {
-        scanner.word()?;
+    scanner.eat(b'<')?;
+    if scanner.eat(b'/').is_some() {
+        scanner.read_name()?;
     } else {
-        let element = scanner.word()?;
-        let has_name = scanner.attributes(asked)?;
-        // Of a pair without a name nobody knows what its value is.
-        if scanner.may_be_pair && !has_name || asked.is_secret(element) {
+        let element = scanner.read_name()?;
+        let has_name = scanner.read_attributes(cache)?;
+        // An nvpair without a name could contain any value, including a secret.
+        if scanner.may_be_pair && !has_name || cache.is_secret(element) {
             return None;
         }
     }
-    scanner.pass(b'>')?;
+    scanner.eat(b'>')?;
     scanner.skip_blanks();
-    matches!(scanner.next(), None | Some(b'<')).then_some(scanner.at)
+    matches!(scanner.peek(), None | Some(b'<')).then_some(scanner.at)
 }
 
 struct Scanner<'t> {
     text: &'t str,
     bytes: &'t [u8],
     at: usize,
-    /// Whether the tag has a part of the word `nvpair`.
+    /// Whether the tag contains `nvp` or `pair`, and so may be an nvpair.
     may_be_pair: bool,
 }
 
 impl<'t> Scanner<'t> {
-    fn next(&self) -> Option<u8> {
+    fn peek(&self) -> Option<u8> {
         self.bytes.get(self.at).copied()
     }
 
-    fn pass(&mut self, byte: u8) -> Option<()> {
-        (self.next()? == byte).then(|| self.at += 1)
+    fn eat(&mut self, byte: u8) -> Option<()> {
+        (self.peek()? == byte).then(|| self.at += 1)
     }
 
     fn skip_blanks(&mut self) {
-        while matches!(self.next(), Some(b' ' | b'\n' | b'\r' | b'\t')) {
+        while matches!(self.peek(), Some(b' ' | b'\n' | b'\r' | b'\t')) {
             self.at += 1;
         }
     }
 
-    /// The name of an element or attribute.
-    fn word(&mut self) -> Option<&'t str> {
+    /// Consumes an element or attribute name.
+    fn read_name(&mut self) -> Option<&'t str> {
         let start = self.at;
         loop {
             let mut rest = self.bytes[self.at..].iter();
-            let end = rest.position(|byte| !IN_WORDS[usize::from(*byte)]);
+            let end = rest.position(|byte| !NAME_BYTES[usize::from(*byte)]);
             self.at = end.map_or(self.bytes.len(), |end| self.at + end);
-            if !matches!(self.next(), Some(b'p' | b'P')) {
+            if !matches!(self.peek(), Some(b'p' | b'P')) {
                 break;
             }
-            self.look_for_pair();
+            self.check_for_nvpair();
             self.at += 1;
         }
         (start < self.at).then(|| &self.text[start..self.at])
     }
 
-    /// Goes to the `>`. Whether one of the attributes is a name; nothing where one may be a secret.
-    fn attributes(&mut self, asked: &Asked<'t>) -> Option<bool> {
+    /// Consumes the attributes up to `>`, and returns whether one is `name`. Returns `None` if one may be a secret.
+    fn read_attributes(&mut self, cache: &CheckCache<'t>) -> Option<bool> {
         let mut has_name = false;
         loop {
             let end = self.at;
             self.skip_blanks();
-            if self.pass(b'/').is_some() || self.next()? == b'>' {
+            if self.eat(b'/').is_some() || self.peek()? == b'>' {
                 return Some(has_name);
             }
             if self.at == end {
                 return None;
             }
-            let name = self.word()?;
-            self.pass(b'=')?;
-            let value = self.value(asked)?;
+            let name = self.read_name()?;
+            self.eat(b'=')?;
+            let value = self.read_value(cache)?;
             let is_name = name.eq_ignore_ascii_case("name");
             let names = is_name || name.eq_ignore_ascii_case("attribute");
-            if asked.is_secret(name) || names && asked.is_written_secret(value) {
+            if cache.is_secret(name) || names && cache.is_encoded_secret_name(value) {
                 return None;
             }
             has_name |= is_name;
         }
     }
 
-    /// A value in quotes, unless there is a password in it.
-    fn value(&mut self, asked: &Asked<'t>) -> Option<&'t str> {
-        let quote = self.next().filter(|byte| matches!(byte, b'"' | b'\''))?;
+    /// Consumes a quoted value. Returns `None` if it is malformed or contains a password.
+    fn read_value(&mut self, cache: &CheckCache<'t>) -> Option<&'t str> {
+        let quote = self.peek().filter(|byte| matches!(byte, b'"' | b'\''))?;
         self.at += 1;
         let start = self.at;
         let mut may_contain_secret = false;
         loop {
             let mut rest = self.bytes[self.at..].iter();
-            self.at += rest.position(|byte| !IN_VALUES[usize::from(*byte)])?;
+            self.at += rest.position(|byte| !PLAIN_VALUE_BYTES[usize::from(*byte)])?;
             match self.bytes[self.at] {
-                b'p' | b'P' => self.look_for_pair(),
+                b'p' | b'P' => self.check_for_nvpair(),
                 b'<' => return None,
                 byte if byte == quote => {
                     let value = &self.text[start..self.at];
                     self.at += 1;
-                    return (!may_contain_secret || !asked.has_password(value)).then_some(value);
+                    return (!may_contain_secret || !cache.has_password(value)).then_some(value);
                 }
-                byte => may_contain_secret |= tells(self.bytes[self.at - 1], byte),
+                byte => may_contain_secret |= is_secret_hint(self.bytes[self.at - 1], byte),
             }
             self.at += 1;
         }
     }
 
-    /// Whether the `p` here is that of `nvp` or `pair`.
-    fn look_for_pair(&mut self) {
+    /// Sets `may_be_pair` if the `p` at the current position is part of `nvp` or `pair`.
+    fn check_for_nvpair(&mut self) {
         let before = self.bytes[..self.at].last_chunk();
-        let behind = self.bytes[self.at + 1..].first_chunk();
+        let after = self.bytes[self.at + 1..].first_chunk();
         self.may_be_pair |= before.is_some_and(|it: &[u8; 2]| it.eq_ignore_ascii_case(b"nv"))
-            || behind.is_some_and(|it: &[u8; 3]| it.eq_ignore_ascii_case(b"air"));
+            || after.is_some_and(|it: &[u8; 3]| it.eq_ignore_ascii_case(b"air"));
     }
 }
 
-/// The bytes of names, but for the `p` that may be that of a pair.
-static IN_WORDS: [bool; 256] =
-    only(b"abcdefghijklmnoqrstuvwxyzABCDEFGHIJKLMNOQRSTUVWXYZ0123456789-_");
-/// The bytes that most values have nothing but: they tell nothing, and end nothing.
-static IN_VALUES: [bool; 256] =
-    only(b"abcdefghijklmnoqrstuvwxyzABCDEFGHIJKLMNOQRSTUVWXYZ0123456789-_.,;+");
+/// The bytes of a name, except `p` and `P`, at which the scanner stops to check for `nvpair`.
+static NAME_BYTES: [bool; 256] =
+    byte_table(b"abcdefghijklmnoqrstuvwxyzABCDEFGHIJKLMNOQRSTUVWXYZ0123456789-_");
+/// The common value bytes that the scanner can skip, because they neither hint at a secret nor end the value.
+static PLAIN_VALUE_BYTES: [bool; 256] =
+    byte_table(b"abcdefghijklmnoqrstuvwxyzABCDEFGHIJKLMNOQRSTUVWXYZ0123456789-_.,;+");
 
-/// A table in which only these bytes are true.
-const fn only(bytes: &[u8]) -> [bool; 256] {
+/// Returns a lookup table that is true for exactly these bytes.
+const fn byte_table(bytes: &[u8]) -> [bool; 256] {
     let mut table = [false; 256];
     let mut at = 0;
     while at < bytes.len() {
@@ -147,16 +148,16 @@ const fn only(bytes: &[u8]) -> [bool; 256] {
     table
 }
 
-/// Whether a value has a character without which it tells no secret. Nearly all values are told by this, in one go: a
-/// status has thousands.
+/// Returns whether a value has any character that an embedded secret needs. This single pass rules out nearly all
+/// values, of which a status section has thousands.
 pub(super) fn may_contain_secret(value: &str) -> bool {
     let mut last = b' ';
     let mut bytes = value.bytes();
-    bytes.any(|byte| tells(std::mem::replace(&mut last, byte), byte))
+    bytes.any(|byte| is_secret_hint(std::mem::replace(&mut last, byte), byte))
 }
 
-/// Whether this is such a character, by the one before it.
-fn tells(before: u8, byte: u8) -> bool {
+/// Returns whether `byte`, after the byte `before`, can be part of the syntax around a secret.
+fn is_secret_hint(before: u8, byte: u8) -> bool {
     match byte {
         b'=' | b'@' | b'&' | b'%' => true,
         b'/' => before == b'/',
@@ -171,10 +172,10 @@ mod tests {
     use proptest::sample::select;
     use proptest::test_runner::{RngAlgorithm, TestRng, TestRunner};
 
-    use super::super::{Search, joined, pieces, secrets};
+    use super::super::{Search, chunks, merge_ranges, xml_secrets};
     use super::*;
 
-    /// What tags are made of, the usual and the odd.
+    /// Building blocks for generated tags, both common and unusual.
     const ELEMENTS: [&str; 9] = [
         "<nvpair",
         "<lrm_rsc_op",
@@ -225,7 +226,7 @@ mod tests {
     ];
     const ENDS: [&str; 7] = ["\"", "\"", "\"", "'", " ", "\"\"", ""];
     const CLOSERS: [&str; 8] = ["/>", "/>", ">", " />", "?>", "-->", "/", ""];
-    const BEHIND: [&str; 7] = ["\n", "\n  ", "", "a", "passwd=a", "> ", "\u{a0}"];
+    const TRAILERS: [&str; 7] = ["\n", "\n  ", "", "a", "passwd=a", "> ", "\u{a0}"];
 
     fn attribute() -> impl Strategy<Value = String> {
         let parts = (
@@ -243,17 +244,17 @@ mod tests {
             select(&ELEMENTS[..]),
             attributes,
             select(&CLOSERS[..]),
-            select(&BEHIND[..]),
+            select(&TRAILERS[..]),
         );
-        let tag = tag.prop_map(|(element, attributes, closer, behind)| {
-            format!("{element}{}{closer}{behind}", attributes.concat())
+        let tag = tag.prop_map(|(element, attributes, closer, after)| {
+            format!("{element}{}{closer}{after}", attributes.concat())
         });
         prop::collection::vec(tag, 1..5).prop_map(|tags| tags.concat())
     }
 
-    /// The same texts in every run.
+    /// Uses a fixed seed, so that every run checks the same texts.
     #[test]
-    fn the_prefilter_does_not_change_the_result() {
+    fn prefilter_does_not_change_result() {
         let config = ProptestConfig {
             cases: 5_000,
             failure_persistence: None,
@@ -262,20 +263,21 @@ mod tests {
         let random = TestRng::deterministic_rng(RngAlgorithm::ChaCha);
         let tried = TestRunner::new_with_rng(config, random).run(&text(), |text| {
             let mut search = Search::new(&text);
-            let all: Vec<_> = pieces(&text).collect();
-            search.referred = search.referred(&all);
-            for piece in all {
-                search.piece(piece);
+            let all: Vec<_> = chunks(&text).collect();
+            search.secret_ids = search.referenced_ids(&all);
+            for chunk in all {
+                search.scan_chunk(chunk);
             }
-            prop_assert_eq!(secrets(&text), joined(search.found));
+            prop_assert_eq!(xml_secrets(&text), merge_ranges(search.found));
             Ok(())
         });
         assert_eq!(tried.err().map(|error| error.to_string()), None);
     }
 
     #[test]
-    fn usual_tags_are_skipped() {
-        let is_harmless = |tag| behind_harmless_tag(tag, 0, &Asked::default()) == Some(tag.len());
+    fn skips_ordinary_tags() {
+        let is_harmless =
+            |tag| skip_harmless_tag(tag, 0, &CheckCache::default()) == Some(tag.len());
         for tag in [
             "<cib>\n",
             "</cib>",

@@ -1,29 +1,29 @@
-//! The secrets in a file of settings: lines of a name and a value, `name: value` or `name = value`, or what was meant to
-//! be one.
+//! Finds the secrets in settings files, whose lines are `name: value`, `name = value`, or mistyped variants.
 
 use std::ops::Range;
 
-use super::{joined, uri};
+use super::{merge_ranges, uri};
 use crate::facts;
 
-/// The bytes of the values, also of those in comments, and of passwords in URIs.
+/// Returns the byte ranges of secret values, including commented-out ones, and of passwords in URIs.
 pub(super) fn secrets(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     uri::passwords_in_words(text, 0, &mut found);
     let mut start = 0;
     for line in text.split_inclusive('\n') {
-        let secret = value(line).map(|value| start + value.start..start + value.end);
+        let secret = secret_value(line).map(|value| start + value.start..start + value.end);
         found.extend(secret);
         start += line.len();
     }
-    joined(found)
+    merge_ranges(found)
 }
 
-/// The same text with blanks for the lines that only sound like a secret: `token: 3000`, and sentences in comments.
-pub(super) fn without_ordinary_lines(text: &str) -> String {
+/// Blanks out the lines that only look like secrets, such as `token: 3000` and sentences in comments. Offsets do not
+/// change.
+pub(super) fn blank_harmless_lines(text: &str) -> String {
     let mut rest = String::with_capacity(text.len());
     for line in text.split_inclusive('\n') {
-        if is_ordinary(line) {
+        if is_harmless_line(line) {
             let content = line.trim_end_matches('\n');
             rest.extend(std::iter::repeat_n(' ', content.len()));
             rest.push_str(&line[content.len()..]);
@@ -34,7 +34,7 @@ pub(super) fn without_ordinary_lines(text: &str) -> String {
     rest
 }
 
-fn is_ordinary(line: &str) -> bool {
+fn is_harmless_line(line: &str) -> bool {
     let line = line.trim();
     let setting = line.trim_start_matches(|c: char| c.is_whitespace() || c == '#');
     let (name, rest) = setting.split_at(setting.find(is_separator).unwrap_or(setting.len()));
@@ -44,7 +44,7 @@ fn is_ordinary(line: &str) -> bool {
         let totem = facts::corosync_section("totem");
         return totem.is_some_and(|totem| totem.key(&name.to_ascii_lowercase()).is_some());
     }
-    // A comment may also be the command whose output follows.
+    // A line that starts with `#` can also be a command at a root prompt.
     let is_command = || line.contains([':', '=', '<']) || line.contains(" -");
     line.starts_with('#') && !is_command()
 }
@@ -53,8 +53,8 @@ fn is_separator(c: char) -> bool {
     c.is_whitespace() || matches!(c, ':' | '=')
 }
 
-/// Where in a line a secret stands.
-fn value(line: &str) -> Option<Range<usize>> {
+/// Returns the range of the value if a line sets a secret.
+fn secret_value(line: &str) -> Option<Range<usize>> {
     let line = line.trim_end();
     let setting = line.trim_start_matches(|c: char| c.is_whitespace() || c == '#');
     let is_comment = line.trim_start().starts_with('#');

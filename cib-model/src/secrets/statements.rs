@@ -1,4 +1,4 @@
-//! Finds the secrets in the commands of a text, whether or not their values reach the configuration.
+//! Finds the secrets in crm and pcs commands, even if their values do not end up in the configuration.
 
 use std::ops::Range;
 
@@ -7,20 +7,20 @@ use crate::facts;
 use crate::input::Translation;
 use crate::text::Span;
 
-/// Returns the bytes of the secrets. In a rejected command, that is everything after the name of a secret.
+/// Returns the byte ranges of the secrets. In a rejected command, everything after a secret name is included.
 pub(super) fn secrets(text: &str, translation: &Translation) -> Vec<Range<usize>> {
-    let flaws = translation.unread().iter().chain(translation.ignored());
-    let mut flaws: Vec<_> = flaws.map(|flaw| flaw.span.start()).collect();
-    flaws.sort_unstable();
+    let errors = translation.unread().iter().chain(translation.ignored());
+    let mut errors: Vec<_> = errors.map(|error| error.span.start()).collect();
+    errors.sort_unstable();
     let is_rejected = |statement: Span| {
-        let next = flaws.get(flaws.partition_point(|at| *at < statement.start()));
+        let next = errors.get(errors.partition_point(|at| *at < statement.start()));
         next.is_some_and(|at| *at <= statement.end())
     };
     let mut found = Vec::new();
     for statement in translation.statements() {
         let range = statement.range();
         let written = text.get(range.clone()).unwrap_or_default();
-        let mut secrets = assigned(written);
+        let mut secrets = assigned_values(written);
         if is_rejected(*statement) {
             secrets.extend(after_secret_name(written).map(|start| start..written.len()));
         }
@@ -37,9 +37,9 @@ pub(super) fn secrets(text: &str, translation: &Translation) -> Vec<Range<usize>
 fn after_secret_name(command: &str) -> Option<usize> {
     let mut at = 0;
     command
-        .split_inclusive(|c| !keywords::is_word(c))
+        .split_inclusive(|c| !keywords::is_word_char(c))
         .find_map(|piece| {
-            let word = piece.trim_end_matches(|c| !keywords::is_word(c));
+            let word = piece.trim_end_matches(|c| !keywords::is_word_char(c));
             let start = at;
             at += piece.len();
             if word.starts_with("-p") {
@@ -50,11 +50,11 @@ fn after_secret_name(command: &str) -> Option<usize> {
 }
 
 /// Returns the values in `password=VALUE`, each to the end of its word as a shell reads it.
-fn assigned(command: &str) -> Vec<Range<usize>> {
+fn assigned_values(command: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
-    let mut quotes = Quotes::default();
+    let mut quotes = QuoteState::default();
     let mut at = 0;
-    while let Some(offset) = keywords::assigned(&command[at..]) {
+    while let Some(offset) = keywords::assigned_value_start(&command[at..]) {
         // The quote can open before the name: `'password=a b'`.
         command[at..at + offset]
             .chars()
@@ -75,14 +75,14 @@ fn assigned(command: &str) -> Vec<Range<usize>> {
     found
 }
 
-/// The quoting state of a shell, which also accepts typographic quotes.
+/// Tracks shell quoting, and also accepts typographic quotes.
 #[derive(Default)]
-struct Quotes {
+struct QuoteState {
     open: Option<char>,
     is_escaped: bool,
 }
 
-impl Quotes {
+impl QuoteState {
     fn advance(&mut self, c: char) {
         let quote = match c {
             '"' | '“' | '”' | '„' | '«' | '»' => Some('"'),

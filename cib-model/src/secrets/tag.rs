@@ -1,39 +1,39 @@
-//! A tag as far as it can be read, well-formed or not.
+//! A lenient tag parser that reads as much as it can of a malformed tag.
 
 use std::ops::Range;
 
-/// What stands between `<` and `>`.
+/// An XML tag, which may be malformed.
 pub(super) struct Tag {
     /// The element's name.
     pub(super) name: Range<usize>,
-    /// Whether that is no name, but the rest of a value that had a `<`, or has lost what stood behind it.
-    pub(super) is_torn: bool,
-    /// The attributes up to the first that is malformed, which is the last one here.
-    pub(super) attributes: Vec<Quoted>,
-    /// Behind the `>`, or where the reading stopped.
+    /// Whether the name is not a real element name: the `<` was inside a value, or the text after it was lost.
+    pub(super) is_fragment: bool,
+    /// The attributes, up to and including the first malformed one.
+    pub(super) attributes: Vec<Attribute>,
+    /// The offset after `>`, or the offset where parsing stopped.
     pub(super) end: usize,
-    /// Whether all of it is well-formed.
-    pub(super) is_whole: bool,
-    /// The end of the text that was read.
+    /// Whether the whole tag is well-formed.
+    pub(super) is_well_formed: bool,
+    /// The end of the chunk that contains the tag.
     limit: usize,
 }
 
-/// `name="value"`
-pub(super) struct Quoted {
+/// An attribute, `name="value"`, as byte ranges in the text.
+pub(super) struct Attribute {
     pub(super) name: Range<usize>,
     /// The value without its quotes.
     pub(super) value: Range<usize>,
-    /// Whether the second quote is there.
+    /// Whether the value has its closing quote.
     pub(super) is_closed: bool,
     quote: char,
 }
 
 impl Tag {
-    /// Reads the tag that begins with the `<` at the start of `piece`.
-    pub(super) fn read(text: &str, piece: Range<usize>) -> Self {
-        let mut reader = Reader {
-            text: &text[..piece.end],
-            at: piece.start + 1,
+    /// Parses the tag at the start of `chunk`, which must begin with `<`.
+    pub(super) fn read(text: &str, chunk: Range<usize>) -> Self {
+        let mut reader = TagReader {
+            text: &text[..chunk.end],
+            at: chunk.start + 1,
         };
         reader.skip(|c| c == '/' || c == '?');
         let name = reader.skip(|c| {
@@ -42,21 +42,21 @@ impl Tag {
         let ends = matches!(reader.peek(), None | Some('/' | '>'));
         let ends = ends || reader.peek().is_some_and(char::is_whitespace);
         let mut tag = Self {
-            is_torn: name.is_empty() || !ends,
+            is_fragment: name.is_empty() || !ends,
             name,
             attributes: Vec::new(),
-            end: piece.end,
-            is_whole: false,
-            limit: piece.end,
+            end: chunk.end,
+            is_well_formed: false,
+            limit: chunk.end,
         };
-        tag.is_whole = reader.attributes(&mut tag.attributes) && !tag.is_torn;
+        tag.is_well_formed = reader.read_attributes(&mut tag.attributes) && !tag.is_fragment;
         tag.end = reader.at;
         tag
     }
 
-    /// The values that the name in the same tag may speak about.
+    /// Returns the ranges of all attribute values except ids and names. These are masked if the tag has a secret name.
     pub(super) fn values(&self, text: &str) -> impl Iterator<Item = Range<usize>> {
-        let about = |attribute: &&Quoted| {
+        let about = |attribute: &&Attribute| {
             let others = ["id", "id-ref", "name", "attribute"];
             !others.iter().any(|other| attribute.is_named(text, other))
         };
@@ -64,18 +64,18 @@ impl Tag {
         values.map(|attribute| attribute.value.clone())
     }
 
-    /// Up to where a value that begins in this malformed tag could go on. `known` is the end of a line for which this
-    /// was asked before.
-    pub(super) fn end_of_doubt(&self, text: &str, known: usize) -> usize {
+    /// Returns the furthest offset that a value in this malformed tag could extend to. `known` is the result for the
+    /// previous malformed tag.
+    pub(super) fn max_value_end(&self, text: &str, known: usize) -> usize {
         let open = self.attributes.last().filter(|last| !last.is_closed);
         let Some(open) = open else {
-            // A comment cannot begin in a tag, so what looks like one may belong to it.
-            let goes_on = self.limit >= known && text[self.limit..].starts_with("<!--");
+            // A comment cannot start inside a tag, so `<!--` may be part of this tag.
+            let continues = self.limit >= known && text[self.limit..].starts_with("<!--");
             let rest = &text[self.limit..];
-            let line = goes_on.then(|| rest.find('\n').unwrap_or(rest.len()));
+            let line = continues.then(|| rest.find('\n').unwrap_or(rest.len()));
             return known.max(self.limit + line.unwrap_or(0));
         };
-        // A `<` in a value does not end it. Nor need the next quote: it could belong to the value, too.
+        // Neither a `<` nor the next quote reliably ends the value, so extend it to the end of that quote's line.
         let rest = &text[self.limit..];
         let quote = self.limit + rest.find(open.quote).unwrap_or(rest.len());
         if quote < known {
@@ -86,7 +86,7 @@ impl Tag {
     }
 }
 
-impl Quoted {
+impl Attribute {
     pub(super) fn is_named(&self, text: &str, name: &str) -> bool {
         let written = &text[self.name.clone()];
         let local = written.rsplit(':').next().unwrap_or(written);
@@ -94,13 +94,13 @@ impl Quoted {
     }
 }
 
-struct Reader<'t> {
+struct TagReader<'t> {
     text: &'t str,
     at: usize,
 }
 
-impl Reader<'_> {
-    /// Goes on while `wanted` holds.
+impl TagReader<'_> {
+    /// Advances while `wanted` is true, and returns the skipped range.
     fn skip(&mut self, wanted: impl Fn(char) -> bool) -> Range<usize> {
         let rest = &self.text[self.at..];
         let length = rest.find(|c| !wanted(c)).unwrap_or(rest.len());
@@ -113,8 +113,8 @@ impl Reader<'_> {
         self.text[self.at..].chars().next()
     }
 
-    /// Reads up to the `>`. Whether all was well-formed.
-    fn attributes(&mut self, found: &mut Vec<Quoted>) -> bool {
+    /// Reads the attributes and the closing `>`. Returns whether they are well-formed.
+    fn read_attributes(&mut self, found: &mut Vec<Attribute>) -> bool {
         loop {
             let blanks = self.skip(char::is_whitespace);
             if matches!(self.peek(), Some('/' | '?' | '>')) {
@@ -126,7 +126,7 @@ impl Reader<'_> {
             if blanks.is_empty() {
                 return false;
             }
-            let Some(attribute) = self.attribute() else {
+            let Some(attribute) = self.read_attribute() else {
                 return false;
             };
             let is_closed = attribute.is_closed;
@@ -137,7 +137,7 @@ impl Reader<'_> {
         }
     }
 
-    fn attribute(&mut self) -> Option<Quoted> {
+    fn read_attribute(&mut self) -> Option<Attribute> {
         let name = self.skip(|c| {
             !c.is_whitespace() && !c.is_control() && !matches!(c, '=' | '>' | '/' | '"' | '\'')
         });
@@ -154,7 +154,7 @@ impl Reader<'_> {
         let value = self.at..length.map_or(self.text.len(), |length| self.at + length);
         self.at = value.end;
         self.at += usize::from(is_closed);
-        Some(Quoted {
+        Some(Attribute {
             name,
             value,
             is_closed,
@@ -163,26 +163,26 @@ impl Reader<'_> {
     }
 }
 
-/// The text of a value; none where it has an entity that is not one of XML's own.
-pub(super) fn decoded(value: &str) -> Option<String> {
+/// Decodes the entities in an attribute value. Returns `None` if it has an entity that XML does not predefine.
+pub(super) fn decode_entities(value: &str) -> Option<String> {
     let mut text = String::new();
     let mut rest = value;
     while !rest.is_empty() {
-        let (c, length) = first(rest)?;
-        // What no document may have is not what keeps two names apart.
+        let (c, length) = decode_first_char(rest)?;
+        // Drop control characters, so that they cannot disguise a secret name.
         text.extend((!c.is_control()).then_some(c));
         rest = &rest[length..];
     }
     Some(text)
 }
 
-/// The first character of a value that is not empty, and how many bytes write it.
-pub(super) fn first(value: &str) -> Option<(char, usize)> {
+/// Decodes the first character of a value, which may be an entity. Returns it with its length in the source, in bytes.
+pub(super) fn decode_first_char(value: &str) -> Option<(char, usize)> {
     let c = value.chars().next()?;
     if c != '&' {
         return Some((c, c.len_utf8()));
     }
-    // No entity of one character is longer, unless somebody hides something behind zeros.
+    // A character reference is never longer than this, unless it is padded with zeros.
     let head = value.as_bytes().get(..64).map_or(value.len(), <[u8]>::len);
     let end = value.as_bytes()[..head].iter().position(|b| *b == b';')?;
     let name = &value[1..end];
@@ -192,12 +192,12 @@ pub(super) fn first(value: &str) -> Option<(char, usize)> {
         "gt" => '>',
         "quot" => '"',
         "apos" => '\'',
-        _ => numbered(name.strip_prefix('#')?)?,
+        _ => decode_char_reference(name.strip_prefix('#')?)?,
     };
     Some((c, end + 1))
 }
 
-fn numbered(digits: &str) -> Option<char> {
+fn decode_char_reference(digits: &str) -> Option<char> {
     let number = match digits.strip_prefix(['x', 'X']) {
         Some(digits) => u32::from_str_radix(digits, 16),
         None => digits.parse(),

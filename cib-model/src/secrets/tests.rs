@@ -2,14 +2,14 @@ use super::*;
 use crate::text::{is_all_printable, is_printable};
 
 #[track_caller]
-fn shows(text: &str, masked: &str) {
+fn assert_masked_as(text: &str, masked: &str) {
     let source = SourceFile::new("t", text);
     assert_eq!(masked_text(&source), masked);
 }
 
-/// The word `MARKER` stands for a secret, and no byte of it may come out.
+/// Asserts that the secret `MARKER` in `text` is masked completely.
 #[track_caller]
-fn hides(text: &str) {
+fn assert_hides_marker(text: &str) {
     let source = SourceFile::new("t", text);
     let masked = masked_text(&source);
     assert_eq!(masked.len(), text.len());
@@ -20,160 +20,162 @@ fn hides(text: &str) {
 }
 
 #[test]
-fn the_value_of_a_secret_parameter_is_masked_whatever_the_order_and_the_quotes() {
-    shows(
+fn masks_secret_with_any_attribute_order_and_quotes() {
+    assert_masked_as(
         "<nvpair name='passwd' id=\"a\" value='s\"ß'/>",
         "<nvpair name='passwd' id=\"a\" value='****'/>",
     );
-    shows(
+    assert_masked_as(
         "<nvpair value = \"a>b\"\n name=\"&#112;ass&#x77;d\"></nvpair>",
         "<nvpair value = \"***\"\n name=\"&#112;ass&#x77;d\"></nvpair>",
     );
-    shows(
+    assert_masked_as(
         "<nvpair name=\"login\" value=\"root\"/>",
         "<nvpair name=\"login\" value=\"root\"/>",
     );
 }
 
 #[test]
-fn line_ends_within_a_secret_stay() {
-    shows(
+fn keeps_line_breaks_inside_secret() {
+    assert_masked_as(
         "<nvpair name=\"passwd\" value=\"a\r\nb\"/>",
         "<nvpair name=\"passwd\" value=\"*\r\n*\"/>",
     );
 }
 
 #[test]
-fn what_only_says_that_there_is_a_secret_stays() {
-    shows(
+fn keeps_secret_placeholders() {
+    assert_masked_as(
         r#"<nvpair name="passwd" value="lrm://"/><nvpair name="passwd" value="****"/>"#,
         r#"<nvpair name="passwd" value="lrm://"/><nvpair name="passwd" value="****"/>"#,
     );
 }
 
 #[test]
-fn passwords_in_uris_are_masked() {
-    shows(
+fn masks_uri_passwords() {
+    assert_masked_as(
         r#"<nvpair name="hypervisor_uri" value="lxc+ssh://root:hunter2@h:22/?a=b"/>"#,
         r#"<nvpair name="hypervisor_uri" value="lxc+ssh://root:*******@h:22/?a=b"/>"#,
     );
-    shows("<!-- see http://u:p@h/ -->", "<!-- see http://u:*@h/ -->");
-    shows(
+    assert_masked_as("<!-- see http://u:p@h/ -->", "<!-- see http://u:*@h/ -->");
+    assert_masked_as(
         "<a b='http://h:80/?mail=a'/>",
         "<a b='http://h:80/?mail=a'/>",
     );
-    shows("<a b='x://u@h/'/>", "<a b='x://u@h/'/>");
+    assert_masked_as("<a b='x://u@h/'/>", "<a b='x://u@h/'/>");
     let xpath = "<a xpath='//cib:primitive'/><a xpath='//cib:nvpair[@id]/@name'/>";
-    shows(xpath, xpath);
-    hides("<a b='//u:MARKER@h/'/>");
-    shows("<a b='x://[::1]:22/c:d'/>", "<a b='x://[::1]:22/c:d'/>");
-    shows("<a b='x://u@h:22/a:b'/>", "<a b='x://u@h:22/a:b'/>");
-    shows(
+    assert_masked_as(xpath, xpath);
+    assert_hides_marker("<a b='//u:MARKER@h/'/>");
+    assert_masked_as("<a b='x://[::1]:22/c:d'/>", "<a b='x://[::1]:22/c:d'/>");
+    assert_masked_as("<a b='x://u@h:22/a:b'/>", "<a b='x://u@h:22/a:b'/>");
+    assert_masked_as(
         "<a b='5:0:7:cafe ocf:heartbeat:x'/>",
         "<a b='5:0:7:cafe ocf:heartbeat:x'/>",
     );
-    hides("<a b='x://u@[::1]:22/ y://u:MARKER@h/'/>");
-    hides("<a b='x://h:80/ y://u:MARKER@h/'/>");
-    hides("<a b='x://u:MARKER/MARKER@h/'/>");
-    hides("<a b='x://u:MARKER MARKER@h/'/>");
-    hides("<a b=\"x://u:MARKER'MARKER>@h/\"/>");
-    hides("<a b='x&#58;//u&#x3a;MARKER&#64;h/'/>");
+    assert_hides_marker("<a b='x://u@[::1]:22/ y://u:MARKER@h/'/>");
+    assert_hides_marker("<a b='x://h:80/ y://u:MARKER@h/'/>");
+    assert_hides_marker("<a b='x://u:MARKER/MARKER@h/'/>");
+    assert_hides_marker("<a b='x://u:MARKER MARKER@h/'/>");
+    assert_hides_marker("<a b=\"x://u:MARKER'MARKER>@h/\"/>");
+    assert_hides_marker("<a b='x&#58;//u&#x3a;MARKER&#64;h/'/>");
 }
 
 #[test]
-fn passwords_in_mistyped_uris_are_masked() {
-    hides("<a b='x//u:MARKER@h/'/>");
-    hides("<a b='x:/u:MARKER@h/'/>");
-    hides("<a b='x:u:MARKER@h/'/>");
-    hides("<a b='u:MARKER@h'/>");
-    hides("<a b='u:MARKER MARKER@h'/>");
-    hides("<a b='x//u:MARKER/MARKER@h/'/>");
-    hides("<a b='x//u:MARKER?MARKER#@h/'/>");
-    hides("<a b='x:u:MARKER/MARKER@h/'/>");
-    hides("<a b='x://u:1/MARKER@h/y'/>");
-    hides("<a b='x://u:1?MARKER@h/y'/>");
-    hides("<a b='x://u:a@MARKER@h/y'/>");
-    hides("<a b='x://u%3aMARKER%40h/'/>");
-    hides("<a b='://u:MARKER@h/'/>");
-    hides("<a b='x://u:1@h/?password=MARKER'/>");
-    hides("<a b='x://u:MARKERh/'/>");
-    hides("<a b=\"x://u:\"MARKER@h/\"/>");
-    hides("<a b=\"x://u:a\"MARKER@h/\"/>");
-    hides("<a b=\"x://u:<MARKER@h/\"/>");
+fn masks_passwords_in_mistyped_uris() {
+    assert_hides_marker("<a b='x//u:MARKER@h/'/>");
+    assert_hides_marker("<a b='x:/u:MARKER@h/'/>");
+    assert_hides_marker("<a b='x:u:MARKER@h/'/>");
+    assert_hides_marker("<a b='u:MARKER@h'/>");
+    assert_hides_marker("<a b='u:MARKER MARKER@h'/>");
+    assert_hides_marker("<a b='x//u:MARKER/MARKER@h/'/>");
+    assert_hides_marker("<a b='x//u:MARKER?MARKER#@h/'/>");
+    assert_hides_marker("<a b='x:u:MARKER/MARKER@h/'/>");
+    assert_hides_marker("<a b='x://u:1/MARKER@h/y'/>");
+    assert_hides_marker("<a b='x://u:1?MARKER@h/y'/>");
+    assert_hides_marker("<a b='x://u:a@MARKER@h/y'/>");
+    assert_hides_marker("<a b='x://u%3aMARKER%40h/'/>");
+    assert_hides_marker("<a b='://u:MARKER@h/'/>");
+    assert_hides_marker("<a b='x://u:1@h/?password=MARKER'/>");
+    assert_hides_marker("<a b='x://u:MARKERh/'/>");
+    assert_hides_marker("<a b=\"x://u:\"MARKER@h/\"/>");
+    assert_hides_marker("<a b=\"x://u:a\"MARKER@h/\"/>");
+    assert_hides_marker("<a b=\"x://u:<MARKER@h/\"/>");
 }
 
 #[test]
-fn where_there_is_an_at_what_only_looks_like_a_port_is_hidden() {
-    shows(
+fn masks_apparent_port_before_at_sign() {
+    assert_masked_as(
         "<a b='http://h:80/?mail=a@b'/>",
         "<a b='http://h:**********@b'/>",
     );
-    shows("<a b='at 10:30 by a@b'/>", "<a b='at 10:*******@b'/>");
+    assert_masked_as("<a b='at 10:30 by a@b'/>", "<a b='at 10:*******@b'/>");
 }
 
 #[test]
-fn secrets_that_are_written_otherwise_are_masked() {
-    hides("<graphics passwd='MARKER'/>");
-    hides("<expression id='a' attribute='db_passwd' operation='eq' value='MARKER'/>");
-    hides("<nvpair name='options' value='user=a,passwd=MARKER,b'/>");
-    hides("<!-- passwd=MARKER -->");
-    hides("<!-- <nvpair name='passwd' value='MARKER'/> -->");
-    hides("<![CDATA[<nvpair name='passwd' value='MARKER'/>]]>");
-    hides("<nvpair id='a' value='MARKER'/>");
-    hides("<nvpair name='x' name='passwd' value='MARKER' value='MARKER'/>");
-    hides("<x:nvpair x:name='passwd' x:value='MARKER'/>");
+fn masks_secrets_in_unusual_forms() {
+    assert_hides_marker("<graphics passwd='MARKER'/>");
+    assert_hides_marker("<expression id='a' attribute='db_passwd' operation='eq' value='MARKER'/>");
+    assert_hides_marker("<nvpair name='options' value='user=a,passwd=MARKER,b'/>");
+    assert_hides_marker("<!-- passwd=MARKER -->");
+    assert_hides_marker("<!-- <nvpair name='passwd' value='MARKER'/> -->");
+    assert_hides_marker("<![CDATA[<nvpair name='passwd' value='MARKER'/>]]>");
+    assert_hides_marker("<nvpair id='a' value='MARKER'/>");
+    assert_hides_marker("<nvpair name='x' name='passwd' value='MARKER' value='MARKER'/>");
+    assert_hides_marker("<x:nvpair x:name='passwd' x:value='MARKER'/>");
 }
 
 #[test]
-fn a_permission_for_a_secret_is_shown() {
+fn keeps_acl_permission_for_secret_attribute() {
     let text = "<acl_permission id='a' kind='deny' attribute='password' xpath='//x'/>";
-    shows(text, text);
+    assert_masked_as(text, text);
 }
 
 #[test]
-fn in_a_malformed_document_doubt_hides() {
-    hides(r#"<nvpair name=passwd value="MARKER"/>"#);
-    hides(r#"<nvpair name="passwd" value=MARKER/>"#);
-    hides(r#"<nvpair name="passwd value="MARKER"/>"#);
-    hides(r#"<nvpair name="passwd" value="MARKER/>"#);
-    hides(r#"<nvpair name="passwd" value="a"MARKER"/>"#);
-    hides(r#"<nvpair name="passwd" value="a> MARKER<MARKER"/>"#);
-    hides(r#"<nvpair name="passwd" value="a"> MARKER"/>"#);
-    hides(r#"<nvpair name="passwd" value="a<MARKER"MARKER"/>"#);
-    hides(r#"<nvpair value="a<MARKER" name="passwd"/>"#);
-    hides(r#"<nvpair name="passwd" value="a/> <nvpair name="passwd" value="MARKER"/>"#);
-    hides("< nvpair name='passwd' value='MARKER'/>");
-    hides("<a> nvpair name='passwd' value='MARKER'/>");
-    hides("<nvpair nam='passwd' value='MARKER'/>");
-    hides("nvpair name='p&#97;sswd' value='MARKER'/>");
-    hides(r#"<nvpair name="p"asswd" value="MARKER"/>"#);
-    hides(r#"<nvpair name="pa<sswd" value="MARKER"/>"#);
-    hides("<nvpair name='pass\u{1}wd' value='MARKER'/>");
-    hides("<nvpair name='passwd' vale='MARKER'/>");
-    hides("<nvpair name='&n;' value='MARKER'/>");
-    hides("<nvpair name='passwd' <!--value='MARKER'/>");
-    hides("<!DOCTYPE cib [<!ENTITY pw 'MARKER'>]>");
-    hides("nvpair name='passwd' value='MARKER'/>");
+fn masks_possible_secrets_in_malformed_xml() {
+    assert_hides_marker(r#"<nvpair name=passwd value="MARKER"/>"#);
+    assert_hides_marker(r#"<nvpair name="passwd" value=MARKER/>"#);
+    assert_hides_marker(r#"<nvpair name="passwd value="MARKER"/>"#);
+    assert_hides_marker(r#"<nvpair name="passwd" value="MARKER/>"#);
+    assert_hides_marker(r#"<nvpair name="passwd" value="a"MARKER"/>"#);
+    assert_hides_marker(r#"<nvpair name="passwd" value="a> MARKER<MARKER"/>"#);
+    assert_hides_marker(r#"<nvpair name="passwd" value="a"> MARKER"/>"#);
+    assert_hides_marker(r#"<nvpair name="passwd" value="a<MARKER"MARKER"/>"#);
+    assert_hides_marker(r#"<nvpair value="a<MARKER" name="passwd"/>"#);
+    assert_hides_marker(
+        r#"<nvpair name="passwd" value="a/> <nvpair name="passwd" value="MARKER"/>"#,
+    );
+    assert_hides_marker("< nvpair name='passwd' value='MARKER'/>");
+    assert_hides_marker("<a> nvpair name='passwd' value='MARKER'/>");
+    assert_hides_marker("<nvpair nam='passwd' value='MARKER'/>");
+    assert_hides_marker("nvpair name='p&#97;sswd' value='MARKER'/>");
+    assert_hides_marker(r#"<nvpair name="p"asswd" value="MARKER"/>"#);
+    assert_hides_marker(r#"<nvpair name="pa<sswd" value="MARKER"/>"#);
+    assert_hides_marker("<nvpair name='pass\u{1}wd' value='MARKER'/>");
+    assert_hides_marker("<nvpair name='passwd' vale='MARKER'/>");
+    assert_hides_marker("<nvpair name='&n;' value='MARKER'/>");
+    assert_hides_marker("<nvpair name='passwd' <!--value='MARKER'/>");
+    assert_hides_marker("<!DOCTYPE cib [<!ENTITY pw 'MARKER'>]>");
+    assert_hides_marker("nvpair name='passwd' value='MARKER'/>");
 }
 
 #[test]
-fn no_truncation_brings_a_secret_out() {
+fn truncation_never_reveals_secret() {
     let text = r#"<cib><nvpair value="MARKER" id="a" name="passwd"/>
 <nvpair id="b" name="passwd" value="MARKER"/>
 <nvpair id="c" name="hypervisor_uri" value="lxc+ssh://root:MARKER@h/"/></cib>"#;
     for end in (0..=text.len()).filter(|end| text.is_char_boundary(*end)) {
-        hides(&text[..end]);
+        assert_hides_marker(&text[..end]);
     }
 }
 
 #[test]
-fn the_rest_of_a_malformed_document_can_be_read() {
+fn keeps_malformed_xml_without_secrets() {
     let text = "<resources>\n<primitive id=vip class=\"ocf\">\n<nvpair name=\"ip\" value=\"1\"\n";
-    shows(text, text);
+    assert_masked_as(text, text);
 }
 
 #[test]
-fn no_text_is_too_strange() {
+fn preserves_length_of_xml_fragments() {
     for text in [
         "",
         "<",
@@ -193,7 +195,7 @@ fn no_text_is_too_strange() {
 }
 
 #[test]
-fn the_message_about_a_malformed_document_tells_no_secret() {
+fn parse_error_does_not_quote_secret() {
     for text in [
         r#"<nvpair name="passwd" value="a&MARKER;b"/>"#,
         r#"<nvpair name="passwd" value="a"KER"/>"#,
@@ -208,7 +210,7 @@ fn the_message_about_a_malformed_document_tells_no_secret() {
 }
 
 #[test]
-fn many_malformed_tags_on_one_line_take_no_longer_than_they_are_long() {
+fn masks_many_malformed_tags_in_linear_time() {
     let text = "<a passwd=\"".repeat(100_000);
     assert_eq!(
         masked_text(&SourceFile::new("t", text.as_str())).len(),
@@ -217,7 +219,7 @@ fn many_malformed_tags_on_one_line_take_no_longer_than_they_are_long() {
 }
 
 #[test]
-fn of_the_settings_of_corosync_the_key_is_hidden_and_nothing_else() {
+fn masks_only_key_in_corosync_conf() {
     let text = "totem {\n  token: 3000 = x\n  key: hunter2 \n}\nquorum {\n#key:old\n}\n";
     let masked = masked_text(&SourceFile::new("t", text)).into_owned();
     let expected = text.replace("hunter2", "*******").replace("old", "***");
@@ -225,7 +227,7 @@ fn of_the_settings_of_corosync_the_key_is_hidden_and_nothing_else() {
 }
 
 #[test]
-fn the_key_of_corosync_is_hidden_however_it_is_written() {
+fn masks_corosync_key_in_any_spelling() {
     for line in [
         "key MARKER",
         "Key: MARKER",
@@ -236,15 +238,15 @@ fn the_key_of_corosync_is_hidden_however_it_is_written() {
         "# key MARKER",
         "## Key: MARKER",
     ] {
-        hides(&format!("totem {{\n  version: 2\n  {line}\n}}\n"));
+        assert_hides_marker(&format!("totem {{\n  version: 2\n  {line}\n}}\n"));
     }
     let text =
         "totem {\n  # key of the old cluster\n  token: 3000\n  keyfile: /etc/corosync/authkey\n}\n";
-    shows(text, text);
+    assert_masked_as(text, text);
 }
 
 #[test]
-fn of_texts_that_are_no_xml_only_the_secrets_are_hidden() {
+fn masks_only_secrets_in_plain_text() {
     for (text, secret) in [
         (
             "primitive f stonith:fence_virsh params ip=h passwd=hunter2 login=a\n",
@@ -257,23 +259,29 @@ fn of_texts_that_are_no_xml_only_the_secrets_are_hidden() {
         ("uri = \"qemu+ssh://root:hunter2@h/system\"\n", "hunter2"),
         ("{\"password\": \"hunter2\", \"ip\": \"h\"}", "\"hunter2\""),
     ] {
-        shows(text, &text.replace(secret, &"*".repeat(secret.len())));
+        assert_masked_as(text, &text.replace(secret, &"*".repeat(secret.len())));
     }
-    hides("{\"nvpair\": {\"value\": \"MARKER\", \"name\": \"passwd\"}}");
+    assert_hides_marker("{\"nvpair\": {\"value\": \"MARKER\", \"name\": \"passwd\"}}");
 }
 
 #[test]
-fn what_a_command_or_a_sentence_tells_is_hidden() {
-    hides("<podman run-command='/run --user shop --password MARKER'/>");
-    hides("<podman run-command='run --password &quot;MARKER MARKER&quot; -x'/>");
-    hides("<podman run-command='/bin/set password MARKER now'/>");
-    hides("<nvpair id='a' name='monitor_cmd' value='sshpass -p MARKER ssh h'/>");
-    hides("<nvpair id='a' name='monitor_cmd' value='/usr/bin/mysql -u root -pMARKER'/>");
-    hides("<nvpair id='a' name='monitor_cmd' value='fence_virsh -a h -l root -p MARKER'/>");
-    hides("<nvpair id='a' name='data' value='{&quot;password&quot;: &quot;MARKER&quot;}'/>");
-    hides("<!-- old password: MARKER -->");
-    hides("<!-- the\nold password MARKER\n-->");
-    hides("<!-- password MARKER -->");
+fn masks_passwords_in_commands_and_sentences() {
+    assert_hides_marker("<podman run-command='/run --user shop --password MARKER'/>");
+    assert_hides_marker("<podman run-command='run --password &quot;MARKER MARKER&quot; -x'/>");
+    assert_hides_marker("<podman run-command='/bin/set password MARKER now'/>");
+    assert_hides_marker("<nvpair id='a' name='monitor_cmd' value='sshpass -p MARKER ssh h'/>");
+    assert_hides_marker(
+        "<nvpair id='a' name='monitor_cmd' value='/usr/bin/mysql -u root -pMARKER'/>",
+    );
+    assert_hides_marker(
+        "<nvpair id='a' name='monitor_cmd' value='fence_virsh -a h -l root -p MARKER'/>",
+    );
+    assert_hides_marker(
+        "<nvpair id='a' name='data' value='{&quot;password&quot;: &quot;MARKER&quot;}'/>",
+    );
+    assert_hides_marker("<!-- old password: MARKER -->");
+    assert_hides_marker("<!-- the\nold password MARKER\n-->");
+    assert_hides_marker("<!-- password MARKER -->");
     for harmless in [
         "<a description='the password of the board is in the vault'/>",
         "<a value='mkdir -p /srv/data'/>",
@@ -284,12 +292,12 @@ fn what_a_command_or_a_sentence_tells_is_hidden() {
         "<!-- the key of it all is quorum, and the token comes first -->",
         "<op magic='0:7;12:0:7:5fa3c1e2-pin0-4f0e'/>",
     ] {
-        shows(harmless, harmless);
+        assert_masked_as(harmless, harmless);
     }
 }
 
 #[test]
-fn of_a_domain_only_what_is_known_to_be_harmless_is_shown() {
+fn shows_only_known_harmless_domain_content() {
     let text = "<domain type='lxc' xmlns:qemu='x'>\n<name>web</name>\n<os><initenv name='DB'>SECRET</initenv></os>
 <graphics passwd='SECRET'/><qemu:arg value='data=SECRET'/><cookie name='c'>SECRET</cookie>\n</domain>";
     let masked = masked_text(&SourceFile::new("t", text)).into_owned();
@@ -309,21 +317,25 @@ fn of_a_domain_only_what_is_known_to_be_harmless_is_shown() {
 }
 
 #[test]
-fn the_value_that_another_pair_takes_for_a_secret_is_masked() {
-    hides("<nvpair id='a' name='data' value='MARKER'/><nvpair id-ref='a' name='passwd'/>");
-    hides("<nvpair id-ref='&#97;' name='passwd'/><nvpair value='MARKER' id='a' name='data'/>");
+fn masks_value_referenced_by_secret_pair() {
+    assert_hides_marker(
+        "<nvpair id='a' name='data' value='MARKER'/><nvpair id-ref='a' name='passwd'/>",
+    );
+    assert_hides_marker(
+        "<nvpair id-ref='&#97;' name='passwd'/><nvpair value='MARKER' id='a' name='data'/>",
+    );
     let harmless = "<nvpair id='a' name='data' value='x'/><nvpair id-ref='a' name='login'/>";
-    shows(harmless, harmless);
+    assert_masked_as(harmless, harmless);
 }
 
 #[test]
-fn an_element_that_is_called_like_a_secret_is_one() {
-    hides("<passwd id='a' value='MARKER'/>");
-    hides("<passwd>MARKER</passwd>");
+fn masks_element_with_secret_name() {
+    assert_hides_marker("<passwd id='a' value='MARKER'/>");
+    assert_hides_marker("<passwd>MARKER</passwd>");
 }
 
 #[test]
-fn what_follows_a_file_of_settings_is_masked_by_its_own_content() {
+fn masks_other_files_appended_to_settings() {
     let corosync =
         "# cat /etc/corosync/corosync.conf\n# the token\ntotem {\n  version: 2\n  token: 3000\n}\n";
     let libvirtd = "listen_tcp = 1\nauth_tcp = \"none\"\n";
@@ -353,44 +365,44 @@ fn what_follows_a_file_of_settings_is_masked_by_its_own_content() {
             ),
         ] {
             let text = format!("{settings}{other}");
-            shows(&text, &text.replace(secret, "******"));
+            assert_masked_as(&text, &text.replace(secret, "******"));
         }
-        hides(&format!(
+        assert_hides_marker(&format!(
             "{settings}{{\"nvpair\": {{\"value\": \"MARKER\", \"name\": \"passwd\"}}}}"
         ));
     }
 }
 
 #[test]
-fn the_mark_of_a_line_is_no_secret() {
+fn keeps_line_prefixes() {
     for mark in ["> ", ">> ", " 12  ", "12: "] {
         let text = format!(
             "{mark}<a>\n{mark}  <nvpair name='passwd' value='MARKER'/>\n{mark}  <nvpair name='b' value='1'/>\n{mark}</a>"
         );
-        shows(&text, &text.replace("MARKER", "******"));
+        assert_masked_as(&text, &text.replace("MARKER", "******"));
     }
-    hides("<nvpair name='passwd' value='a'>\n> MARKER'/>");
-    hides("> <nvpair id='a' name='passwd'\n> value='MARKER'/>");
-    hides("> <nvpair id='a' ame='passwd'\n> value='MARKER'/>");
+    assert_hides_marker("<nvpair name='passwd' value='a'>\n> MARKER'/>");
+    assert_hides_marker("> <nvpair id='a' name='passwd'\n> value='MARKER'/>");
+    assert_hides_marker("> <nvpair id='a' ame='passwd'\n> value='MARKER'/>");
 }
 
 #[test]
-fn of_a_command_beside_a_document_only_the_secret_is_hidden() {
+fn masks_only_secret_in_command_next_to_xml() {
     for text in [
         "<cib>\n</cib>\nroot@db1:~# pcs stonith update fence-db1 password=MARKER lanplus=1\n",
         "# pcs stonith update f password=MARKER ip=\"h\" passwd=MARKER\n<cib/>",
         "<!-- passwd=MARKER -->",
     ] {
-        shows(text, &text.replace("MARKER", "******"));
+        assert_masked_as(text, &text.replace("MARKER", "******"));
     }
-    hides("graphics passwd='MARKER\nMARKER'/>");
-    hides("graphics passwd =\n'MARKER'/>");
-    hides("pair name = 'passwd' vale='MARKER'/>");
-    hides("passwd' vale='MARKER'/>");
+    assert_hides_marker("graphics passwd='MARKER\nMARKER'/>");
+    assert_hides_marker("graphics passwd =\n'MARKER'/>");
+    assert_hides_marker("pair name = 'passwd' vale='MARKER'/>");
+    assert_hides_marker("passwd' vale='MARKER'/>");
 }
 
 #[test]
-fn the_passwords_of_common_commands_are_hidden_and_their_other_options_shown() {
+fn masks_only_password_options_of_common_commands() {
     for command in [
         "--user adm:MARKER http://db1/",
         "curl --user adm:MARKER http://db1/",
@@ -408,13 +420,13 @@ fn the_passwords_of_common_commands_are_hidden_and_their_other_options_shown() {
         "isql -Usa -PMARKER -Sdb1",
         "params cmd=\"/usr/bin/mysql -u root -pMARKER\"",
     ] {
-        hides(command);
+        assert_hides_marker(command);
         let value = command.replace('"', "&quot;");
-        hides(&format!("<nvpair id='a' name='cmd' value=\"{value}\"/>"));
+        assert_hides_marker(&format!("<nvpair id='a' name='cmd' value=\"{value}\"/>"));
     }
     for name in ["pw", "ipmi_pw", "userpw", "sas_key"] {
-        hides(&format!("<nvpair id='a' name='{name}' value='MARKER'/>"));
-        hides(&format!("params ip=h {name}=MARKER"));
+        assert_hides_marker(&format!("<nvpair id='a' name='{name}' value='MARKER'/>"));
+        assert_hides_marker(&format!("params ip=h {name}=MARKER"));
     }
     for harmless in [
         "<a value='--user 1000:1000 --userns=host:x'/>",
@@ -422,19 +434,19 @@ fn the_passwords_of_common_commands_are_hidden_and_their_other_options_shown() {
         "<a value='smbclient -U adm //db1/share'/>",
         "<a value='snmpget -v 2c db1'/>",
     ] {
-        shows(harmless, harmless);
+        assert_masked_as(harmless, harmless);
     }
 }
 
 #[test]
-fn a_harmful_character_is_found_at_every_place_of_a_text() {
+fn detects_unprintable_character_at_any_position() {
     let characters = ('\0'..='\u{a0}').chain(['é', '\u{202e}', '\u{feff}']);
     for (character, around) in characters.flat_map(|it| [(it, " "), (it, "~")]) {
-        for (before, behind) in (0..18).flat_map(|at| [(at, 0), (at, 3), (at, 9)]) {
+        for (before, after) in (0..18).flat_map(|at| [(at, 0), (at, 3), (at, 9)]) {
             let text = format!(
                 "{}{character}{}",
                 around.repeat(before),
-                around.repeat(behind)
+                around.repeat(after)
             );
             assert_eq!(is_all_printable(&text), is_printable(character), "{text:?}");
         }

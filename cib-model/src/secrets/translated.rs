@@ -1,19 +1,19 @@
-//! Finds the secrets in a text for crm or pcs, which may have XML in it.
+//! Finds the secrets in a crm or pcs text, which may contain raw XML.
 
 use std::ops::Range;
 
-use super::{joined, lines, statements};
+use super::{lines, merge_ranges, statements};
 use crate::input::Translation;
 use crate::text::{SourceFile, Span};
 
-/// Returns the bytes of the secrets: those of the translated configuration, those of commands that did not reach it, and those
-/// that any line names.
-pub(super) fn secrets_of(source: &SourceFile, translation: &Translation) -> Vec<Range<usize>> {
+/// Returns the byte ranges of the secrets in the translated configuration, in commands that were not applied, and after
+/// a secret name on any line.
+pub(super) fn secrets(source: &SourceFile, translation: &Translation) -> Vec<Range<usize>> {
     let text = source.text();
-    // Only the reader knows where a terminal has broken a line within a secret.
+    // Map secrets back from the translation, because only the reader knows where a terminal wrapped a line inside one.
     let secrets = translation.source().secrets().iter();
-    let places = secrets.filter_map(|it| translation.original(Span::from_range(it)));
-    let mut found: Vec<_> = places.map(Span::range).collect();
+    let spans = secrets.filter_map(|it| translation.original(Span::from_range(it)));
+    let mut found: Vec<_> = spans.map(Span::range).collect();
     found.extend(statements::secrets(text, translation));
     let mut start = 0;
     while start < text.len() {
@@ -25,7 +25,7 @@ pub(super) fn secrets_of(source: &SourceFile, translation: &Translation) -> Vec<
         let end = start + same.map(str::len).sum::<usize>();
         let part = &text[start..end];
         let secrets = if is_xml {
-            super::secrets(part)
+            super::xml_secrets(part)
         } else {
             lines::named_secrets(part)
         };
@@ -35,7 +35,7 @@ pub(super) fn secrets_of(source: &SourceFile, translation: &Translation) -> Vec<
         found.extend(moved);
         start = end;
     }
-    joined(found)
+    merge_ranges(found)
 }
 
 fn has_tag(line: &str) -> bool {

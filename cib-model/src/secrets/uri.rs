@@ -1,62 +1,64 @@
-//! Passwords in URIs, whatever the scheme, and however mistyped.
+//! Finds passwords in URIs of any scheme, including mistyped URIs.
 //!
-//! What is wrong with a URI is just what findings are about, so this relies on little. Where there is an `@`, a password
-//! is what stands between it and the first colon, whatever that is. Where there is none, it may be missing: then what
-//! follows a colon in what stands behind `//` counts as one, unless it is a port.
+//! Findings are often about malformed URIs, so this makes few assumptions. If there is an `@`, everything between the
+//! first colon and the `@` is a password. If there is none, it may have been forgotten, so the text after a colon in
+//! the authority counts as a password unless it is a port.
 
 use std::ops::Range;
 
 use super::tag;
 
-/// The bytes of a value that are, or may be, a password. What is not `closed` may have lost its end.
+/// Returns the byte range of a value that is or may be a URI password. If `closed` is false, the value may be
+/// truncated.
 pub(super) fn password(value: &str, closed: bool) -> Option<Range<usize>> {
-    // Without these there is neither an `@` nor `//`, however it is written.
+    // Fast path: without these characters, the value has no `@` or `//`, even in encoded form.
     if !has_any(value, ['@', '&', '%']) && !value.contains("//") {
         return None;
     }
     if closed && (!has_any(value, [':', '&', '%']) || is_xpath(value)) {
         return None;
     }
-    before_at(value).or_else(|| without_at(value, closed))
+    password_before_at(value).or_else(|| password_without_at(value, closed))
 }
 
-/// Whether a value looks like a path in XML: `//cib:primitive[@id='a']`. There an `@` stands before a name, and never behind one.
+/// Returns whether a value looks like an XML path such as `//cib:primitive[@id='a']`, where `@` starts a name and never
+/// follows one.
 fn is_xpath(value: &str) -> bool {
     let mut signs = value.match_indices('@');
     let begins_name = |at: usize| value[..at].ends_with(['[', '/', '(', ' ']);
     value.starts_with('/') && !has_any(value, ['&', '%']) && signs.all(|(at, _)| begins_name(at))
 }
 
-/// From the first colon behind the scheme to the last `@`. What stands between may be anything: a password is what
-/// people put characters into that mean something in a URI.
-fn before_at(value: &str) -> Option<Range<usize>> {
-    let at = last_at(value)?;
+/// Returns the range from the first colon after the scheme to the last `@`. Any characters are allowed, because
+/// passwords often contain URI delimiters.
+fn password_before_at(value: &str) -> Option<Range<usize>> {
+    let at = last_at_sign(value)?;
     let mut rest =
-        characters(value, behind_scheme(value)).take_while(|(_, range)| range.start < at);
+        decoded_chars(value, scheme_end(value)).take_while(|(_, range)| range.start < at);
     let colon = rest.find_map(|(c, range)| (c == ':').then_some(range.end))?;
     Some(colon..at)
 }
 
-/// Behind the colon of `driver+transport://`. Without the slashes nothing says that the word before the colon is no
-/// user.
-fn behind_scheme(value: &str) -> usize {
-    let first = characters(value, 0).find(|(c, _)| matches!(c, ':' | '/' | '@'));
+/// Returns the offset after the colon in `driver+transport://`. Returns 0 without the slashes, because the word could
+/// then be a user name.
+fn scheme_end(value: &str) -> usize {
+    let first = decoded_chars(value, 0).find(|(c, _)| matches!(c, ':' | '/' | '@'));
     let Some((':', colon)) = first else {
         return 0;
     };
-    let mut behind = characters(value, colon.end).map(|(c, _)| c);
-    let slashes = behind.next() == Some('/') && behind.next() == Some('/');
+    let mut after = decoded_chars(value, colon.end).map(|(c, _)| c);
+    let slashes = after.next() == Some('/') && after.next() == Some('/');
     if slashes { colon.end } else { 0 }
 }
 
-fn without_at(value: &str, closed: bool) -> Option<Range<usize>> {
+fn password_without_at(value: &str, closed: bool) -> Option<Range<usize>> {
     let mut from = 0;
-    while let Some(authority) = behind_slashes(value, from) {
-        let Some(colon) = colon(value, authority.clone()) else {
+    while let Some(authority) = next_authority(value, from) {
+        let Some(colon) = after_first_colon(value, authority.clone()) else {
             from = authority.end;
             continue;
         };
-        // The colons of an IPv6 address whose brackets were forgotten.
+        // These colons belong to an IPv6 address without brackets.
         let host = value[authority.clone()]
             .rsplit('@')
             .next()
@@ -75,7 +77,7 @@ fn without_at(value: &str, closed: bool) -> Option<Range<usize>> {
     None
 }
 
-/// The passwords in a text that may be anything, and stands at `offset`.
+/// Appends the ranges of the URI passwords in each word of `text`. `offset` is the position of `text` in the file.
 pub(super) fn passwords_in_words(text: &str, offset: usize, found: &mut Vec<Range<usize>>) {
     let mut last = b' ';
     let is_sign = |byte: u8| {
@@ -94,28 +96,29 @@ pub(super) fn passwords_in_words(text: &str, offset: usize, found: &mut Vec<Rang
     }
 }
 
-/// Whether one of these is in a text. One after the other: that is how the standard library finds them fast.
+/// Returns whether a text contains any of these characters. Separate searches are faster in the standard library than a
+/// combined one.
 fn has_any<const COUNT: usize>(text: &str, characters: [char; COUNT]) -> bool {
     characters.into_iter().any(|c| text.contains(c))
 }
 
-/// What stands between the next `//` and the path behind it.
-fn behind_slashes(value: &str, from: usize) -> Option<Range<usize>> {
+/// Returns the range of the next URI authority: the text between `//` and the path.
+fn next_authority(value: &str, from: usize) -> Option<Range<usize>> {
     let mut last = '\0';
-    let start = characters(value, from).find_map(|(c, range)| {
+    let start = decoded_chars(value, from).find_map(|(c, range)| {
         let found = last == '/' && c == '/';
         last = c;
         found.then_some(range.end)
     })?;
-    let mut rest = characters(value, start);
+    let mut rest = decoded_chars(value, start);
     let end = rest.find(|(c, _)| matches!(c, '/' | '?' | '#') || c.is_whitespace());
     Some(start..end.map_or(value.len(), |(_, range)| range.start))
 }
 
-/// Behind the first colon that is not in the brackets of an IPv6 address.
-fn colon(value: &str, authority: Range<usize>) -> Option<usize> {
+/// Returns the offset after the first colon in the authority that is not inside IPv6 brackets.
+fn after_first_colon(value: &str, authority: Range<usize>) -> Option<usize> {
     let mut closes = None;
-    for (c, range) in characters(value, authority.start) {
+    for (c, range) in decoded_chars(value, authority.start) {
         if range.start >= authority.end {
             return None;
         }
@@ -131,20 +134,20 @@ fn colon(value: &str, authority: Range<usize>) -> Option<usize> {
     None
 }
 
-fn last_at(value: &str) -> Option<usize> {
-    let signs = characters(value, 0).filter(|(c, _)| *c == '@');
+fn last_at_sign(value: &str) -> Option<usize> {
+    let signs = decoded_chars(value, 0).filter(|(c, _)| *c == '@');
     signs.last().map(|(_, range)| range.start)
 }
 
-/// Whether what follows a colon is the number of a port, and the host is over.
+/// Returns whether the text after a colon is a port number that ends the authority.
 fn is_port(text: &str, closed: bool) -> bool {
     let rest = text.trim_start_matches(|c: char| c.is_ascii_digit());
     let is_over = rest.starts_with(['/', '?', '#', ',', ' ']) || rest.is_empty() && closed;
     is_over && (rest.len() < text.len() || closed)
 }
 
-/// The characters of a value, each with the bytes that write it. A colon or an `@` may be written as %XX.
-fn characters(value: &str, from: usize) -> impl Iterator<Item = (char, Range<usize>)> {
+/// Returns the characters of a value with their byte ranges. Decodes XML entities, `%3A` and `%40`.
+fn decoded_chars(value: &str, from: usize) -> impl Iterator<Item = (char, Range<usize>)> {
     let mut at = from;
     std::iter::from_fn(move || {
         let rest = &value[at..];
@@ -152,7 +155,7 @@ fn characters(value: &str, from: usize) -> impl Iterator<Item = (char, Range<usi
         let (c, length) = match rest.as_bytes() {
             [b'%', b'3', b'a' | b'A', ..] => (':', 3),
             [b'%', b'4', b'0', ..] => ('@', 3),
-            _ => tag::first(rest).unwrap_or((written, written.len_utf8())),
+            _ => tag::decode_first_char(rest).unwrap_or((written, written.len_utf8())),
         };
         at += length;
         Some((c, at - length..at))

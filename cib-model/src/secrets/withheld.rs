@@ -1,16 +1,16 @@
 //! Finds the parts of a script or guide that were not read as configuration.
 //!
-//! They can pass a secret in any way (`echo hunter2 | passwd --stdin hacluster`), so none of them is shown.
+//! Those parts can pass a secret in any way (`echo hunter2 | passwd --stdin hacluster`), so they are never shown.
 
 use std::ops::Range;
 
-use super::joined;
+use super::merge_ranges;
 use crate::input::Translation;
 use crate::input::calls::{self, Calls};
 
-/// Returns the bytes to withhold, without the blanks around them. No range spans lines.
-pub(super) fn of(text: &str, translation: &Translation) -> Vec<Range<usize>> {
-    let statements = joined(
+/// Returns the byte ranges to withhold, without surrounding whitespace. No range spans lines.
+pub(super) fn ranges(text: &str, translation: &Translation) -> Vec<Range<usize>> {
+    let statements = merge_ranges(
         translation
             .statements()
             .iter()
@@ -43,7 +43,7 @@ pub(super) fn of(text: &str, translation: &Translation) -> Vec<Range<usize>> {
         }
         start = next.end;
     }
-    // A plain configuration keeps its comments.
+    // In a plain configuration file, comments can be shown.
     let has_only_comments = found.iter().all(|it| text[it.clone()].starts_with('#'));
     if has_only_comments && !calls::is_script(text) && Calls::find(text).all.is_empty() {
         return Vec::new();
@@ -54,7 +54,7 @@ pub(super) fn of(text: &str, translation: &Translation) -> Vec<Range<usize>> {
 /// Removes the words that introduce a command, such as a prompt or `sudo`. Other commands and assignments remain.
 fn without_prompt(before: &str) -> &str {
     if before.contains('=') {
-        // The value of the assignment can have blanks in it.
+        // The assigned value can contain spaces, so withhold all of it.
         return before;
     }
     let end = before.rfind([';', '&', '|']).map_or(0, |at| at + 1);
@@ -64,7 +64,8 @@ fn without_prompt(before: &str) -> &str {
     if has_option { before } else { &before[..end] }
 }
 
-/// Returns whether a text is more than punctuation or a comment for cib-lint, which findings can point to.
+/// Returns whether a text needs to be withheld. Punctuation does not, nor does a `# cib-lint:` directive, which
+/// findings can point to.
 fn has_content(text: &str) -> bool {
     let comment = text.trim_start().strip_prefix('#');
     let is_directive = comment.is_some_and(|it| it.trim_start().starts_with("cib-lint:"));

@@ -1,4 +1,4 @@
-//! Compressed texts: recognised by their content, and unpacked in memory.
+//! Detects compressed data by its content, and decompresses it in memory.
 
 mod streams;
 
@@ -7,46 +7,46 @@ use std::io::{BufReader, ErrorKind, Read};
 
 use bzip2::bufread::BzDecoder;
 use flate2::bufread::GzDecoder;
-use streams::{Streams, ZstdDecoder};
+use streams::{MultiStreamReader, ZstdDecoder};
 
 use crate::text::encoding::is_binary;
 use crate::text::limits;
 
-/// How a file is compressed.
+/// A supported compression format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Compression {
-    /// As Pacemaker's scheduler keeps its inputs.
+    /// The bzip2 format, in which Pacemaker's scheduler saves its inputs.
     Bzip2,
-    /// As `gzip` writes it.
+    /// The gzip format.
     Gzip,
-    /// As `xz` writes it.
+    /// The xz format.
     Xz,
-    /// As `zstd` writes it.
+    /// The Zstandard format.
     Zstd,
 }
 
-/// Why compressed data gives no text.
+/// The reason why compressed data cannot be decompressed into a text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum UnpackError {
-    /// It is truncated, or otherwise not what was compressed.
+    /// The data is truncated or corrupt.
     Damaged,
-    /// Several files are in it.
+    /// The data is an archive of several files.
     Archive,
-    /// It is no text.
+    /// The data is not text.
     Binary,
-    /// It is more than any configuration has.
+    /// The data exceeds the size or memory limit.
     TooLarge,
 }
 
-/// How much is looked at to see whether it is worth unpacking the rest.
-const START: usize = 4096;
+/// The number of bytes that are inspected to decide whether the rest is worth decompressing.
+const PROBE_SIZE: usize = 4096;
 
 impl Compression {
-    /// How these bytes are compressed. None where they are not, or in a way that is not read here.
+    /// Detects the format from the magic bytes. Returns `None` for uncompressed data and unsupported formats.
     pub fn of(bytes: &[u8]) -> Option<Self> {
         let is_bzip2 = |rest: &[u8]| {
-            // The size of a block, then the start of one, or the end of an empty stream.
+            // The block size digit is followed by the magic number of a block, or by the end marker of an empty stream.
             matches!(rest.first(), Some(b'1'..=b'9'))
                 && (rest[1..].starts_with(b"1AY&SY") || rest[1..].starts_with(b"\x17rE8P\x90"))
         };
@@ -64,7 +64,7 @@ impl Compression {
         }
     }
 
-    /// The program that unpacks such a file.
+    /// Returns the command that decompresses this format.
     ///
     /// ```
     /// assert_eq!(cib_model::text::Compression::Gzip.unpacker(), "gunzip");
@@ -78,12 +78,12 @@ impl Compression {
         }
     }
 
-    /// What is compressed: all streams of a file, one after the other, as the programs unpack them.
+    /// Decompresses all streams of a file and concatenates them, as the command-line tools do.
     pub(crate) fn unpack(self, packed: &[u8]) -> Result<Vec<u8>, UnpackError> {
         self.unpack_up_to(limits::UNPACKED, packed)
     }
 
-    /// The first bytes of what is compressed, as far as truncated or damaged data has them.
+    /// Decompresses at most `length` bytes. Returns fewer if the data is truncated or corrupt.
     ///
     /// ```
     /// use cib_model::text::Compression;
@@ -94,7 +94,7 @@ impl Compression {
     /// ```
     pub fn unpack_start(self, length: usize, packed: &[u8]) -> Vec<u8> {
         let mut start = Vec::new();
-        // What was read before an error is kept.
+        // Ignore errors, and keep the bytes that were read before them.
         let _ = self
             .reader(packed)
             .take(length as u64)
@@ -102,7 +102,7 @@ impl Compression {
         start
     }
 
-    /// What is compressed, unpacked as far as it is read: an archive may be larger than the memory.
+    /// Returns a streaming decompressor, for archives that may not fit into memory.
     ///
     /// ```
     /// use std::io::Read as _;
@@ -115,9 +115,15 @@ impl Compression {
     /// ```
     pub fn reader<'r>(self, packed: impl Read + 'r) -> Box<dyn Read + 'r> {
         match self {
-            Self::Bzip2 => Box::new(Streams::<_, BzDecoder<_>>::new(BufReader::new(packed))),
-            Self::Gzip => Box::new(Streams::<_, GzDecoder<_>>::new(BufReader::new(packed))),
-            Self::Zstd => Box::new(Streams::<_, ZstdDecoder<_>>::new(BufReader::new(packed))),
+            Self::Bzip2 => Box::new(MultiStreamReader::<_, BzDecoder<_>>::new(BufReader::new(
+                packed,
+            ))),
+            Self::Gzip => Box::new(MultiStreamReader::<_, GzDecoder<_>>::new(BufReader::new(
+                packed,
+            ))),
+            Self::Zstd => Box::new(MultiStreamReader::<_, ZstdDecoder<_>>::new(BufReader::new(
+                packed,
+            ))),
             Self::Xz => Box::new(lzma_rust2::XzReader::new_mem_limit(
                 packed,
                 true,
@@ -126,7 +132,7 @@ impl Compression {
         }
     }
 
-    fn unpack_up_to(self, largest: usize, packed: &[u8]) -> Result<Vec<u8>, UnpackError> {
+    fn unpack_up_to(self, limit: usize, packed: &[u8]) -> Result<Vec<u8>, UnpackError> {
         let mut reader = self.reader(packed);
         let mut unpacked = Vec::new();
         let mut read_up_to = |size: usize, unpacked: &mut Vec<u8>| {
@@ -137,15 +143,15 @@ impl Compression {
                 _ => UnpackError::Damaged,
             })
         };
-        read_up_to(START, &mut unpacked)?;
+        read_up_to(PROBE_SIZE, &mut unpacked)?;
         if is_archive(&unpacked) {
             return Err(UnpackError::Archive);
         }
         if is_binary(&unpacked) {
             return Err(UnpackError::Binary);
         }
-        read_up_to(largest + 1, &mut unpacked)?;
-        if unpacked.len() > largest {
+        read_up_to(limit + 1, &mut unpacked)?;
+        if unpacked.len() > limit {
             return Err(UnpackError::TooLarge);
         }
         Ok(unpacked)
@@ -163,8 +169,8 @@ impl fmt::Display for Compression {
     }
 }
 
-/// The format of compressed data that is not read here, and the program that unpacks it.
-pub(crate) fn unread(bytes: &[u8]) -> Option<(&'static str, &'static str)> {
+/// Detects an unsupported compression format, and returns its name and the command that decompresses it.
+pub(crate) fn unsupported_format(bytes: &[u8]) -> Option<(&'static str, &'static str)> {
     const FORMATS: [(&[u8], &str, &str); 2] = [
         (b"\x04\x22\x4d\x18", "lz4", "unlz4"),
         (b"LZIP", "lzip", "lzip -d"),
@@ -173,11 +179,11 @@ pub(crate) fn unread(bytes: &[u8]) -> Option<(&'static str, &'static str)> {
     format.map(|(_, name, unpacker)| (*name, *unpacker))
 }
 
-/// Whether these are several files in one: tar, ZIP, 7z.
+/// Returns whether the bytes are a tar, ZIP or 7z archive.
 pub(crate) fn is_archive(bytes: &[u8]) -> bool {
-    const NAME_OF_TAR: usize = 257;
+    const TAR_MAGIC_OFFSET: usize = 257;
     let is_tar = bytes
-        .get(NAME_OF_TAR..)
+        .get(TAR_MAGIC_OFFSET..)
         .is_some_and(|rest| rest.starts_with(b"ustar"));
     is_tar || bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"7z\xbc\xaf\x27\x1c")
 }
@@ -200,11 +206,11 @@ mod tests {
         writer.finish().unwrap()
     }
 
-    /// `<cib/>`, as `xz` writes it.
+    /// `<cib/>`, compressed with `xz`.
     const XZ: &[u8] = b"\xfd7zXZ\x00\x00\x04\xe6\xd6\xb4F\x02\x00!\x01\x16\x00\x00\x00t/\xe5\xa3\x01\x00\x05<cib/>\x00\x00\x00C\
         \xae\xe7\x8e\xe7\xfd\xcf\xdd\x00\x01\x1e\x06\xc1/\xa4\x1d\x1f\xb6\xf3}\x01\x00\x00\x00\x00\x04YZ";
 
-    /// `<cib/>`, as `zstd` writes it.
+    /// `<cib/>`, compressed with `zstd`.
     const ZSTD: &[u8] =
         b"\x28\xb5\x2f\xfd\x04\x58\x31\x00\x00\x3c\x63\x69\x62\x2f\x3e\x46\x39\x66\x56";
 
@@ -213,7 +219,7 @@ mod tests {
     }
 
     #[test]
-    fn all_streams_of_a_file_are_one_text() {
+    fn concatenates_all_streams() {
         for packed in [
             bzip2(b"<cib/>"),
             gzip(b"<cib/>"),
@@ -243,7 +249,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_truncated_or_damaged_is_refused_wherever() {
+    fn rejects_truncated_or_corrupt_data() {
         for packed in [
             bzip2(b"<cib/>"),
             gzip(b"<cib/>"),
@@ -262,7 +268,7 @@ mod tests {
     }
 
     #[test]
-    fn a_changed_byte_gives_no_other_text() {
+    fn corrupt_byte_never_yields_different_text() {
         for packed in [
             bzip2(b"<cib/>"),
             gzip(b"<cib/>"),
@@ -283,26 +289,26 @@ mod tests {
     }
 
     #[test]
-    fn a_text_may_be_large_but_not_endless() {
-        let largest = 3 * START;
+    fn enforces_decompressed_size_limit() {
+        let limit = 3 * PROBE_SIZE;
         for pack in [bzip2, gzip] {
             let unpack = |size| {
                 let packed = pack(&vec![b' '; size]);
                 let kind = Compression::of(&packed).unwrap();
-                kind.unpack_up_to(largest, &packed).map(|text| text.len())
+                kind.unpack_up_to(limit, &packed).map(|text| text.len())
             };
-            assert_eq!(unpack(largest), Ok(largest));
-            assert_eq!(unpack(largest + 1), Err(UnpackError::TooLarge));
+            assert_eq!(unpack(limit), Ok(limit));
+            assert_eq!(unpack(limit + 1), Err(UnpackError::TooLarge));
         }
     }
 
     #[test]
-    fn what_is_no_text_is_not_unpacked_to_its_end() {
-        let mut tar = vec![0; START];
+    fn stops_early_on_archive_or_binary_data() {
+        let mut tar = vec![0; PROBE_SIZE];
         tar[257..262].copy_from_slice(b"ustar");
         assert_eq!(unpack(&gzip(&tar)), Err(UnpackError::Archive));
-        // The rest is damaged, and nobody sees it.
-        let mut image = gzip(&[&[0; 2 * START], &*b"x".repeat(1 << 20)].concat());
+        // Corrupt the end: the error would be `Damaged` if decompression got that far.
+        let mut image = gzip(&[&[0; 2 * PROBE_SIZE], &*b"x".repeat(1 << 20)].concat());
         image.truncate(image.len() - 8);
         assert_eq!(unpack(&image), Err(UnpackError::Binary));
     }

@@ -2,16 +2,16 @@
 
 use crate::text::span::Span;
 
-/// Some bytes of a text, and what stands there afterwards.
+/// A replacement of a byte range in a text.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Edit {
-    /// The bytes that give way; none for an insertion.
+    /// The range to replace. It is empty for an insertion.
     pub span: Span,
-    /// What stands there afterwards.
+    /// The replacement text.
     pub text: String,
 }
 
-/// A text after all edits, which must be in order and not overlap.
+/// Applies edits to a text. They must be sorted and must not overlap.
 pub fn apply_edits(text: &str, edits: &[Edit]) -> String {
     let mut result = String::with_capacity(text.len() + 1024);
     let mut done = 0;

@@ -1,11 +1,11 @@
-//! Encodings: how the characters of a text are written as bytes.
+//! Detects, decodes and encodes character encodings.
 
 use std::borrow::Cow;
 use std::fmt;
 
 use encoding_rs::{EncoderResult, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 
-/// How the characters of a file are written as bytes. Its default is UTF-8.
+/// The character encoding of a file. The default is UTF-8.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Encoding(Kind);
@@ -16,15 +16,15 @@ enum Kind {
     Utf8,
     Utf16Le,
     Utf16Be,
-    /// US-ASCII. Browsers take it for windows-1252, and so does `encoding_rs`; Pacemaker does not.
+    /// US-ASCII. Browsers and `encoding_rs` treat it as windows-1252, but Pacemaker does not.
     Ascii,
-    /// ISO-8859-1, likewise.
+    /// ISO-8859-1. Browsers and `encoding_rs` treat it as windows-1252, but Pacemaker does not.
     Latin1,
     Other(&'static encoding_rs::Encoding),
 }
 
 impl Encoding {
-    /// The name, as an XML declaration has it.
+    /// Returns the name of the encoding, as used in an XML declaration.
     pub fn name(self) -> &'static str {
         match self.0 {
             Kind::Utf8 => "UTF-8",
@@ -36,16 +36,16 @@ impl Encoding {
         }
     }
 
-    /// ISO-8859-1, in which all bytes are characters.
+    /// ISO-8859-1, in which every byte is a valid character.
     pub(crate) const LATIN1: Self = Self(Kind::Latin1);
 
-    /// Whether it is UTF-8, which everything reads.
+    /// Returns whether the encoding is UTF-8.
     pub fn is_utf8(self) -> bool {
         self.0 == Kind::Utf8
     }
 
-    /// What the bytes say by their start: a byte order mark, or the zeros that UTF-16 has between the letters of English.
-    pub(crate) fn of_start(bytes: &[u8]) -> Option<Self> {
+    /// Detects the encoding from a byte order mark, or from the zero bytes that UTF-16 has between ASCII characters.
+    pub(crate) fn detect_from_start(bytes: &[u8]) -> Option<Self> {
         let is_text = |byte: u8| matches!(byte, b' '..=b'~' | b'\t' | b'\r' | b'\n');
         let kind = match *bytes {
             [0xef, 0xbb, 0xbf, ..] => Kind::Utf8,
@@ -58,8 +58,8 @@ impl Encoding {
         Some(Self(kind))
     }
 
-    /// What a name in an XML declaration stands for.
-    pub(crate) fn named(name: &str) -> Option<Self> {
+    /// Returns the encoding for a name in an XML declaration.
+    pub(crate) fn from_name(name: &str) -> Option<Self> {
         let encoding = encoding_rs::Encoding::for_label_no_replacement(name.as_bytes())?;
         let name = name.trim().to_ascii_lowercase();
         let kind = if encoding == UTF_8 {
@@ -82,7 +82,7 @@ impl Encoding {
         matches!(self.0, Kind::Utf16Le | Kind::Utf16Be)
     }
 
-    /// The text, or what of it comes before the first bytes that are not valid.
+    /// Decodes bytes. On invalid input, the error contains the text before the first invalid byte.
     pub(crate) fn decode(self, bytes: Vec<u8>) -> Result<String, String> {
         match self.0 {
             Kind::Utf8 => String::from_utf8(bytes).map_err(|error| {
@@ -96,13 +96,13 @@ impl Encoding {
                 Some(bad) => Err(latin1(&bytes[..bad])),
             },
             Kind::Latin1 => Ok(latin1(&bytes)),
-            Kind::Utf16Le => decode_by(UTF_16LE, &bytes),
-            Kind::Utf16Be => decode_by(UTF_16BE, &bytes),
-            Kind::Other(encoding) => decode_by(encoding, &bytes),
+            Kind::Utf16Le => decode_with(UTF_16LE, &bytes),
+            Kind::Utf16Be => decode_with(UTF_16BE, &bytes),
+            Kind::Other(encoding) => decode_with(encoding, &bytes),
         }
     }
 
-    /// The bytes of a text, or the offset of the first character that the encoding does not have.
+    /// Encodes a text. The error is the offset of the first character that the encoding cannot represent.
     pub(crate) fn encode(self, text: &str) -> Result<Cow<'_, [u8]>, usize> {
         let single_bytes = |last: char| {
             let bytes = text.char_indices().map(|(at, character)| {
@@ -118,7 +118,7 @@ impl Encoding {
             Kind::Utf16Be => Ok(units.flat_map(u16::to_be_bytes).collect()),
             Kind::Ascii => single_bytes('\u{7f}'),
             Kind::Latin1 => single_bytes('\u{ff}'),
-            Kind::Other(encoding) => encode_by(encoding, text).map(Cow::Owned),
+            Kind::Other(encoding) => encode_with(encoding, text).map(Cow::Owned),
         }
     }
 }
@@ -129,18 +129,18 @@ impl fmt::Display for Encoding {
     }
 }
 
-/// Whether these bytes, the first of a file, are no text.
+/// Returns whether the first bytes of a file indicate binary data: they contain NUL and are not UTF-16.
 pub(crate) fn is_binary(start: &[u8]) -> bool {
-    let is_utf16 = || Encoding::of_start(start).is_some_and(Encoding::is_utf16);
+    let is_utf16 = || Encoding::detect_from_start(start).is_some_and(Encoding::is_utf16);
     memchr::memchr(0, start).is_some() && !is_utf16()
 }
 
-/// The bytes as characters of the same numbers.
+/// Decodes bytes as ISO-8859-1, where each byte is the code point of its character.
 pub(crate) fn latin1(bytes: &[u8]) -> String {
     bytes.iter().copied().map(char::from).collect()
 }
 
-fn decode_by(encoding: &'static encoding_rs::Encoding, bytes: &[u8]) -> Result<String, String> {
+fn decode_with(encoding: &'static encoding_rs::Encoding, bytes: &[u8]) -> Result<String, String> {
     let mut decoder = encoding.new_decoder_without_bom_handling();
     let needed = decoder.max_utf8_buffer_length_without_replacement(bytes.len());
     let mut text = String::with_capacity(needed.unwrap_or_default());
@@ -151,7 +151,7 @@ fn decode_by(encoding: &'static encoding_rs::Encoding, bytes: &[u8]) -> Result<S
     }
 }
 
-fn encode_by(encoding: &'static encoding_rs::Encoding, text: &str) -> Result<Vec<u8>, usize> {
+fn encode_with(encoding: &'static encoding_rs::Encoding, text: &str) -> Result<Vec<u8>, usize> {
     let mut encoder = encoding.new_encoder();
     let needed = encoder.max_buffer_length_from_utf8_without_replacement(text.len());
     let mut bytes = Vec::with_capacity(needed.unwrap_or_default());

@@ -1,7 +1,7 @@
-//! Tables of what a document names.
+//! `HashMap` and `HashSet` with a faster, randomly seeded hasher.
 //!
-//! The standard library hashes more thoroughly than this needs, which took a tenth of all time. Here too every run hashes in
-//! another way, so that no file can be made to be slow.
+//! The standard hasher is stronger than needed, and took a tenth of the total run time. The random seed still prevents
+//! crafted input from causing collisions.
 
 use foldhash::fast::RandomState;
 

@@ -1,12 +1,12 @@
 //! The command languages that configure Pacemaker.
 
-/// The tool in whose words a user has a configuration.
+/// The syntax in which a configuration is written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Language {
-    /// The CIB itself, as `cibadmin` and editors have it.
+    /// CIB XML, as `cibadmin` prints it.
     Xml,
-    /// The crm shell, of SUSE.
+    /// The syntax of the crm shell (crmsh), used by SUSE.
     Crm,
-    /// pcs, of Red Hat.
+    /// The syntax of pcs, used by Red Hat.
     Pcs,
 }

@@ -1,4 +1,4 @@
-//! Size limits for input. They are far above any real cluster, and keep a wrong file from using all time or memory.
+//! Size limits for input. They are far above any real cluster, and prevent a wrong file from exhausting time or memory.
 //!
 //! ```
 //! use cib_model::text::limits;
@@ -6,15 +6,15 @@
 //! assert!(limits::UNPACKED < limits::TEXT);
 //! ```
 
-/// The largest text, in bytes. 100,000 resources with their status take a fifth of it.
+/// The maximum size of a text, in bytes. 100,000 resources with their status need a fifth of it.
 pub const TEXT: usize = 512 << 20;
 
-/// The largest text that is unpacked, in bytes: a few packed ones can stand for as many as somebody likes.
+/// The maximum size of decompressed text, in bytes. This guards against decompression bombs.
 pub const UNPACKED: usize = 128 << 20;
 
-/// The most memory that an xz file may ask for, in KiB: `xz -9` needs half of it.
+/// The maximum memory for decompressing an xz file, in KiB. `xz -9` needs half of it.
 pub const XZ_MEMORY: u32 = 128 << 10;
 
-/// The most XML namespaces that a text may declare. A configuration has none, and the time to parse elements within each
-/// other grows with the cube of those that they declare.
+/// The maximum number of XML namespace declarations. A CIB has none, and the parse time for nested elements is cubic in
+/// their number.
 pub const NAMESPACES: usize = 500;

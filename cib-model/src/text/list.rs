@@ -29,7 +29,7 @@ pub fn prose_list(items: impl IntoIterator<Item = impl Display>, conjunction: &s
     }
 }
 
-/// Joins at most `limit` items with commas, and counts the others.
+/// Joins at most `limit` items with commas, and appends the number of omitted items.
 ///
 /// ```
 /// use cib_model::text::truncated_list;

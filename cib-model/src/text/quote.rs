@@ -1,6 +1,7 @@
-//! Values as messages quote them.
+//! Quotes and escapes values for messages.
 
-/// A value as a message shows it: short, on one line, and nothing that a terminal would obey.
+/// Formats a value for a message: wraps it in backticks, truncates it to 60 characters, and escapes unprintable
+/// characters.
 ///
 /// ```
 /// assert_eq!(cib_model::text::quote_value("node1"), "`node1`");
@@ -9,17 +10,17 @@
 /// ```
 #[doc(alias = "shown")]
 pub fn quote_value(value: &str) -> String {
-    const LONGEST: usize = 60;
+    const MAX_LENGTH: usize = 60;
     if value.is_empty() {
         return "`\"\"`".to_owned();
     }
-    let mut text = String::with_capacity(value.len().min(LONGEST) + 2);
+    let mut text = String::with_capacity(value.len().min(MAX_LENGTH) + 2);
     text.push('`');
-    if value.len() <= LONGEST && value.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
+    if value.len() <= MAX_LENGTH && value.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
         return text + value + "`";
     }
     for (count, c) in value.chars().enumerate() {
-        if count == LONGEST {
+        if count == MAX_LENGTH {
             text.push('…');
             break;
         }
@@ -33,17 +34,18 @@ pub fn quote_value(value: &str) -> String {
     text
 }
 
-/// Whether a terminal shows `c` as a character: no control character, and none that turns the direction of writing.
+/// Returns whether `c` is safe to print on a terminal: it is not a control character and does not change the text
+/// direction.
 #[inline]
 #[doc(alias = "is_harmless")]
 pub fn is_printable(c: char) -> bool {
-    // Nearly all characters are of these.
+    // Fast path for printable ASCII.
     matches!(c, ' '..='~')
         || !c.is_control()
             && !matches!(c, '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
 }
 
-/// Whether all characters of a text are [harmless](is_printable).
+/// Returns whether all characters of a text are [printable](is_printable).
 #[doc(alias = "is_all_harmless")]
 pub fn is_all_printable(text: &str) -> bool {
     text.chars().all(is_printable)

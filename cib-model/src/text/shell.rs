@@ -1,6 +1,6 @@
-//! Words as a shell has to read them.
+//! Quotes words for a POSIX shell.
 
-/// A word as a shell has to read it to get this text.
+/// Quotes a text, if necessary, so that a POSIX shell reads it as one literal word.
 ///
 /// ```
 /// use cib_model::text::shell_word;

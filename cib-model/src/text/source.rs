@@ -1,4 +1,4 @@
-//! A text with a name, and the way from byte offsets to lines and columns.
+//! Source files, and the conversion between byte offsets and lines and columns.
 
 use std::ops::Range;
 use std::sync::OnceLock;
@@ -7,48 +7,49 @@ use crate::text::compression::Compression;
 use crate::text::encoding::Encoding;
 use crate::text::span::Span;
 
-/// A text to read a configuration from, with the name that findings show.
+/// The text of an input file, with the name that is shown in findings.
 #[derive(Debug)]
 pub struct SourceFile {
     name: String,
     text: String,
     encoding: Encoding,
     compression: Option<Compression>,
-    index: OnceLock<Index>,
-    /// What must not be shown of it.
-    hidden: OnceLock<Hidden>,
+    index: OnceLock<LineIndex>,
+    /// The ranges that must not be shown, computed on first use.
+    hidden: OnceLock<HiddenRanges>,
 }
 
-/// The bytes of a source that must not be shown. Both lists are in order.
+/// The byte ranges of a source file that must not be shown. Both lists are sorted.
 #[derive(Debug)]
-pub(crate) struct Hidden {
+pub(crate) struct HiddenRanges {
     pub(crate) secrets: Vec<Range<usize>>,
-    /// The parts of a script or guide that are not configuration. Messages can still use the words in them.
+    /// The parts of a script or guide that are not configuration. Unlike secrets, their words can still appear in
+    /// messages.
     pub(crate) withheld: Vec<Range<usize>>,
 }
 
-/// What finds lines and columns without counting from the start each time: a configuration may be one long line.
+/// An index for fast line and column lookups, even if the whole file is one long line.
 #[derive(Debug)]
-struct Index {
+struct LineIndex {
     line_starts: Vec<u32>,
-    /// How many bytes before each block are not the first of their character.
+    /// The number of UTF-8 continuation bytes before each block.
     continuations: Vec<u32>,
 }
 
-/// Bytes a block of [`Index::continuations`].
-const BLOCK: usize = 1024;
+/// The size in bytes of a block in [`LineIndex::continuations`].
+const BLOCK_SIZE: usize = 1024;
 
-/// A place for people: both numbers count from 1.
+/// A line and column in a source file. Both start at 1.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Position {
-    /// The line.
+    /// The line number.
     pub line: u32,
     /// The column, counted in characters, not in bytes.
     pub column: u32,
 }
 
 impl SourceFile {
-    /// A source from a text that is known to be one.
+    /// Creates a source file from text that is already decoded.
     pub fn new(name: impl Into<String>, text: impl Into<String>) -> Self {
         Self {
             name: name.into(),
@@ -60,7 +61,7 @@ impl SourceFile {
         }
     }
 
-    /// This source with another text: the same name, and the same way to write it as bytes.
+    /// Returns a source file with new text and the same name, encoding and compression.
     #[must_use]
     pub fn with_text(&self, text: impl Into<String>) -> Self {
         let Self {
@@ -75,7 +76,7 @@ impl SourceFile {
         }
     }
 
-    /// A source from a text that was read from bytes.
+    /// Creates a source file from decoded text, and records its original encoding and compression.
     pub(crate) fn decoded(
         name: impl Into<String>,
         text: String,
@@ -89,45 +90,45 @@ impl SourceFile {
         }
     }
 
-    /// The name, as findings show it: a path, or a word such as `<stdin>`.
+    /// Returns the name that is shown in findings: a path, or a label such as `<stdin>`.
     pub fn name(&self) -> &str {
         &self.name
     }
 
-    /// The whole text, with its byte order mark if it has one.
+    /// Returns the whole text, including any byte order mark.
     pub fn text(&self) -> &str {
         &self.text
     }
 
-    /// The encoding that the text had as bytes.
+    /// Returns the encoding of the original file.
     pub fn encoding(&self) -> Encoding {
         self.encoding
     }
 
-    /// How the file is compressed that the text comes from, if it is.
+    /// Returns the compression format of the original file, if it was compressed.
     pub fn compression(&self) -> Option<Compression> {
         self.compression
     }
 
-    /// The text without byte order mark and leading blanks.
+    /// Returns the text without a byte order mark and leading whitespace.
     pub fn content(&self) -> &str {
         content(&self.text)
     }
 
-    /// Returns the bytes that must not be shown. `find` is called only once.
-    pub(crate) fn hidden_found_by(&self, find: fn(&Self) -> Hidden) -> &Hidden {
+    /// Returns the byte ranges that must not be shown. They are computed with `find` on first use, and cached.
+    pub(crate) fn hidden_or_init(&self, find: fn(&Self) -> HiddenRanges) -> &HiddenRanges {
         self.hidden.get_or_init(|| find(self))
     }
 
-    /// The text at `span`, empty where the span is not within the text.
+    /// Returns the text at `span`, or an empty string if the span is out of bounds.
     pub fn slice(&self, span: Span) -> &str {
         self.text.get(span.range()).unwrap_or_default()
     }
 
-    /// The line and column of a byte offset; an offset past the end is that of the end.
+    /// Returns the line and column of a byte offset. An offset past the end is clamped to the end.
     pub fn position(&self, offset: u32) -> Position {
         let offset = self.floor_to_character(offset as usize);
-        let line = self.line_of(offset);
+        let line = self.line_index_at(offset);
         let start = self.line_start(line);
         let mark = if start == 0 && self.text.starts_with('\u{feff}') {
             usize::from(offset > 0)
@@ -142,8 +143,8 @@ impl SourceFile {
         }
     }
 
-    /// The byte offset of a line and column, the opposite of [`SourceFile::position`]. A column behind the end of its
-    /// line is that end.
+    /// Returns the byte offset of a line and column, the inverse of [`SourceFile::position`]. A column past the end of
+    /// its line is clamped.
     pub fn offset(&self, position: Position) -> u32 {
         let line = (position.line as usize).saturating_sub(1);
         let line = self.line_span(saturate(self.line_start(line)));
@@ -157,10 +158,10 @@ impl SourceFile {
         line.start() + saturate(within)
     }
 
-    /// The bytes of the line that holds `offset`, without its line end.
+    /// Returns the span of the line that contains `offset`, without its line ending.
     pub fn line_span(&self, offset: u32) -> Span {
         let offset = self.floor_to_character(offset as usize);
-        let number = self.line_of(offset);
+        let number = self.line_index_at(offset);
         let start = self.line_start(number);
         let line = self.text.get(start..self.line_start(number + 1));
         let line = line.unwrap_or_default();
@@ -177,7 +178,7 @@ impl SourceFile {
         offset
     }
 
-    fn line_of(&self, offset: usize) -> usize {
+    fn line_index_at(&self, offset: usize) -> usize {
         let after = self
             .line_starts()
             .partition_point(|&start| start as usize <= offset);
@@ -194,37 +195,37 @@ impl SourceFile {
         &self.index().line_starts
     }
 
-    /// How many bytes before `offset` are not the first of their character.
+    /// Returns the number of UTF-8 continuation bytes before `offset`.
     fn continuations(&self, offset: usize) -> usize {
-        let block = offset / BLOCK;
+        let block = offset / BLOCK_SIZE;
         let Some(before) = self.index().continuations.get(block).copied() else {
             return 0;
         };
         let rest = self
             .text
             .as_bytes()
-            .get(block * BLOCK..offset)
+            .get(block * BLOCK_SIZE..offset)
             .unwrap_or_default();
         before as usize + count_continuations(rest)
     }
 
-    fn index(&self) -> &Index {
+    fn index(&self) -> &LineIndex {
         self.index.get_or_init(|| {
             let bytes = self.text.as_bytes();
             let ends = memchr::memchr_iter(b'\n', bytes);
             let starts = ends.map(|at| saturate(at + 1));
             let mut continuations = Vec::new();
-            // In ASCII there is none.
+            // ASCII text has no continuation bytes, so the table stays empty.
             if !bytes.is_ascii() {
                 let mut before = 0;
-                continuations.extend(bytes.chunks(BLOCK).map(|block| {
+                continuations.extend(bytes.chunks(BLOCK_SIZE).map(|block| {
                     let here = before;
                     before += count_continuations(block);
                     saturate(here)
                 }));
                 continuations.push(saturate(before));
             }
-            Index {
+            LineIndex {
                 line_starts: std::iter::once(0).chain(starts).collect(),
                 continuations,
             }
@@ -232,7 +233,7 @@ impl SourceFile {
     }
 }
 
-/// The bytes of UTF-8 that are not the first of their character are those of the form 10xxxxxx.
+/// Counts the UTF-8 continuation bytes, which have the form `10xxxxxx`.
 fn count_continuations(bytes: &[u8]) -> usize {
     bytes
         .iter()
@@ -268,7 +269,7 @@ mod tests {
     }
 
     #[test]
-    fn columns_are_right_in_a_line_of_any_length() {
+    fn computes_columns_in_long_lines() {
         let text = "é".repeat(3000) + "\n" + &"aé".repeat(2000);
         let source = SourceFile::new("t", text.clone());
         for (at, (offset, _)) in text.char_indices().enumerate().step_by(97) {
@@ -279,7 +280,7 @@ mod tests {
     }
 
     #[test]
-    fn the_byte_order_mark_is_no_column() {
+    fn bom_does_not_count_as_column() {
         let source = SourceFile::new("t", "\u{feff}<a/>");
         assert_eq!(source.position(3), Position { line: 1, column: 1 });
         assert_eq!(source.offset(Position { line: 1, column: 1 }), 3);
@@ -287,7 +288,7 @@ mod tests {
     }
 
     #[test]
-    fn secrets_are_not_looked_for_in_a_text_of_which_nothing_is_quoted() {
+    fn does_not_scan_for_secrets_unless_needed() {
         let log = SourceFile::new("t", "Jun 01 10:12:13 a pacemakerd: <abort>\n");
         assert!(crate::xml::XmlRecovery::of(&log).rest().is_none());
         assert!(log.hidden.get().is_none(), "a log may be large");

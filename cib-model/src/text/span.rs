@@ -1,10 +1,10 @@
-//! Places in a source text.
+//! Byte ranges in a source file.
 
 use std::ops::Range;
 
 /// A half-open range of bytes in one [`SourceFile`](crate::text::source::SourceFile).
 ///
-/// Offsets are 32 bits wide: a source larger than that is refused when it is read.
+/// Offsets are 32 bits wide. Larger files are rejected when they are read.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Span {
     start: u32,
@@ -12,13 +12,13 @@ pub struct Span {
 }
 
 impl Span {
-    /// The place of something that was built by code and stands in no text.
+    /// The span of a value that was created by code and has no source location.
     pub const NONE: Self = Self {
         start: u32::MAX,
         end: u32::MAX,
     };
 
-    /// The bytes from `start` up to, not including, `end`.
+    /// Creates the span from `start` up to, but not including, `end`.
     ///
     /// An `end` before `start` gives the empty span at `start`.
     pub const fn new(start: u32, end: u32) -> Self {
@@ -33,37 +33,37 @@ impl Span {
         Self::new(offset(range.start), offset(range.end))
     }
 
-    /// The offset of the first byte.
+    /// Returns the offset of the first byte.
     pub const fn start(self) -> u32 {
         self.start
     }
 
-    /// The offset behind the last byte.
+    /// Returns the offset after the last byte.
     pub const fn end(self) -> u32 {
         self.end
     }
 
-    /// The number of bytes.
+    /// Returns the length in bytes.
     pub const fn len(self) -> u32 {
         self.end - self.start
     }
 
-    /// Whether the span holds no byte, as the value of `name=""` does.
+    /// Returns whether the span is empty, as for the value in `name=""`.
     pub const fn is_empty(self) -> bool {
         self.end == self.start
     }
 
-    /// Whether this is [`Span::NONE`].
+    /// Returns whether this is [`Span::NONE`].
     pub const fn is_none(self) -> bool {
         self.start == u32::MAX
     }
 
-    /// The same place as a range that can index the text.
+    /// Returns the span as a range for indexing the text.
     pub const fn range(self) -> Range<usize> {
         self.start as usize..self.end as usize
     }
 
-    /// The part of this span that lies `part` bytes from its start, kept within the span.
+    /// Returns the subspan for a byte range relative to the start of this span, clamped to this span.
     #[must_use]
     pub fn part(self, part: &Range<usize>) -> Self {
         if self.is_none() {
@@ -92,7 +92,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_part_stays_within_its_span() {
+    fn part_is_clamped_to_span() {
         let span = Span::new(10, 20);
         assert_eq!(span.part(&(2..5)), Span::new(12, 15));
         assert_eq!(span.part(&(5..50)), Span::new(15, 20));
@@ -101,7 +101,7 @@ mod tests {
     }
 
     #[test]
-    fn a_reversed_span_is_empty() {
+    fn reversed_span_is_empty() {
         assert!(Span::new(5, 3).is_empty());
     }
 }

@@ -1,10 +1,10 @@
-//! The known word that a misspelt one was probably meant to be.
+//! Suggests the closest known word for a misspelled one.
 
-/// How many changes still make a slip of a long word.
-const MOST_SLIPS: usize = 3;
+/// The maximum edit distance that still counts as a typo, for long words.
+const MAX_TYPOS: usize = 3;
 
-/// The candidate that a word was probably meant to be: the one that needs the fewest changes, if that is a slip and not
-/// another word. Case does not count.
+/// Returns the candidate with the smallest edit distance to `word`, if it is close enough to be a typo. Ignores the
+/// case of `word`.
 ///
 /// ```
 /// assert_eq!(cib_model::text::suggest("intervall", ["id", "interval"].into_iter()), Some("interval"));
@@ -12,33 +12,33 @@ const MOST_SLIPS: usize = 3;
 /// ```
 #[doc(alias = "nearest")]
 pub fn suggest<'c>(word: &str, candidates: impl Iterator<Item = &'c str>) -> Option<&'c str> {
-    /// Longer than any known name, so that a value of any length costs nothing.
-    const LONGEST: usize = 64;
-    if word.len() > LONGEST {
+    /// Longer than any known name. Skipping longer words keeps huge values from being slow.
+    const MAX_WORD_LENGTH: usize = 64;
+    if word.len() > MAX_WORD_LENGTH {
         return None;
     }
     let word = word.to_lowercase();
     let distances = candidates
-        .filter_map(|candidate| Some((distance_up_to(MOST_SLIPS, &word, candidate)?, candidate)));
+        .filter_map(|candidate| Some((distance_up_to(MAX_TYPOS, &word, candidate)?, candidate)));
     let (distance, candidate) = distances.min_by_key(|(distance, _)| *distance)?;
-    (distance <= slips_by_length(candidate.chars().count())).then_some(candidate)
+    (distance <= max_typos_for_length(candidate.chars().count())).then_some(candidate)
 }
 
-/// How many changes still make a slip of a word with so many letters.
-fn slips_by_length(length: usize) -> usize {
-    (length / 3).clamp(1, MOST_SLIPS)
+/// Returns the maximum edit distance that counts as a typo for a word of this length.
+fn max_typos_for_length(length: usize) -> usize {
+    (length / 3).clamp(1, MAX_TYPOS)
 }
 
-/// Which letters a word has and how many, whatever their case and without dashes.
+/// A summary of a word for fast comparisons: its set of letters and its length, ignoring case, `-` and `_`.
 #[derive(Clone, Copy)]
 pub(crate) struct Outline {
     letters: u64,
     length: usize,
-    slips: usize,
+    max_typos: usize,
 }
 
 impl Outline {
-    /// None for a word that is not ASCII.
+    /// Summarizes a word. Returns `None` if it is not ASCII.
     pub(crate) fn of(word: &str) -> Option<Self> {
         let (mut letters, mut length) = (0, 0);
         for byte in word.bytes() {
@@ -52,35 +52,35 @@ impl Outline {
         Some(Self {
             letters,
             length,
-            slips: slips_by_length(word.len()),
+            max_typos: max_typos_for_length(word.len()),
         })
     }
 
-    /// Whether it is sure that the word is not the known one, and that [`suggest`] does not choose that for it.
+    /// Returns true if the word certainly differs from `known` too much for [`suggest`] to choose it.
     pub(crate) fn is_far_from(self, known: Self) -> bool {
-        self.length.abs_diff(known.length) > known.slips
-            || lacking(self.letters, known.letters) > known.slips
+        self.length.abs_diff(known.length) > known.max_typos
+            || letter_difference(self.letters, known.letters) > known.max_typos
     }
 }
 
-/// How many letters one set has at most that the other has not: each of them is a change.
-fn lacking(one: u64, other: u64) -> usize {
+/// Returns a lower bound for the edit distance: the most letters that one set has and the other lacks.
+fn letter_difference(one: u64, other: u64) -> usize {
     (one & !other).count_ones().max((other & !one).count_ones()) as usize
 }
 
-/// How many letters are wrong, missing, too many or swapped, unless that is more than `most`.
-pub(crate) fn distance_up_to(most: usize, one: &str, other: &str) -> Option<usize> {
-    // The letters alone rule out nearly all words, in a fraction of the time.
+/// Returns the Damerau-Levenshtein distance between two words, or `None` if it exceeds `max`.
+pub(crate) fn distance_up_to(max: usize, one: &str, other: &str) -> Option<usize> {
+    // Comparing the letter sets rules out nearly all words, and is much faster than computing the distance.
     let letters = |word: &str| {
         let bits = word.chars().map(|letter| 1 << (u32::from(letter) % 64));
         bits.fold(0_u64, |all, bit| all | bit)
     };
-    if lacking(letters(one), letters(other)) > most
-        || one.chars().count().abs_diff(other.chars().count()) > most
+    if letter_difference(letters(one), letters(other)) > max
+        || one.chars().count().abs_diff(other.chars().count()) > max
     {
         return None;
     }
-    Some(strsim::damerau_levenshtein(one, other)).filter(|distance| *distance <= most)
+    Some(strsim::damerau_levenshtein(one, other)).filter(|distance| *distance <= max)
 }
 
 #[cfg(test)]
@@ -88,21 +88,21 @@ mod tests {
     use super::{Outline, distance_up_to, suggest};
 
     #[test]
-    fn letters_rule_out_no_word_that_is_near() {
+    fn letter_filter_keeps_all_close_words() {
         let words = [
             "", "a", "ab", "ba", "abc", "ca", "node1", "ndoe12", "nöde1", "NODE1", "stop",
         ];
         for (one, other) in words.iter().flat_map(|one| words.map(|other| (one, other))) {
             let distance = strsim::damerau_levenshtein(one, other);
-            for most in 0..4 {
-                let expected = (distance <= most).then_some(distance);
-                assert_eq!(distance_up_to(most, one, other), expected, "{one} {other}");
+            for max in 0..4 {
+                let expected = (distance <= max).then_some(distance);
+                assert_eq!(distance_up_to(max, one, other), expected, "{one} {other}");
             }
         }
     }
 
     #[test]
-    fn outlines_rule_out_no_slip() {
+    fn outline_filter_keeps_all_typos() {
         let words = [
             "a",
             "ip",
@@ -132,15 +132,15 @@ mod tests {
             .iter()
             .flat_map(|one| words.map(|other| (*one, other)))
         {
-            let is_slip = suggest(word, [&*known.to_lowercase()].into_iter()).is_some();
-            let is_near = is_slip || bare(word) == bare(known);
+            let is_typo = suggest(word, [&*known.to_lowercase()].into_iter()).is_some();
+            let is_near = is_typo || bare(word) == bare(known);
             assert!(!(is_near && is_far(word, known)), "{word} {known}");
         }
         assert!(is_far("colour", "state") && is_far("p", "passwd"));
     }
 
     #[test]
-    fn a_slip_is_recognised_and_another_word_is_not() {
+    fn suggests_for_typos_but_not_unrelated_words() {
         let words = ["qemu", "lxc", "freeze", "stop"];
         assert_eq!(suggest("qmeu", words.into_iter()), Some("qemu"));
         assert_eq!(suggest("LXC", words.into_iter()), Some("lxc"));

@@ -1,16 +1,16 @@
-//! A mistake in the syntax of a text.
+//! The error type for syntax problems in an input text.
 
 use crate::text::span::Span;
 
-/// One thing that is wrong with a text as XML.
+/// A syntax problem in an XML, crm or pcs text, with advice on how to fix it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 #[doc(alias = "Flaw")]
 pub struct SyntaxError {
-    /// What is wrong, and what follows from it.
+    /// The problem and its consequence.
     pub message: String,
-    /// What to do.
+    /// The action that fixes the problem.
     pub help: String,
-    /// The first place where it is so.
+    /// The span of the first occurrence of the problem.
     pub span: Span,
 }

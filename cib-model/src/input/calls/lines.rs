@@ -5,7 +5,7 @@ use std::ops::Range;
 use super::Program;
 
 /// Returns the ranges between code fences. A text without fences is one block.
-pub(super) fn blocks(text: &str) -> Vec<Range<usize>> {
+pub(super) fn markdown_blocks(text: &str) -> Vec<Range<usize>> {
     let mut blocks = Vec::new();
     let (mut start, mut at) = (0, 0);
     for line in text.split_inclusive('\n') {
@@ -22,8 +22,8 @@ pub(super) fn blocks(text: &str) -> Vec<Range<usize>> {
     blocks
 }
 
-/// Returns the end of the line that starts at `start`, with the lines that a backslash or YAML folding joins to it.
-pub(super) fn logical_end(text: &str, start: usize) -> usize {
+/// Returns the end of the logical line at `start`, including lines joined to it by a backslash or YAML folding.
+pub(super) fn logical_line_end(text: &str, start: usize) -> usize {
     let mut end = line_end(text, start);
     let previous = text[..start].strip_suffix('\n').unwrap_or_default();
     let folded_indent = folded_indent(previous, &text[start..end]);
@@ -31,7 +31,7 @@ pub(super) fn logical_end(text: &str, start: usize) -> usize {
         let next = &text[end + 1..line_end(text, end + 1)];
         let is_folded = folded_indent.is_some_and(|least| {
             let first = next.split_whitespace().next();
-            indent(next) >= least && first.is_some_and(|it| Program::named(it).is_none())
+            indent(next) >= least && first.is_some_and(|it| Program::from_name(it).is_none())
         });
         if !is_folded && !text[..end].ends_with('\\') {
             break;
@@ -51,7 +51,7 @@ pub(super) fn is_command_key(word: &str) -> bool {
     matches!(name, "command:" | "shell:" | "cmd:" | "raw:")
 }
 
-/// Returns the least indentation of the lines that YAML folds into this one.
+/// Returns the minimum indentation of the lines that YAML folds into `line`, or `None` if it folds none.
 fn folded_indent(previous: &str, line: &str) -> Option<usize> {
     if [": >", ": >-", ": >+"]
         .iter()

@@ -1,6 +1,6 @@
 //! Distinguishes sentences from commands.
 
-/// Common words of sentences and log messages. None is a keyword of `crm` or `pcs`.
+/// English words that are common in sentences and log messages, and are not keywords of `crm` or `pcs`.
 const WORDS: [&str; 37] = [
     "also", "an", "are", "be", "by", "can", "cannot", "command", "commands", "does", "failed",
     "fails", "from", "has", "have", "how", "is", "it", "must", "not", "of", "should", "that",

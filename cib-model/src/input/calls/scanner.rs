@@ -2,11 +2,11 @@
 
 use std::ops::Range;
 
-use super::lines::{is_command_key, line_end, logical_end};
+use super::lines::{is_command_key, line_end, logical_line_end};
 use super::{Call, Calls, Prefix, Program, is_script, is_sentence};
 use crate::input::draft::values;
 
-/// A program that runs its last arguments as a command.
+/// A program such as `sudo` or `ssh` that runs its last arguments as a command.
 #[derive(Debug)]
 struct Wrapper {
     names: &'static [&'static str],
@@ -41,9 +41,9 @@ const WRAPPERS: [Wrapper; 4] = [
     },
 ];
 
-/// What the next word is.
+/// The kind of word that the scanner expects next.
 #[derive(Debug, Clone, Copy)]
-enum Expect {
+enum Expected {
     Command,
     /// An option or operand of a wrapper, or its command.
     Wrapped {
@@ -54,7 +54,7 @@ enum Expect {
     Argument,
 }
 
-/// Finds the calls and comments in a block. `hash_is_prompt` decides what a leading `#` means.
+/// Finds the calls and comments in a block. With `hash_is_prompt`, a leading `#` is a root prompt instead of a comment.
 pub(super) fn scan(text: &str, block: Range<usize>, hash_is_prompt: bool) -> Calls {
     let text = &text[..block.end];
     let mut scanner = Scanner {
@@ -72,7 +72,7 @@ pub(super) fn scan(text: &str, block: Range<usize>, hash_is_prompt: bool) -> Cal
             at += line.len() + 1;
         } else {
             scanner.prefix = Prefix::Bare;
-            at = scanner.commands(at..logical_end(text, at), 0) + 1;
+            at = scanner.scan_commands(at..logical_line_end(text, at), 0) + 1;
         }
     }
     scanner.found
@@ -86,59 +86,61 @@ struct Scanner<'t> {
 }
 
 impl Scanner<'_> {
-    /// Scans a line, or the inside of `depth` quotes. Returns the end of what was scanned.
-    fn commands(&mut self, range: Range<usize>, depth: usize) -> usize {
+    /// Scans a line, or a quoted string nested `depth` levels deep. Returns the offset where scanning stopped.
+    fn scan_commands(&mut self, range: Range<usize>, depth: usize) -> usize {
         let text = &self.text[..range.end];
-        let mut expect = Expect::Command;
+        let mut expect = Expected::Command;
         let (mut at, mut count) = (range.start, 0);
         while let Some(word) = next_word(text, at) {
             at = word.end;
             count += 1;
             let written = &text[word.clone()];
             if is_separator(written) {
-                expect = Expect::Command;
-                self.note(Prefix::Other);
+                expect = Expected::Command;
+                self.note_prefix(Prefix::Other);
             } else if written.starts_with('#') && self.is_root_prompt(written, count, expect) {
-                (expect, at) = (Expect::Command, word.start + 1);
+                (expect, at) = (Expected::Command, word.start + 1);
                 self.prefix = Prefix::Hash;
-            } else if written.starts_with('#') || is_label(written, expect) {
-                // `#uname` is an attribute in the rules of crm.
-                if !matches!(expect, Expect::Argument) || written == "#" {
+            } else if written.starts_with('#') || is_description_key(written, expect) {
+                // Among arguments, `#` followed by text is not a comment: crm rules have attributes such as `#uname`.
+                if !matches!(expect, Expected::Argument) || written == "#" {
                     let end = line_end(text, word.start);
                     self.found.comments.push(word.start..end);
                     return end;
                 }
-            } else if let Some(next) = self.before_command(written, expect) {
+            } else if let Some(next) = self.skip_non_command(written, expect) {
                 expect = next;
             } else {
-                at = self.command(text, word, depth);
-                expect = Expect::Argument;
+                at = self.scan_command(text, word, depth);
+                expect = Expected::Argument;
             }
         }
         range.end
     }
 
-    /// Returns whether the word number `count` of a line is the `#` of a prompt: `# `, `node1 # ` or `node1:~ # `.
-    fn is_root_prompt(&self, word: &str, count: usize, expect: Expect) -> bool {
-        let is_early = count <= 2 || matches!(expect, Expect::Command);
+    /// Returns whether `word`, the `count`th word of its line, is the `#` of a root prompt: `# `, `node1 # ` or
+    /// `node1:~ # `.
+    fn is_root_prompt(&self, word: &str, count: usize, expect: Expected) -> bool {
+        let is_early = count <= 2 || matches!(expect, Expected::Command);
         (self.hash_is_prompt || self.prefix == Prefix::Prompt)
             && is_early
             && !word.starts_with("##")
     }
 
-    /// Returns what follows a word that is not the name of the command itself. None if it is that name.
-    fn before_command(&mut self, word: &str, expect: Expect) -> Option<Expect> {
+    /// Consumes a prompt, wrapper or argument and returns the next scanner state. Returns `None` if the word is a
+    /// command name.
+    fn skip_non_command(&mut self, word: &str, expect: Expected) -> Option<Expected> {
         match expect {
-            Expect::Argument => return Some(expect),
-            Expect::Command => {}
-            Expect::Wrapped {
+            Expected::Argument => return Some(expect),
+            Expected::Command => {}
+            Expected::Wrapped {
                 options,
                 operands,
                 is_value,
             } => {
                 let option = word.strip_prefix('-').filter(|_| !is_value);
                 if is_value || option.is_some() || operands > 0 {
-                    return Some(Expect::Wrapped {
+                    return Some(Expected::Wrapped {
                         options,
                         operands: operands - usize::from(!is_value && option.is_none()),
                         is_value: option.is_some_and(|it| it.len() == 1 && options.contains(it)),
@@ -148,9 +150,9 @@ impl Scanner<'_> {
         }
         let name = word.rsplit('/').next().unwrap_or_default();
         if let Some(wrapper) = WRAPPERS.iter().find(|it| it.names.contains(&name)) {
-            self.note(Prefix::Other);
+            self.note_prefix(Prefix::Other);
             let (options, operands) = (wrapper.options, wrapper.operands);
-            return Some(Expect::Wrapped {
+            return Some(Expected::Wrapped {
                 options,
                 operands,
                 is_value: false,
@@ -163,27 +165,27 @@ impl Scanner<'_> {
             self.prefix = Prefix::Prompt;
         } else if is_command_key(word) {
             self.prefix = Prefix::Bare;
-        } else if is_introduction(word) {
-            self.note(Prefix::Other);
+        } else if can_precede_command(word) {
+            self.note_prefix(Prefix::Other);
         } else {
             return None;
         }
-        Some(Expect::Command)
+        Some(Expected::Command)
     }
 
-    fn note(&mut self, prefix: Prefix) {
+    fn note_prefix(&mut self, prefix: Prefix) {
         if self.prefix == Prefix::Bare {
             self.prefix = prefix;
         }
     }
 
-    /// Handles the first word of a command, and returns where to go on.
-    fn command(&mut self, text: &str, word: Range<usize>, depth: usize) -> usize {
-        /// Shells have only two kinds of quotes, YAML adds one level.
-        const DEEPEST: usize = 3;
+    /// Handles the first word of a command, and returns the offset at which scanning continues.
+    fn scan_command(&mut self, text: &str, word: Range<usize>, depth: usize) -> usize {
+        /// The maximum nesting of quotes: shells have two kinds, and YAML adds one level.
+        const MAX_QUOTE_DEPTH: usize = 3;
         // `pcs() {` defines a function, `crm(8)` is a manual page, and `crm(live)#` a prompt.
         let program =
-            Program::named(&text[word.clone()]).filter(|_| !text[word.end..].starts_with('('));
+            Program::from_name(&text[word.clone()]).filter(|_| !text[word.end..].starts_with('('));
         if let Some(program) = program {
             let arguments = word.end..end_of_arguments(text, word.end);
             let written = &text[arguments.clone()];
@@ -199,14 +201,14 @@ impl Scanner<'_> {
             }
             return arguments.end;
         }
-        if let Some(inside) = quoted_command(text, &word).filter(|_| depth < DEEPEST) {
-            self.commands(inside, depth + 1);
+        if let Some(inside) = quoted_command(text, &word).filter(|_| depth < MAX_QUOTE_DEPTH) {
+            self.scan_commands(inside, depth + 1);
         }
         word.end
     }
 }
 
-/// Returns the inside of a quoted word that is a whole command line. Escaped quotes are not followed.
+/// Returns the range inside the quotes if a quoted word is a complete command line. Escaped quotes are not supported.
 fn quoted_command(text: &str, word: &Range<usize>) -> Option<Range<usize>> {
     let written = text[word.clone()].trim_end_matches([',', '.']);
     let quote = written.chars().next().filter(|c| "\"'`".contains(*c))?;
@@ -215,14 +217,14 @@ fn quoted_command(text: &str, word: &Range<usize>) -> Option<Range<usize>> {
     (is_last && !inside.contains(quote)).then(|| word.start + 1..word.start + 1 + inside.len())
 }
 
-/// Returns the end of the last argument of the command that goes on at `start`.
+/// Returns the end of the last argument of the command whose arguments begin at `start`.
 fn end_of_arguments(text: &str, start: usize) -> usize {
     let (mut at, mut end, mut is_redirected) = (start, start, false);
     let mut open = 0_usize;
     while let Some(word) = next_word(text, at) {
         at = word.end;
         match &text[word.clone()] {
-            // Sets of resources in crm.
+            // In crm, parentheses enclose a resource set.
             "(" => open += 1,
             ")" if open > 0 => open -= 1,
             written if written == "#" || is_separator(written) => break,
@@ -283,8 +285,8 @@ fn is_separator(word: &str) -> bool {
 }
 
 /// Returns whether a word is a YAML key whose value only describes a task.
-fn is_label(word: &str, expect: Expect) -> bool {
-    matches!(expect, Expect::Command) && matches!(word, "name:" | "msg:" | "description:")
+fn is_description_key(word: &str, expect: Expected) -> bool {
+    matches!(expect, Expected::Command) && matches!(word, "name:" | "msg:" | "description:")
 }
 
 /// Returns whether a word is part of a prompt such as `[root@node1 ~]#` or `node1:~ #`.
@@ -293,8 +295,8 @@ fn is_prompt(word: &str) -> bool {
     !word.contains('=') && (word.ends_with(['#', '$', '%', '>']) || word.contains('@') || is_path)
 }
 
-/// Returns whether a command can follow a word: a keyword of the shell, an assignment, a key or a list marker.
-fn is_introduction(word: &str) -> bool {
+/// Returns whether a command can follow a word: a shell keyword, an assignment, a YAML key or a list marker.
+fn can_precede_command(word: &str) -> bool {
     const WORDS: [&str; 11] = [
         "-", "*", "!", "{", "if", "then", "elif", "else", "do", "while", "until",
     ];

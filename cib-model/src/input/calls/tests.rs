@@ -52,7 +52,7 @@ fn ignores_arguments_comments_and_sentences() {
 }
 
 #[test]
-fn decides_what_hash_means_for_each_block() {
+fn interprets_hash_per_block() {
     let text = "```\n# pcs tag create a b\npcs status\n```\n\n```\n# pcs tag create c d\n```\n";
     assert_eq!(arguments(text), ["status", "tag create c d"]);
 }

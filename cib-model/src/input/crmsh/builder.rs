@@ -1,44 +1,45 @@
-//! What the commands define, put where it belongs in a configuration.
+//! Assembles the objects that crm commands define into a `<configuration>` element.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use super::objects::{Made, Object, Objects};
+use super::objects::{Content, Object, Objects};
 use super::parse::definitions::Definition;
-use super::parse::raw::Raw;
+use super::parse::raw::RawXml;
 use super::references;
 use super::section::Section;
-use crate::input::draft::{Element, Phrase};
+use crate::input::draft::{Element, SpannedText};
 use crate::text::{Span, SyntaxError, quote_value};
 
-/// What has been defined so far.
+/// Collects the objects that crm commands define, and builds the configuration from them.
 #[derive(Debug, Default)]
-pub(in crate::input) struct Assembly {
+pub(in crate::input) struct ConfigBuilder {
     objects: Objects,
-    /// The sets that several commands have added to.
+    /// The nvsets that more than one command has added to.
     merged: BTreeSet<(Section, String)>,
-    /// Whether the text is a history, in which a later command may change what an earlier one has defined.
-    is_history: bool,
+    /// Whether the text is a sequence of calls, in which a later command may redefine an earlier object.
+    is_call_sequence: bool,
     unread: Vec<SyntaxError>,
 }
 
-impl Assembly {
-    pub(in crate::input) fn new(is_history: bool) -> Self {
+impl ConfigBuilder {
+    pub(in crate::input) fn new(is_call_sequence: bool) -> Self {
         Self {
-            is_history,
+            is_call_sequence,
             ..Self::default()
         }
     }
 
-    /// Adds what a command defines. A later definition takes the place of an earlier one; options add up.
-    pub(in crate::input) fn put(&mut self, definition: Definition, written: &Phrase) {
+    /// Adds a parsed definition. It replaces an earlier one with the same id, except that options and defaults are
+    /// merged.
+    pub(in crate::input) fn add(&mut self, definition: Definition, written: &SpannedText) {
         let Definition {
             section,
             element,
             members,
             ..
         } = definition;
-        let id = element.value("id").map_or("", Phrase::text).to_owned();
-        if section.is_of_sets()
+        let id = element.value("id").map_or("", SpannedText::text).to_owned();
+        if section.has_nvsets()
             && let Some(known) = self.objects.element_mut(section, &id)
         {
             known.merge(element);
@@ -48,17 +49,17 @@ impl Assembly {
         self.push(Object {
             section,
             id,
-            made: Made::Element(element),
+            content: Content::Element(element),
             members,
             written: written.clone(),
         });
     }
 
-    pub(in crate::input) fn put_raw(&mut self, raw: Raw, written: &Phrase) {
+    pub(in crate::input) fn add_raw(&mut self, raw: RawXml, written: &SpannedText) {
         self.push(Object {
             section: raw.section,
             id: raw.id.clone(),
-            made: Made::Raw(raw),
+            content: Content::RawXml(raw),
             members: Vec::new(),
             written: written.clone(),
         });
@@ -67,32 +68,32 @@ impl Assembly {
     fn push(&mut self, object: Object) {
         let text = object.written.text().to_owned();
         let replaced = self.objects.push(object);
-        // What is printed twice is the same twice.
+        // An identical definition is only a repeated printout, not a conflict.
         let differs = |known: &Object| !known.id.is_empty() && known.written.text() != text;
-        if let Some(known) = replaced.filter(differs).filter(|_| !self.is_history) {
+        if let Some(known) = replaced.filter(differs).filter(|_| !self.is_call_sequence) {
             let name = quote_value(&known.id);
             self.unread.push(SyntaxError {
                 message: format!("{name} is defined again below: crm ignores this definition"),
                 help: "remove one of the two definitions, or give one of them another name"
                     .to_owned(),
-                span: first_word(&known.written),
+                span: first_word_span(&known.written),
             });
         }
     }
 
-    /// The names of the nodes that are known so far.
-    pub(in crate::input) fn nodes(&self) -> Vec<String> {
+    /// Returns the names of the nodes defined so far.
+    pub(in crate::input) fn node_names(&self) -> Vec<String> {
         let nodes = self.objects.iter();
         let nodes = nodes.filter(|it| it.section == Section::Nodes);
-        let names = nodes.filter_map(|object| match &object.made {
-            Made::Element(node) => node.value("uname").map(|name| name.text().to_owned()),
-            Made::Raw(_) => None,
+        let names = nodes.filter_map(|object| match &object.content {
+            Content::Element(node) => node.value("uname").map(|name| name.text().to_owned()),
+            Content::RawXml(_) => None,
         });
         names.collect()
     }
 
-    /// Adds an operation to a resource that has a command of its own.
-    pub(in crate::input) fn add_operation(&mut self, resource: &Phrase, operation: Element) {
+    /// Adds an operation to a resource that an earlier command defined.
+    pub(in crate::input) fn add_operation(&mut self, resource: &SpannedText, operation: Element) {
         let resource = self
             .objects
             .element_mut(Section::Resources, resource.text());
@@ -101,8 +102,8 @@ impl Assembly {
         }
     }
 
-    /// Takes definitions away.
-    pub(in crate::input) fn remove(&mut self, names: &[Phrase]) {
+    /// Removes the objects with these ids from all sections.
+    pub(in crate::input) fn remove(&mut self, names: &[SpannedText]) {
         for name in names {
             for section in Section::ALL {
                 self.objects.take(section, name.text());
@@ -114,13 +115,13 @@ impl Assembly {
         self.objects.iter().any(|object| object.section == section)
     }
 
-    /// Makes references lead somewhere. Whether there are resources of which too little is known.
+    /// Resolves `id-ref` references. Returns whether any primitive has a reference that cannot be resolved.
     pub(in crate::input) fn resolve(&mut self) -> bool {
         references::resolve(&mut self.objects)
     }
 
-    /// The whole configuration, and what was wrong with the objects in it. Sections that are `known` are there even if
-    /// nothing is in them.
+    /// Returns the `<configuration>` element and the errors in its objects. Sections in `known` are included even if
+    /// empty.
     pub(in crate::input) fn finish(
         mut self,
         known: &[Section],
@@ -131,8 +132,8 @@ impl Assembly {
                 set.keep_last_pairs();
             }
         }
-        self.drop_copies();
-        self.nest(is_whole);
+        self.drop_duplicate_members();
+        self.nest_members(is_whole);
         let mut sections: BTreeMap<Section, Vec<Object>> = BTreeMap::new();
         for section in known {
             sections.entry(*section).or_default();
@@ -141,83 +142,94 @@ impl Assembly {
             sections.entry(object.section).or_default().push(object);
         }
         let objects = sections.values().flatten();
-        let start = objects.map(|object| first_word(&object.written)).min();
+        let start = objects.map(|object| first_word_span(&object.written)).min();
         let start = start.unwrap_or(Span::new(0, 0));
         let mut configuration = Element::new("configuration", start);
         for (section, objects) in sections {
-            write(section, objects, start, &mut configuration);
+            push_section(section, objects, start, &mut configuration);
         }
         (configuration, self.unread)
     }
 
-    /// What is printed as XML has its members in it, and they are printed on their own, too.
-    fn drop_copies(&mut self) {
-        let raws = self.objects.iter().filter_map(|object| match &object.made {
-            Made::Raw(raw) => Some(&raw.inner),
-            Made::Element(_) => None,
-        });
+    /// Removes duplicate members: crm prints the members of a raw XML resource both inside it and as separate commands.
+    fn drop_duplicate_members(&mut self) {
+        let raws = self
+            .objects
+            .iter()
+            .filter_map(|object| match &object.content {
+                Content::RawXml(raw) => Some(&raw.inner),
+                Content::Element(_) => None,
+            });
         let inner: Vec<String> = raws.flatten().cloned().collect();
         for id in inner {
             self.objects.take(Section::Resources, &id);
         }
     }
 
-    /// Puts resources into those that name them.
-    fn nest(&mut self, is_whole: bool) {
-        let holders = self.objects.iter().filter_map(|object| match &object.made {
-            Made::Element(element) if !object.members.is_empty() => {
-                Some((element.tag() != "group", object.id.clone()))
-            }
-            _ => None,
-        });
-        let mut holders: Vec<_> = holders.collect();
-        // What is in a group is there before the group is in a clone.
-        holders.sort_by_key(|(is_outer, _)| *is_outer);
+    /// Moves resources into the groups, clones and bundles that list them as members.
+    fn nest_members(&mut self, is_whole: bool) {
+        let parents = self
+            .objects
+            .iter()
+            .filter_map(|object| match &object.content {
+                Content::Element(element) if !object.members.is_empty() => {
+                    Some((element.tag() != "group", object.id.clone()))
+                }
+                _ => None,
+            });
+        let mut parents: Vec<_> = parents.collect();
+        // Fill groups first, because a group can itself be moved into a clone.
+        parents.sort_by_key(|(is_outer, _)| *is_outer);
         let mut taken = HashSet::new();
-        for (_, holder) in holders {
-            self.fill(&holder, &mut taken, is_whole);
+        for (_, parent) in parents {
+            self.move_members_into(&parent, &mut taken, is_whole);
         }
     }
 
-    /// Moves the members of a resource into it.
-    fn fill(&mut self, holder: &str, taken: &mut HashSet<String>, is_whole: bool) {
-        let Some((at, mut object)) = self.objects.take(Section::Resources, holder) else {
+    /// Moves the members of a group, clone or bundle into it.
+    fn move_members_into(&mut self, parent: &str, taken: &mut HashSet<String>, is_whole: bool) {
+        let Some((at, mut object)) = self.objects.take(Section::Resources, parent) else {
             return;
         };
         let mut is_empty = true;
         for member in std::mem::take(&mut object.members) {
             let found = self.objects.take(Section::Resources, member.text());
-            let (Some((_, found)), Made::Element(element)) = (found, &mut object.made) else {
+            let (Some((_, found)), Content::Element(element)) = (found, &mut object.content) else {
                 let is_taken = taken.contains(member.text());
                 self.unread
-                    .extend(missing(holder, &member, is_taken, is_whole));
+                    .extend(missing_member_error(parent, &member, is_taken, is_whole));
                 continue;
             };
             taken.insert(found.id);
-            match found.made {
-                Made::Element(found) => element.push(found),
-                Made::Raw(raw) => element.push_xml(raw.xml),
+            match found.content {
+                Content::Element(found) => element.push(found),
+                Content::RawXml(raw) => element.push_xml(raw.xml),
             }
             is_empty = false;
         }
-        // Of one without members nobody knows what it is.
+        // Drop a container without members, because its contents are unknown.
         if !is_empty {
             self.objects.put_back(at, object);
         }
     }
 }
 
-/// What to say of a member that is not there. Nothing if it may be defined elsewhere.
-fn missing(holder: &str, member: &Phrase, is_taken: bool, is_whole: bool) -> Option<SyntaxError> {
-    let (holder, name) = (quote_value(holder), quote_value(member.text()));
+/// Returns the error for a missing member, or `None` if the member may be defined outside this text.
+fn missing_member_error(
+    parent: &str,
+    member: &SpannedText,
+    is_taken: bool,
+    is_whole: bool,
+) -> Option<SyntaxError> {
+    let (parent, name) = (quote_value(parent), quote_value(member.text()));
     let (message, help) = if is_taken {
         (
-            format!("{name} is already in another resource: crm rejects {holder}"),
+            format!("{name} is already in another resource: crm rejects {parent}"),
             format!("remove {name} from one of the two"),
         )
     } else if is_whole {
         (
-            format!("{holder} contains {name}, which is not defined: crm leaves it out"),
+            format!("{parent} contains {name}, which is not defined: crm leaves it out"),
             format!("define {name}, or correct its name"),
         )
     } else {
@@ -226,27 +238,27 @@ fn missing(holder: &str, member: &Phrase, is_taken: bool, is_whole: bool) -> Opt
     Some(SyntaxError {
         message,
         help,
-        span: member.place(),
+        span: member.span(),
     })
 }
 
-fn write(section: Section, objects: Vec<Object>, start: Span, configuration: &mut Element) {
+fn push_section(section: Section, objects: Vec<Object>, start: Span, configuration: &mut Element) {
     let first = objects.first();
-    let place = first.map_or(start, |first| first_word(&first.written));
-    let mut whole = Element::new(section.tag(), place);
+    let span = first.map_or(start, |first| first_word_span(&first.written));
+    let mut whole = Element::new(section.tag(), span);
     for object in objects {
-        match object.made {
-            Made::Element(element) if element.tag() == section.tag() => whole = element,
-            Made::Element(element) => whole.push(element),
-            Made::Raw(raw) if raw.is_section => return configuration.push_xml(raw.xml),
-            Made::Raw(raw) => whole.push_xml(raw.xml),
+        match object.content {
+            Content::Element(element) if element.tag() == section.tag() => whole = element,
+            Content::Element(element) => whole.push(element),
+            Content::RawXml(raw) if raw.is_section => return configuration.push_xml(raw.xml),
+            Content::RawXml(raw) => whole.push_xml(raw.xml),
         }
     }
     configuration.push(whole);
 }
 
-fn first_word(command: &Phrase) -> Span {
+fn first_word_span(command: &SpannedText) -> Span {
     let text = command.text();
     let end = text.find(char::is_whitespace).unwrap_or(text.len());
-    command.part(0..end).place()
+    command.slice(0..end).span()
 }

@@ -1,41 +1,46 @@
-//! By what a text in the language of crmsh is recognised.
+//! Detects whether a text is in crmsh syntax.
 
-use super::lex::keywords::Start;
-use super::lex::prompts::{self, Prompted};
+use super::lex::keywords::LineKind;
+use super::lex::prompts::{self, PromptInput};
 use super::lex::unfold;
-use crate::input::draft::{Phrase, values};
+use crate::input::draft::{SpannedText, values};
 
-/// Whether lines are commands of crmsh, as it prints them or behind `crm configure`: the first line is one, and one of them
-/// has the form that nothing else has.
-pub(crate) fn is_all<'t>(lines: impl Iterator<Item = &'t str>) -> bool {
-    let mut lines = lines.map(without_program);
+/// Returns whether the lines are a crmsh configuration, with or without `crm configure` prefixes.
+///
+/// The first line must be a definition, and at least one line must have a form that is unique to crmsh.
+pub(crate) fn is_crm_text<'t>(lines: impl Iterator<Item = &'t str>) -> bool {
+    let mut lines = lines.map(strip_crm_prefix);
     let first = lines.next().unwrap_or_default();
-    Start::of(first) == Start::Defining && (is_sure(first) || lines.any(is_sure))
+    LineKind::classify(first) == LineKind::Defining
+        && (is_unambiguous_command(first) || lines.any(is_unambiguous_command))
 }
 
-/// Whether a line among other text is such a command, perhaps behind a prompt.
+/// Returns whether a line in mixed text is a crmsh definition, possibly after a prompt.
 pub(crate) fn is_command(line: &str) -> bool {
     let line = line.trim_start();
-    if unfold::commands(&Phrase::same(line, 0)).is_some() {
+    if unfold::split_collapsed_line(&SpannedText::verbatim(line, 0)).is_some() {
         return true;
     }
-    match prompts::command(line) {
-        Some(Prompted::Configuring(start)) => Start::of(&line[start..]) == Start::Defining,
-        Some(Prompted::Other) => false,
-        None => is_sure(line),
+    match prompts::parse_prompt(line) {
+        Some(PromptInput::Configuring(start)) => {
+            LineKind::classify(&line[start..]) == LineKind::Defining
+        }
+        Some(PromptInput::Other) => false,
+        None => is_unambiguous_command(line),
     }
 }
 
-fn without_program(line: &str) -> &str {
-    match prompts::command(line) {
-        Some(Prompted::Configuring(start)) => &line[start..],
+fn strip_crm_prefix(line: &str) -> &str {
+    match prompts::parse_prompt(line) {
+        Some(PromptInput::Configuring(start)) => &line[start..],
         _ => line,
     }
 }
 
-/// Whether a line is a command in a form that nothing else has.
-fn is_sure(line: &str) -> bool {
-    const OF_PRIMITIVE: [&str; 6] = ["params", "meta", "op", "operations", "utilization", "\\"];
+/// Returns whether a line has a form that is unique to crmsh commands.
+fn is_unambiguous_command(line: &str) -> bool {
+    const PRIMITIVE_KEYWORDS: [&str; 6] =
+        ["params", "meta", "op", "operations", "utilization", "\\"];
     let mut words = first_words(line).into_iter();
     let (Some(command), Some(id)) = (words.next(), words.next()) else {
         return false;
@@ -45,7 +50,7 @@ fn is_sure(line: &str) -> bool {
         "primitive" | "rsc_template" => {
             let behind = words
                 .next()
-                .is_some_and(|word| OF_PRIMITIVE.contains(&word));
+                .is_some_and(|word| PRIMITIVE_KEYWORDS.contains(&word));
             is_agent(next) || behind
         }
         "property" | "rsc_defaults" | "op_defaults" => {
@@ -60,12 +65,12 @@ fn is_sure(line: &str) -> bool {
     }
 }
 
-/// As many words as tell what a line is. A placeholder is a part of one, whatever blanks it has.
+/// Returns the first four words, which are enough to classify a line. Spaces in a placeholder do not split a word.
 fn first_words(line: &str) -> Vec<&str> {
-    const ENOUGH: usize = 4;
+    const MAX_WORDS: usize = 4;
     let mut words = Vec::new();
     let mut rest = line.trim_start();
-    while !rest.is_empty() && words.len() < ENOUGH {
+    while !rest.is_empty() && words.len() < MAX_WORDS {
         let mut end = 0;
         while let Some(c) = rest[end..].chars().next().filter(|c| !c.is_whitespace()) {
             end += values::placeholder_length(&rest[end..]).unwrap_or(c.len_utf8());
@@ -76,7 +81,8 @@ fn first_words(line: &str) -> Vec<&str> {
     words
 }
 
-/// `ocf:heartbeat:IPaddr2`, `systemd:nginx`, `IPaddr2` or `@template`: a word of prose has no capital inside.
+/// Returns whether a word looks like an agent: `ocf:heartbeat:IPaddr2`, `systemd:nginx`, `@template`, or `IPaddr2`
+/// (ordinary words have no inner capital).
 fn is_agent(word: &str) -> bool {
     const CLASSES: [&str; 7] = [
         "ocf",

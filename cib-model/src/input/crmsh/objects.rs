@@ -1,54 +1,57 @@
-//! The objects of a configuration by their names, in the order in which they were defined.
+//! Stores configuration objects by section and id, in definition order.
 
 use std::collections::{BTreeMap, HashMap};
 
-use super::parse::raw::Raw;
+use super::parse::raw::RawXml;
 use super::section::Section;
-use crate::input::draft::{Element, Phrase};
+use crate::input::draft::{Element, SpannedText};
 
-/// Something that a command defines.
+/// A configuration object that a crm command defines.
 #[derive(Debug)]
 pub(in crate::input) struct Object {
     pub(in crate::input) section: Section,
     pub(in crate::input) id: String,
-    pub(in crate::input) made: Made,
-    /// The resources that go into it.
-    pub(in crate::input) members: Vec<Phrase>,
-    /// The command as it is written.
-    pub(in crate::input) written: Phrase,
+    pub(in crate::input) content: Content,
+    /// The ids of its member resources.
+    pub(in crate::input) members: Vec<SpannedText>,
+    /// The source text of the defining command.
+    pub(in crate::input) written: SpannedText,
 }
 
 #[derive(Debug)]
-pub(in crate::input) enum Made {
+pub(in crate::input) enum Content {
     Element(Element),
-    Raw(Raw),
+    RawXml(RawXml),
 }
 
 #[derive(Debug, Default)]
 pub(in crate::input) struct Objects {
     all: BTreeMap<usize, Object>,
-    places: HashMap<(Section, String), usize>,
+    positions: HashMap<(Section, String), usize>,
     next: usize,
 }
 
 impl Objects {
-    /// Adds an object behind all others. Gives back the one that it takes the place of.
+    /// Appends an object. Returns the earlier object with the same section and id, which it replaces.
     pub(in crate::input) fn push(&mut self, object: Object) -> Option<Object> {
         let at = self.next;
         self.next += 1;
-        let same = self.places.insert((object.section, object.id.clone()), at);
+        let same = self
+            .positions
+            .insert((object.section, object.id.clone()), at);
         self.all.insert(at, object);
         same.and_then(|at| self.all.remove(&at))
     }
 
-    /// Puts an object back where it was taken.
+    /// Reinserts an object at the position that [`Self::take`] returned.
     pub(in crate::input) fn put_back(&mut self, at: usize, object: Object) {
-        self.places.insert((object.section, object.id.clone()), at);
+        self.positions
+            .insert((object.section, object.id.clone()), at);
         self.all.insert(at, object);
     }
 
     pub(in crate::input) fn take(&mut self, section: Section, id: &str) -> Option<(usize, Object)> {
-        let at = self.places.remove(&(section, id.to_owned()))?;
+        let at = self.positions.remove(&(section, id.to_owned()))?;
         Some((at, self.all.remove(&at)?))
     }
 
@@ -57,10 +60,10 @@ impl Objects {
         section: Section,
         id: &str,
     ) -> Option<&mut Element> {
-        let at = self.places.get(&(section, id.to_owned()))?;
-        match &mut self.all.get_mut(at)?.made {
-            Made::Element(element) => Some(element),
-            Made::Raw(_) => None,
+        let at = self.positions.get(&(section, id.to_owned()))?;
+        match &mut self.all.get_mut(at)?.content {
+            Content::Element(element) => Some(element),
+            Content::RawXml(_) => None,
         }
     }
 

@@ -1,60 +1,61 @@
-//! References to sets and pairs: crm prints them, but not the ids that they name.
+//! Resolves `id-ref` references to nvsets and nvpairs. crm prints the references, but not the ids that they point to.
 
 use std::collections::{HashMap, HashSet};
 
-use super::objects::{Made, Objects};
-use crate::input::draft::{Element, Phrase};
+use super::objects::{Content, Objects};
+use crate::input::draft::{Element, SpannedText};
 use crate::text::Span;
 
-/// Makes references lead to what the text has. Of a resource with one that leads nowhere only the name is known: it gets a
-/// template that is not there. Whether there is such a resource.
+/// Resolves the references of all objects, and returns whether a primitive has one that cannot be resolved.
+///
+/// Such a primitive gets an undefined template instead of its agent, so that rules treat its settings as unknown.
 pub(in crate::input) fn resolve(objects: &mut Objects) -> bool {
-    let known = Known::of(objects);
+    let known = KnownIds::collect_from(objects);
     let mut is_any_unknown = false;
     for object in objects.iter_mut() {
-        let Made::Element(resource) = &mut object.made else {
+        let Content::Element(resource) = &mut object.content else {
             continue;
         };
         let mut is_unknown = false;
         for set in resource.elements_mut() {
-            is_unknown |= !known.resolves(set);
+            is_unknown |= !known.try_resolve(set);
             for pair in set.elements_mut() {
-                is_unknown |= !known.resolves(pair);
+                is_unknown |= !known.try_resolve(pair);
             }
         }
         if is_unknown && resource.tag() == "primitive" {
             for name in ["class", "provider", "type"] {
                 resource.unset(name);
             }
-            resource.set("template", Span::NONE, Phrase::nowhere("elsewhere"));
+            resource.set("template", Span::NONE, SpannedText::synthetic("elsewhere"));
             is_any_unknown = true;
         }
     }
     is_any_unknown
 }
 
-/// What a reference may name.
+/// The ids that an `id-ref` can point to.
 #[derive(Default)]
-struct Known {
+struct KnownIds {
     ids: HashSet<String>,
-    /// The ids of the sets of each resource, by the name of that and of the element.
-    of_resources: HashMap<(String, &'static str), String>,
+    /// The id of each resource's first nvset, by resource id and nvset tag.
+    sets_by_resource: HashMap<(String, &'static str), String>,
 }
 
-impl Known {
-    fn of(objects: &Objects) -> Self {
+impl KnownIds {
+    fn collect_from(objects: &Objects) -> Self {
         let mut known = Self::default();
         for object in objects.iter() {
-            match &object.made {
-                Made::Raw(raw) => known.ids.extend(raw.ids.iter().cloned()),
-                Made::Element(resource) => {
+            match &object.content {
+                Content::RawXml(raw) => known.ids.extend(raw.ids.iter().cloned()),
+                Content::Element(resource) => {
                     for set in resource.elements() {
-                        let id = set.probable_id().to_owned();
-                        let pairs = set.elements().map(|pair| pair.probable_id().to_owned());
+                        let id = set.effective_id().to_owned();
+                        let pairs = set.elements().map(|pair| pair.effective_id().to_owned());
                         known.ids.extend(pairs);
                         known.ids.insert(id.clone());
-                        let of_resource = (object.id.clone(), set.tag());
-                        known.of_resources.entry(of_resource).or_insert(id);
+                        let key = (object.id.clone(), set.tag());
+                        known.sets_by_resource.entry(key).or_insert(id);
                     }
                 }
             }
@@ -62,18 +63,18 @@ impl Known {
         known
     }
 
-    /// Whether a reference leads somewhere, or there is none. The name of a resource stands for its set.
-    fn resolves(&self, element: &mut Element) -> bool {
+    /// Returns whether the element has no `id-ref` or a valid one. A resource id is replaced with the id of its nvset.
+    fn try_resolve(&self, element: &mut Element) -> bool {
         let Some(reference) = element.value("id-ref") else {
             return true;
         };
-        let (id, place) = (reference.text().to_owned(), reference.place());
+        let (id, span) = (reference.text().to_owned(), reference.span());
         if self.ids.contains(&id) {
             return true;
         }
-        let set = self.of_resources.get(&(id, element.tag()));
+        let set = self.sets_by_resource.get(&(id, element.tag()));
         if let Some(set) = set {
-            element.set("id-ref", place, Phrase::instead(set.as_str(), place));
+            element.set("id-ref", span, SpannedText::replaced(set.as_str(), span));
         }
         set.is_some()
     }

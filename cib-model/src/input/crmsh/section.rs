@@ -1,6 +1,6 @@
 //! The sections of a configuration, and which elements belong to each.
 
-/// In the order in which they are written.
+/// A section of `<configuration>`. The variants are in output order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(in crate::input) enum Section {
     Options,
@@ -29,8 +29,8 @@ impl Section {
         Self::Alerts,
     ];
 
-    /// Whether names and values of several commands make one set.
-    pub(in crate::input) fn is_of_sets(self) -> bool {
+    /// Returns whether the section consists of nvsets, which several commands can add to.
+    pub(in crate::input) fn has_nvsets(self) -> bool {
         matches!(
             self,
             Self::Options | Self::ResourceDefaults | Self::OperationDefaults
@@ -52,10 +52,11 @@ impl Section {
         }
     }
 
-    /// Where an element belongs, and whether it is the section itself. Of a set of meta-attributes only its content tells
-    /// whose defaults it has.
-    pub(in crate::input) fn of_element(tag: &str, xml: &str) -> Option<(Self, bool)> {
-        const OF_OPERATIONS: [&str; 5] = [
+    /// Returns the section for a raw XML element, and whether the element is that section itself.
+    ///
+    /// For `<meta_attributes>`, only the content shows whether these are resource or operation defaults.
+    pub(in crate::input) fn for_element(tag: &str, xml: &str) -> Option<(Self, bool)> {
+        const OPERATION_MARKERS: [&str; 5] = [
             "name=\"timeout\"",
             "name=\"interval\"",
             "name=\"on-fail\"",
@@ -71,7 +72,7 @@ impl Section {
             "primitive" | "group" | "clone" | "master" | "bundle" | "template" => Self::Resources,
             "rsc_location" | "rsc_colocation" | "rsc_order" | "rsc_ticket" => Self::Constraints,
             "fencing-level" => Self::Topology,
-            "meta_attributes" if OF_OPERATIONS.iter().any(|sign| xml.contains(sign)) => {
+            "meta_attributes" if OPERATION_MARKERS.iter().any(|sign| xml.contains(sign)) => {
                 Self::OperationDefaults
             }
             "meta_attributes" => Self::ResourceDefaults,

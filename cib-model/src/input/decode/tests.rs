@@ -4,20 +4,20 @@ fn utf16(text: &str, to_bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
     text.encode_utf16().flat_map(to_bytes).collect()
 }
 
-/// Reads the bytes, and holds that they are written again as they were.
+/// Decodes the bytes, and asserts that encoding them again gives the same bytes.
 #[track_caller]
-fn read(bytes: &[u8]) -> (String, &'static str) {
+fn round_trip(bytes: &[u8]) -> (String, &'static str) {
     let source = SourceFile::from_bytes("t", bytes.to_vec()).unwrap();
     assert_eq!(&*source.to_bytes().unwrap(), bytes);
     (source.text().to_owned(), source.encoding().name())
 }
 
-fn refused(bytes: &[u8]) -> SourceError {
+fn decode_error(bytes: &[u8]) -> SourceError {
     SourceFile::from_bytes("t", bytes.to_vec()).unwrap_err()
 }
 
 #[test]
-fn utf_16_is_read_with_and_without_its_mark() {
+fn decodes_utf16_with_and_without_bom() {
     for (name, to_bytes) in [
         ("UTF-16LE", u16::to_le_bytes as fn(u16) -> [u8; 2]),
         ("UTF-16BE", u16::to_be_bytes),
@@ -28,16 +28,16 @@ fn utf_16_is_read_with_and_without_its_mark() {
             "\u{feff}quorum {\n}\n",
             "quorum {",
         ] {
-            assert_eq!(read(&utf16(text, to_bytes)), (text.to_owned(), name));
+            assert_eq!(round_trip(&utf16(text, to_bytes)), (text.to_owned(), name));
         }
-        // libxml2 knows the encoding by the mark or by the start of the declaration.
-        let unmarked = refused(&utf16("<a/>", to_bytes));
+        // libxml2 detects UTF-16 only from a byte order mark or an XML declaration.
+        let unmarked = decode_error(&utf16("<a/>", to_bytes));
         assert!(matches!(unmarked, SourceError::Unmarked { encoding } if encoding.name() == name));
     }
 }
 
 #[test]
-fn what_is_declared_counts_where_there_is_no_mark() {
+fn uses_declared_encoding_without_bom() {
     for (declared, bytes, name, text) in [
         ("ISO-8859-1", &b"\xe9\x80"[..], "ISO-8859-1", "é\u{80}"),
         ("latin1", b"\xe9", "ISO-8859-1", "é"),
@@ -47,7 +47,7 @@ fn what_is_declared_counts_where_there_is_no_mark() {
         ("GB2312", b"\xc8\xd5\xb1\xbe", "GBK", "日本"),
         ("utf-8", "é".as_bytes(), "UTF-8", "é"),
         ("US-ASCII", b"e", "US-ASCII", "e"),
-        // Neither is true, and Pacemaker reads both.
+        // Both declarations are wrong, but Pacemaker accepts them.
         ("utf-16", "é".as_bytes(), "UTF-8", "é"),
         ("CP850", b"e", "UTF-8", "e"),
     ] {
@@ -57,29 +57,32 @@ fn what_is_declared_counts_where_there_is_no_mark() {
         ] {
             let document = [head.as_bytes(), b"<a>", bytes, b"</a>"].concat();
             let expected = format!("{head}<a>{text}</a>");
-            assert_eq!(read(&document), (expected, name));
+            assert_eq!(round_trip(&document), (expected, name));
         }
     }
     let marked = "\u{feff}<?xml version='1.0' encoding='ISO-8859-1'?><a>é</a>";
-    assert_eq!(read(marked.as_bytes()), (marked.to_owned(), "UTF-8"));
-    assert_eq!(read("<a b=\"encoding='x'\">é</a>".as_bytes()).1, "UTF-8");
+    assert_eq!(round_trip(marked.as_bytes()), (marked.to_owned(), "UTF-8"));
+    assert_eq!(
+        round_trip("<a b=\"encoding='x'\">é</a>".as_bytes()).1,
+        "UTF-8"
+    );
 }
 
 #[test]
-fn a_file_that_its_program_reads_as_bytes_may_have_any() {
+fn accepts_any_bytes_in_daemon_settings() {
     for text in [
         &b"# r\xe9seau\nquorum {\n}\n"[..],
         b"listen_tcp = 1 # \xe9\n",
     ] {
-        assert_eq!(read(text).1, "ISO-8859-1");
+        assert_eq!(round_trip(text).1, "ISO-8859-1");
     }
-    assert_eq!(read("# réseau\nquorum {\n}\n".as_bytes()).1, "UTF-8");
+    assert_eq!(round_trip("# réseau\nquorum {\n}\n".as_bytes()).1, "UTF-8");
 }
 
 #[test]
-fn bytes_that_the_encoding_does_not_have_are_refused_with_their_place() {
+fn reports_position_of_invalid_bytes() {
     let at = |line, column| Position { line, column };
-    let misencoded = |bytes: &[u8]| match refused(bytes) {
+    let misencoded = |bytes: &[u8]| match decode_error(bytes) {
         SourceError::Misencoded { encoding, position } => (encoding.name(), position),
         other => panic!("{other}"),
     };
@@ -94,7 +97,7 @@ fn bytes_that_the_encoding_does_not_have_are_refused_with_their_place() {
 }
 
 #[test]
-fn a_declaration_that_cannot_be_true_is_refused_with_its_place() {
+fn reports_position_of_wrong_declaration() {
     let head = |name: &str| format!("<?xml version='1.0' encoding='{name}'?><a>é</a>");
     let position = Position {
         line: 1,
@@ -102,31 +105,34 @@ fn a_declaration_that_cannot_be_true_is_refused_with_its_place() {
     };
     let encoding = Encoding::default();
     assert_eq!(
-        refused(head("UTF-16LE").as_bytes()),
+        decode_error(head("UTF-16LE").as_bytes()),
         SourceError::Misdeclared { encoding, position }
     );
     assert_eq!(
-        refused(head("klingon").as_bytes()),
+        decode_error(head("klingon").as_bytes()),
         SourceError::UnknownEncoding { position }
     );
     let misspelled = head("UFT-8").replace('é', "e");
     assert_eq!(
-        refused(misspelled.as_bytes()),
+        decode_error(misspelled.as_bytes()),
         SourceError::UnknownEncoding { position }
     );
-    let encoding = Encoding::named("UTF-16LE").unwrap();
+    let encoding = Encoding::from_name("UTF-16LE").unwrap();
     assert_eq!(
-        refused(&utf16(&head("ISO-8859-1"), u16::to_le_bytes)),
+        decode_error(&utf16(&head("ISO-8859-1"), u16::to_le_bytes)),
         SourceError::Misdeclared { encoding, position }
     );
     let other = utf16(&head("UTF-16BE"), u16::to_le_bytes);
-    assert!(matches!(refused(&other), SourceError::Misdeclared { .. }));
+    assert!(matches!(
+        decode_error(&other),
+        SourceError::Misdeclared { .. }
+    ));
     let marked = "\u{feff}".to_owned() + &head("UTF-8");
-    assert_eq!(read(&utf16(&marked, u16::to_be_bytes)).1, "UTF-16BE");
+    assert_eq!(round_trip(&utf16(&marked, u16::to_be_bytes)).1, "UTF-16BE");
 }
 
 #[test]
-fn a_character_that_the_encoding_lacks_is_named() {
+fn reports_unencodable_character() {
     for name in ["ISO-8859-1", "US-ASCII", "windows-1252"] {
         let head = format!("<?xml version='1.0' encoding='{name}'?>\n<a/>");
         let source = SourceFile::from_bytes("t", head.clone().into_bytes()).unwrap();
@@ -139,7 +145,7 @@ fn a_character_that_the_encoding_lacks_is_named() {
 }
 
 #[test]
-fn bytes_that_are_no_text_are_refused() {
+fn rejects_empty_and_binary_input() {
     let read = |bytes: &[u8]| SourceFile::from_bytes("t", bytes.to_vec()).map(|_| ());
     assert_eq!(read(b""), Err(SourceError::Empty));
     assert_eq!(read(b" \n\t"), Err(SourceError::Empty));
@@ -152,14 +158,14 @@ fn bytes_that_are_no_text_are_refused() {
 }
 
 #[test]
-fn a_text_of_an_old_mac_has_lines() {
-    let of = |text: &str| SourceFile::from_bytes("t", text.into()).unwrap();
-    assert_eq!(of("node a\rnode b\r").text(), "node a\nnode b\n");
+fn converts_classic_mac_line_endings() {
+    let decode = |text: &str| SourceFile::from_bytes("t", text.into()).unwrap();
+    assert_eq!(decode("node a\rnode b\r").text(), "node a\nnode b\n");
     for text in [
         "node a\rnode b\n",
         " <a/>\r<!-- b -->",
         "totem {\r  version: 2\r}\r",
     ] {
-        assert_eq!(of(text).text(), text);
+        assert_eq!(decode(text).text(), text);
     }
 }

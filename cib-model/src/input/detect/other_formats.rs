@@ -1,25 +1,25 @@
-//! Files that users confuse with a configuration, and the commands that export one.
+//! Detects files that users mistake for a CIB, and suggests the command that exports the CIB.
 //!
-//! Each kind is recognized by signs that no other file has: a corosync.conf or a specification of cib-gen never matches.
+//! Each format is recognized by features that are unique to it: `corosync.conf` and cib-gen specifications never match.
 
 use crate::input::{crmsh, pcs, translation};
 use crate::text::{SourceFile, Span};
 use crate::xml::root::{self, root_tag};
 
-/// A file about a cluster that is not a configuration in XML.
+/// A file format that users may pass by mistake instead of CIB XML.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 #[doc(alias = "Lookalike")]
 pub enum OtherFormat {
-    /// A configuration in the syntax of crmsh, or commands of `crm`.
+    /// A configuration in crmsh syntax, or `crm` commands.
     Crm,
     /// The output of `pcs config`, or one section of it.
     Pcs,
-    /// Commands of `pcs`.
+    /// A list of `pcs` commands.
     PcsCommands,
     /// The output of `crm_mon`, `crm status` or `pcs status`.
     Status,
-    /// The same in XML.
+    /// The XML output of `crm_mon`.
     StatusInXml,
     /// The XML output of another Pacemaker command.
     ResultInXml,
@@ -38,7 +38,7 @@ pub enum OtherFormat {
 }
 
 impl OtherFormat {
-    /// Recognizes the kind of a file.
+    /// Detects the format of a file. Returns `None` if it is not one of these formats.
     ///
     /// ```
     /// use cib_model::input::OtherFormat;
@@ -52,27 +52,27 @@ impl OtherFormat {
     pub fn of(source: &SourceFile) -> Option<Self> {
         let text = source.content();
         if text.starts_with('<') {
-            return of_xml(text);
+            return detect_xml_format(text);
         }
         if is_diff(text) {
             return Some(Self::Diff);
         }
-        // A configuration among other text is worth more than the name of that.
+        // If the text has an embedded CIB, reading that is more useful than naming the format around it.
         if translation::has_xml(text) {
             return None;
         }
         let kinds = [
             (Self::Status, is_status(text)),
-            (Self::Crm, crmsh::is_all(said(text))),
-            (Self::Pcs, pcs::is_output(text, said(text))),
+            (Self::Crm, crmsh::is_crm_text(content_lines(text))),
+            (Self::Pcs, pcs::is_output(text, content_lines(text))),
             (Self::PcsCommands, is_pcs_commands(text)),
         ];
         kinds
             .into_iter()
-            .find_map(|(kind, is_it)| is_it.then_some(kind))
+            .find_map(|(kind, is_match)| is_match.then_some(kind))
     }
 
-    /// The kind of the file, as a part of a sentence.
+    /// Returns a description of the format for use in a sentence, such as "a web page".
     pub fn name(self) -> &'static str {
         match self {
             Self::Crm => "a configuration in the syntax of `crm`",
@@ -90,7 +90,7 @@ impl OtherFormat {
         }
     }
 
-    /// The message for this file in place of a configuration.
+    /// Returns the error message for a file of this format that was passed as a CIB.
     pub fn message(self) -> String {
         let instead = match self {
             Self::Crm | Self::Pcs => ", not XML",
@@ -100,7 +100,7 @@ impl OtherFormat {
         format!("this is {}{instead}", self.name())
     }
 
-    /// The next step, usually the command that exports the configuration.
+    /// Returns the advice for the user, usually the command that exports the CIB.
     pub fn help(self) -> &'static str {
         match self {
             Self::Crm => "save the XML with `crm configure show xml > cib.xml`",
@@ -116,7 +116,7 @@ impl OtherFormat {
         }
     }
 
-    /// The first line with text, where the message points.
+    /// Returns the span of the first non-empty line, where the error is reported.
     pub fn place(source: &SourceFile) -> Span {
         let start = source.text().len() - source.content().len();
         let line = source.content().lines().next().unwrap_or_default();
@@ -124,7 +124,7 @@ impl OtherFormat {
     }
 }
 
-fn of_xml(text: &str) -> Option<OtherFormat> {
+fn detect_xml_format(text: &str) -> Option<OtherFormat> {
     if root::is_page(text) {
         return Some(OtherFormat::WebPage)
             .filter(|_| !text.contains("<cib") && !text.contains("&lt;cib"));
@@ -159,8 +159,8 @@ fn is_diff(text: &str) -> bool {
         || lines.any(is_old) && lines.next().is_some_and(|line| line.starts_with("+++ "))
 }
 
-/// The lines that say something: no comment, no prompt, and no message of the command.
-fn said(text: &str) -> impl Iterator<Item = &str> {
+/// Returns the trimmed lines of a text, except empty lines, comments, prompts and log messages.
+fn content_lines(text: &str) -> impl Iterator<Item = &str> {
     const MESSAGES: [&str; 6] = ["#", "==", "INFO:", "WARNING:", "Warning:", "ERROR:"];
     let lines = text
         .lines()
@@ -176,7 +176,7 @@ fn starts_with_any(line: &str, starts: &[&str]) -> bool {
 }
 
 fn is_status(text: &str) -> bool {
-    const SIGNS: [&str; 6] = [
+    const STATUS_PREFIXES: [&str; 6] = [
         "Stack:",
         "Last updated:",
         "Last change:",
@@ -184,16 +184,18 @@ fn is_status(text: &str) -> bool {
         "Cluster name:",
         "Status of pacemakerd:",
     ];
-    let starts_so = said(text).take(5).any(|line| starts_with_any(line, &SIGNS));
-    starts_so && said(text).any(|line| line.starts_with("Current DC:"))
+    let starts_so = content_lines(text)
+        .take(5)
+        .any(|line| starts_with_any(line, &STATUS_PREFIXES));
+    starts_so && content_lines(text).any(|line| line.starts_with("Current DC:"))
 }
 
 fn is_pcs_commands(text: &str) -> bool {
-    const SUBJECTS: [&str; 5] = ["resource", "stonith", "constraint", "property", "cluster"];
-    let first = said(text).next().unwrap_or_default();
+    const SUBCOMMANDS: [&str; 5] = ["resource", "stonith", "constraint", "property", "cluster"];
+    let first = content_lines(text).next().unwrap_or_default();
     let mut words = first.split_whitespace().skip_while(|word| *word == "sudo");
     let is_pcs = words.next() == Some("pcs");
     let is_option = |word: &&str| word.starts_with('-') || word.contains(['.', '/']);
     let mut words = words.skip_while(is_option);
-    is_pcs && words.next().is_some_and(|word| SUBJECTS.contains(&word))
+    is_pcs && words.next().is_some_and(|word| SUBCOMMANDS.contains(&word))
 }

@@ -1,94 +1,94 @@
-//! Elements of a CIB as a reader puts them together, before they are written.
+//! A mutable tree of CIB elements, which the crm and pcs readers build before it is written as XML.
 
 use std::collections::HashSet;
 
-use super::spanned_text::Phrase;
+use super::spanned_text::SpannedText;
 use crate::text::Span;
 
-/// An element of the translation.
+/// An XML element that a crm or pcs reader builds.
 #[derive(Debug, Clone)]
 pub(crate) struct Element {
     pub(crate) tag: &'static str,
-    /// The word that the element stands for: where findings about the element as a whole point.
-    pub(crate) place: Span,
+    /// The source span for findings about the element as a whole, usually its keyword.
+    pub(crate) span: Span,
     pub(crate) attributes: Vec<Attribute>,
-    /// The id that it gets if it is free, where the original gives it none.
-    pub(crate) wanted_id: Option<String>,
+    /// The id to generate if the source has none. A number is appended if the id is already taken.
+    pub(crate) default_id: Option<String>,
     pub(crate) children: Vec<Child>,
 }
 
 #[derive(Debug, Clone)]
 pub(crate) struct Attribute {
     pub(crate) name: String,
-    pub(crate) name_place: Span,
-    pub(crate) value: Phrase,
+    pub(crate) name_span: Span,
+    pub(crate) value: SpannedText,
 }
 
-/// What is in an element.
+/// A child of an [`Element`].
 #[derive(Debug, Clone)]
 pub(crate) enum Child {
     Element(Element),
-    /// Well-formed XML from the original.
-    Xml(Phrase),
+    /// Well-formed XML, copied from the source.
+    Xml(SpannedText),
 }
 
 impl Element {
-    pub(crate) fn new(tag: &'static str, place: Span) -> Self {
+    pub(crate) fn new(tag: &'static str, span: Span) -> Self {
         Self {
             tag,
-            place,
+            span,
             attributes: Vec::new(),
-            wanted_id: None,
+            default_id: None,
             children: Vec::new(),
         }
     }
 
-    /// Gives it an attribute whose name the original has at `name_place`, or only implies there. The last value of a name
-    /// counts.
-    pub(crate) fn set(&mut self, name: &str, name_place: Span, value: Phrase) {
+    /// Sets an attribute, replacing any earlier value. `name_span` is where the source has or implies the name.
+    pub(crate) fn set(&mut self, name: &str, name_span: Span, value: SpannedText) {
         self.attributes.retain(|known| known.name != name);
         self.attributes.push(Attribute {
             name: name.to_owned(),
-            name_place,
+            name_span,
             value,
         });
     }
 
-    /// Takes an attribute away.
+    /// Removes an attribute.
     pub(crate) fn unset(&mut self, name: &str) {
         self.attributes.retain(|known| known.name != name);
     }
 
-    /// The same for an attribute that the original has no name for.
+    /// Returns the element with an attribute whose name is not in the source. The name gets the span of the value.
     #[must_use]
-    pub(crate) fn with(mut self, name: &str, value: Phrase) -> Self {
-        self.set(name, value.place(), value);
+    pub(crate) fn with(mut self, name: &str, value: SpannedText) -> Self {
+        self.set(name, value.span(), value);
         self
     }
 
-    /// Gives it this id, or this id with a number if another element has it. What tools print often leaves ids out, and
-    /// findings then name the object as its XML most probably does.
+    /// Sets the id to generate if the element has none. A number is appended if the id is already taken.
+    ///
+    /// Tool output often omits ids. Callers pass the id that the real CIB most likely has, so that findings use it.
     #[must_use]
-    pub(crate) fn with_id_like(mut self, wanted: impl Into<String>) -> Self {
-        self.wanted_id = Some(wanted.into());
+    pub(crate) fn with_default_id(mut self, wanted: impl Into<String>) -> Self {
+        self.default_id = Some(wanted.into());
         self
     }
 
-    /// Findings about the element as a whole point there.
-    pub(crate) fn place_at(&mut self, place: Span) {
-        self.place = place;
+    /// Sets the span for findings about the element as a whole.
+    pub(crate) fn set_span(&mut self, span: Span) {
+        self.span = span;
     }
 
     pub(crate) fn push(&mut self, child: Self) {
         self.children.push(Child::Element(child));
     }
 
-    /// Puts XML in it that the original has as it is. It must be well-formed.
-    pub(crate) fn push_xml(&mut self, xml: Phrase) {
+    /// Appends raw XML from the source, which must be well-formed.
+    pub(crate) fn push_xml(&mut self, xml: SpannedText) {
         self.children.push(Child::Xml(xml));
     }
 
-    /// The elements in it that are not XML already.
+    /// Returns the child elements, except raw XML.
     pub(crate) fn elements(&self) -> impl Iterator<Item = &Self> {
         self.children.iter().filter_map(|child| match child {
             Child::Element(child) => Some(child),
@@ -103,49 +103,49 @@ impl Element {
         })
     }
 
-    /// The id that it has, or gets if that is free.
-    pub(crate) fn probable_id(&self) -> &str {
-        let own = self.value("id").map(Phrase::text);
-        own.or(self.wanted_id.as_deref()).unwrap_or_default()
+    /// Returns the explicit id, or else the id that is generated unless it is already taken.
+    pub(crate) fn effective_id(&self) -> &str {
+        let own = self.value("id").map(SpannedText::text);
+        own.or(self.default_id.as_deref()).unwrap_or_default()
     }
 
     pub(crate) fn tag(&self) -> &'static str {
         self.tag
     }
 
-    /// Where findings about the element as a whole point.
-    pub(crate) fn place(&self) -> Span {
-        self.place
+    /// Returns the span for findings about the element as a whole.
+    pub(crate) fn span(&self) -> Span {
+        self.span
     }
 
-    /// Puts an element into the first child of that name, which is added if there is none.
+    /// Appends an element to the first child with this tag, and creates that child if needed.
     pub(crate) fn push_into(&mut self, tag: &'static str, element: Self) {
         if let Some(child) = self.elements_mut().find(|child| child.tag == tag) {
             return child.push(element);
         }
-        let mut child = Self::new(tag, element.place);
+        let mut child = Self::new(tag, element.span);
         child.push(element);
         self.push(child);
     }
 
-    /// Adds all that is in another element.
+    /// Appends all children of `other`.
     pub(crate) fn merge(&mut self, other: Self) {
         self.children.extend(other.children);
     }
 
-    /// Takes those elements out of it for which a test is true.
-    pub(crate) fn take_out(&mut self, mut is_one: impl FnMut(&Self) -> bool) -> Vec<Self> {
+    /// Removes and returns the child elements that match a predicate.
+    pub(crate) fn extract_if(&mut self, mut predicate: impl FnMut(&Self) -> bool) -> Vec<Self> {
         let mut taken = Vec::new();
         for child in std::mem::take(&mut self.children) {
             match child {
-                Child::Element(child) if is_one(&child) => taken.push(child),
+                Child::Element(child) if predicate(&child) => taken.push(child),
                 child => self.children.push(child),
             }
         }
         taken
     }
 
-    /// Of several pairs of a name keeps the last.
+    /// Removes nvpairs with repeated names, keeping the last of each.
     pub(crate) fn keep_last_pairs(&mut self) {
         let mut known = HashSet::new();
         let children = std::mem::take(&mut self.children).into_iter().rev();
@@ -160,7 +160,7 @@ impl Element {
         self.children.reverse();
     }
 
-    pub(crate) fn value(&self, name: &str) -> Option<&Phrase> {
+    pub(crate) fn value(&self, name: &str) -> Option<&SpannedText> {
         let attribute = self.attributes.iter().find(|known| known.name == name);
         attribute.map(|attribute| &attribute.value)
     }

@@ -1,48 +1,51 @@
-//! What had to be repaired in a damaged text, told once.
+//! Records the repairs made to a pasted text, so that they are reported in one message.
 
 use crate::text::{Span, SyntaxError};
 
-/// A kind of damage that copying does to a text.
+/// A kind of copy-and-paste damage that the readers repair.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Repair {
-    /// A line went on in the next one without a backslash.
+    /// A line continued on the next line without a backslash.
     Joined,
     Quotes,
     Dashes,
-    /// No-break spaces.
+    /// No-break spaces were used instead of ordinary spaces.
     Blanks,
     /// Several commands were on one line.
     Folded,
-    /// Every line began with the same mark.
+    /// Lines began with a prefix such as `> ` or a line number.
     Marks,
-    /// `&quot;` and the like.
+    /// The text had HTML entities such as `&quot;`.
     Entities,
-    /// Lines that are no part of the configuration.
+    /// Lines were not part of the configuration.
     Skipped,
 }
 
-/// The repairs of a file: how often each, and where the first was.
+/// The repairs made to a file: the count and first span of each kind.
 #[derive(Debug, Default)]
 pub(crate) struct Repairs(Vec<(Repair, usize, Span)>);
 
 impl Repairs {
-    pub(crate) fn note(&mut self, repair: Repair, place: Span) {
+    pub(crate) fn note(&mut self, repair: Repair, span: Span) {
         match self.0.iter_mut().find(|(known, ..)| *known == repair) {
             Some((_, count, _)) => *count += 1,
-            None => self.0.push((repair, 1, place)),
+            None => self.0.push((repair, 1, span)),
         }
     }
 
-    /// One note for all of them. `save` is the command that gives the original.
-    pub(crate) fn flaw(mut self, save: &str) -> Option<SyntaxError> {
+    /// Summarizes all repairs in one diagnostic. `save` is the command that exports an undamaged text.
+    pub(crate) fn into_error(mut self, save: &str) -> Option<SyntaxError> {
         self.0.sort_unstable_by_key(|(repair, ..)| *repair);
-        let span = self.0.iter().map(|(.., place)| *place).min()?;
-        let told = self.0.iter().map(|(repair, count, _)| repair.told(*count));
-        let told: Vec<_> = told.collect();
+        let span = self.0.iter().map(|(.., span)| *span).min()?;
+        let descriptions = self
+            .0
+            .iter()
+            .map(|(repair, count, _)| repair.describe(*count));
+        let descriptions: Vec<_> = descriptions.collect();
         Some(SyntaxError {
             message: format!(
                 "this text is damaged or has other text in it: {}",
-                told.join(", ")
+                descriptions.join(", ")
             ),
             help: format!("check the original: save it with `{save}`"),
             span,
@@ -51,7 +54,7 @@ impl Repairs {
 }
 
 impl Repair {
-    fn told(self, count: usize) -> String {
+    fn describe(self, count: usize) -> String {
         let (lines, were) = if count == 1 {
             ("line", "was")
         } else {

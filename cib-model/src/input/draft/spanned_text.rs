@@ -1,57 +1,57 @@
-//! A text that was put together from pieces of another, each of which knows where it was.
+//! A string that tracks the source span of each of its pieces.
 
 use std::ops::Range;
 
 use crate::text::Span;
 
-/// A name or value as Pacemaker is to see it, with the places in the original that it comes from.
+/// A string, such as a name or value, whose pieces map back to spans in the source text.
 ///
-/// A reader takes quotes and escapes away, joins words, and cuts at `=` or `:`; the places follow.
+/// The spans stay correct when a reader removes quotes and escapes, joins words, or splits at `=` or `:`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct Phrase {
+pub(crate) struct SpannedText {
     text: String,
-    /// In the order of the text, without gaps.
+    /// The pieces that cover `text`, in order and without gaps.
     pieces: Vec<Piece>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Piece {
-    /// Where it begins in the text of the phrase.
+    /// The offset of the piece in the text.
     start: usize,
-    place: Span,
-    /// Whether the original has the same bytes there, so that each of them has a place of its own.
-    is_same: bool,
+    span: Span,
+    /// Whether the source has exactly these bytes, so that each byte maps to its own source offset.
+    is_verbatim: bool,
 }
 
-/// A piece of a phrase with its text.
-pub(crate) struct Part<'p> {
+/// A piece of a [`SpannedText`], with its text and source span.
+pub(crate) struct TextPart<'p> {
     pub(crate) text: &'p str,
-    pub(crate) place: Span,
-    pub(crate) is_same: bool,
+    pub(crate) span: Span,
+    pub(crate) is_verbatim: bool,
 }
 
-impl Phrase {
-    /// Text that is in the original as it is here. `start` is its first byte there.
-    pub(crate) fn same(text: &str, start: usize) -> Self {
-        let place = Span::from_range(&(start..start + text.len()));
-        Self::of(text, place, true)
+impl SpannedText {
+    /// Creates text that appears unchanged in the source at byte offset `start`.
+    pub(crate) fn verbatim(text: &str, start: usize) -> Self {
+        let span = Span::from_range(&(start..start + text.len()));
+        Self::from_piece(text, span, true)
     }
 
-    /// Text that the original writes otherwise, or only implies at this place.
-    pub(crate) fn instead(text: impl Into<String>, place: Span) -> Self {
-        Self::of(text, place, false)
+    /// Creates text that the source spells differently or only implies. All of it maps to `span`.
+    pub(crate) fn replaced(text: impl Into<String>, span: Span) -> Self {
+        Self::from_piece(text, span, false)
     }
 
-    /// Text that the original does not have anywhere: whatever is found in it is not reported.
-    pub(crate) fn nowhere(text: impl Into<String>) -> Self {
-        Self::of(text, Span::NONE, false)
+    /// Creates text that has no location in the source. Findings in it are not reported.
+    pub(crate) fn synthetic(text: impl Into<String>) -> Self {
+        Self::from_piece(text, Span::NONE, false)
     }
 
-    fn of(text: impl Into<String>, place: Span, is_same: bool) -> Self {
+    fn from_piece(text: impl Into<String>, span: Span, is_verbatim: bool) -> Self {
         let piece = Piece {
             start: 0,
-            place,
-            is_same,
+            span,
+            is_verbatim,
         };
         Self {
             text: text.into(),
@@ -59,7 +59,7 @@ impl Phrase {
         }
     }
 
-    /// Puts another one behind it.
+    /// Appends `other`.
     pub(crate) fn push(&mut self, other: &Self) {
         let start = self.text.len();
         if start == 0 {
@@ -70,7 +70,7 @@ impl Phrase {
             start: start + piece.start,
             ..*piece
         });
-        // An empty piece only counts while there is nothing else: it says where an empty value is.
+        // Keep an empty piece only while the text is empty, to record the location of an empty value.
         self.pieces
             .extend(pieces.filter(|piece| start == 0 || piece.start < start + other.text.len()));
     }
@@ -83,75 +83,76 @@ impl Phrase {
         self.text.is_empty()
     }
 
-    /// Some bytes of it, with their places.
-    pub(crate) fn part(&self, range: Range<usize>) -> Self {
+    /// Returns a byte range of the text, with the matching source spans.
+    pub(crate) fn slice(&self, range: Range<usize>) -> Self {
         let text = self.text.get(range.clone()).unwrap_or_default();
         let mut part = Self {
             text: text.to_owned(),
             pieces: Vec::new(),
         };
-        // A command may have thousands of lines, and each word is a part of it.
-        let behind = self
+        // Use a binary search, because a command can have thousands of lines and is sliced once for each word.
+        let after = self
             .pieces
             .partition_point(|piece| piece.start < range.start);
-        for at in behind.saturating_sub(1)..self.pieces.len() {
+        for at in after.saturating_sub(1)..self.pieces.len() {
             let Some(piece) = self.pieces.get(at) else {
                 break;
             };
             if piece.start > range.end {
                 break;
             }
-            let end = self.end_of(at);
+            let end = self.piece_end(at);
             let is_touched = piece.start < range.end && range.start < end;
-            let holds_empty = range.is_empty() && piece.start <= range.start && range.start <= end;
-            if !is_touched && !holds_empty {
+            let contains_empty_range =
+                range.is_empty() && piece.start <= range.start && range.start <= end;
+            if !is_touched && !contains_empty_range {
                 continue;
             }
             let skipped = range.start.saturating_sub(piece.start);
             let kept = range.end.min(end).saturating_sub(piece.start);
-            let place = if piece.is_same {
-                piece.place.part(&(skipped..kept))
+            let span = if piece.is_verbatim {
+                piece.span.part(&(skipped..kept))
             } else {
-                piece.place
+                piece.span
             };
             part.pieces.push(Piece {
                 start: piece.start.saturating_sub(range.start),
-                place,
+                span,
                 ..*piece
             });
-            if holds_empty {
+            if contains_empty_range {
                 break;
             }
         }
         part
     }
 
-    /// What is before and behind the first of these characters.
+    /// Splits the text at the first occurrence of a character.
     pub(crate) fn split_once(&self, sign: char) -> Option<(Self, Self)> {
         let at = self.text.find(sign)?;
-        let behind = at + sign.len_utf8();
-        Some((self.part(0..at), self.part(behind..self.text.len())))
+        let after = at + sign.len_utf8();
+        Some((self.slice(0..at), self.slice(after..self.text.len())))
     }
 
-    /// From the first to the last place that it has.
-    pub(crate) fn place(&self) -> Span {
-        let mut places = self.pieces.iter().map(|piece| piece.place);
-        let places = places.by_ref().filter(|place| !place.is_none());
+    /// Returns the smallest source span that covers all pieces, or [`Span::NONE`] if none has a span.
+    pub(crate) fn span(&self) -> Span {
+        let mut spans = self.pieces.iter().map(|piece| piece.span);
+        let spans = spans.by_ref().filter(|span| !span.is_none());
         let union = |one: Span, other: Span| {
             Span::new(one.start().min(other.start()), one.end().max(other.end()))
         };
-        places.reduce(union).unwrap_or(Span::NONE)
+        spans.reduce(union).unwrap_or(Span::NONE)
     }
 
-    pub(crate) fn parts(&self) -> impl Iterator<Item = Part<'_>> {
-        self.pieces.iter().enumerate().map(|(at, piece)| Part {
-            text: &self.text[piece.start..self.end_of(at)],
-            place: piece.place,
-            is_same: piece.is_same,
+    pub(crate) fn parts(&self) -> impl Iterator<Item = TextPart<'_>> {
+        self.pieces.iter().enumerate().map(|(at, piece)| TextPart {
+            text: &self.text[piece.start..self.piece_end(at)],
+            span: piece.span,
+            is_verbatim: piece.is_verbatim,
         })
     }
 
-    fn end_of(&self, piece: usize) -> usize {
+    fn piece_end(&self, piece: usize) -> usize {
         let next = self.pieces.get(piece + 1);
         next.map_or(self.text.len(), |next| next.start)
     }
@@ -161,44 +162,44 @@ impl Phrase {
 mod tests {
     use super::*;
 
-    /// `a"b c"d` at byte 10: `ab cd`.
-    fn quoted() -> Phrase {
-        let mut phrase = Phrase::same("a", 10);
-        phrase.push(&Phrase::same("b c", 12));
-        phrase.push(&Phrase::same("d", 16));
-        phrase
+    /// Returns the word `ab cd`, as parsed from `a"b c"d` at byte 10.
+    fn quoted_word() -> SpannedText {
+        let mut spanned = SpannedText::verbatim("a", 10);
+        spanned.push(&SpannedText::verbatim("b c", 12));
+        spanned.push(&SpannedText::verbatim("d", 16));
+        spanned
     }
 
     #[test]
-    fn a_part_knows_its_places() {
-        let phrase = quoted();
-        assert_eq!(phrase.text(), "ab cd");
-        assert_eq!(phrase.place(), Span::new(10, 17));
-        let (before, behind) = phrase.split_once(' ').unwrap();
-        assert_eq!((before.text(), before.place()), ("ab", Span::new(10, 13)));
-        assert_eq!((behind.text(), behind.place()), ("cd", Span::new(14, 17)));
-        assert_eq!(phrase.part(3..4).place(), Span::new(14, 15));
+    fn slice_keeps_source_spans() {
+        let spanned = quoted_word();
+        assert_eq!(spanned.text(), "ab cd");
+        assert_eq!(spanned.span(), Span::new(10, 17));
+        let (before, after) = spanned.split_once(' ').unwrap();
+        assert_eq!((before.text(), before.span()), ("ab", Span::new(10, 13)));
+        assert_eq!((after.text(), after.span()), ("cd", Span::new(14, 17)));
+        assert_eq!(spanned.slice(3..4).span(), Span::new(14, 15));
     }
 
     #[test]
-    fn an_empty_part_has_a_place_too() {
-        let (name, value) = Phrase::same("ip=", 5).split_once('=').unwrap();
-        assert_eq!(name.place(), Span::new(5, 7));
-        assert_eq!(value.place(), Span::new(8, 8));
+    fn empty_slice_has_a_span() {
+        let (name, value) = SpannedText::verbatim("ip=", 5).split_once('=').unwrap();
+        assert_eq!(name.span(), Span::new(5, 7));
+        assert_eq!(value.span(), Span::new(8, 8));
         assert_eq!(value.text(), "");
-        let mut phrase = Phrase::default();
-        phrase.push(&value);
-        assert_eq!(phrase.place(), Span::new(8, 8));
-        phrase.push(&Phrase::same("x", 20));
-        assert_eq!(phrase, Phrase::same("x", 20));
+        let mut spanned = SpannedText::default();
+        spanned.push(&value);
+        assert_eq!(spanned.span(), Span::new(8, 8));
+        spanned.push(&SpannedText::verbatim("x", 20));
+        assert_eq!(spanned, SpannedText::verbatim("x", 20));
     }
 
     #[test]
-    fn what_is_written_otherwise_stands_for_all_of_its_place() {
-        let mut phrase = Phrase::instead("-INFINITY", Span::new(3, 7));
-        assert_eq!(phrase.part(1..4).place(), Span::new(3, 7));
-        phrase.push(&Phrase::nowhere("x"));
-        assert_eq!(phrase.place(), Span::new(3, 7));
-        assert!(phrase.part(9..10).place().is_none());
+    fn replaced_text_maps_to_its_whole_span() {
+        let mut spanned = SpannedText::replaced("-INFINITY", Span::new(3, 7));
+        assert_eq!(spanned.slice(1..4).span(), Span::new(3, 7));
+        spanned.push(&SpannedText::synthetic("x"));
+        assert_eq!(spanned.span(), Span::new(3, 7));
+        assert!(spanned.slice(9..10).span().is_none());
     }
 }

@@ -1,166 +1,166 @@
-//! Elements to XML, with the way back from every place in it.
+//! Writes elements as XML, and builds a source map from the XML back to the original text.
 
 use std::collections::{HashMap, HashSet};
 
 use super::element::{Attribute, Child, Element};
-use super::spanned_text::Phrase;
+use super::spanned_text::SpannedText;
 use crate::text::Span;
 use crate::value::{is_ncname_character, is_ncname_start};
 
-/// The text of a translation, and where it comes from.
+/// The generated XML and its source map.
 #[derive(Debug, Default)]
-pub(crate) struct Written {
+pub(crate) struct GeneratedXml {
     pub(crate) text: String,
-    pub(crate) places: Places,
+    pub(crate) source_map: SourceMap,
 }
 
-/// Where the pieces of the translation are in the original.
+/// Maps spans in the generated XML to spans in the original text.
 #[derive(Debug, Default)]
-pub(crate) struct Places(Vec<Piece>);
+pub(crate) struct SourceMap(Vec<Piece>);
 
-/// Some bytes of the translation, up to the next piece.
+/// A run of bytes in the generated XML, which ends where the next piece starts.
 #[derive(Debug, Clone, Copy)]
 struct Piece {
-    here: u32,
+    offset: u32,
     origin: Origin,
 }
 
 #[derive(Debug, Clone, Copy)]
 enum Origin {
-    /// Only XML has it: brackets, quotes, blanks.
+    /// XML syntax that has no counterpart in the source: brackets, quotes and whitespace.
     Markup,
-    /// The original does not have what is said here.
-    Nowhere,
-    /// The same bytes, from there on.
-    Same(Span),
-    /// All bytes stand for all bytes.
-    Instead(Span),
+    /// Content that does not appear in the source.
+    Synthetic,
+    /// Text copied from this span, so that offsets map one to one.
+    Verbatim(Span),
+    /// Rewritten text. Every position in it maps to this whole span of the source.
+    Replaced(Span),
 }
 
-/// Writes an element with all that is in it.
-pub(crate) fn write(root: &Element) -> Written {
+/// Writes an element and its descendants as XML.
+pub(crate) fn write(root: &Element) -> GeneratedXml {
     let mut writer = Writer::default();
-    writer.take_ids(root);
-    writer.element(root, 0);
+    writer.reserve_ids(root);
+    writer.write_element(root, 0);
     writer.out
 }
 
 #[derive(Default)]
 struct Writer {
-    out: Written,
+    out: GeneratedXml,
     ids: HashSet<String>,
-    /// The next number for each id that was taken.
+    /// The next numeric suffix to try for each id that is already taken.
     numbers: HashMap<String, usize>,
 }
 
 impl Writer {
-    /// Ids that the original gives are never given to another element.
-    fn take_ids(&mut self, element: &Element) {
+    /// Reserves the explicit ids of an element and its descendants, so that generated ids cannot collide with them.
+    fn reserve_ids(&mut self, element: &Element) {
         let id = element.value("id").map(|id| id.text().to_owned());
         self.ids.extend(id);
         for child in &element.children {
             match child {
-                Child::Element(child) => self.take_ids(child),
+                Child::Element(child) => self.reserve_ids(child),
                 Child::Xml(xml) => self.ids.extend(ids_in(xml.text())),
             }
         }
     }
 
-    fn element(&mut self, element: &Element, depth: usize) {
-        self.line(depth);
-        self.markup("<");
-        self.piece(element.tag, Origin::of(element.place, false));
-        if let Some(wanted) = &element.wanted_id
+    fn write_element(&mut self, element: &Element, depth: usize) {
+        self.start_line(depth);
+        self.write_markup("<");
+        self.write_piece(element.tag, Origin::new(element.span, false));
+        if let Some(wanted) = &element.default_id
             && element.value("id").is_none()
         {
-            let id = Phrase::instead(self.free_id(wanted), element.place);
-            self.attribute("id", element.place, &id);
+            let id = SpannedText::replaced(self.unique_id(wanted), element.span);
+            self.write_attribute("id", element.span, &id);
         }
         for Attribute {
             name,
-            name_place,
+            name_span,
             value,
         } in &element.attributes
         {
-            self.attribute(name, *name_place, value);
+            self.write_attribute(name, *name_span, value);
         }
         if element.children.is_empty() {
-            return self.markup("/>");
+            return self.write_markup("/>");
         }
-        self.markup(">");
+        self.write_markup(">");
         for child in &element.children {
             match child {
-                Child::Element(child) => self.element(child, depth + 1),
+                Child::Element(child) => self.write_element(child, depth + 1),
                 Child::Xml(xml) => {
-                    self.line(depth + 1);
-                    self.phrase(xml, |_| None);
+                    self.start_line(depth + 1);
+                    self.write_text(xml, |_| None);
                 }
             }
         }
-        self.line(depth);
-        self.markup(&format!("</{}>", element.tag));
+        self.start_line(depth);
+        self.write_markup(&format!("</{}>", element.tag));
     }
 
-    fn line(&mut self, depth: usize) {
+    fn start_line(&mut self, depth: usize) {
         if !self.out.text.is_empty() {
-            self.markup(&format!("\n{}", "  ".repeat(depth)));
+            self.write_markup(&format!("\n{}", "  ".repeat(depth)));
         }
     }
 
-    fn attribute(&mut self, name: &str, place: Span, value: &Phrase) {
-        self.markup(" ");
-        self.piece(name, Origin::of(place, false));
-        self.markup("=\"");
-        self.phrase(value, escape);
-        self.markup("\"");
+    fn write_attribute(&mut self, name: &str, span: Span, value: &SpannedText) {
+        self.write_markup(" ");
+        self.write_piece(name, Origin::new(span, false));
+        self.write_markup("=\"");
+        self.write_text(value, escape);
+        self.write_markup("\"");
     }
 
-    fn phrase(&mut self, phrase: &Phrase, escape: fn(char) -> Option<&'static str>) {
-        for part in phrase.parts() {
+    fn write_text(&mut self, text: &SpannedText, escape: fn(char) -> Option<&'static str>) {
+        for part in text.parts() {
             let mut done = 0;
             let escaped = part.text.char_indices();
             for (at, c, with) in escaped.filter_map(|(at, c)| Some((at, c, escape(c)?))) {
-                let behind = at + c.len_utf8();
+                let after = at + c.len_utf8();
                 let within = |from, to| {
-                    if part.is_same {
-                        part.place.part(&(from..to))
+                    if part.is_verbatim {
+                        part.span.part(&(from..to))
                     } else {
-                        part.place
+                        part.span
                     }
                 };
-                self.piece(
+                self.write_piece(
                     &part.text[done..at],
-                    Origin::of(within(done, at), part.is_same),
+                    Origin::new(within(done, at), part.is_verbatim),
                 );
-                self.piece(with, Origin::of(within(at, behind), false));
-                done = behind;
+                self.write_piece(with, Origin::new(within(at, after), false));
+                done = after;
             }
-            let rest = if part.is_same {
-                part.place.part(&(done..part.text.len()))
+            let rest = if part.is_verbatim {
+                part.span.part(&(done..part.text.len()))
             } else {
-                part.place
+                part.span
             };
-            self.piece(&part.text[done..], Origin::of(rest, part.is_same));
+            self.write_piece(&part.text[done..], Origin::new(rest, part.is_verbatim));
         }
     }
 
-    fn markup(&mut self, text: &str) {
-        self.piece(text, Origin::Markup);
+    fn write_markup(&mut self, text: &str) {
+        self.write_piece(text, Origin::Markup);
     }
 
-    fn piece(&mut self, text: &str, origin: Origin) {
+    fn write_piece(&mut self, text: &str, origin: Origin) {
         if text.is_empty() {
             return;
         }
-        let here = u32::try_from(self.out.text.len()).unwrap_or(u32::MAX);
-        self.out.places.0.push(Piece { here, origin });
+        let offset = u32::try_from(self.out.text.len()).unwrap_or(u32::MAX);
+        self.out.source_map.0.push(Piece { offset, origin });
         self.out.text.push_str(text);
     }
 
-    /// The wanted id, made of characters that an id may have, or that with the first number that is free.
-    fn free_id(&mut self, wanted: &str) -> String {
-        let sound = |c: char| if is_ncname_character(c) { c } else { '.' };
-        let mut id: String = wanted.chars().map(sound).collect();
+    /// Returns a unique id based on `wanted`: replaces invalid characters, and appends a number if the id is taken.
+    fn unique_id(&mut self, wanted: &str) -> String {
+        let sanitize = |c: char| if is_ncname_character(c) { c } else { '.' };
+        let mut id: String = wanted.chars().map(sanitize).collect();
         if !id.starts_with(is_ncname_start) {
             id.insert_str(0, "num-");
         }
@@ -178,7 +178,7 @@ impl Writer {
     }
 }
 
-/// The ids in a piece of XML, without a parser: one too many does no harm.
+/// Returns the ids in raw XML without parsing it. A false match is harmless, because it only reserves an id.
 fn ids_in(xml: &str) -> impl Iterator<Item = String> {
     let pieces = xml.split(" id=").skip(1);
     pieces.filter_map(|piece| {
@@ -188,7 +188,7 @@ fn ids_in(xml: &str) -> impl Iterator<Item = String> {
     })
 }
 
-/// What stands for a character that cannot stand in a value as it is.
+/// Returns the escape sequence for a character that an attribute value cannot contain literally.
 fn escape(c: char) -> Option<&'static str> {
     Some(match c {
         '&' => "&amp;",
@@ -198,38 +198,37 @@ fn escape(c: char) -> Option<&'static str> {
         '\t' => "&#9;",
         '\n' => "&#10;",
         '\r' => "&#13;",
-        // XML has no way to write these.
+        // XML cannot represent these characters, even as references.
         '\0'..='\u{1f}' | '\u{fffe}' | '\u{ffff}' => "\u{fffd}",
         _ => return None,
     })
 }
 
 impl Origin {
-    fn of(place: Span, is_same: bool) -> Self {
-        match (place.is_none(), is_same) {
-            (true, _) => Self::Nowhere,
-            (false, true) => Self::Same(place),
-            (false, false) => Self::Instead(place),
+    fn new(span: Span, is_verbatim: bool) -> Self {
+        match (span.is_none(), is_verbatim) {
+            (true, _) => Self::Synthetic,
+            (false, true) => Self::Verbatim(span),
+            (false, false) => Self::Replaced(span),
         }
     }
 }
 
-impl Places {
-    /// Where a place of the translation is in the original; nothing where the original does not have it.
-    pub(crate) fn original(&self, place: Span) -> Option<Span> {
-        let first = self.at(place.start());
-        let last = self.at(place.end().saturating_sub(1)).max(first);
-        let mut said = (first..=last).filter_map(|at| self.original_of(at, place));
-        // An empty value is nowhere but behind its name.
-        let start = said.next().or_else(|| {
+impl SourceMap {
+    /// Maps a span of the generated XML to the original text. Returns `None` if it has no location there.
+    pub(crate) fn original(&self, span: Span) -> Option<Span> {
+        let first = self.piece_index(span.start());
+        let last = self.piece_index(span.end().saturating_sub(1)).max(first);
+        let mut spans = (first..=last).filter_map(|at| self.map_piece(at, span));
+        // An empty value has no bytes of its own, so use the span of its name.
+        let start = spans.next().or_else(|| {
             let before = (0..first).rev();
-            let mut before =
-                before.filter_map(|at| self.original_of(at, Span::new(0, u32::MAX - 1)));
+            let mut before = before.filter_map(|at| self.map_piece(at, Span::new(0, u32::MAX - 1)));
             before.find(|it| it.is_none() || !it.is_empty())
         });
         let start = start.filter(|start| !start.is_none())?;
-        let end = said.rfind(|it| !it.is_none()).unwrap_or(start);
-        // What is in one element here may be in several places there.
+        let end = spans.rfind(|it| !it.is_none()).unwrap_or(start);
+        // The parts of one element can be in a different order in the original text.
         let is_in_order = start.end() <= end.end();
         Some(if is_in_order {
             Span::new(start.start(), end.end())
@@ -238,22 +237,23 @@ impl Places {
         })
     }
 
-    /// The piece that has this byte.
-    fn at(&self, byte: u32) -> usize {
-        let behind = self.0.partition_point(|piece| piece.here <= byte);
-        behind.saturating_sub(1)
+    /// Returns the index of the piece that contains this byte.
+    fn piece_index(&self, byte: u32) -> usize {
+        let after = self.0.partition_point(|piece| piece.offset <= byte);
+        after.saturating_sub(1)
     }
 
-    /// Where that of a piece is which is in `place`; [`Span::NONE`] for what is nowhere, and nothing for markup.
-    fn original_of(&self, piece: usize, place: Span) -> Option<Span> {
-        let Piece { here, origin } = *self.0.get(piece)?;
+    /// Maps the part of a piece that overlaps `span`. Returns `None` for markup, and [`Span::NONE`] for content without
+    /// a source.
+    fn map_piece(&self, piece: usize, span: Span) -> Option<Span> {
+        let Piece { offset, origin } = *self.0.get(piece)?;
         match origin {
             Origin::Markup => None,
-            Origin::Nowhere => Some(Span::NONE),
-            Origin::Instead(there) => Some(there),
-            Origin::Same(there) => {
-                let within = |at: u32| at.saturating_sub(here) as usize;
-                Some(there.part(&(within(place.start())..within(place.end()))))
+            Origin::Synthetic => Some(Span::NONE),
+            Origin::Replaced(source) => Some(source),
+            Origin::Verbatim(source) => {
+                let within = |at: u32| at.saturating_sub(offset) as usize;
+                Some(source.part(&(within(span.start())..within(span.end()))))
             }
         }
     }

@@ -1,14 +1,14 @@
-//! HTML escapes, as the source of a web page has them.
+//! Decodes HTML entities in text that was copied from the source of a web page.
 
-use crate::input::draft::{Phrase, Repair, Repairs};
+use crate::input::draft::{Repair, Repairs, SpannedText};
 
-/// Whether a text has them in the place of quotes, so that they are no part of a value.
-pub(super) fn are_in(text: &str) -> bool {
+/// Returns whether a text has `&quot;` but no literal quotes, which shows that it is HTML-escaped.
+pub(super) fn is_html_escaped(text: &str) -> bool {
     text.contains("&quot;") && !text.contains('"')
 }
 
-/// A line with the characters that they stand for.
-pub(super) fn decoded(line: &Phrase, repairs: &mut Repairs) -> Phrase {
+/// Replaces the HTML entities in a line with their characters.
+pub(super) fn decode(line: &SpannedText, repairs: &mut Repairs) -> SpannedText {
     const ENTITIES: [(&str, &str); 6] = [
         ("&quot;", "\""),
         ("&amp;", "&"),
@@ -18,7 +18,7 @@ pub(super) fn decoded(line: &Phrase, repairs: &mut Repairs) -> Phrase {
         ("&nbsp;", " "),
     ];
     let text = line.text();
-    let mut rest = Phrase::default();
+    let mut rest = SpannedText::default();
     let mut at = 0;
     while let Some(found) = text[at..].find('&') {
         let start = at + found;
@@ -26,17 +26,17 @@ pub(super) fn decoded(line: &Phrase, repairs: &mut Repairs) -> Phrase {
             .iter()
             .find(|(it, _)| text[start..].starts_with(it));
         let end = start + entity.map_or(1, |(entity, _)| entity.len());
-        rest.push(&line.part(at..start));
-        let written = line.part(start..end);
+        rest.push(&line.slice(at..start));
+        let written = line.slice(start..end);
         match entity {
-            Some((_, character)) => rest.push(&Phrase::instead(*character, written.place())),
+            Some((_, character)) => rest.push(&SpannedText::replaced(*character, written.span())),
             None => rest.push(&written),
         }
         at = end;
     }
     if at > 0 {
-        repairs.note(Repair::Entities, line.place());
+        repairs.note(Repair::Entities, line.span());
     }
-    rest.push(&line.part(at..text.len()));
+    rest.push(&line.slice(at..text.len()));
     rest
 }

@@ -1,13 +1,13 @@
-//! What tickets, wikis and forums put around a text that is to be shown as it is.
+//! Removes the code block markup of ticket systems, wikis and forums.
 
-use crate::input::draft::Phrase;
+use crate::input::draft::SpannedText;
 
-/// `{code:title=x}` of Jira and Confluence, `[code]` of forums.
+/// The start and last character of opening markup: `{code:title=x}` in Jira and Confluence, `[code]` in forums.
 const OPENING: [(&str, char); 3] = [("{code", '}'), ("{noformat", '}'), ("[code", ']')];
 const CLOSING: [&str; 3] = ["{code}", "{noformat}", "[/code]"];
 
-/// A line without it. It may stand right before the first word and behind the last one.
-pub(super) fn without(line: &Phrase) -> Phrase {
+/// Removes code block markup from a line. It can be attached to the first or last word.
+pub(super) fn strip(line: &SpannedText) -> SpannedText {
     let text = line.text();
     let opening = OPENING.iter().find(|(start, _)| text.starts_with(start));
     let length = opening
@@ -18,8 +18,8 @@ pub(super) fn without(line: &Phrase) -> Phrase {
     let closing = CLOSING.iter().find(|it| rest.ends_with(**it));
     match (start, closing) {
         (0, None) => line.clone(),
-        (_, None) => line.part(start..text.len()),
-        (_, Some(closing)) => line.part(start..start + rest.len() - closing.len()),
+        (_, None) => line.slice(start..text.len()),
+        (_, Some(closing)) => line.slice(start..start + rest.len() - closing.len()),
     }
 }
 
@@ -28,7 +28,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_fence_is_no_part_of_a_line() {
+    fn strips_code_fences() {
         for (text, expected) in [
             ("{code:title=a|borderStyle=solid}", ""),
             ("{noformat}node a", "node a"),
@@ -37,7 +37,7 @@ mod tests {
             ("[code]node a[/code]", "node a"),
             ("{codename", "{codename"),
         ] {
-            assert_eq!(without(&Phrase::same(text, 0)).text(), expected);
+            assert_eq!(strip(&SpannedText::verbatim(text, 0)).text(), expected);
         }
     }
 }

@@ -1,29 +1,29 @@
-//! What a terminal shows of a line, which `script` and some programs write with all that controls it.
+//! Removes terminal control sequences, which `script` and similar programs record along with the text.
 
 use std::ops::Range;
 
-use crate::input::draft::Phrase;
+use crate::input::draft::SpannedText;
 
 const ESCAPE: char = '\u{1b}';
 
-/// A line without colours, titles, and characters that were deleted again.
-pub(super) fn shown(line: &Phrase) -> Phrase {
+/// Returns a line as a terminal displays it: without colors, window titles and backspaced characters.
+pub(super) fn strip_controls(line: &SpannedText) -> SpannedText {
     let text = line.text();
     let is_plain = |c: char| c == '\t' || !c.is_control() && c != '\u{feff}';
     if text.chars().all(is_plain) && !text.contains(['[', '^']) {
         return line.clone();
     }
-    // How `cat -v` writes a carriage return, among other controls.
+    // `cat -v` writes escapes as `^[` and carriage returns as `^M`.
     let has_carets = text.contains("^[[");
     let mut kept: Vec<Range<usize>> = Vec::new();
     let mut at = 0;
     while let Some(c) = text[at..].chars().next() {
         let end = at + c.len_utf8();
         let skipped = match c {
-            ESCAPE => length(&text[at..]),
+            ESCAPE => escape_length(&text[at..]),
             '^' if text[at..] == *"^M" || has_carets && text[at..].starts_with("^M") => "^M".len(),
-            '^' | '[' | '(' => garbled(&text[at..]).unwrap_or_default(),
-            // A shell ends a full line of the terminal with a blank, and goes on with the next one.
+            '^' | '[' | '(' => garbled_escape_length(&text[at..]).unwrap_or_default(),
+            // At the right edge of the terminal, a shell writes a space and a carriage return to wrap the line.
             ' ' if text[end..].starts_with('\r') => " \r".len(),
             '\u{8}' => {
                 delete_last(text, &mut kept);
@@ -42,9 +42,9 @@ pub(super) fn shown(line: &Phrase) -> Phrase {
         }
         at = end;
     }
-    let mut rest = Phrase::default();
+    let mut rest = SpannedText::default();
     for run in kept {
-        rest.push(&line.part(run));
+        rest.push(&line.slice(run));
     }
     rest
 }
@@ -59,27 +59,27 @@ fn delete_last(text: &str, kept: &mut Vec<Range<usize>>) {
     }
 }
 
-/// The length of the control sequence that a text begins with (ECMA-48, and what xterm adds).
-fn length(text: &str) -> usize {
+/// Returns the length of the escape sequence at the start of `text` (ECMA-48 and xterm extensions).
+fn escape_length(text: &str) -> usize {
     let code = &text[1..];
     let Some(kind) = code.chars().next() else {
         return 1;
     };
-    let behind = 1 + kind.len_utf8();
+    let after = 1 + kind.len_utf8();
     let ends = match kind {
-        '[' => text[behind..].find(|c| !matches!(c, ' '..='?')),
-        // A title ends with a bell, or with an escape and a backslash.
-        ']' | 'P' | '^' | '_' => text[behind..].find(['\u{7}', '\\']),
+        '[' => text[after..].find(|c| !matches!(c, ' '..='?')),
+        // A window title ends with BEL, or with ESC and a backslash.
+        ']' | 'P' | '^' | '_' => text[after..].find(['\u{7}', '\\']),
         '(' | ')' | '#' | '%' => Some(0),
-        _ => return behind,
+        _ => return after,
     };
-    let last = ends.map(|end| behind + end);
+    let last = ends.map(|end| after + end);
     let last = last.and_then(|end| text[end..].chars().next().map(|c| end + c.len_utf8()));
     last.unwrap_or(text.len())
 }
 
-/// The length of a colour whose escape is lost or written as `^[`, as in many tickets: `[32m`, `(B[m`.
-fn garbled(text: &str) -> Option<usize> {
+/// Returns the length of a color code whose ESC is missing or written as `^[`, as in many tickets: `[32m`, `(B[m`.
+fn garbled_escape_length(text: &str) -> Option<usize> {
     let code = text.strip_prefix("^[").unwrap_or(text);
     let has_escape = code.len() < text.len();
     let rest = if let Some(rest) = code.strip_prefix("(B") {
@@ -88,9 +88,9 @@ fn garbled(text: &str) -> Option<usize> {
     } else {
         code.strip_prefix('[')?
     };
-    let behind = rest.trim_start_matches(|c: char| c.is_ascii_digit() || matches!(c, ';' | '?'));
-    let is_code = has_escape || behind.len() < rest.len();
-    let end = behind
+    let after = rest.trim_start_matches(|c: char| c.is_ascii_digit() || matches!(c, ';' | '?'));
+    let is_code = has_escape || after.len() < rest.len();
+    let end = after
         .strip_prefix(['m', 'K', 'h', 'l'])
         .filter(|_| is_code)?;
     Some(text.len() - end.len())
@@ -100,12 +100,14 @@ fn garbled(text: &str) -> Option<usize> {
 mod tests {
     use super::*;
 
-    fn shown_of(text: &str) -> String {
-        shown(&Phrase::same(text, 0)).text().to_owned()
+    fn stripped(text: &str) -> String {
+        strip_controls(&SpannedText::verbatim(text, 0))
+            .text()
+            .to_owned()
     }
 
     #[test]
-    fn what_controls_a_terminal_is_taken_away() {
+    fn strips_terminal_control_sequences() {
         for (text, expected) in [
             ("\u{1b}[32mnode\u{1b}(B\u{1b}[m a", "node a"),
             (
@@ -123,13 +125,13 @@ mod tests {
             ("/^Mode/ ^M", "/^Mode/ "),
             ("/^[[:alpha:]m][m]/ [3] (B)", "/^[[:alpha:]m][m]/ [3] (B)"),
         ] {
-            assert_eq!(shown_of(text), expected);
+            assert_eq!(stripped(text), expected);
         }
     }
 
     #[test]
-    fn the_rest_keeps_its_places() {
-        let line = shown(&Phrase::same("\u{1b}[32mnode\u{1b}[m a", 100));
-        assert_eq!(line.part(5..6).place(), crate::text::Span::new(113, 114));
+    fn remaining_text_keeps_its_spans() {
+        let line = strip_controls(&SpannedText::verbatim("\u{1b}[32mnode\u{1b}[m a", 100));
+        assert_eq!(line.slice(5..6).span(), crate::text::Span::new(113, 114));
     }
 }

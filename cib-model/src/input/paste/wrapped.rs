@@ -1,31 +1,32 @@
-//! Lines that a terminal has broken at its last column, and that were copied so.
+//! Rejoins lines that a terminal wrapped before they were copied.
 
-use crate::input::draft::{Phrase, Repair, Repairs};
+use crate::input::draft::{Repair, Repairs, SpannedText};
 
-/// The width of a terminal that nobody has resized.
-const WIDTH: usize = 80;
+/// The default width of a terminal, in columns.
+const TERMINAL_WIDTH: usize = 80;
 
-/// The lines as they were. `is_whole` tells lines that are no rest of another one: in what tools print, these are all.
-pub(super) fn joined(
-    lines: Vec<Phrase>,
+/// Rejoins wrapped lines. `starts_new_line` recognizes lines that are not a wrapped remainder, and must accept every line that
+/// a tool prints.
+pub(super) fn rejoin(
+    lines: Vec<SpannedText>,
     repairs: &mut Repairs,
-    is_whole: impl Fn(&str) -> bool,
-) -> Vec<Phrase> {
-    let mut whole: Vec<Phrase> = Vec::new();
+    starts_new_line: impl Fn(&str) -> bool,
+) -> Vec<SpannedText> {
+    let mut whole: Vec<SpannedText> = Vec::new();
     let mut width = 0;
     for line in lines {
         let last = whole.last_mut().filter(|last| {
-            let is_full = width == WIDTH || width + 1 == WIDTH;
+            let is_full = width == TERMINAL_WIDTH || width + 1 == TERMINAL_WIDTH;
             is_full && !last.text().ends_with('\\') && !line.text().trim().is_empty()
         });
-        let has_blank = width + 1 == WIDTH;
-        width = columns(line.text());
+        let has_blank = width + 1 == TERMINAL_WIDTH;
+        width = display_width(line.text());
         match last {
-            Some(last) if !is_whole(line.text()) => {
-                repairs.note(Repair::Joined, line.place());
-                // Who copies a line may lose the blank at its end.
+            Some(last) if !starts_new_line(line.text()) => {
+                repairs.note(Repair::Joined, line.span());
+                // Copying can drop the space at the end of a wrapped line.
                 if has_blank {
-                    last.push(&Phrase::instead(" ", line.part(0..0).place()));
+                    last.push(&SpannedText::replaced(" ", line.slice(0..0).span()));
                 }
                 last.push(&line);
             }
@@ -35,7 +36,7 @@ pub(super) fn joined(
     whole
 }
 
-fn columns(line: &str) -> usize {
+fn display_width(line: &str) -> usize {
     const TAB: usize = 8;
     line.chars().fold(0, |column, c| match c {
         '\t' => (column / TAB + 1) * TAB,
@@ -48,14 +49,17 @@ mod tests {
     use super::*;
 
     fn texts(lines: &[&str]) -> Vec<String> {
-        let lines = lines.iter().map(|line| Phrase::same(line, 0)).collect();
-        let is_whole = |line: &str| line.starts_with("node ");
-        let joined = joined(lines, &mut Repairs::default(), is_whole).into_iter();
+        let lines = lines
+            .iter()
+            .map(|line| SpannedText::verbatim(line, 0))
+            .collect();
+        let starts_new_line = |line: &str| line.starts_with("node ");
+        let joined = rejoin(lines, &mut Repairs::default(), starts_new_line).into_iter();
         joined.map(|line| line.text().to_owned()).collect()
     }
 
     #[test]
-    fn a_line_as_wide_as_a_terminal_goes_on_in_the_next() {
+    fn rejoins_lines_of_full_terminal_width() {
         let full = format!("\t{}", "x".repeat(72));
         assert_eq!(
             texts(&[&full, &full, "y", "z"]),

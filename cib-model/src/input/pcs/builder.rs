@@ -1,4 +1,4 @@
-//! What has been read so far.
+//! Collects the elements, gaps and errors that the pcs readers produce.
 
 use std::collections::HashSet;
 
@@ -6,29 +6,29 @@ use super::config::nodes::Nodes;
 use super::config::operations;
 use super::lex::outline::Entry;
 use crate::cib::gap::Gap;
-use crate::input::draft::{Draft, Element, Phrase};
+use crate::input::draft::{Draft, Element, SpannedText};
 use crate::text::{Span, SyntaxError};
 
-/// The configuration while it is put together.
+/// Builds a [`Draft`] from pcs output or commands.
 #[derive(Debug)]
-pub(super) struct Sheet {
+pub(super) struct DraftBuilder {
     start: Span,
     pub(super) nodes: Nodes,
-    /// The agents whose operations several resources may share.
+    /// The agents whose operations may be shared between resources through `id-ref`.
     shared: HashSet<String>,
-    /// The ids of the resources, each of which pcs may show several times.
+    /// The ids of the resources seen so far. pcs can show a resource more than once.
     resources: HashSet<String>,
     sections: Vec<Element>,
     gaps: Vec<Gap>,
     pub(super) unread: Vec<SyntaxError>,
     pub(super) ignored: Vec<SyntaxError>,
-    /// The commands that were read or rejected, in order.
+    /// The spans of the commands that were read or rejected, in order.
     pub(super) commands: Vec<Span>,
-    /// The lines of output that were read or rejected.
+    /// The spans of the output lines that were read or rejected.
     pub(super) output: Vec<Span>,
 }
 
-impl Sheet {
+impl DraftBuilder {
     pub(super) fn new(start: Span, shared: HashSet<String>) -> Self {
         Self {
             start,
@@ -44,69 +44,70 @@ impl Sheet {
         }
     }
 
-    /// Puts an element into a section.
-    pub(super) fn put(&mut self, section: &'static str, element: Element) {
-        let place = element.place();
-        self.section(section, place).push(element);
+    /// Appends an element to a section, and creates the section if needed.
+    pub(super) fn add_to_section(&mut self, section: &'static str, element: Element) {
+        let span = element.span();
+        self.section(section, span).push(element);
     }
 
-    /// The section of that name, which the text speaks of at `place`: it is known, even if nothing is in it.
-    pub(super) fn section(&mut self, name: &'static str, place: Span) -> &mut Element {
+    /// Returns a section, and creates it at `span` if needed. The section then counts as known, even if it stays empty.
+    pub(super) fn section(&mut self, name: &'static str, span: Span) -> &mut Element {
         let known = self
             .sections
             .iter()
             .position(|section| section.tag() == name);
         let at = known.unwrap_or_else(|| {
-            self.sections.push(Element::new(name, place));
+            self.sections.push(Element::new(name, span));
             self.sections.len() - 1
         });
         &mut self.sections[at]
     }
 
-    /// The section of that name, if there is something about it.
-    pub(super) fn known(&mut self, name: &str) -> Option<&mut Element> {
+    /// Returns a section if it already exists.
+    pub(super) fn existing_section(&mut self, name: &str) -> Option<&mut Element> {
         let mut sections = self.sections.iter_mut();
         sections.find(|section| section.tag() == name)
     }
 
-    /// Whether a resource that shows no operations may have those of another.
-    pub(super) fn shares(&self, resource: &Entry) -> bool {
-        operations::agent_of(resource).is_some_and(|agent| self.shared.contains(&agent))
+    /// Returns whether a resource that is shown without operations may refer to those of another resource.
+    pub(super) fn may_share_operations(&self, resource: &Entry) -> bool {
+        operations::agent_key(resource).is_some_and(|agent| self.shared.contains(&agent))
     }
 
-    /// Whether a resource of that id is new. Fence devices in a group are shown there and among the fence devices.
-    pub(super) fn is_new(&mut self, resource: &str) -> bool {
+    /// Records a resource id, and returns whether it is new. pcs shows a fence device both in its group and in the
+    /// device list.
+    pub(super) fn register_resource(&mut self, resource: &str) -> bool {
         self.resources.insert(resource.to_owned())
     }
 
-    /// The text leaves this open.
-    pub(super) fn lacks(&mut self, gap: Gap) {
-        if !self.has(gap) {
+    /// Records that the text may omit this part of the configuration.
+    pub(super) fn add_gap(&mut self, gap: Gap) {
+        if !self.has_gap(gap) {
             self.gaps.push(gap);
         }
     }
 
-    pub(super) fn has(&self, gap: Gap) -> bool {
+    pub(super) fn has_gap(&self, gap: Gap) -> bool {
         self.gaps.contains(&gap)
     }
 
-    pub(super) fn cannot_read(&mut self, line: &Phrase, expected: &str) {
+    pub(super) fn report_unreadable(&mut self, line: &SpannedText, expected: &str) {
         self.unread.push(SyntaxError {
             message: "cannot read this text of `pcs`: what it defines is not checked".to_owned(),
             help: format!("correct the line: cib-lint expects {expected} here"),
-            span: line.place(),
+            span: line.span(),
         });
     }
 
-    /// The same for an entry, with all that is below it.
-    pub(super) fn cannot_read_entry(&mut self, entry: &Entry, expected: &str) {
-        self.cannot_read(&entry.text, expected);
+    /// Reports an entry, including its nested lines, as unreadable.
+    pub(super) fn report_unreadable_entry(&mut self, entry: &Entry, expected: &str) {
+        self.report_unreadable(&entry.text, expected);
     }
 
     /// Records that an entry and the lines below it were read.
     pub(super) fn note_read(&mut self, entry: &Entry) {
         let lines = entry.walk().into_iter();
-        self.output.extend(lines.map(|line| line.text.place()));
+        self.output.extend(lines.map(|line| line.text.span()));
     }
 
     /// Returns whether a command overlaps a line.
@@ -117,7 +118,7 @@ impl Sheet {
             .is_some_and(|it| it.start() < line.end())
     }
 
-    /// Takes over the commands and flaws of another sheet, and returns its sections.
+    /// Takes over the command spans and errors of another builder, and returns its sections.
     pub(super) fn absorb(&mut self, other: Self) -> Vec<Element> {
         self.unread.extend(other.unread);
         self.ignored.extend(other.ignored);
@@ -127,7 +128,7 @@ impl Sheet {
 
     pub(super) fn finish(mut self) -> Draft {
         for node in std::mem::take(&mut self.nodes).finish() {
-            self.put("nodes", node);
+            self.add_to_section("nodes", node);
         }
         let mut configuration = Element::new("configuration", self.start);
         for section in self.sections {

@@ -1,6 +1,7 @@
-//! Commands of pcs, as scripts, playbooks and guides have them, and as `pcs ... config --output-format=cmd` prints them.
+//! Applies the pcs commands in scripts, playbooks, guides and the output of `pcs ... config --output-format=cmd`.
 //!
-//! They are a history: a later command changes what an earlier one made ([`made`]). What else is in the cluster is not known.
+//! The commands are replayed in order on a [`State`], so a later command can change what an earlier one created. The
+//! rest of the cluster's configuration is unknown.
 
 mod call;
 mod constraints;
@@ -12,50 +13,50 @@ mod roles;
 mod settings;
 mod shell;
 
-use call::Call;
+use call::Arguments;
 
 use super::detect::is_prompt;
-use super::state::Made;
-use crate::input::draft::{Phrase, Repairs};
+use super::state::State;
+use crate::input::draft::{Repairs, SpannedText};
 use crate::input::paste;
 use crate::text::hash::HashSet;
 use crate::text::{SourceFile, SyntaxError, quote_value};
 
 /// Applies the commands of a text. Commands of an unknown form are not recorded as read, so that they are reported.
-pub(super) fn read(source: &SourceFile, repairs: &mut Repairs) -> Made {
-    let mut made = Made::new();
-    let text = paste::text(source.text(), repairs, is_prompt);
+pub(super) fn replay(source: &SourceFile, repairs: &mut Repairs) -> State {
+    let mut state = State::new();
+    let text = paste::clean_script(source.text(), repairs, is_prompt);
     // A guide can show alternatives, of which the user runs only one.
     let is_guide = text
         .text()
         .lines()
         .any(|line| is_prompt(line.trim_start()) || line.trim_start().starts_with("```"));
     let mut created = HashSet::default();
-    for command in shell::commands(&text) {
-        let call = Call::new(&command.words);
-        let words: Vec<_> = call.words.iter().map(Phrase::text).collect();
+    for command in shell::find_commands(&text) {
+        let call = Arguments::new(&command.words);
+        let words: Vec<_> = call.words.iter().map(SpannedText::text).collect();
         let is_read = if let ["resource" | "stonith", "create", id, _, ..] = words[..] {
             let is_repeated = !created.insert(words.join(" "));
-            let exists = made.has(id);
-            let flaws = if is_guide {
-                &mut made.sheet.ignored
+            let exists = state.has(id);
+            let errors = if is_guide {
+                &mut state.builder.ignored
             } else {
-                &mut made.sheet.unread
+                &mut state.builder.unread
             };
             if exists && !is_repeated {
-                flaws.extend(call.words.get(2).map(created_again));
+                errors.extend(call.words.get(2).map(duplicate_create_error));
             }
-            exists || carry_out(&call, &mut made)
+            exists || apply_command(&call, &mut state)
         } else {
-            note_unknown_resource(&call, &mut made);
-            carry_out(&call, &mut made)
+            note_unknown_resource(&call, &mut state);
+            apply_command(&call, &mut state)
         };
         if is_read {
-            made.sheet.commands.push(command.span);
+            state.builder.commands.push(command.span);
         }
-        if let Some(line) = command.stray {
-            made.sheet.output.push(line);
-            made.sheet.unread.push(SyntaxError {
+        if let Some(line) = command.unjoined_line {
+            state.builder.output.push(line);
+            state.builder.unread.push(SyntaxError {
                 message:
                     "the line before does not end in a backslash: pcs does not get these arguments"
                         .to_owned(),
@@ -64,25 +65,25 @@ pub(super) fn read(source: &SourceFile, repairs: &mut Repairs) -> Made {
             });
         }
     }
-    made
+    state
 }
 
-fn created_again(id: &Phrase) -> SyntaxError {
+fn duplicate_create_error(id: &SpannedText) -> SyntaxError {
     SyntaxError {
         message: format!(
             "an earlier command creates {}, too: this command is not checked",
             quote_value(id.text())
         ),
         help: "remove one of the two commands, or give one resource another name".to_owned(),
-        span: id.place(),
+        span: id.span(),
     }
 }
 
 /// Reports a change to a resource that the text has not created.
-fn note_unknown_resource(call: &Call, made: &mut Made) {
-    let words: Vec<_> = call.words.iter().map(Phrase::text).collect();
+fn note_unknown_resource(call: &Arguments, state: &mut State) {
+    let words: Vec<_> = call.words.iter().map(SpannedText::text).collect();
     let ids = match words[..] {
-        // pcs 0.9 names the new clone first.
+        // In pcs 0.9, the id of the new clone comes before the resource.
         ["resource", "master", _, id, ..] if !id.contains('=') => 3..4,
         [
             "resource" | "stonith",
@@ -96,101 +97,111 @@ fn note_unknown_resource(call: &Call, made: &mut Made) {
         _ => return,
     };
     let mut ids = call.words.get(ids).unwrap_or_default().iter();
-    if let Some(id) = ids.find(|id| !made.has(id.text())) {
-        made.sheet.ignored.push(not_created(id));
+    if let Some(id) = ids.find(|id| !state.has(id.text())) {
+        state.builder.ignored.push(not_created_error(id));
     }
 }
 
-fn not_created(id: &Phrase) -> SyntaxError {
+fn not_created_error(id: &SpannedText) -> SyntaxError {
     SyntaxError {
         message: format!(
             "no earlier command creates {}: this change to it is not checked",
             quote_value(id.text())
         ),
         help: "run the command, then check the output of `pcs config`".to_owned(),
-        span: id.place(),
+        span: id.span(),
     }
 }
 
 /// Applies a command. Returns false if it has an unknown form.
-fn carry_out(call: &Call, made: &mut Made) -> bool {
+fn apply_command(call: &Arguments, state: &mut State) -> bool {
     let words = call.words.as_slice();
     let [subject, verb, rest @ ..] = words else {
         return false;
     };
     match (subject.text(), verb.text()) {
         ("property", _) if verb.text().contains('=') => {
-            settings::options(subject, &words[1..], made);
+            settings::set_options(subject, &words[1..], state);
         }
         _ if rest.is_empty() => return false,
-        ("resource" | "stonith", _) => return resource(call, subject.text(), verb, rest, made),
-        ("constraint", _) => return constraints::read(call, verb, rest, made),
-        ("property", "set") => settings::options(verb, rest, made),
-        ("property", "unset") => settings::unset_options(verb, rest, made),
-        ("tag", "create") => settings::tag(rest, made),
-        ("tag", "update") => settings::update_tag(rest, made),
-        ("tag", "delete" | "remove") => settings::remove(made, "tags", rest),
-        ("alert", "create") => settings::alert(verb, rest, made),
-        ("alert", "recipient") => return settings::recipient(rest, made),
-        ("alert", "update") => settings::update_alert(rest, made),
-        ("alert", "delete" | "remove") => settings::remove(made, "alerts", rest),
+        ("resource" | "stonith", _) => {
+            return apply_resource_command(call, subject.text(), verb, rest, state);
+        }
+        ("constraint", _) => return constraints::apply(call, verb, rest, state),
+        ("property", "set") => settings::set_options(verb, rest, state),
+        ("property", "unset") => settings::unset_options(verb, rest, state),
+        ("tag", "create") => settings::create_tag(rest, state),
+        ("tag", "update") => settings::update_tag(rest, state),
+        ("tag", "delete" | "remove") => settings::remove_by_id(state, "tags", rest),
+        ("alert", "create") => settings::create_alert(verb, rest, state),
+        ("alert", "recipient") => return settings::add_recipient(rest, state),
+        ("alert", "update") => settings::update_alert(rest, state),
+        ("alert", "delete" | "remove") => settings::remove_by_id(state, "alerts", rest),
         _ => return false,
     }
     true
 }
 
-fn resource(call: &Call, subject: &str, verb: &Phrase, rest: &[Phrase], made: &mut Made) -> bool {
+fn apply_resource_command(
+    call: &Arguments,
+    subject: &str,
+    verb: &SpannedText,
+    rest: &[SpannedText],
+    state: &mut State,
+) -> bool {
     match (verb.text(), rest) {
         ("create", [id, agent, rest @ ..]) if !agent.text().contains('=') => {
-            primitives::create(call, subject == "stonith", [verb, id, agent], rest, made);
+            primitives::create(call, subject == "stonith", [verb, id, agent], rest, state);
         }
-        ("update", [id, rest @ ..]) => primitives::update(id, rest, made),
-        ("meta", [id, rest @ ..]) => made.set(id, "meta_attributes", verb, rest),
-        ("utilization", [id, rest @ ..]) => made.set(id, "utilization", verb, rest),
+        ("update", [id, rest @ ..]) => primitives::update(id, rest, state),
+        ("meta", [id, rest @ ..]) => state.update_nvset(id, "meta_attributes", verb, rest),
+        ("utilization", [id, rest @ ..]) => state.update_nvset(id, "utilization", verb, rest),
         ("op", [add, id, name, rest @ ..]) if add.text() == "add" => {
-            primitives::add_operation(id, name, rest, made);
+            primitives::add_operation(id, name, rest, state);
         }
         ("op", [remove, rest @ ..]) if matches!(remove.text(), "delete" | "remove") => {
-            primitives::remove_operation(rest, made);
+            primitives::remove_operation(rest, state);
         }
         ("op", [verb, rest @ ..]) if verb.text() == "defaults" => {
-            return defaults::read("op_defaults", verb, rest, made);
+            return defaults::apply("op_defaults", verb, rest, state);
         }
-        ("defaults", rest) => return defaults::read("rsc_defaults", verb, rest, made),
+        ("defaults", rest) => return defaults::apply("rsc_defaults", verb, rest, state),
         ("clone" | "promotable" | "master", [id, rest @ ..]) => {
-            containers::clone(verb, id, rest, made);
+            containers::create_clone(verb, id, rest, state);
         }
         ("group", [add, id, rest @ ..]) if add.text() == "add" => {
-            containers::group(call, verb, id, rest, made);
+            containers::add_group_members(call, verb, id, rest, state);
         }
         ("group", [remove, id, members @ ..]) if matches!(remove.text(), "delete" | "remove") => {
-            made.ungroup(id.text(), members);
+            state.ungroup(id.text(), members);
         }
-        ("ungroup", [id, members @ ..]) => made.ungroup(id.text(), members),
-        ("unclone", [id, ..]) => made.unclone(id.text()),
+        ("ungroup", [id, members @ ..]) => state.ungroup(id.text(), members),
+        ("unclone", [id, ..]) => state.unclone(id.text()),
         ("bundle", [create, id, rest @ ..]) if create.text() == "create" => {
-            containers::bundle(verb, id, rest, made);
+            containers::create_bundle(verb, id, rest, state);
         }
         ("bundle", [update, id, rest @ ..]) if update.text() == "update" => {
-            containers::update_bundle(id, rest, made);
+            containers::update_bundle(id, rest, state);
         }
-        ("disable", ids) => ids.iter().for_each(|id| made.disable(verb, id.text())),
-        ("enable", ids) => ids.iter().for_each(|id| made.enable(id.text())),
-        ("unmanage", ids) => ids.iter().for_each(|id| made.unmanage(verb, id.text())),
-        ("manage", ids) => ids.iter().for_each(|id| made.manage(id.text())),
-        ("delete" | "remove", ids) => ids.iter().for_each(|id| made.remove(id.text())),
-        ("ban", [id, node]) => constraints::send(verb, id, ("ban", node), made),
+        ("disable", ids) => ids.iter().for_each(|id| state.disable(verb, id.text())),
+        ("enable", ids) => ids.iter().for_each(|id| state.enable(id.text())),
+        ("unmanage", ids) => ids.iter().for_each(|id| state.unmanage(verb, id.text())),
+        ("manage", ids) => ids.iter().for_each(|id| state.manage(id.text())),
+        ("delete" | "remove", ids) => ids.iter().for_each(|id| state.remove(id.text())),
+        ("ban", [id, node]) => constraints::add_move_constraint(verb, id, ("ban", node), state),
         ("move-with-constraint", [id, node]) => {
-            constraints::send(verb, id, ("prefer", node), made);
+            constraints::add_move_constraint(verb, id, ("prefer", node), state);
         }
-        ("clear", [id, node @ ..]) => constraints::removed::clear(id, node.first(), made),
+        ("clear", [id, node @ ..]) => {
+            constraints::removed::clear_move_constraints(id, node.first(), state)
+        }
         ("level", [add, index, target, devices @ ..]) if add.text() == "add" => {
-            settings::level(add, index, target, devices, made);
+            settings::add_level(add, index, target, devices, state);
         }
         ("level", [remove, rest @ ..])
             if matches!(remove.text(), "delete" | "remove" | "clear") =>
         {
-            settings::remove_levels(rest, made);
+            settings::remove_levels(rest, state);
         }
         _ => return false,
     }

@@ -1,5 +1,6 @@
-//! What pcs prints with `--output-format=json`: nearly all of a configuration. Each command has a document of its own, and people
-//! put several into one file.
+//! Translates the output of pcs with `--output-format=json`, which covers most of a configuration.
+//!
+//! Each command prints its own JSON document, and users often concatenate several in one file.
 
 mod constraints;
 mod documents;
@@ -10,14 +11,14 @@ mod values;
 use values::Object;
 
 use super::config::levels;
-use super::state::Made;
+use super::state::State;
 use crate::cib::gap::Gap;
-use crate::input::draft::{Element, Phrase};
+use crate::input::draft::{Element, SpannedText};
 use crate::input::translation::Translation;
 use crate::text::{Language, SourceFile, Span};
 
-/// Whether a text is such a document.
-pub(crate) fn is_one(text: &str) -> bool {
+/// Returns whether a text contains JSON output of pcs.
+pub(crate) fn is_json(text: &str) -> bool {
     const KEYS: [&str; 7] = [
         "\"agent_name\"",
         "\"primitives\"",
@@ -30,17 +31,18 @@ pub(crate) fn is_one(text: &str) -> bool {
     text.lines().any(|line| line.starts_with('{')) && KEYS.iter().any(|key| text.contains(key))
 }
 
-/// Translates all documents of a text.
+/// Translates all JSON documents in a text.
 pub(super) fn translate(source: &SourceFile) -> Translation {
-    let mut made = Made::new();
+    let mut state = State::new();
     let (mut has_resources, mut has_devices) = (false, false);
-    for (start, text) in documents::of(source.text()) {
-        made.sheet
+    for (start, text) in documents::split(source.text()) {
+        state
+            .builder
             .output
             .push(Span::from_range(&(start..start + text.len())));
         let read = values::with_object(text, start, |document| {
             if document.has("primitives") {
-                resources::read(document, &mut made);
+                resources::read(document, &mut state);
                 let is_device = |it: &Object<'_, '_>| {
                     it.object("agent_name")
                         .and_then(|agent| agent.text("standard"))
@@ -50,59 +52,61 @@ pub(super) fn translate(source: &SourceFile) -> Translation {
                 has_devices |= has_device;
                 has_resources |= !has_device;
             }
-            constraints::read(document, &mut made);
-            others(document, &mut made);
+            constraints::read(document, &mut state);
+            read_other_sections(document, &mut state);
         });
-        if let Err(place) = read {
-            let document = Phrase::instead(text.lines().next().unwrap_or_default(), place);
-            made.sheet
-                .cannot_read(&document, "a whole document in JSON");
+        if let Err(span) = read {
+            let document = SpannedText::replaced(text.lines().next().unwrap_or_default(), span);
+            state
+                .builder
+                .report_unreadable(&document, "a whole document in JSON");
         }
     }
-    let mut sheet = made.finish();
-    // Each command shows a part.
-    sheet.lacks(Gap::Nodes);
+    let mut builder = state.finish();
+    // Each command shows only part of the configuration, so record what may be missing.
+    builder.add_gap(Gap::Nodes);
     if !(has_resources && has_devices) {
-        sheet.lacks(Gap::Resources);
+        builder.add_gap(Gap::Resources);
     }
     if !source.text().contains("\"location_set\"") {
-        sheet.lacks(Gap::Constraints);
+        builder.add_gap(Gap::Constraints);
     }
-    Translation::new(source, Language::Pcs, sheet.finish())
+    Translation::new(source, Language::Pcs, builder.finish())
 }
 
-fn others(document: &Object<'_, '_>, made: &mut Made) {
+fn read_other_sections(document: &Object<'_, '_>, state: &mut State) {
     for set in document.objects("nvsets") {
         let set = sets::read(&set, "cluster_property_set", "cib-bootstrap-options");
-        made.sheet.put("crm_config", set);
+        state.builder.add_to_section("crm_config", set);
     }
-    // Neither the defaults of resources nor those of operations have a name.
+    // The JSON does not label defaults as resource or operation defaults, so guess from their content.
     if !document.has("id") && !document.has("primitives") {
         for set in document.objects("meta_attributes") {
-            let section = if sets::is_of_operations(&set) {
+            let section = if sets::has_operation_options(&set) {
                 "op_defaults"
             } else {
                 "rsc_defaults"
             };
-            made.sheet
-                .put(section, sets::read(&set, "meta_attributes", section));
+            state
+                .builder
+                .add_to_section(section, sets::read(&set, "meta_attributes", section));
         }
     }
     for kind in ["target_node", "target_regex", "target_attribute"] {
         for level in document.objects(kind) {
-            let mut element = Element::new("fencing-level", level.place());
-            level.give(&mut element, &[]);
-            let devices = levels::joined(&level.texts("devices"));
-            element.set("devices", devices.place(), devices);
-            made.sheet.put("fencing-topology", element);
+            let mut element = Element::new("fencing-level", level.span());
+            level.set_attributes(&mut element, &[]);
+            let devices = levels::join_devices(&level.texts("devices"));
+            element.set("devices", devices.span(), devices);
+            state.builder.add_to_section("fencing-topology", element);
         }
     }
     for tag in document.objects("tags") {
-        let mut element = Element::new("tag", tag.place());
-        tag.give(&mut element, &[]);
+        let mut element = Element::new("tag", tag.span());
+        tag.set_attributes(&mut element, &[]);
         for id in tag.texts("idref_list") {
-            element.push(Element::new("obj_ref", id.place()).with("id", id));
+            element.push(Element::new("obj_ref", id.span()).with("id", id));
         }
-        made.sheet.put("tags", element);
+        state.builder.add_to_section("tags", element);
     }
 }

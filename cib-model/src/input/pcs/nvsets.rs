@@ -1,18 +1,18 @@
-//! Sets of names and values: on one line up to 0.10.13, later below a line with the id of the set.
+//! Parses nvsets in pcs output. Up to pcs 0.10.13 a set is one line; later releases list the pairs below the set's id.
 
-use super::builder::Sheet;
-use super::config::nodes::Of;
+use super::builder::DraftBuilder;
+use super::config::nodes::NodeSetKind;
 use super::config::rules;
 use super::lex::outline::Entry;
-use super::lex::split::{Notes, behind, words};
+use super::lex::split::{Annotations, trimmed_from, words};
 use super::pairs;
 use crate::cib::gap::Gap;
-use crate::input::draft::{Element, Phrase};
+use crate::input::draft::{Element, SpannedText};
 use crate::text::Span;
 use crate::value::placeholder::HIDDEN;
 
-/// What the heading of each set is called, and which element it is.
-const KINDS: [(&str, &str); 8] = [
+/// The label that pcs prints for each kind of nvset, and its XML tag.
+const NVSET_LABELS: [(&str, &str); 8] = [
     ("Attributes", "instance_attributes"),
     ("Secret Attributes", "instance_attributes"),
     ("Options", "instance_attributes"),
@@ -23,75 +23,86 @@ const KINDS: [(&str, &str); 8] = [
     ("Instance Attributes", "instance_attributes"),
 ];
 
-/// Reads an entry that is a set. `owner` is the id of what it is in.
-pub(super) fn read(entry: &Entry, owner: &str, sheet: &mut Sheet) -> Option<Element> {
-    let (name, rest) = entry.named()?;
-    // Of one with a rule pcs may say whether it is in force: `Meta Attributes (not yet in effect): x`.
+/// Parses an entry as an nvset, or returns `None` if it is not one. `owner` is the id of the parent element.
+pub(super) fn read(entry: &Entry, owner: &str, builder: &mut DraftBuilder) -> Option<Element> {
+    let (name, rest) = entry.split_label()?;
+    // For a set with a rule, pcs can add a status to the label: `Meta Attributes (not yet in effect): x`.
     let name = name.split(" (").next().unwrap_or(name);
-    let (_, tag) = KINDS.iter().find(|(known, _)| *known == name)?;
-    let mut set = Element::new(tag, entry.keyword().place());
+    let (_, tag) = NVSET_LABELS.iter().find(|(known, _)| *known == name)?;
+    let mut set = Element::new(tag, entry.keyword().span());
     let mut id = format!("{owner}-{tag}");
     let first = words(&rest).into_iter().next().unwrap_or_default();
     if first.text().contains('=') {
-        push(&mut set, &rest, &id, sheet);
+        push_pairs(&mut set, &rest, &id, builder);
     } else if !first.is_empty() {
         first.text().clone_into(&mut id);
-        pairs::set_line(&mut set, &behind(&rest, first.text().len()), sheet);
-        set.set("id", first.place(), first);
+        pairs::set_attributes_from_line(
+            &mut set,
+            &trimmed_from(&rest, first.text().len()),
+            builder,
+        );
+        set.set("id", first.span(), first);
     }
-    if *tag == "instance_attributes" && !entry.below.is_empty() {
-        // Since 0.10.14 only the first set of a kind is shown.
-        sheet.lacks(Gap::Sets);
+    if *tag == "instance_attributes" && !entry.children.is_empty() {
+        // pcs 0.10.14 and later show only the first set of each kind.
+        builder.add_gap(Gap::Sets);
     }
-    for line in &entry.below {
-        if rules::is_one(line) {
-            set.push(rules::read(line, &id, sheet));
+    for line in &entry.children {
+        if rules::is_rule(line) {
+            set.push(rules::read(line, &id, builder));
         } else if name == "Secret Attributes" {
-            set.push(secret(&line.text, &id));
+            set.push(cibsecret_pair(&line.text, &id));
         } else {
-            push(&mut set, &line.text, &id, sheet);
+            push_pairs(&mut set, &line.text, &id, builder);
         }
     }
-    // A score chooses between sets, of which the others are not shown.
+    // A score implies that there are other sets, which pcs does not show, so this set may not apply.
     if set.value("score").is_some() {
-        set.push(rules::unknown());
+        set.push(rules::unknown_rule());
     }
-    Some(set.with_id_like(id))
+    Some(set.with_default_id(id))
 }
 
-/// A pair that a set may have where pcs does not show it.
-pub(super) fn may_have(set: &mut Element, name: &str) {
-    let pair = Element::new("nvpair", Span::NONE).with_id_like(name);
-    let name = Phrase::nowhere(name);
+/// Adds an nvpair with an unknown value, for a name that may be set although pcs does not show it.
+pub(super) fn push_unknown_pair(set: &mut Element, name: &str) {
+    let pair = Element::new("nvpair", Span::NONE).with_default_id(name);
+    let name = SpannedText::synthetic(name);
     set.push(
         pair.with("name", name)
-            .with("value", Phrase::nowhere(HIDDEN)),
+            .with("value", SpannedText::synthetic(HIDDEN)),
     );
 }
 
-/// Adds the pairs of a line to a set.
-pub(super) fn push(set: &mut Element, line: &Phrase, id: &str, sheet: &mut Sheet) {
-    // Behind a pair its own id may stand.
-    let (text, notes) = Notes::cut(line);
-    let own_id = notes.get("id");
-    let (pairs, rest) = pairs::read(if own_id.is_some() { &text } else { line });
+/// Parses the pairs on a line and adds them to an nvset.
+pub(super) fn push_pairs(
+    set: &mut Element,
+    line: &SpannedText,
+    id: &str,
+    builder: &mut DraftBuilder,
+) {
+    // A pair can be followed by its id in parentheses.
+    let (text, annotations) = Annotations::split_off(line);
+    let own_id = annotations.get("id");
+    let (pairs, rest) = pairs::parse(if own_id.is_some() { &text } else { line });
     for pair in &pairs {
         if set.tag() == "utilization" {
-            sheet.nodes.asks(Of::Utilization, &pair.0);
+            builder
+                .nodes
+                .note_reference(NodeSetKind::Utilization, &pair.0);
         }
-        let mut element = pairs::element(pair, id);
+        let mut element = pairs::new_nvpair(pair, id);
         if let Some(id) = own_id {
-            element.set("id", id.place(), id.clone());
+            element.set("id", id.span(), id.clone());
         }
         set.push(element);
     }
     if let Some(rest) = rest {
-        sheet.cannot_read(&rest, "`NAME=VALUE`");
+        builder.report_unreadable(&rest, "`NAME=VALUE`");
     }
 }
 
-/// A name whose value `cibsecret` keeps.
-fn secret(name: &Phrase, set: &str) -> Element {
-    let pair = (name.clone(), Phrase::nowhere("lrm://"));
-    pairs::element(&pair, set)
+/// Creates the nvpair for a parameter whose value is stored by `cibsecret`.
+fn cibsecret_pair(name: &SpannedText, set: &str) -> Element {
+    let pair = (name.clone(), SpannedText::synthetic("lrm://"));
+    pairs::new_nvpair(&pair, set)
 }

@@ -1,40 +1,40 @@
-//! Names and values: `ip=192.0.2.1 options="a b"`.
+//! Parses name-value pairs, such as `ip=192.0.2.1 options="a b"`.
 
-use super::builder::Sheet;
-use super::config::nodes::Of;
+use super::builder::DraftBuilder;
+use super::config::nodes::NodeSetKind;
 use super::lex::lines::is_blank;
-use super::lex::split::{behind, trimmed};
-use crate::input::draft::{Element, Phrase, values};
+use super::lex::split::{trimmed, trimmed_from};
+use crate::input::draft::{Element, SpannedText, values};
 use crate::text::Span;
 use crate::value::is_ncname;
 
 /// A name and its value.
-pub(super) type Pair = (Phrase, Phrase);
+pub(super) type Pair = (SpannedText, SpannedText);
 
-/// The pairs of a line, and what is left of it that is none.
-pub(super) fn read(line: &Phrase) -> (Vec<Pair>, Option<Phrase>) {
+/// Parses the pairs on a line. Also returns any remaining text that is not a pair.
+pub(super) fn parse(line: &SpannedText) -> (Vec<Pair>, Option<SpannedText>) {
     let mut pairs = Vec::new();
     let mut rest = trimmed(line);
     while !rest.is_empty() {
         let Some(length) = name_length(rest.text()) else {
             return (pairs, Some(rest));
         };
-        let name = rest.part(0..length);
-        let written = rest.part(length + 1..rest.text().len());
+        let name = rest.slice(0..length);
+        let written = rest.slice(length + 1..rest.text().len());
         let end = end_of_value(written.text());
-        pairs.push((name, unquoted(&written.part(0..end))));
-        rest = behind(&written, end);
+        pairs.push((name, unquoted(&written.slice(0..end))));
+        rest = trimmed_from(&written, end);
     }
     (pairs, None)
 }
 
-/// The length of the name that a text begins with, up to its `=`.
+/// Returns the length of the name if `text` starts with `name=`.
 fn name_length(text: &str) -> Option<usize> {
     let end = text.find(|c: char| is_blank(c) || matches!(c, '=' | '"' | '\''))?;
     (end > 0 && text[end..].starts_with('=')).then_some(end)
 }
 
-/// A value goes on to the next name. Releases before 0.10.14 escape no quote in it.
+/// Returns the end of a value, which extends to the next `name=`. pcs before 0.10.14 does not escape quotes in values.
 fn end_of_value(text: &str) -> usize {
     let quote = text.chars().next().filter(|c| matches!(c, '"' | '\''));
     let mut blanks = text.match_indices(is_blank);
@@ -45,80 +45,85 @@ fn end_of_value(text: &str) -> usize {
     end.map_or(text.len(), |(at, _)| at)
 }
 
-fn unquoted(written: &Phrase) -> Phrase {
+fn unquoted(written: &SpannedText) -> SpannedText {
     let text = written.text();
     let is_in = |quote| text.len() > 1 && text.starts_with(quote) && text.ends_with(quote);
     if !is_in('"') && !is_in('\'') {
         return written.clone();
     }
-    let inner = written.part(1..text.len() - 1);
-    // Only what has quotes of both kinds is escaped.
+    let inner = written.slice(1..text.len() - 1);
+    // pcs escapes quotes only in a value that contains both kinds.
     if !inner.text().contains("\\\"") || !inner.text().contains('\'') {
         return inner;
     }
-    let mut plain = Phrase::default();
+    let mut plain = SpannedText::default();
     let mut at = 0;
     for (escaped, _) in inner.text().match_indices("\\\"") {
-        plain.push(&inner.part(at..escaped));
+        plain.push(&inner.slice(at..escaped));
         at = escaped + 1;
     }
-    plain.push(&inner.part(at..inner.text().len()));
+    plain.push(&inner.slice(at..inner.text().len()));
     plain
 }
 
-/// A pair as an element of the set with this id.
-pub(super) fn element((name, value): &Pair, set: &str) -> Element {
+/// Creates an `<nvpair>` for the nvset with the id `set`.
+pub(super) fn new_nvpair((name, value): &Pair, set: &str) -> Element {
     let id = format!("{set}-{}", name.text());
-    Element::new("nvpair", name.place())
-        .with_id_like(id)
+    Element::new("nvpair", name.span())
+        .with_default_id(id)
         .with("name", name.clone())
-        .with("value", known(value))
+        .with("value", value_unless_masked(value))
 }
 
-/// What a text hides, also with an end that was not hidden, is not known.
-fn known(value: &Phrase) -> Phrase {
+/// Returns the value, or an unknown value if it is masked. A value that starts with `****` counts as masked, even if
+/// its end is visible.
+fn value_unless_masked(value: &SpannedText) -> SpannedText {
     if value.text().starts_with("****") {
-        Phrase::nowhere(crate::value::placeholder::HIDDEN)
+        SpannedText::synthetic(crate::value::placeholder::HIDDEN)
     } else {
-        values::value(value)
+        values::nvpair_value(value)
     }
 }
 
-/// Gives an element an attribute. Not one that XML could not have.
-pub(super) fn set(
+/// Sets an attribute, or reports an error if the name is not a valid XML name.
+pub(super) fn set_attribute(
     element: &mut Element,
-    (name, place): (&str, Span),
-    value: &Phrase,
-    sheet: &mut Sheet,
+    (name, span): (&str, Span),
+    value: &SpannedText,
+    builder: &mut DraftBuilder,
 ) {
     if !is_ncname(name) {
-        return sheet.cannot_read(&Phrase::instead(name, place), "`NAME=VALUE`");
+        return builder.report_unreadable(&SpannedText::replaced(name, span), "`NAME=VALUE`");
     }
     if matches!(name, "node-attribute" | "score-attribute") {
-        sheet.nodes.asks(Of::Attributes, value);
+        builder.nodes.note_reference(NodeSetKind::Attributes, value);
     }
-    element.set(name, place, attribute(value));
+    element.set(name, span, attribute_value(value));
 }
 
-/// Gives an element the pairs of a line as attributes.
-pub(super) fn set_line(element: &mut Element, line: &Phrase, sheet: &mut Sheet) {
-    let (pairs, unread) = read(line);
+/// Parses the pairs on a line and sets them as attributes of `element`.
+pub(super) fn set_attributes_from_line(
+    element: &mut Element,
+    line: &SpannedText,
+    builder: &mut DraftBuilder,
+) {
+    let (pairs, unread) = parse(line);
     for (name, value) in &pairs {
-        set(element, (name.text(), name.place()), value, sheet);
+        set_attribute(element, (name.text(), name.span()), value, builder);
     }
     if let Some(unread) = unread {
-        sheet.cannot_read(&unread, "`NAME=VALUE`");
+        builder.report_unreadable(&unread, "`NAME=VALUE`");
     }
 }
 
-/// The value of an attribute, which may be in quotes or not known.
-pub(super) fn attribute(written: &Phrase) -> Phrase {
-    values::attribute(&unquoted(written))
+/// Returns an attribute value without its quotes. A placeholder loses its span.
+pub(super) fn attribute_value(written: &SpannedText) -> SpannedText {
+    values::attribute_value(&unquoted(written))
 }
 
-/// A value that only the text implies.
-pub(super) fn implied(value: &str, place: Span) -> Phrase {
-    Phrase::instead(value, place)
+/// Creates a value that the source only implies at `span`.
+pub(super) fn implied(value: &str, span: Span) -> SpannedText {
+    SpannedText::replaced(value, span)
 }
 
 #[cfg(test)]
@@ -126,17 +131,17 @@ mod tests {
     use super::*;
 
     fn pairs(text: &str) -> Vec<(String, String)> {
-        let (pairs, rest) = read(&Phrase::same(text, 0));
+        let (pairs, rest) = parse(&SpannedText::verbatim(text, 0));
         assert_eq!(rest, None, "{text}");
         let pairs = pairs.iter();
-        let text = |phrase: &Phrase| phrase.text().to_owned();
+        let text = |phrase: &SpannedText| phrase.text().to_owned();
         pairs
             .map(|(name, value)| (text(name), text(value)))
             .collect()
     }
 
     #[test]
-    fn a_value_ends_before_the_next_name() {
+    fn value_extends_to_next_name() {
         let cases: [(&str, &[(&str, &str)]); 6] = [
             ("ip=1 nic=eth1", &[("ip", "1"), ("nic", "eth1")]),
             (

@@ -1,4 +1,4 @@
-//! What has been made so far, where one thing changes or holds another.
+//! The resources and constraints that pcs commands have created so far, which later commands can change.
 
 mod constraints;
 mod merged;
@@ -10,25 +10,25 @@ mod running;
 use std::collections::HashSet;
 
 use constraints::Constraints;
-pub(super) use moved::Beside;
+pub(super) use moved::GroupPosition;
 use resources::Resources;
 
-use super::builder::Sheet;
+use super::builder::DraftBuilder;
 use super::pairs::{self, Pair};
-use crate::input::draft::{Element, Phrase};
+use crate::input::draft::{Element, SpannedText};
 use crate::text::Span;
 
 #[derive(Debug)]
-pub(super) struct Made {
-    pub(super) sheet: Sheet,
+pub(super) struct State {
+    pub(super) builder: DraftBuilder,
     resources: Resources,
     constraints: Constraints,
 }
 
-impl Made {
+impl State {
     pub(super) fn new() -> Self {
         Self {
-            sheet: Sheet::new(Span::new(0, 0), HashSet::new()),
+            builder: DraftBuilder::new(Span::new(0, 0), HashSet::new()),
             resources: Resources::default(),
             constraints: Constraints::default(),
         }
@@ -38,13 +38,13 @@ impl Made {
         self.resources.push(resource);
     }
 
-    pub(super) fn constrain(&mut self, constraint: Element) {
+    pub(super) fn add_constraint(&mut self, constraint: Element) {
         self.constraints.push(constraint);
     }
 
     /// Adds an order or colocation of two resources unless it exists: pcs refuses duplicates without `--force`.
-    pub(super) fn constrain_once(&mut self, new: Element) {
-        const SAID: [&str; 8] = [
+    pub(super) fn add_unique_constraint(&mut self, new: Element) {
+        const KEY_ATTRIBUTES: [&str; 8] = [
             "first",
             "then",
             "first-action",
@@ -56,12 +56,12 @@ impl Made {
         ];
         let is_repeated = |other: &Element| {
             let is_same = |name: &&str| {
-                other.value(name).map(Phrase::text) == new.value(name).map(Phrase::text)
+                other.value(name).map(SpannedText::text) == new.value(name).map(SpannedText::text)
             };
-            other.tag() == new.tag() && other.is_empty() && SAID.iter().all(is_same)
+            other.tag() == new.tag() && other.is_empty() && KEY_ATTRIBUTES.iter().all(is_same)
         };
         if !self.constraints.any_like(&new, is_repeated) {
-            self.constrain(new);
+            self.add_constraint(new);
         }
     }
 
@@ -70,75 +70,81 @@ impl Made {
         self.resources.slot_of(id).is_some()
     }
 
-    /// Returns a resource, at any depth. Use [`Self::put_into`] to add members to it.
+    /// Returns a resource, at any depth. Use [`Self::add_member`] to add members to it.
     pub(super) fn resource(&mut self, id: &str) -> Option<&mut Element> {
-        within(self.resources.outermost(id)?, id)
+        find_resource_mut(self.resources.top_level_mut(id)?, id)
     }
 
-    /// Appends a member to a group or bundle. If that does not exist, the member becomes a top-level resource.
-    pub(super) fn put_into(&mut self, holder: &str, member: Element) {
-        let Some(slot) = self.resources.slot_of(holder) else {
+    /// Appends a member to a group or bundle. If the parent does not exist, the member becomes a top-level resource.
+    pub(super) fn add_member(&mut self, parent: &str, member: Element) {
+        let Some(slot) = self.resources.slot_of(parent) else {
             return self.add(member);
         };
         self.resources.index(&member, slot);
-        if let Some(holder) = self.resource(holder) {
-            holder.push(member);
+        if let Some(parent) = self.resource(parent) {
+            parent.push(member);
         }
     }
 
-    /// Takes a resource out, so that it can go into another. None if it is in one already.
-    pub(super) fn take(&mut self, id: &str) -> Option<Element> {
+    /// Removes and returns a top-level resource. Returns `None` if it is missing or nested in another resource.
+    pub(super) fn take_top_level(&mut self, id: &str) -> Option<Element> {
         let slot = self.resources.slot_of(id)?;
         self.resources.get(slot).filter(|it| has_id(it, id))?;
         self.resources.take(slot)
     }
 
-    /// Sets values of a resource that an earlier command made.
-    pub(super) fn set(&mut self, id: &Phrase, tag: &'static str, place: &Phrase, words: &[Phrase]) {
-        let pairs = self.pairs(words);
+    /// Applies `NAME=VALUE` words to an nvset of an existing resource.
+    pub(super) fn update_nvset(
+        &mut self,
+        id: &SpannedText,
+        tag: &'static str,
+        span: &SpannedText,
+        words: &[SpannedText],
+    ) {
+        let pairs = self.parse_pairs(words);
         if let Some(resource) = self.resource(id.text()) {
-            set(resource, tag, place.place(), &pairs);
+            update_nvset(resource, tag, span.span(), &pairs);
         }
     }
 
-    /// Words as names and values.
-    pub(super) fn pairs(&mut self, words: &[Phrase]) -> Vec<Pair> {
+    /// Parses `NAME=VALUE` words, and reports all other words as errors.
+    pub(super) fn parse_pairs(&mut self, words: &[SpannedText]) -> Vec<Pair> {
         let mut pairs = Vec::new();
         for word in words {
             match word.split_once('=') {
                 Some((name, value)) => pairs.push((name, value)),
-                None => self.sheet.cannot_read(word, "`NAME=VALUE`"),
+                None => self.builder.report_unreadable(word, "`NAME=VALUE`"),
             }
         }
         pairs
     }
 
-    /// Gives an element attributes.
-    pub(super) fn give(&mut self, element: &mut Element, words: &[Phrase]) {
-        for (name, value) in self.pairs(words) {
-            let name = (name.text(), name.place());
-            pairs::set(element, name, &value, &mut self.sheet);
+    /// Sets `NAME=VALUE` words as attributes of `element`.
+    pub(super) fn set_attributes(&mut self, element: &mut Element, words: &[SpannedText]) {
+        for (name, value) in self.parse_pairs(words) {
+            let name = (name.text(), name.span());
+            pairs::set_attribute(element, name, &value, &mut self.builder);
         }
     }
 
-    pub(super) fn finish(self) -> Sheet {
-        let mut sheet = self.sheet;
+    pub(super) fn finish(self) -> DraftBuilder {
+        let mut builder = self.builder;
         for resource in self.resources.into_all() {
-            sheet.put("resources", resource);
+            builder.add_to_section("resources", resource);
         }
         for constraint in self.constraints.into_all() {
-            sheet.put("constraints", constraint);
+            builder.add_to_section("constraints", constraint);
         }
-        sheet
+        builder
     }
 }
 
-fn within<'e>(element: &'e mut Element, id: &str) -> Option<&'e mut Element> {
+fn find_resource_mut<'e>(element: &'e mut Element, id: &str) -> Option<&'e mut Element> {
     if has_id(element, id) {
         return Some(element);
     }
     let mut inner = element.elements_mut();
-    inner.find_map(|it| is_resource(it).then(|| within(it, id))?)
+    inner.find_map(|it| is_resource(it).then(|| find_resource_mut(it, id))?)
 }
 
 fn is_resource(element: &Element) -> bool {
@@ -147,35 +153,35 @@ fn is_resource(element: &Element) -> bool {
 }
 
 fn has_id(element: &Element, id: &str) -> bool {
-    element.probable_id() == id
+    element.effective_id() == id
 }
 
-/// Sets values of a set that an element has, or gets.
-pub(super) fn set(element: &mut Element, tag: &'static str, place: Span, pairs: &[Pair]) {
+/// Applies pairs to the element's first nvset with this tag, and creates the nvset if needed.
+pub(super) fn update_nvset(element: &mut Element, tag: &'static str, span: Span, pairs: &[Pair]) {
     let has_set = element.elements().any(|known| known.tag() == tag);
     if !has_set && pairs.iter().all(|(_, value)| value.is_empty()) {
         return;
     }
     if !has_set {
-        let id = format!("{}-{tag}", element.probable_id());
-        element.push(Element::new(tag, place).with_id_like(id));
+        let id = format!("{}-{tag}", element.effective_id());
+        element.push(Element::new(tag, span).with_default_id(id));
     }
     if let Some(known) = element.elements_mut().find(|known| known.tag() == tag) {
-        replace(known, pairs);
+        replace_pairs(known, pairs);
     }
 }
 
-/// Gives a set these values instead of those that it has. An empty value takes the name away.
-pub(super) fn replace(set: &mut Element, pairs: &[Pair]) {
-    let id = set.probable_id().to_owned();
+/// Applies pairs to an nvset, replacing those with the same names. An empty value removes the pair.
+pub(super) fn replace_pairs(set: &mut Element, pairs: &[Pair]) {
+    let id = set.effective_id().to_owned();
     for pair in pairs {
         let (name, value) = pair;
-        set.take_out(|known| {
-            let known = known.value("name").map(Phrase::text);
+        set.extract_if(|known| {
+            let known = known.value("name").map(SpannedText::text);
             known == Some(name.text())
         });
         if !value.is_empty() {
-            set.push(pairs::element(pair, &id));
+            set.push(pairs::new_nvpair(pair, &id));
         }
     }
 }

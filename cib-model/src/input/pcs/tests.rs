@@ -1,8 +1,8 @@
-//! Texts of pcs and the XML that they stand for.
+//! Tests the translation of pcs texts into XML.
 
 use super::*;
 
-fn xml(text: &str) -> String {
+fn translate_to_xml(text: &str) -> String {
     let source = SourceFile::new("pcs", text);
     let translation = translate(&source);
     assert_eq!(translation.unread(), [], "{text}");
@@ -10,8 +10,8 @@ fn xml(text: &str) -> String {
     translation.source().text().to_owned()
 }
 
-fn section(text: &str, name: &str) -> String {
-    let xml = xml(text);
+fn section_xml(text: &str, name: &str) -> String {
+    let xml = translate_to_xml(text);
     let start = xml
         .find(&format!("<{name}>"))
         .unwrap_or_else(|| panic!("{xml}"));
@@ -21,39 +21,39 @@ fn section(text: &str, name: &str) -> String {
 }
 
 #[test]
-fn a_constraint_is_the_same_in_all_releases() {
+fn reads_location_format_of_all_releases() {
     let expected =
         "<rsc_location rsc=\"ip\" node=\"n2\" score=\"-INFINITY\" role=\"Started\" id=\"ban\"/>";
     for text in [
         "Location Constraints:\n  Resource: ip\n    Disabled on: n2 (score:-INFINITY) (role: Started) (id:ban)\n",
         "Location Constraints:\n  Resource: ip\n    Disabled on:\n      Node: n2 (score:-INFINITY) (role:Started) (id:ban)\n",
     ] {
-        assert_eq!(section(text, "constraints"), expected, "{text}");
+        assert_eq!(section_xml(text, "constraints"), expected, "{text}");
     }
     let text = "Location Constraints:\n  Started resource 'ip' avoids node 'n2' with score INFINITY (id: ban)\n";
     let expected =
         "<rsc_location rsc=\"ip\" role=\"Started\" node=\"n2\" score=\"-INFINITY\" id=\"ban\"/>";
-    assert_eq!(section(text, "constraints"), expected);
+    assert_eq!(section_xml(text, "constraints"), expected);
 }
 
 #[test]
-fn a_level_is_the_same_in_all_releases() {
+fn reads_level_format_of_all_releases() {
     let expected = "<fencing-level id=\"fl-n1-2\" target=\"n1\" index=\"2\" devices=\"a,b\"/>";
     for text in [
         "Fencing Levels:\n Node: n1\n  Level 2 - a,b\n",
         "Fencing Levels:\n  Target: n1\n    Level 2 - a,b\n",
         "Fencing Levels:\n  Target (node): n1\n    Level 2: a b\n",
     ] {
-        assert_eq!(section(text, "fencing-topology"), expected, "{text}");
+        assert_eq!(section_xml(text, "fencing-topology"), expected, "{text}");
     }
 }
 
 #[test]
-fn text_around_the_output_is_no_part_of_it() {
+fn ignores_text_around_output() {
     let output = "Cluster Name: web\nCorosync Nodes:\n a b\nPacemaker Nodes:\n a b\n\nResources:\n  Resource: ip (class=ocf \
                   provider=heartbeat type=IPaddr2)\n    Attributes: ip-ia\n      ip=192.0.2.1\n\nCluster Properties:\n \
                   stonith-enabled: false\n";
-    let whole = xml(output);
+    let whole = translate_to_xml(output);
     let marked = format!("> {}\n", output.trim_end().replace('\n', "\n> "));
     for text in [
         format!("[root@a ~]# pcs config\n{output}[root@a ~]# pcs status\nCluster name: web\n"),
@@ -62,14 +62,14 @@ fn text_around_the_output_is_no_part_of_it() {
         output.replace("\n ", "\n  ").replace("\nP", "\n P"),
         marked,
     ] {
-        let found = xml(&text);
+        let found = translate_to_xml(&text);
         assert_eq!(found, whole, "{text}");
     }
 }
 
 #[test]
-fn what_cannot_be_read_is_told() {
-    for (text, place) in [
+fn reports_unreadable_lines() {
+    for (text, span) in [
         (
             "Resources:\n  Resource: a (class=ocf type=Dummy)\n    Atributes: x\n",
             "Atributes: x",
@@ -83,14 +83,14 @@ fn what_cannot_be_read_is_told() {
         let source = SourceFile::new("pcs", text);
         let translation = translate(&source);
         let unread = translation.unread().iter();
-        let places: Vec<_> = unread.map(|flaw| source.slice(flaw.span)).collect();
-        assert_eq!(places, [place], "{text}");
+        let spans: Vec<_> = unread.map(|error| source.slice(error.span)).collect();
+        assert_eq!(spans, [span], "{text}");
         translation.parse().unwrap();
     }
 }
 
 #[test]
-fn any_text_becomes_well_formed() {
+fn always_produces_well_formed_xml() {
     for name in ["a b", "<x>", "-5", "é", "\"", "a:b", "1", ""] {
         for line in [
             format!(

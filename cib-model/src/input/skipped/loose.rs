@@ -1,11 +1,11 @@
-//! Reads calls loosely, without knowing the syntax around them.
+//! Finds and classifies calls heuristically, without parsing the syntax around them.
 
 use std::ops::Range;
 
-use super::CONTEXT;
+use super::CONTEXT_BYTES;
 use crate::input::calls::{Effect, Program, is_sentence};
 
-/// Returns the ranges of all words, whatever quotes or markup surround them.
+/// Returns the ranges of all words, ignoring the quotes and markup around them.
 pub(super) fn words(text: &str) -> impl Iterator<Item = Range<usize>> {
     let is_delimiter = |c: char| c.is_whitespace() || "\"'`“”‘’(),;|&=<>[]*:#\\".contains(c);
     let mut at = 0;
@@ -23,29 +23,30 @@ pub(super) fn arguments(text: &str, start: usize) -> Range<usize> {
         ';' | '|' | '&' | '`' => true,
         '\n' => !rest[..*at].ends_with('\\'),
         '#' => rest[..*at].ends_with(' '),
-        _ => *at > CONTEXT,
+        _ => *at > CONTEXT_BYTES,
     });
     start..start + end.map_or(rest.len(), |(at, _)| at)
 }
 
 /// Extends the arguments to the next lines if these complete a command, as the items of a YAML list do.
-pub(super) fn continued(
+pub(super) fn extend_arguments(
     program: Program,
     text: &str,
     arguments: &Range<usize>,
 ) -> Option<Range<usize>> {
-    const MOST_LINES: usize = 6;
+    const MAX_LINES: usize = 6;
     let rest = text[arguments.end..].strip_prefix('\n')?;
     let mut start = arguments.end + 1;
-    for whole in rest.split('\n').take(MOST_LINES) {
-        // Inline code can span lines.
+    for whole in rest.split('\n').take(MAX_LINES) {
+        // Stop at a backtick, which ends inline code that spans several lines.
         let line = whole.split('`').next().filter(|it| !it.trim().is_empty())?;
         if !line.contains('=') && is_sentence(line.trim_end_matches(',')) {
             return None;
         }
         let end = start + line.len();
         if line.contains('=') {
-            let is_change = Effect::of(program, &text[arguments.start..end]) == Effect::Changes;
+            let is_change =
+                Effect::classify(program, &text[arguments.start..end]) == Effect::Changes;
             return is_change.then_some(arguments.start..end);
         }
         start += whole.len() + 1;
@@ -53,20 +54,21 @@ pub(super) fn continued(
     None
 }
 
-/// Classifies a call, also at a prompt of crm such as `crm(live)resource# `.
+/// Classifies a call, including one at a crm prompt such as `crm(live)resource# `.
 pub(super) fn effect(program: Program, arguments: &str) -> Effect {
     let at_prompt = arguments
         .strip_prefix('(')
         .and_then(|it| it.split_once(')'));
     match at_prompt {
-        Some((_, typed)) => Effect::of(program, &typed.replacen(['#', '>'], " ", 1)),
-        None => Effect::of(program, arguments),
+        Some((_, typed)) => Effect::classify(program, &typed.replacen(['#', '>'], " ", 1)),
+        None => Effect::classify(program, arguments),
     }
 }
 
-/// Classifies a word that may stand for one of the programs (`$PCS`, `run_crm`), or that names a tool of Pacemaker.
+/// Classifies a call through a possible alias of crm or pcs (`$PCS`, `run_crm`), or a call of a Pacemaker tool such as
+/// `cibadmin`.
 pub(super) fn effect_of_alias(name: &str, arguments: &str) -> Option<(Program, Effect)> {
-    const WRITING: [(&str, &str); 3] = [
+    const WRITE_OPTIONS: [(&str, &str); 3] = [
         ("crm_attribute", "-v --update --attr-value -D --delete"),
         (
             "crm_resource",
@@ -77,12 +79,13 @@ pub(super) fn effect_of_alias(name: &str, arguments: &str) -> Option<(Program, E
             "-C --create -M --modify -R --replace -D --delete -P --patch -E --erase",
         ),
     ];
-    if let Some((_, options)) = WRITING.iter().find(|(tool, _)| name.ends_with(tool)) {
+    if let Some((_, options)) = WRITE_OPTIONS.iter().find(|(tool, _)| name.ends_with(tool)) {
         let mut words = arguments.split([' ', '=']);
         let writes = words.any(|word| options.split(' ').any(|option| option == word));
         return writes.then_some((Program::Pcs, Effect::Unsupported));
     }
-    let changes = |program, arguments: &str| Effect::of(program, arguments) == Effect::Changes;
+    let changes =
+        |program, arguments: &str| Effect::classify(program, arguments) == Effect::Changes;
     let is_crm = name.contains("crm")
         && name.starts_with('$')
         && changes(Program::Crm, &format!("configure {arguments}"));

@@ -2,7 +2,7 @@
 
 use crate::input::calls::Program;
 
-/// Why a call was not read.
+/// The reason why a crm or pcs call was not read.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Reason {
     Arguments,
@@ -16,7 +16,7 @@ pub(super) enum Reason {
 }
 
 impl Reason {
-    /// Returns the message and the help. `name` is the program as the text writes it.
+    /// Returns the message and the help. `name` is the program name as it appears in the text.
     pub(super) fn explain(self, name: &str, program: Program) -> (String, String) {
         let tool = program.name();
         let run = "run the commands on a test cluster, then check the output of `cibadmin --query`";
@@ -33,9 +33,9 @@ impl Reason {
                 format!("cannot read this call of {name} in a file for another tool"),
                 "move the commands of `crm` and `pcs` to separate files".to_owned(),
             ),
-            Self::Unknown(meant) => (
+            Self::Unknown(suggestion) => (
                 format!("this call of {name} has an unknown subcommand"),
-                meant.map_or_else(
+                suggestion.map_or_else(
                     || format!("compare the command with `{tool} help`"),
                     |it| format!("write `{it}`"),
                 ),

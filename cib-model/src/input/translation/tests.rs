@@ -1,29 +1,29 @@
 use super::*;
-use crate::input::draft::Phrase;
+use crate::input::draft::SpannedText;
 
-/// `primitive vip IPaddr2 params ip="a&b" nic=` by hand.
-fn translated() -> (SourceFile, Translation) {
+/// Builds the translation of `primitive vip IPaddr2 params ip="a&b" nic=` without the crm reader.
+fn sample_translation() -> (SourceFile, Translation) {
     let text = "primitive vip IPaddr2 params ip=\"a&b\" nic=";
     let original = SourceFile::new("crm", text);
-    let word = |word: &str| Phrase::same(word, text.find(word).unwrap());
-    let place = |at: &str| word(at).place();
-    let pair = |name: &str, value: Phrase| {
-        Element::new("nvpair", place(name))
-            .with_id_like(format!("vip-params-{name}"))
+    let word = |word: &str| SpannedText::verbatim(word, text.find(word).unwrap());
+    let span = |at: &str| word(at).span();
+    let pair = |name: &str, value: SpannedText| {
+        Element::new("nvpair", span(name))
+            .with_default_id(format!("vip-params-{name}"))
             .with("name", word(name))
             .with("value", value)
     };
-    let mut params = Element::new("instance_attributes", place("params")).with_id_like("vip");
+    let mut params = Element::new("instance_attributes", span("params")).with_default_id("vip");
     params.push(pair("ip", word("a&b")));
-    params.push(pair("nic", Phrase::instead("", Span::new(42, 42))));
-    let mut vip = Element::new("primitive", place("primitive"))
+    params.push(pair("nic", SpannedText::replaced("", Span::new(42, 42))));
+    let mut vip = Element::new("primitive", span("primitive"))
         .with("id", word("vip"))
-        .with("class", Phrase::nowhere("ocf"))
+        .with("class", SpannedText::synthetic("ocf"))
         .with("type", word("IPaddr2"));
     vip.push(params);
-    let mut resources = Element::new("resources", place("primitive"));
+    let mut resources = Element::new("resources", span("primitive"));
     resources.push(vip);
-    let mut configuration = Element::new("configuration", place("primitive"));
+    let mut configuration = Element::new("configuration", span("primitive"));
     configuration.push(resources);
     let draft = Draft {
         ignored: Vec::new(),
@@ -39,8 +39,8 @@ fn translated() -> (SourceFile, Translation) {
 }
 
 #[test]
-fn what_is_found_in_the_xml_is_known_in_the_text() {
-    let (original, translation) = translated();
+fn maps_xml_spans_to_original_text() {
+    let (original, translation) = sample_translation();
     let parsed = translation.parse().unwrap();
     let vip = parsed.cib.primitives().next().unwrap();
     let at = |span| translation.original(span).map(|span| original.slice(span));
@@ -58,19 +58,19 @@ fn what_is_found_in_the_xml_is_known_in_the_text() {
 }
 
 #[test]
-fn an_id_that_is_taken_gets_a_number() {
-    let (_, translation) = translated();
+fn appends_number_to_duplicate_id() {
+    let (_, translation) = sample_translation();
     let parsed = translation.parse().unwrap();
     let ids = parsed.ids();
     assert!(ids.contains("vip") && ids.contains("vip-0"), "{ids:?}");
 }
 
 #[test]
-fn any_character_can_be_written() {
+fn escapes_any_character() {
     let original = SourceFile::new("t", "x");
     let value = "\0\u{1}<>&\"'\t\r\n\u{fffe}é";
     let root = Element::new("configuration", Span::new(0, 1))
-        .with("description", Phrase::instead(value, Span::new(0, 1)));
+        .with("description", SpannedText::replaced(value, Span::new(0, 1)));
     let draft = Draft {
         ignored: Vec::new(),
         configuration: root,

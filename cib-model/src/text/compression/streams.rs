@@ -1,6 +1,6 @@
 //! Decompresses all streams of a bzip2, gzip or zstd file.
 //!
-//! The decoders of the libraries either stop after the first stream or reject the zero bytes with which `tar` pads its output.
+//! The library decoders either stop after the first stream or reject the zero bytes with which `tar` pads its output.
 
 use std::io::{self, BufRead, ErrorKind, Read};
 
@@ -10,7 +10,7 @@ use ruzstd::decoding::errors::{FrameDecoderError, ReadFrameHeaderError};
 use ruzstd::decoding::{BlockDecodingStrategy, FrameDecoder};
 
 /// A decoder for one stream of a compressed file.
-pub(super) trait Stream<R>: Read + Sized {
+pub(super) trait StreamDecoder<R>: Read + Sized {
     /// Starts to decode the stream at the current position.
     fn open(packed: R) -> io::Result<State<R, Self>>;
 
@@ -18,19 +18,19 @@ pub(super) trait Stream<R>: Read + Sized {
     fn close(self) -> io::Result<R>;
 }
 
-/// The position of a reader in a compressed file.
+/// Whether a reader is inside a compressed stream or between two streams.
 pub(super) enum State<R, S> {
     Between(R),
     Within(S),
 }
 
-/// A reader of the contents of all streams, one after the other.
-pub(super) struct Streams<R, S> {
-    /// None after an error.
+/// A reader that decompresses and concatenates all streams of a file.
+pub(super) struct MultiStreamReader<R, S> {
+    /// The current state, or `None` after an error.
     state: Option<State<R, S>>,
 }
 
-impl<R: BufRead, S: Stream<R>> Streams<R, S> {
+impl<R: BufRead, S: StreamDecoder<R>> MultiStreamReader<R, S> {
     pub(super) fn new(packed: R) -> Self {
         Self {
             state: S::open(packed).ok(),
@@ -38,7 +38,7 @@ impl<R: BufRead, S: Stream<R>> Streams<R, S> {
     }
 }
 
-impl<R: BufRead, S: Stream<R>> Read for Streams<R, S> {
+impl<R: BufRead, S: StreamDecoder<R>> Read for MultiStreamReader<R, S> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         loop {
             match self.state.take().ok_or(ErrorKind::InvalidData)? {
@@ -74,7 +74,7 @@ fn skip_padding(packed: &mut impl BufRead) -> io::Result<bool> {
     }
 }
 
-impl<R: BufRead> Stream<R> for BzDecoder<R> {
+impl<R: BufRead> StreamDecoder<R> for BzDecoder<R> {
     fn open(packed: R) -> io::Result<State<R, Self>> {
         Ok(State::Within(Self::new(packed)))
     }
@@ -84,7 +84,7 @@ impl<R: BufRead> Stream<R> for BzDecoder<R> {
     }
 }
 
-impl<R: BufRead> Stream<R> for GzDecoder<R> {
+impl<R: BufRead> StreamDecoder<R> for GzDecoder<R> {
     fn open(packed: R) -> io::Result<State<R, Self>> {
         Ok(State::Within(Self::new(packed)))
     }
@@ -111,7 +111,7 @@ impl<R: Read> Read for ZstdDecoder<R> {
     }
 }
 
-impl<R: BufRead> Stream<R> for ZstdDecoder<R> {
+impl<R: BufRead> StreamDecoder<R> for ZstdDecoder<R> {
     fn open(mut packed: R) -> io::Result<State<R, Self>> {
         let mut decoder = FrameDecoder::new();
         match decoder.init(&mut packed) {

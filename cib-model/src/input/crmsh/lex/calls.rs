@@ -2,30 +2,30 @@
 
 use std::ops::Range;
 
-use crate::input::calls::{Calls, Effect, Prefix, Program, crm_level};
+use crate::input::calls::{Calls, Effect, Prefix, Program, configure_end};
 use crate::input::crmsh::detect;
-use crate::input::draft::Phrase;
+use crate::input::draft::SpannedText;
 use crate::input::paste;
 
-/// The command after `crm configure`.
+/// A command that is passed as arguments to `crm configure`.
 #[derive(Debug)]
-pub(in crate::input) struct Called {
+pub(in crate::input) struct CalledCommand {
     /// The indexes of the lines that the call spans.
     pub(in crate::input) lines: Range<usize>,
-    /// The command on one line.
-    pub(in crate::input) command: Phrase,
+    /// The command, joined into one line.
+    pub(in crate::input) command: SpannedText,
 }
 
 /// Returns the calls that change the configuration, in order.
-pub(in crate::input) fn find(lines: &[Phrase]) -> Vec<Called> {
+pub(in crate::input) fn find_commands(lines: &[SpannedText]) -> Vec<CalledCommand> {
     if !lines.iter().any(|line| line.text().contains("crm")) {
         return Vec::new();
     }
-    let all = paste::joined(lines);
+    let all = paste::join_lines(lines);
     let text = all.text();
     let ends: Vec<_> = text.match_indices('\n').map(|(at, _)| at).collect();
     let line_of = |at: usize| ends.partition_point(|end| *end < at);
-    // In a file with other commands for crm, `#` starts a comment.
+    // If the file also has plain crm commands, a leading `#` is a comment rather than a root prompt.
     let has_comments = lines.iter().any(|line| detect::is_command(line.text()));
     let calls = Calls::find(text).all.into_iter().filter(|call| {
         call.program == Program::Crm
@@ -33,18 +33,18 @@ pub(in crate::input) fn find(lines: &[Phrase]) -> Vec<Called> {
             && call.effect(text) == Effect::Changes
     });
     let called = calls.filter_map(|call| {
-        let start = call.arguments.start + crm_level(&text[call.arguments.clone()])?;
-        Some(Called {
+        let start = call.arguments.start + configure_end(&text[call.arguments.clone()])?;
+        Some(CalledCommand {
             lines: line_of(call.start)..line_of(call.arguments.end) + 1,
-            command: on_one_line(&all.part(start..call.arguments.end)),
+            command: join_lines(&all.slice(start..call.arguments.end)),
         })
     });
     called.collect()
 }
 
-/// Removes escaped line ends as a shell does, and replaces other line ends with blanks as YAML does.
-fn on_one_line(command: &Phrase) -> Phrase {
-    let mut joined = Phrase::default();
+/// Joins a command into one line: removes escaped newlines as a shell does, and turns others into spaces as YAML does.
+fn join_lines(command: &SpannedText) -> SpannedText {
+    let mut joined = SpannedText::default();
     let mut at = 0;
     for line in command.text().split_inclusive('\n') {
         let kept = line
@@ -52,9 +52,9 @@ fn on_one_line(command: &Phrase) -> Phrase {
             .or_else(|| line.strip_suffix('\n'))
             .unwrap_or(line);
         let end = at + kept.len();
-        joined.push(&command.part(at..end));
+        joined.push(&command.slice(at..end));
         if kept.len() + 1 == line.len() {
-            joined.push(&Phrase::instead(" ", command.part(end..end).place()));
+            joined.push(&SpannedText::replaced(" ", command.slice(end..end).span()));
         }
         at += line.len();
     }

@@ -1,14 +1,14 @@
-//! Comments: lines that begin with `#`.
+//! Finds the comments in a crm text: lines that begin with `#`.
 
 use super::commands;
-use crate::input::draft::{Phrase, Repairs};
+use crate::input::draft::{Repairs, SpannedText};
 use crate::text::{SourceFile, Span};
 use crate::xml::Comment;
 
-/// All comments, each with the command behind it.
+/// Returns all comments, each with the span of the command that follows it.
 pub(crate) fn comments(source: &SourceFile) -> Vec<Comment<'_>> {
-    let commands = commands::read(source, &mut Repairs::default()).all;
-    let places: Vec<_> = commands.iter().map(Phrase::place).collect();
+    let commands = commands::split_commands(source, &mut Repairs::default()).all;
+    let command_spans: Vec<_> = commands.iter().map(SpannedText::span).collect();
     let mut comments = Vec::new();
     let mut start = 0;
     for line in source.text().split_inclusive('\n') {
@@ -16,11 +16,11 @@ pub(crate) fn comments(source: &SourceFile) -> Vec<Comment<'_>> {
         if let Some(text) = content.trim_start().strip_prefix('#') {
             let end = start + content.len();
             let span = Span::from_range(&(end - text.len()..end));
-            let next = places.partition_point(|place| place.start() < span.end());
+            let next = command_spans.partition_point(|command| command.start() < span.end());
             comments.push(Comment {
                 text,
                 span,
-                covers: places.get(next).copied(),
+                covers: command_spans.get(next).copied(),
             });
         }
         start += line.len();

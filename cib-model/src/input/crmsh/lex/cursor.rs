@@ -1,41 +1,41 @@
-//! The words of a command, one after the other, and what to say where another one is expected.
+//! A cursor over the words of a crm command, with errors for unexpected words.
 
-use crate::input::draft::Phrase;
+use crate::input::draft::SpannedText;
 use crate::text::{Span, SyntaxError, quote_value};
 
-/// Goes through the words of a command.
+/// A cursor over the words of a crm command.
 #[derive(Debug, Clone)]
 pub(in crate::input) struct Cursor<'w> {
-    words: &'w [Phrase],
+    words: &'w [SpannedText],
     at: usize,
 }
 
 impl<'w> Cursor<'w> {
-    pub(in crate::input) fn new(words: &'w [Phrase]) -> Self {
+    pub(in crate::input) fn new(words: &'w [SpannedText]) -> Self {
         Self { words, at: 0 }
     }
 
-    pub(in crate::input) fn peek(&self) -> Option<&'w Phrase> {
+    pub(in crate::input) fn peek(&self) -> Option<&'w SpannedText> {
         self.words.get(self.at)
     }
 
-    /// How many words are left.
-    pub(in crate::input) fn left(&self) -> usize {
+    /// Returns the number of remaining words.
+    pub(in crate::input) fn remaining(&self) -> usize {
         self.words.len() - self.at
     }
 
-    /// The text of the next word, or nothing at the end.
+    /// Returns the text of the next word, or an empty string at the end.
     pub(in crate::input) fn text(&self) -> &'w str {
-        self.peek().map_or("", Phrase::text)
+        self.peek().map_or("", SpannedText::text)
     }
 
-    /// The place of the next word, or of the last one.
-    pub(in crate::input) fn place(&self) -> Span {
+    /// Returns the span of the next word, or of the last word at the end.
+    pub(in crate::input) fn span(&self) -> Span {
         let word = self.peek().or(self.words.last());
-        word.map_or(Span::NONE, Phrase::place)
+        word.map_or(Span::NONE, SpannedText::span)
     }
 
-    pub(in crate::input) fn next(&mut self) -> Option<&'w Phrase> {
+    pub(in crate::input) fn next(&mut self) -> Option<&'w SpannedText> {
         let next = self.peek()?;
         self.at += 1;
         Some(next)
@@ -44,14 +44,14 @@ impl<'w> Cursor<'w> {
     pub(in crate::input) fn next_if(
         &mut self,
         wanted: impl FnOnce(&str) -> bool,
-    ) -> Option<&'w Phrase> {
+    ) -> Option<&'w SpannedText> {
         self.next_if_word(|word| wanted(word.text()))
     }
 
     pub(in crate::input) fn next_if_word(
         &mut self,
-        wanted: impl FnOnce(&Phrase) -> bool,
-    ) -> Option<&'w Phrase> {
+        wanted: impl FnOnce(&SpannedText) -> bool,
+    ) -> Option<&'w SpannedText> {
         let next = self.peek()?;
         wanted(next).then(|| {
             self.at += 1;
@@ -59,8 +59,8 @@ impl<'w> Cursor<'w> {
         })
     }
 
-    /// A word of the language itself, whatever the case of its letters.
-    pub(in crate::input) fn keyword(&mut self, keyword: &str) -> Option<&'w Phrase> {
+    /// Consumes the next word if it equals `keyword`, ignoring case.
+    pub(in crate::input) fn eat_keyword(&mut self, keyword: &str) -> Option<&'w SpannedText> {
         self.next_if(|word| word.eq_ignore_ascii_case(keyword))
     }
 
@@ -69,16 +69,16 @@ impl<'w> Cursor<'w> {
         keywords.iter().any(|it| next.eq_ignore_ascii_case(it))
     }
 
-    /// The next word, which has to be there.
-    pub(in crate::input) fn expect(&mut self, what: &str) -> Result<&'w Phrase, SyntaxError> {
+    /// Consumes the next word, or returns an error that `what` is missing.
+    pub(in crate::input) fn expect(&mut self, what: &str) -> Result<&'w SpannedText, SyntaxError> {
         match self.next() {
             Some(word) => Ok(word),
-            None => Err(self.wrong(what)),
+            None => Err(self.expected_error(what)),
         }
     }
 
-    /// What to say if the next word is something else, or is missing.
-    pub(in crate::input) fn wrong(&self, expected: &str) -> SyntaxError {
+    /// Returns the error for a next word that is missing or is not the `expected` one.
+    pub(in crate::input) fn expected_error(&self, expected: &str) -> SyntaxError {
         let (message, help) = match self.peek() {
             Some(word) => (
                 format!("expected {expected}, found {}", quote_value(word.text())),
@@ -92,11 +92,11 @@ impl<'w> Cursor<'w> {
         SyntaxError {
             message,
             help,
-            span: self.place(),
+            span: self.span(),
         }
     }
 
-    /// That nothing is left.
+    /// Returns an error if any words remain.
     pub(in crate::input) fn finish(&self) -> Result<(), SyntaxError> {
         let Some(word) = self.peek() else {
             return Ok(());
@@ -105,7 +105,7 @@ impl<'w> Cursor<'w> {
         Err(SyntaxError {
             message: format!("unexpected word {word_shown}"),
             help: format!("remove {word_shown}, or correct the words before it"),
-            span: word.place(),
+            span: word.span(),
         })
     }
 }

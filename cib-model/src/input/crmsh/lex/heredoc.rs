@@ -1,47 +1,49 @@
-//! Which lines a shell joins before crm reads them: it keeps the blanks at their start, which crm does not.
+//! Tracks here-documents and the lines that a shell joins before crm reads them.
+//!
+//! This matters because a shell keeps the indentation of a continuation line, while crm removes it.
 
 use super::prompts;
 use crate::input::calls::Program;
 
-/// Follows a text line by line.
+/// The state of a shell that reads the text line by line.
 #[derive(Debug, Default)]
-pub(in crate::input) struct Shell {
-    /// The line that ends the document for a command, and whether the shell joins the lines before it.
-    document: Option<(String, bool)>,
-    /// Whether the command that goes on is one for a shell.
+pub(in crate::input) struct ShellState {
+    /// The delimiter of the open here-document, and whether the shell joins continuation lines in it.
+    heredoc: Option<(String, bool)>,
+    /// Whether the current command is a shell command that calls `crm configure`.
     is_command: bool,
     /// Whether the current here-document is the input of crm.
     is_for_crm: bool,
 }
 
-impl Shell {
+impl ShellState {
     /// Returns whether a here-document for crm is open.
-    pub(in crate::input) fn is_in_crm_document(&self) -> bool {
-        self.is_for_crm && self.document.is_some()
+    pub(in crate::input) fn is_in_crm_heredoc(&self) -> bool {
+        self.is_for_crm && self.heredoc.is_some()
     }
 
-    /// Whether a shell joins the next line with the one before it.
-    pub(in crate::input) fn joins(&mut self, line: &str, is_continued: bool) -> bool {
-        if let Some((end, is_joined)) = &self.document {
+    /// Advances to `line`, and returns whether the shell, rather than crm, would join it to the previous line.
+    pub(in crate::input) fn joins_line(&mut self, line: &str, is_continued: bool) -> bool {
+        if let Some((end, is_joined)) = &self.heredoc {
             let is_joined = *is_joined;
             if line.trim() == end {
-                self.document = None;
+                self.heredoc = None;
             }
             return is_joined;
         }
         if !is_continued {
-            self.is_command = prompts::is_for_shell(line.trim_start());
-            self.document = document(line);
+            self.is_command = prompts::is_shell_call(line.trim_start());
+            self.heredoc = parse_heredoc_start(line);
             self.is_for_crm = line
                 .split_whitespace()
-                .any(|word| Program::named(word) == Some(Program::Crm));
+                .any(|word| Program::from_name(word) == Some(Program::Crm));
         }
         self.is_command
     }
 }
 
-/// What `<<EOF` begins. With quotes, the shell leaves it as it is.
-fn document(line: &str) -> Option<(String, bool)> {
+/// Returns the delimiter of a `<<EOF` here-document, and whether it is unquoted. The shell joins lines only if it is.
+fn parse_heredoc_start(line: &str) -> Option<(String, bool)> {
     let (_, rest) = line.split_once("<<")?;
     let rest = rest.strip_prefix('-').unwrap_or(rest).trim_start();
     let word = rest.split_whitespace().next()?;
@@ -55,11 +57,11 @@ fn document(line: &str) -> Option<(String, bool)> {
 mod tests {
     use super::*;
 
-    fn joined(text: &str) -> Vec<bool> {
-        let mut shell = Shell::default();
+    fn join_flags(text: &str) -> Vec<bool> {
+        let mut shell = ShellState::default();
         let mut is_continued = false;
         let lines = text.lines().map(|line| {
-            let is_joined = shell.joins(line, is_continued);
+            let is_joined = shell.joins_line(line, is_continued);
             is_continued = line.ends_with('\\');
             is_joined
         });
@@ -67,12 +69,15 @@ mod tests {
     }
 
     #[test]
-    fn a_shell_joins_its_commands_and_documents() {
+    fn shell_joins_commands_and_unquoted_heredocs() {
         assert_eq!(
-            joined("crm configure node a\\\n b\nnode c"),
+            join_flags("crm configure node a\\\n b\nnode c"),
             [true, true, false]
         );
-        assert_eq!(joined("crm(live)configure# node a\\\n b"), [false, false]);
+        assert_eq!(
+            join_flags("crm(live)configure# node a\\\n b"),
+            [false, false]
+        );
         let documents = [
             ("<<EOF", true),
             ("<<-EOF", true),
@@ -80,7 +85,7 @@ mod tests {
             ("<<\\EOF", false),
         ];
         for (start, is_joined) in documents {
-            let lines = joined(&format!("crm configure {start}\nnode a\\\n b\nEOF\nnode c"));
+            let lines = join_flags(&format!("crm configure {start}\nnode a\\\n b\nEOF\nnode c"));
             assert_eq!(
                 lines[1..],
                 [is_joined, is_joined, is_joined, false],

@@ -1,9 +1,9 @@
-//! The words with which lines begin.
+//! Classifies crm lines by their first word.
 
 use crate::input::calls::Effect;
 use crate::text::suggest;
 
-/// Commands that define something.
+/// Commands that define or modify a configuration object.
 pub(in crate::input) const DEFINING: [&str; 30] = [
     "acl_group",
     "acl_target",
@@ -32,13 +32,13 @@ pub(in crate::input) const DEFINING: [&str; 30] = [
     "tag",
     "user",
     "xml",
-    // Those that change what is there already.
+    // These modify existing objects.
     "modgroup",
     "rename",
     "set",
 ];
 
-/// Commands that change no definition, or go to another level.
+/// Commands that change no definition, or that switch to another crm level.
 const ACTING: [&str; 35] = [
     "assist",
     "back",
@@ -77,10 +77,10 @@ const ACTING: [&str; 35] = [
     "wait",
 ];
 
-/// Commands that take definitions away.
+/// Commands that delete definitions.
 const REMOVING: [&str; 3] = ["delete", "erase", "rm"];
 
-/// Words with which a command goes on. None of them is a command.
+/// Keywords that can start a continuation line, but never a command.
 const CONTINUING: [&str; 21] = [
     "and",
     "attributes",
@@ -105,23 +105,23 @@ const CONTINUING: [&str; 21] = [
     "utilization",
 ];
 
-/// What a line is by its first word.
+/// The kind of a crm line, according to its first word.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(in crate::input) enum Start {
+pub(in crate::input) enum LineKind {
     Defining,
     Removing,
     Acting,
-    /// It belongs to the command before it.
+    /// The line continues the previous command.
     Continuing,
     Unknown,
 }
 
-impl Start {
-    pub(in crate::input) fn of(line: &str) -> Self {
+impl LineKind {
+    pub(in crate::input) fn classify(line: &str) -> Self {
         let mut words = line.split_whitespace();
         let first = words.next().unwrap_or_default();
         let is_in = |words: &[&str]| words.iter().any(|word| word.eq_ignore_ascii_case(first));
-        // Prose begins with these words, too: a command has more than one, and no sentence.
+        // Sentences can begin with these words too, so callers have to check the rest of the line.
         if is_in(&DEFINING) {
             Self::Defining
         } else if is_in(&REMOVING) {
@@ -137,13 +137,13 @@ impl Start {
 }
 
 /// Classifies a subcommand of `crm configure`.
-pub(crate) fn effect_of(command: &str) -> Effect {
-    match Start::of(command) {
-        Start::Defining | Start::Removing => Effect::Changes,
-        Start::Acting => Effect::Nothing,
-        Start::Continuing | Start::Unknown => Effect::Unknown {
-            has_subject: true,
-            meant: suggest(command, DEFINING.into_iter()),
+pub(crate) fn subcommand_effect(command: &str) -> Effect {
+    match LineKind::classify(command) {
+        LineKind::Defining | LineKind::Removing => Effect::Changes,
+        LineKind::Acting => Effect::Nothing,
+        LineKind::Continuing | LineKind::Unknown => Effect::Unknown {
+            has_known_subcommand: true,
+            suggestion: suggest(command, DEFINING.into_iter()),
         },
     }
 }
@@ -152,7 +152,7 @@ pub(in crate::input) fn begins_with_pair(line: &str) -> bool {
     line.split_whitespace().next().is_some_and(is_pair)
 }
 
-/// `name=value` or `$id=x`.
+/// Returns whether a word has the form `name=value` or `$id=x`.
 fn is_pair(word: &str) -> bool {
     let name = word.split_once('=').map(|(name, _)| name);
     name.is_some_and(|name| {

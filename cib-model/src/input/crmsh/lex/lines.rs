@@ -1,28 +1,29 @@
-//! The lines of a text without what terminals, mail and web pages put around them.
+//! Splits a crm text into lines, without the prompts and markup that terminals, mail and web pages add.
 
-use super::heredoc::Shell;
-use super::keywords::Start;
-use super::prompts::{self, Prompted};
+use super::heredoc::ShellState;
+use super::keywords::LineKind;
+use super::prompts::{self, PromptInput};
 use super::words::is_blank;
 use super::{calls, unfold};
-use crate::input::draft::{Phrase, Repair, Repairs};
+use crate::input::draft::{Repair, Repairs, SpannedText};
 use crate::input::paste;
 use crate::text::SourceFile;
 
-/// A line as it was meant.
+/// A line of a crm text, after cleanup.
 #[derive(Debug)]
 pub(in crate::input) struct Line {
-    /// Without blanks at its ends, unless a shell keeps one, and without the backslash that joins it with the next line.
-    pub(in crate::input) text: Phrase,
+    /// The text without a trailing backslash and surrounding whitespace. One leading space stays if a shell would keep
+    /// it.
+    pub(in crate::input) text: SpannedText,
     pub(in crate::input) is_joined: bool,
-    /// Whether it starts a command, whatever its first word is.
+    /// Whether the line follows a prompt, so that it starts a command regardless of its first word.
     pub(in crate::input) is_prompted: bool,
     pub(in crate::input) origin: Origin,
-    /// How many blanks it begins with.
+    /// The number of leading whitespace characters.
     pub(in crate::input) indent: usize,
 }
 
-/// How a line reaches crm.
+/// The way in which a line is passed to crm.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::input) enum Origin {
     /// As the arguments of `crm configure`.
@@ -32,8 +33,8 @@ pub(in crate::input) enum Origin {
     Unknown,
 }
 
-/// How messages begin that crm prints among its output.
-const MESSAGES: [&str; 8] = [
+/// Prefixes of the log and login messages that can appear in crm output.
+const MESSAGE_PREFIXES: [&str; 8] = [
     "INFO:",
     "WARNING:",
     "ERROR:",
@@ -44,39 +45,39 @@ const MESSAGES: [&str; 8] = [
     "Warning:",
 ];
 
-/// All lines, also the empty ones: these end a paragraph.
-pub(in crate::input) fn read(source: &SourceFile, repairs: &mut Repairs) -> Vec<Line> {
+/// Returns all lines of a crm text, including empty ones, because they end a command.
+pub(in crate::input) fn read_lines(source: &SourceFile, repairs: &mut Repairs) -> Vec<Line> {
     let mut lines: Vec<Line> = Vec::new();
-    let mut shell = Shell::default();
+    let mut shell = ShellState::default();
     let has_backslashes = source.text().contains("\\\n") || source.text().contains("\\\r\n");
-    // No terminal has broken the lines of a script.
+    // A script was not copied from a terminal, so its lines are not wrapped.
     let is_script = is_script(source);
-    let is_whole = |line: &str| is_script || is_whole(line, has_backslashes);
-    let all = paste::read(source.text(), repairs, is_whole);
-    let mut calls = calls::find(&all).into_iter().peekable();
+    let starts_new_line = |line: &str| is_script || starts_new_line(line, has_backslashes);
+    let all = paste::unwrapped_lines(source.text(), repairs, starts_new_line);
+    let mut calls = calls::find_commands(&all).into_iter().peekable();
     let mut end_of_call = 0;
     for (number, line) in all.into_iter().enumerate() {
         while let Some(call) = calls.next_if(|call| call.lines.start == number) {
             end_of_call = call.lines.end;
-            lines.push(Line::called(&call.command, &line));
+            lines.push(Line::from_call(&call.command, &line));
         }
         if number < end_of_call {
             continue;
         }
-        if let Some(commands) = unfold::commands(&line) {
-            repairs.note(Repair::Folded, line.place());
+        if let Some(commands) = unfold::split_collapsed_line(&line) {
+            repairs.note(Repair::Folded, line.span());
             lines.extend(commands.iter().map(|line| Line::new(line, false)));
             continue;
         }
         let is_continued = lines.last().is_some_and(|line| line.is_joined);
-        let was_input = shell.is_in_crm_document();
-        let is_joined_by_shell = shell.joins(line.text(), is_continued);
+        let was_input = shell.is_in_crm_heredoc();
+        let is_joined_by_shell = shell.joins_line(line.text(), is_continued);
         let mut line = Line::new(&line, is_continued);
-        if was_input && shell.is_in_crm_document() {
+        if was_input && shell.is_in_crm_heredoc() {
             line.origin = Origin::Input;
         }
         if is_joined_by_shell && is_continued && line.indent > 0 && !line.text.is_empty() {
-            let mut text = Phrase::instead(" ", line.text.part(0..0).place());
+            let mut text = SpannedText::replaced(" ", line.text.slice(0..0).span());
             text.push(&line.text);
             line.text = text;
         }
@@ -92,25 +93,30 @@ pub(in crate::input) fn is_script(source: &SourceFile) -> bool {
     source.text().starts_with("#!") || source.text().lines().any(calls_crm)
 }
 
-/// Whether a line is no rest of another one that a terminal has broken. crm begins only commands at the first column, and
-/// indents all else by more than one blank; where all backslashes are lost, the blanks may be, too.
-fn is_whole(line: &str, has_backslashes: bool) -> bool {
+/// Returns whether a line is a real line rather than the remainder of one that a terminal wrapped.
+///
+/// crm starts only commands in the first column, and indents everything else by more than one space. If all backslashes
+/// were lost, the indentation may have been lost too.
+fn starts_new_line(line: &str, has_backslashes: bool) -> bool {
     let text = line.trim_start_matches(is_blank);
-    let start = Start::of(text);
-    let is_command = matches!(start, Start::Defining | Start::Removing | Start::Acting);
+    let start = LineKind::classify(text);
+    let is_command = matches!(
+        start,
+        LineKind::Defining | LineKind::Removing | LineKind::Acting
+    );
     is_command
         || text.starts_with(['#', '<'])
-        || prompts::command(text).is_some()
+        || prompts::parse_prompt(text).is_some()
         || text.contains("crm configure ")
         || line.starts_with("  ")
         || line.starts_with('\t')
-        || start == Start::Continuing && !has_backslashes
+        || start == LineKind::Continuing && !has_backslashes
 }
 
 impl Line {
-    /// Returns the command of a call that starts on `line`.
-    fn called(command: &Phrase, line: &Phrase) -> Self {
-        let (text, is_joined) = without_backslash(&trimmed(command));
+    /// Creates a line from the command of a `crm configure` call that starts on `line`.
+    fn from_call(command: &SpannedText, line: &SpannedText) -> Self {
+        let (text, is_joined) = strip_backslash(&trimmed(command));
         Self {
             text,
             is_joined,
@@ -120,29 +126,31 @@ impl Line {
         }
     }
 
-    fn new(line: &Phrase, is_continued: bool) -> Self {
+    fn new(line: &SpannedText, is_continued: bool) -> Self {
         let indent = line.text().chars().take_while(|c| is_blank(*c)).count();
         let mut text = trimmed(line);
         let mut is_prompted = false;
-        if !is_continued && let Some(prompted) = prompts::command(text.text()) {
+        if !is_continued && let Some(prompted) = prompts::parse_prompt(text.text()) {
             is_prompted = true;
             text = match prompted {
-                Prompted::Configuring(start) => trimmed(&text.part(start..text.text().len())),
-                Prompted::Other => Phrase::default(),
+                PromptInput::Configuring(start) => trimmed(&text.slice(start..text.text().len())),
+                PromptInput::Other => SpannedText::default(),
             };
         }
-        let is_message = MESSAGES.iter().any(|start| text.text().starts_with(start));
+        let is_message = MESSAGE_PREFIXES
+            .iter()
+            .any(|start| text.text().starts_with(start));
         if is_message || text.text().starts_with('#') {
-            // A comment within a command does not end it.
+            // A comment inside a command does not end the command.
             return Self {
-                text: Phrase::default(),
+                text: SpannedText::default(),
                 is_joined: is_continued,
                 is_prompted: is_message || is_continued,
                 origin: Origin::Unknown,
                 indent,
             };
         }
-        let (text, is_joined) = without_backslash(&text);
+        let (text, is_joined) = strip_backslash(&text);
         Self {
             text,
             is_joined,
@@ -153,8 +161,8 @@ impl Line {
     }
 }
 
-/// Takes away the backslash at the end, also with a comment behind it.
-fn without_backslash(line: &Phrase) -> (Phrase, bool) {
+/// Removes a trailing backslash and any comment after it. Also returns whether there was a backslash.
+fn strip_backslash(line: &SpannedText) -> (SpannedText, bool) {
     let text = line.text();
     let before_comment = text.rfind("\\ ").filter(|at| {
         let behind = text[at + 1..].trim_start();
@@ -163,12 +171,12 @@ fn without_backslash(line: &Phrase) -> (Phrase, bool) {
     let text = before_comment.map_or(text, |at| &text[..=at]);
     let kept = text.trim_end_matches(['\\']);
     let is_joined = kept.len() < text.len();
-    (line.part(0..kept.len()), is_joined)
+    (line.slice(0..kept.len()), is_joined)
 }
 
-fn trimmed(line: &Phrase) -> Phrase {
+fn trimmed(line: &SpannedText) -> SpannedText {
     let text = line.text();
     let start = text.len() - text.trim_start_matches(is_blank).len();
     let end = text.trim_end_matches(is_blank).len().max(start);
-    line.part(start..end)
+    line.slice(start..end)
 }

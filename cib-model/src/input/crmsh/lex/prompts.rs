@@ -1,31 +1,31 @@
-//! Commands behind a prompt, or behind the name of the program.
+//! Finds the crm command after a prompt or after `crm configure`.
 
-use super::keywords::Start;
+use super::keywords::LineKind;
 
-/// What is typed on a line.
+/// The kind of input that follows a prompt.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(in crate::input) enum Prompted {
-    /// A command that configures something starts at this byte.
+pub(in crate::input) enum PromptInput {
+    /// A configuration command that starts at this byte offset.
     Configuring(usize),
-    /// Something else.
+    /// Any other input.
     Other,
 }
 
-/// Looks for `crm(live)configure# `, `root@node1:~# crm configure ` and the like at the start of a line. None for one that
-/// has no prompt and does not name the program.
-pub(in crate::input) fn command(line: &str) -> Option<Prompted> {
+/// Parses a line prefix such as `crm(live)configure# ` or `root@node1:~# crm configure `. Returns `None` if the line
+/// has no prompt and does not call `crm`.
+pub(in crate::input) fn parse_prompt(line: &str) -> Option<PromptInput> {
     if let Some(start) = line.find("crm(").filter(|start| *start <= 3) {
         let (prompt, typed) = line[start..].split_once(['#', '>'])?;
         let (_, level) = prompt.rsplit_once(')')?;
         let is_here = level.is_empty() || level == "configure";
         let typed = line.len() - typed.trim_start().len();
         return Some(if is_here {
-            behind_level(line, typed)
+            command_at(line, typed)
         } else {
-            Prompted::Other
+            PromptInput::Other
         });
     }
-    let start = behind_shell_prompt(line);
+    let start = shell_prompt_end(line);
     let mut at = start;
     let mut is_program = false;
     for word in line[start..].split_inclusive(char::is_whitespace) {
@@ -33,49 +33,49 @@ pub(in crate::input) fn command(line: &str) -> Option<Prompted> {
         match word.trim_end() {
             "" | "sudo" => {}
             "crm" => is_program = true,
-            "configure" if is_program => return Some(behind_level(line, at)),
-            // Guides leave the name of the program out, and so does the input of `crm <<EOF`.
+            "configure" if is_program => return Some(command_at(line, at)),
+            // Guides omit the program name, and so does the input of `crm <<EOF`.
             "configure" if is_definition(&line[at..]) => {
-                return Some(behind_level(line, at));
+                return Some(command_at(line, at));
             }
             option if is_program && option.starts_with('-') => {}
-            _ if is_program => return Some(Prompted::Other),
+            _ if is_program => return Some(PromptInput::Other),
             _ => break,
         }
     }
     let has_prompt = start > 0;
-    (is_program || has_prompt).then_some(Prompted::Other)
+    (is_program || has_prompt).then_some(PromptInput::Other)
 }
 
 fn is_definition(command: &str) -> bool {
-    Start::of(command) == Start::Defining && command.split_whitespace().nth(1).is_some()
+    LineKind::classify(command) == LineKind::Defining && command.split_whitespace().nth(1).is_some()
 }
 
-/// Whether a line is a call of crm in a shell that configures something.
-pub(in crate::input) fn is_for_shell(line: &str) -> bool {
+/// Returns whether a line is a shell command that runs `crm configure` with arguments.
+pub(in crate::input) fn is_shell_call(line: &str) -> bool {
     let is_at_prompt_of_crm = line.find("crm(").is_some_and(|start| start <= 3);
     !is_at_prompt_of_crm
         && !line.starts_with("configure")
-        && matches!(command(line), Some(Prompted::Configuring(_)))
+        && matches!(parse_prompt(line), Some(PromptInput::Configuring(_)))
 }
 
-/// A level may be named right before the command: `configure primitive ...`. What follows `<<EOF` has lines of its own.
-fn behind_level(line: &str, at: usize) -> Prompted {
+/// Locates the command at offset `at`, skipping a leading `configure`. A here-document (`<<EOF`) is not a command.
+fn command_at(line: &str, at: usize) -> PromptInput {
     let typed = line.get(at..).unwrap_or_default();
     let typed = match typed.split_once(char::is_whitespace) {
         Some(("configure", command)) => command,
         _ => typed,
     };
     if typed.is_empty() || typed.starts_with('<') {
-        Prompted::Other
+        PromptInput::Other
     } else {
-        Prompted::Configuring(line.len() - typed.len())
+        PromptInput::Configuring(line.len() - typed.len())
     }
 }
 
-/// `[root@node1 ~]# `, `root@node1:~# ` or `$ `: where the command behind it begins, or 0.
-fn behind_shell_prompt(line: &str) -> usize {
-    // Nothing was typed there.
+/// Returns the offset after a shell prompt such as `[root@node1 ~]# `, `root@node1:~# ` or `$ `, or 0 without a prompt.
+fn shell_prompt_end(line: &str) -> usize {
+    // The line is only a prompt.
     if line.ends_with(['#', '$']) && line.contains('@') && !line.contains(['"', '=']) {
         return line.len();
     }
@@ -96,7 +96,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_command_is_found_behind_any_prompt() {
+    fn finds_command_after_any_prompt() {
         for line in [
             "crm(live)configure# node a",
             "- crm(live/node1)configure# node a",
@@ -107,7 +107,7 @@ mod tests {
             "$ crm configure node a",
             "$ configure node a",
         ] {
-            let Some(Prompted::Configuring(start)) = command(line) else {
+            let Some(PromptInput::Configuring(start)) = parse_prompt(line) else {
                 panic!("{line}");
             };
             assert_eq!(&line[start..], "node a");
@@ -122,10 +122,10 @@ mod tests {
             "$ ./configure",
             "root@node1:~#",
         ] {
-            assert_eq!(command(line), Some(Prompted::Other), "{line}");
+            assert_eq!(parse_prompt(line), Some(PromptInput::Other), "{line}");
         }
         for line in ["node a", "params x=\"a@b # c\"", "primitive a b", ""] {
-            assert_eq!(command(line), None, "{line}");
+            assert_eq!(parse_prompt(line), None, "{line}");
         }
     }
 }

@@ -1,10 +1,10 @@
-//! A configuration whose line ends a web page or a chat has taken away.
+//! Splits a crm configuration that a web page or chat has collapsed into one line.
 
 use super::words;
-use crate::input::draft::Phrase;
+use crate::input::draft::SpannedText;
 
-/// The commands at which such a line is cut. Other commands have names that stand within commands, too.
-const STARTS: [&str; 14] = [
+/// The commands at which a collapsed line is split. The names of other commands also occur inside commands.
+const COMMAND_STARTS: [&str; 14] = [
     "clone",
     "collocation",
     "colocation",
@@ -21,68 +21,68 @@ const STARTS: [&str; 14] = [
     "rsc_template",
 ];
 
-/// The commands that stand on one line, each without its backslashes. None for a line that is right.
-pub(in crate::input) fn commands(line: &Phrase) -> Option<Vec<Phrase>> {
+/// Splits a collapsed line into commands, and removes their backslashes. Returns `None` for a normal line.
+pub(in crate::input) fn split_collapsed_line(line: &SpannedText) -> Option<Vec<SpannedText>> {
     let text = line.text();
-    // Most lines end here.
+    // Fast path: a collapsed line has at least two backslashes in the middle.
     text.matches("\\ ").nth(1)?;
-    let mut commands: Vec<Phrase> = Vec::new();
+    let mut commands: Vec<SpannedText> = Vec::new();
     let mut quote = None;
     let mut is_name = false;
     let mut at = 0;
     for word in text.split_inclusive(' ') {
         let range = at..at + word.len();
         at = range.end;
-        let is_start = quote.is_none() && !is_name && is_start(word.trim_end());
+        let is_start = quote.is_none() && !is_name && starts_command(word.trim_end());
         quote = words::open_quote(word, quote);
-        // The name of an object may be that of a command.
+        // The word after a command is an id, even if it looks like another command.
         is_name = is_start;
         if is_start {
-            commands.push(Phrase::default());
+            commands.push(SpannedText::default());
         }
         if word.trim_end() != "\\" {
-            push_plain(commands.last_mut()?, &line.part(range));
+            push_unescaped(commands.last_mut()?, &line.slice(range));
         }
     }
     (commands.len() > 1).then_some(commands)
 }
 
-/// Some pages escape underscores.
-fn is_start(word: &str) -> bool {
-    STARTS.contains(&word.replace("\\_", "_").as_str())
+/// Returns whether a word starts a command. Accepts `\_` for `_`, because some web pages escape underscores.
+fn starts_command(word: &str) -> bool {
+    COMMAND_STARTS.contains(&word.replace("\\_", "_").as_str())
 }
 
-fn push_plain(command: &mut Phrase, word: &Phrase) {
+fn push_unescaped(command: &mut SpannedText, word: &SpannedText) {
     let mut at = 0;
     for (escaped, _) in word.text().match_indices("\\_") {
-        command.push(&word.part(at..escaped));
+        command.push(&word.slice(at..escaped));
         at = escaped + 1;
     }
-    command.push(&word.part(at..word.text().len()));
+    command.push(&word.slice(at..word.text().len()));
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn cut(text: &str) -> Option<Vec<String>> {
-        let commands = commands(&Phrase::same(text, 0))?;
+    fn split(text: &str) -> Option<Vec<String>> {
+        let commands = split_collapsed_line(&SpannedText::verbatim(text, 0))?;
         Some(commands.iter().map(|it| it.text().to_owned()).collect())
     }
 
     #[test]
-    fn a_line_is_cut_before_each_command() {
+    fn splits_line_before_each_command() {
         let text = r#"node a \ attributes standby="off" primitive order D \ op monitor rsc\_defaults a\_b=1"#;
         let expected = [
             "node a attributes standby=\"off\" ",
             "primitive order D op monitor ",
             "rsc_defaults a_b=1",
         ];
-        assert_eq!(cut(text).unwrap(), expected);
+        assert_eq!(split(text).unwrap(), expected);
     }
 
     #[test]
-    fn a_line_that_is_right_is_none() {
+    fn leaves_normal_lines_alone() {
         for text in [
             "",
             "primitive a D \\",
@@ -90,7 +90,7 @@ mod tests {
             "group g node primitive",
             "see \\ primitive a \\ group b",
         ] {
-            assert_eq!(cut(text), None, "{text}");
+            assert_eq!(split(text), None, "{text}");
         }
     }
 }

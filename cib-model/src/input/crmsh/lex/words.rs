@@ -1,29 +1,29 @@
-//! A command to words, as a POSIX shell splits them, each with its place.
+//! Splits a crm command into words with source spans, as a POSIX shell does.
 
-use crate::input::draft::{Phrase, values};
+use crate::input::draft::{SpannedText, values};
 use crate::text::SyntaxError;
 
-/// Characters that word processors and web pages put in the place of straight quotes.
-const DOUBLE: [char; 4] = ['“', '”', '„', '«'];
-const SINGLE: [char; 2] = ['‘', '’'];
+/// Typographic double quotes, which word processors and web pages substitute for straight quotes.
+const TYPOGRAPHIC_DOUBLE_QUOTES: [char; 4] = ['“', '”', '„', '«'];
+const TYPOGRAPHIC_SINGLE_QUOTES: [char; 2] = ['‘', '’'];
 
-/// The words of a command: quotes and escapes are taken away, and may stand in the middle of a word.
-pub(in crate::input) fn split(command: &Phrase) -> Result<Vec<Phrase>, SyntaxError> {
-    let mut splitter = Splitter {
+/// Splits a command into words, and removes quotes and escapes. Quotes can start in the middle of a word.
+pub(in crate::input) fn split(command: &SpannedText) -> Result<Vec<SpannedText>, SyntaxError> {
+    let mut splitter = WordSplitter {
         command,
         text: command.text(),
         at: 0,
         word: None,
         words: Vec::new(),
     };
-    while let Some(c) = splitter.next() {
-        splitter.take(c)?;
+    while let Some(c) = splitter.peek() {
+        splitter.consume(c)?;
     }
     splitter.end_word();
     Ok(splitter.words)
 }
 
-/// The quote that is open behind a line, so that the value goes on in the next one. `open` is that before the line.
+/// Returns the quote that is still open at the end of a line. `open` is the quote that was open at its start.
 pub(in crate::input) fn open_quote(text: &str, mut open: Option<char>) -> Option<char> {
     let mut is_escaped = false;
     for c in text.chars() {
@@ -38,41 +38,46 @@ pub(in crate::input) fn open_quote(text: &str, mut open: Option<char>) -> Option
     open
 }
 
-struct Splitter<'c> {
-    command: &'c Phrase,
+struct WordSplitter<'c> {
+    command: &'c SpannedText,
     text: &'c str,
     at: usize,
-    word: Option<Phrase>,
-    words: Vec<Phrase>,
+    word: Option<SpannedText>,
+    words: Vec<SpannedText>,
 }
 
-impl Splitter<'_> {
-    fn next(&self) -> Option<char> {
+impl WordSplitter<'_> {
+    fn peek(&self) -> Option<char> {
         self.text[self.at..].chars().next()
     }
 
-    fn take(&mut self, c: char) -> Result<(), SyntaxError> {
+    fn consume(&mut self, c: char) -> Result<(), SyntaxError> {
         let rest = &self.text[self.at..];
         match c {
             _ if is_blank(c) => {
                 self.end_word();
                 self.at += c.len_utf8();
             }
-            '"' | '\'' => return self.quoted(c),
+            '"' | '\'' => return self.read_quoted(c),
             '\\' => {
                 let escaped = rest[1..].chars().next().map_or(0, char::len_utf8);
                 self.push(self.at + 1, self.at + 1 + escaped);
                 self.at += 1 + escaped;
             }
-            _ if DOUBLE.contains(&c) && closing(rest, &DOUBLE).is_some() => {
-                self.typographic(&DOUBLE);
+            _ if TYPOGRAPHIC_DOUBLE_QUOTES.contains(&c)
+                && find_closing_quote(rest, &TYPOGRAPHIC_DOUBLE_QUOTES).is_some() =>
+            {
+                self.read_typographic_quoted(&TYPOGRAPHIC_DOUBLE_QUOTES);
             }
-            _ if SINGLE.contains(&c) && self.is_value() && closing(rest, &SINGLE).is_some() => {
-                self.typographic(&SINGLE);
+            _ if TYPOGRAPHIC_SINGLE_QUOTES.contains(&c)
+                && self.is_at_value()
+                && find_closing_quote(rest, &TYPOGRAPHIC_SINGLE_QUOTES).is_some() =>
+            {
+                self.read_typographic_quoted(&TYPOGRAPHIC_SINGLE_QUOTES);
             }
-            // A template may have blanks in its braces, and what a person has yet to fill in, too.
-            '{' | '<' | '$' | '`' if self.placeholder().is_some() => {
-                let end = self.placeholder().unwrap_or(rest.len());
+            // Template expressions and placeholders can contain spaces.
+            '{' | '<' | '$' | '`' if self.placeholder_length().is_some() => {
+                let end = self.placeholder_length().unwrap_or(rest.len());
                 self.push(self.at, self.at + end);
                 self.at += end;
             }
@@ -89,28 +94,29 @@ impl Splitter<'_> {
         Ok(())
     }
 
-    /// Whether a value begins here.
-    fn is_value(&self) -> bool {
+    /// Returns whether the current position is the start of a value, directly after `=`.
+    fn is_at_value(&self) -> bool {
         let word = self.word.as_ref();
         word.is_some_and(|word| word.text().ends_with('='))
     }
 
-    /// The length of `{{ ip }}`, `$(hostname -s)`, `<ip 1>` or a command in backticks.
-    fn placeholder(&self) -> Option<usize> {
+    /// Returns the length of the placeholder at the current position: `{{ ip }}`, `$(hostname -s)`, `<ip 1>` or a
+    /// command in backticks.
+    fn placeholder_length(&self) -> Option<usize> {
         let rest = &self.text[self.at..];
-        if let Some(length) = values::filled_in_length(rest, self.is_value()) {
+        if let Some(length) = values::filled_in_length(rest, self.is_at_value()) {
             return Some(length);
         }
         let end = rest
             .find('>')
-            .filter(|_| rest.starts_with('<') && self.is_value())?;
+            .filter(|_| rest.starts_with('<') && self.is_at_value())?;
         (!rest[..end].contains('=')).then_some(end + 1)
     }
 
-    /// What is between two quotes of this kind.
-    fn quoted(&mut self, quote: char) -> Result<(), SyntaxError> {
+    /// Consumes a quoted string and appends its content to the current word.
+    fn read_quoted(&mut self, quote: char) -> Result<(), SyntaxError> {
         let open = self.at;
-        // An empty value is a word, too.
+        // Start a word even if the quotes are empty.
         self.push(open + 1, open + 1);
         let mut start = open + 1;
         let mut characters = self.text[start..].char_indices();
@@ -132,21 +138,21 @@ impl Splitter<'_> {
         Err(SyntaxError {
             message: "the closing quote is missing".to_owned(),
             help: "add the closing quote".to_owned(),
-            span: self.command.part(open..open + 1).place(),
+            span: self.command.slice(open..open + 1).span(),
         })
     }
 
-    fn typographic(&mut self, quotes: &[char]) {
+    fn read_typographic_quoted(&mut self, quotes: &[char]) {
         let rest = &self.text[self.at..];
         let first = rest.chars().next().map_or(0, char::len_utf8);
-        let end = closing(rest, quotes).unwrap_or(rest.len());
+        let end = find_closing_quote(rest, quotes).unwrap_or(rest.len());
         self.push(self.at + first, self.at + end);
         let last = rest[end..].chars().next().map_or(0, char::len_utf8);
         self.at += end + last;
     }
 
     fn push(&mut self, start: usize, end: usize) {
-        let piece = self.command.part(start..end);
+        let piece = self.command.slice(start..end);
         self.word.get_or_insert_default().push(&piece);
     }
 
@@ -155,18 +161,19 @@ impl Splitter<'_> {
     }
 }
 
-/// Where the quote is that closes the one at the start of a text.
-fn closing(text: &str, quotes: &[char]) -> Option<usize> {
+/// Returns the offset of the quote that closes the one at the start of `text`.
+fn find_closing_quote(text: &str, quotes: &[char]) -> Option<usize> {
     let first = text.chars().next()?.len_utf8();
     let end = text[first..].find(|c| quotes.contains(&c))?;
     Some(first + end)
 }
 
 pub(in crate::input) fn is_typographic(c: char) -> bool {
-    DOUBLE.contains(&c) || SINGLE.contains(&c)
+    TYPOGRAPHIC_DOUBLE_QUOTES.contains(&c) || TYPOGRAPHIC_SINGLE_QUOTES.contains(&c)
 }
 
-/// Also a no-break space, which crm takes for a part of a word.
+/// Returns whether a character separates words. This includes the no-break space, although crm treats it as part of a
+/// word.
 pub(in crate::input) fn is_blank(c: char) -> bool {
     c.is_whitespace()
 }
@@ -177,12 +184,12 @@ mod tests {
     use crate::text::Span;
 
     fn words(text: &str) -> Vec<String> {
-        let words = split(&Phrase::same(text, 0)).unwrap();
+        let words = split(&SpannedText::verbatim(text, 0)).unwrap();
         words.iter().map(|word| word.text().to_owned()).collect()
     }
 
     #[test]
-    fn words_are_those_of_a_shell() {
+    fn splits_words_like_a_shell() {
         assert_eq!(words(r#"a  b="c d" e='"f"'"#), ["a", "b=c d", "e=\"f\""]);
         assert_eq!(words(r#"a"b c"d "" e\ f"#), ["ab cd", "", "e f"]);
         assert_eq!(words(r#""say \"hi\" \n""#), [r#"say "hi" \n"#]);
@@ -190,7 +197,7 @@ mod tests {
     }
 
     #[test]
-    fn typographic_quotes_and_templates_are_one_word() {
+    fn keeps_typographic_quotes_and_templates_in_one_word() {
         assert_eq!(words("a=“b c” d=‘e f’ it’s"), ["a=b c", "d=e f", "it’s"]);
         assert_eq!(words("ip={{ vip }} x={y"), ["ip={{ vip }}", "x={y"]);
         assert_eq!(words("vip_$(f a) $b $"), ["vip_$(f a)", "$b", "$"]);
@@ -202,17 +209,17 @@ mod tests {
     }
 
     #[test]
-    fn a_word_knows_its_place() {
+    fn word_keeps_its_span() {
         let text = r#"  x="a b" "#;
-        let word = &split(&Phrase::same(text, 100)).unwrap()[0];
+        let word = &split(&SpannedText::verbatim(text, 100)).unwrap()[0];
         let (_, value) = word.split_once('=').unwrap();
-        assert_eq!((value.text(), value.place()), ("a b", Span::new(105, 108)));
+        assert_eq!((value.text(), value.span()), ("a b", Span::new(105, 108)));
     }
 
     #[test]
-    fn a_quote_without_end_is_a_flaw_at_its_place() {
-        let flaw = split(&Phrase::same("a b=\"c d", 0)).unwrap_err();
-        assert_eq!(flaw.span, Span::new(4, 5));
+    fn reports_unclosed_quote_at_its_span() {
+        let error = split(&SpannedText::verbatim("a b=\"c d", 0)).unwrap_err();
+        assert_eq!(error.span, Span::new(4, 5));
         assert_eq!(open_quote("a b=\"c d", None), Some('"'));
         assert_eq!(open_quote("e\" f", Some('"')), None);
         assert_eq!(open_quote(r#"a b="c \" d" '"'"#, None), None);

@@ -1,84 +1,87 @@
-//! `role r read xpath:"//nodes" write meta:db`, and who has the role.
+//! Parses ACL roles, such as `role r read xpath:"//nodes" write meta:db`, and their assignment to users and groups.
 
 use super::common::body;
 use crate::input::crmsh::lex::cursor::Cursor;
 use crate::input::draft::values::implied;
-use crate::input::draft::{Element, Phrase};
+use crate::input::draft::{Element, SpannedText};
 use crate::text::{Span, SyntaxError};
 
 const RIGHTS: [&str; 3] = ["read", "write", "deny"];
 
-/// How the elements are called: the schemas before 2.0 had others.
+/// The ACL element names to use. Schemas before 2.0 have different ones.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(in crate::input) enum Syntax {
+pub(in crate::input) enum AclSyntax {
     Old,
     New,
 }
 
-pub(in crate::input) fn role(
+pub(in crate::input) fn parse_role(
     cursor: &mut Cursor<'_>,
-    place: Span,
-    syntax: Syntax,
+    span: Span,
+    syntax: AclSyntax,
 ) -> Result<Element, SyntaxError> {
     let id = cursor.expect("a name")?;
-    let mut role = Element::new("acl_role", place).with("id", id.clone());
-    let description = cursor.place();
-    if let Some(value) = body::description(cursor) {
+    let mut role = Element::new("acl_role", span).with("id", id.clone());
+    let description = cursor.span();
+    if let Some(value) = body::parse_description(cursor) {
         role.set("description", description, value);
     }
-    permissions(cursor, &mut role, id.text(), syntax)?;
+    parse_permissions(cursor, &mut role, id.text(), syntax)?;
     Ok(role)
 }
 
-/// `acl_target bob r1 r2` and `acl_group`.
-pub(in crate::input) fn target(
+/// Parses `acl_target bob r1 r2` or `acl_group`.
+pub(in crate::input) fn parse_target(
     cursor: &mut Cursor<'_>,
     tag: &'static str,
-    place: Span,
+    span: Span,
 ) -> Result<Element, SyntaxError> {
     let id = cursor.expect("a name")?;
-    let mut target = Element::new(tag, place).with("id", id.clone());
+    let mut target = Element::new(tag, span).with("id", id.clone());
     while let Some(role) = cursor.next() {
-        target.push(Element::new("role", role.place()).with("id", role.clone()));
+        target.push(Element::new("role", role.span()).with("id", role.clone()));
     }
     Ok(target)
 }
 
-/// `user bob role:r1`, or with permissions of its own: only schemas before 2.0 have it.
-pub(in crate::input) fn user(cursor: &mut Cursor<'_>, place: Span) -> Result<Element, SyntaxError> {
+/// Parses `user bob role:r1`, or a user with its own permissions. Only schemas before 2.0 support this.
+pub(in crate::input) fn parse_user(
+    cursor: &mut Cursor<'_>,
+    span: Span,
+) -> Result<Element, SyntaxError> {
     let id = cursor.expect("a name")?;
-    let mut user = Element::new("acl_user", place).with("id", id.clone());
+    let mut user = Element::new("acl_user", span).with("id", id.clone());
     while let Some(word) = cursor.next_if(|word| word.starts_with("role:")) {
-        let role = word.part("role:".len()..word.text().len());
-        user.push(Element::new("role_ref", word.place()).with("id", role));
+        let role = word.slice("role:".len()..word.text().len());
+        user.push(Element::new("role_ref", word.span()).with("id", role));
     }
-    permissions(cursor, &mut user, id.text(), Syntax::Old)?;
+    parse_permissions(cursor, &mut user, id.text(), AclSyntax::Old)?;
     Ok(user)
 }
 
-fn permissions(
+fn parse_permissions(
     cursor: &mut Cursor<'_>,
     owner: &mut Element,
     id: &str,
-    syntax: Syntax,
+    syntax: AclSyntax,
 ) -> Result<(), SyntaxError> {
     while cursor.peek().is_some() {
         let Some(right) =
             cursor.next_if(|word| RIGHTS.iter().any(|it| it.eq_ignore_ascii_case(word)))
         else {
-            return Err(cursor.wrong("`read`, `write` or `deny`"));
+            return Err(cursor.expected_error("`read`, `write` or `deny`"));
         };
         if cursor.is_keyword(&RIGHTS) || cursor.peek().is_none() {
-            return Err(cursor.wrong("what the permission is for"));
+            return Err(cursor.expected_error("what the permission is for"));
         }
         while let Some(word) = cursor.next_if(|word| !RIGHTS.contains(&word)) {
-            let mut permission = permission(right, syntax).with_id_like(format!("{id}-0"));
-            specify(&mut permission, word, syntax);
-            // An attribute belongs to the type before it.
+            let mut permission = new_permission(right, syntax).with_default_id(format!("{id}-0"));
+            set_permission_target(&mut permission, word, syntax);
+            // `attr:NAME` qualifies the preceding word, so both form one permission.
             if let Some(attribute) =
                 cursor.next_if(|next| is_attribute(next) && !is_attribute(word.text()))
             {
-                specify(&mut permission, attribute, syntax);
+                set_permission_target(&mut permission, attribute, syntax);
             }
             owner.push(permission);
         }
@@ -86,15 +89,15 @@ fn permissions(
     Ok(())
 }
 
-fn permission(right: &Phrase, syntax: Syntax) -> Element {
-    let place = right.place();
+fn new_permission(right: &SpannedText, syntax: AclSyntax) -> Element {
+    let span = right.span();
     let kind = right.text().to_ascii_lowercase();
     match (syntax, &*kind) {
-        (Syntax::Old, "read") => Element::new("read", place),
-        (Syntax::Old, "write") => Element::new("write", place),
-        (Syntax::Old, _) => Element::new("deny", place),
-        (Syntax::New, _) => {
-            Element::new("acl_permission", place).with("kind", implied(&kind, place))
+        (AclSyntax::Old, "read") => Element::new("read", span),
+        (AclSyntax::Old, "write") => Element::new("write", span),
+        (AclSyntax::Old, _) => Element::new("deny", span),
+        (AclSyntax::New, _) => {
+            Element::new("acl_permission", span).with("kind", implied(&kind, span))
         }
     }
 }
@@ -103,9 +106,9 @@ fn is_attribute(word: &str) -> bool {
     word.starts_with("attr:") || word.starts_with("attribute:")
 }
 
-/// Adds what a permission is for: `xpath:X`, `ref:ID`, `type:ELEMENT`, `attr:NAME`, or a short word.
-fn specify(permission: &mut Element, word: &Phrase, syntax: Syntax) {
-    let is_old = syntax == Syntax::Old;
+/// Sets the target of a permission from `xpath:X`, `ref:ID`, `type:ELEMENT`, `attr:NAME` or a shortcut.
+fn set_permission_target(permission: &mut Element, word: &SpannedText, syntax: AclSyntax) {
+    let is_old = syntax == AclSyntax::Old;
     if let Some((kind, value)) = word.split_once(':') {
         let name = match kind.text() {
             "xpath" => Some("xpath"),
@@ -115,15 +118,15 @@ fn specify(permission: &mut Element, word: &Phrase, syntax: Syntax) {
             _ => None,
         };
         if let Some(name) = name {
-            return permission.set(name, kind.place(), value);
+            return permission.set(name, kind.span(), value);
         }
     }
-    let place = word.place();
-    permission.set("xpath", place, implied(&xpath(word.text()), place));
+    let span = word.span();
+    permission.set("xpath", span, implied(&expand_shortcut(word.text()), span));
 }
 
-/// The path that a short word stands for.
-fn xpath(word: &str) -> String {
+/// Expands an ACL shortcut such as `meta:db` into its path expression.
+fn expand_shortcut(word: &str) -> String {
     let mut parts = word.splitn(3, ':');
     let (kind, object, name) = (parts.next().unwrap_or_default(), parts.next(), parts.next());
     let pair = |name: Option<&str>| name.map(|name| format!("/nvpair[@name='{name}']"));

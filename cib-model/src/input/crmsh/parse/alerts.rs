@@ -1,4 +1,5 @@
-//! `alert a /usr/bin/x attributes debug=1 select nodes to admin@example.com`, and `tag`.
+//! Parses `tag` and `alert` commands, such as `alert a /usr/bin/x attributes debug=1 select nodes to
+//! admin@example.com`.
 
 use super::common::{body, nvsets};
 use crate::input::crmsh::lex::cursor::Cursor;
@@ -7,48 +8,58 @@ use crate::text::{Span, SyntaxError};
 
 const KEYWORDS: [&str; 5] = ["attributes", "meta", "select", "to", "}"];
 
-pub(in crate::input) fn alert(
+pub(in crate::input) fn parse_alert(
     cursor: &mut Cursor<'_>,
-    place: Span,
+    span: Span,
 ) -> Result<Element, SyntaxError> {
     let id = cursor.expect("a name")?;
     let path = cursor.expect("the path of a program")?;
-    let mut alert = Element::new("alert", place)
+    let mut alert = Element::new("alert", span)
         .with("id", id.clone())
         .with("path", path.clone());
     let mut recipients = 0;
     while let Some(word) = cursor.peek() {
-        let place = word.place();
-        if let Some(description) = body::description(cursor) {
-            alert.set("description", place, description);
-        } else if cursor.keyword("select").is_some() {
-            alert.push(select(cursor, place, id.text()));
-        } else if cursor.keyword("to").is_some() {
+        let span = word.span();
+        if let Some(description) = body::parse_description(cursor) {
+            alert.set("description", span, description);
+        } else if cursor.eat_keyword("select").is_some() {
+            alert.push(parse_select(cursor, span, id.text()));
+        } else if cursor.eat_keyword("to").is_some() {
             recipients += 1;
             let id = format!("{}-recipient-{recipients}", id.text());
-            alert.push(recipient(cursor, place, id)?);
-        } else if !set(cursor, &mut alert, id.text())? {
-            return Err(cursor.wrong("`attributes`, `meta`, `select` or `to`"));
+            alert.push(parse_recipient(cursor, span, id)?);
+        } else if !parse_optional_nvset(cursor, &mut alert, id.text())? {
+            return Err(cursor.expected_error("`attributes`, `meta`, `select` or `to`"));
         }
     }
     Ok(alert)
 }
 
-/// Reads a set, if one is next.
-fn set(cursor: &mut Cursor<'_>, element: &mut Element, owner: &str) -> Result<bool, SyntaxError> {
+/// Parses an `attributes` or `meta` set if one follows, and returns whether it did.
+fn parse_optional_nvset(
+    cursor: &mut Cursor<'_>,
+    element: &mut Element,
+    owner: &str,
+) -> Result<bool, SyntaxError> {
     if !cursor.is_keyword(&["attributes", "meta"]) {
         return Ok(false);
     }
     let Some(keyword) = cursor.next() else {
         return Ok(false);
     };
-    let tag = nvsets::tag_of(keyword.text()).unwrap_or("instance_attributes");
-    element.push(nvsets::set(cursor, tag, keyword.place(), owner, &KEYWORDS)?);
+    let tag = nvsets::tag_for_keyword(keyword.text()).unwrap_or("instance_attributes");
+    element.push(nvsets::parse_nvset(
+        cursor,
+        tag,
+        keyword.span(),
+        owner,
+        &KEYWORDS,
+    )?);
     Ok(true)
 }
 
-fn select(cursor: &mut Cursor<'_>, place: Span, owner: &str) -> Element {
-    let mut select = Element::new("select", place);
+fn parse_select(cursor: &mut Cursor<'_>, span: Span, owner: &str) -> Element {
+    let mut select = Element::new("select", span);
     while let Some(word) = cursor.peek() {
         let tag = match &*word.text().to_ascii_lowercase() {
             "nodes" => "select_nodes",
@@ -58,11 +69,11 @@ fn select(cursor: &mut Cursor<'_>, place: Span, owner: &str) -> Element {
             _ => break,
         };
         cursor.next();
-        let mut kind = Element::new(tag, word.place());
+        let mut kind = Element::new(tag, word.span());
         if tag == "select_attributes" && cursor.next_if(|word| word == "{").is_some() {
             while let Some(name) = cursor.next_if(|word| word != "}") {
-                let attribute = Element::new("attribute", name.place()).with("name", name.clone());
-                kind.push(attribute.with_id_like(format!("{owner}-0")));
+                let attribute = Element::new("attribute", name.span()).with("name", name.clone());
+                kind.push(attribute.with_default_id(format!("{owner}-0")));
             }
             cursor.next();
         }
@@ -71,23 +82,30 @@ fn select(cursor: &mut Cursor<'_>, place: Span, owner: &str) -> Element {
     select
 }
 
-fn recipient(cursor: &mut Cursor<'_>, place: Span, id: String) -> Result<Element, SyntaxError> {
+fn parse_recipient(
+    cursor: &mut Cursor<'_>,
+    span: Span,
+    id: String,
+) -> Result<Element, SyntaxError> {
     let is_in_braces = cursor.next_if(|word| word == "{").is_some();
     let value = cursor.expect("a recipient")?;
-    let mut recipient = Element::new("recipient", place).with("value", value.clone());
-    while set(cursor, &mut recipient, &id)? {}
+    let mut recipient = Element::new("recipient", span).with("value", value.clone());
+    while parse_optional_nvset(cursor, &mut recipient, &id)? {}
     if is_in_braces && cursor.next_if(|word| word == "}").is_none() {
-        return Err(cursor.wrong("`}`"));
+        return Err(cursor.expected_error("`}`"));
     }
-    Ok(recipient.with_id_like(id))
+    Ok(recipient.with_default_id(id))
 }
 
-/// `tag t a b`, with or without a colon behind the name.
-pub(in crate::input) fn tag(cursor: &mut Cursor<'_>, place: Span) -> Result<Element, SyntaxError> {
+/// Parses `tag t a b`, with or without a colon after the name.
+pub(in crate::input) fn parse_tag(
+    cursor: &mut Cursor<'_>,
+    span: Span,
+) -> Result<Element, SyntaxError> {
     let id = super::common::scores::without_colon(cursor.expect("a name")?);
-    let mut tag = Element::new("tag", place).with("id", id);
+    let mut tag = Element::new("tag", span).with("id", id);
     while let Some(object) = cursor.next() {
-        tag.push(Element::new("obj_ref", object.place()).with("id", object.clone()));
+        tag.push(Element::new("obj_ref", object.span()).with("id", object.clone()));
     }
     Ok(tag)
 }

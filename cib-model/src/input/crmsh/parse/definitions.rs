@@ -1,71 +1,71 @@
-//! What each command defines.
+//! Dispatches each defining crm command to its parser.
 
-use super::acls::{self, Syntax};
+use super::acls::{self, AclSyntax};
 use super::constraints::{locations, relations};
 use super::resources::{bundles, containers, primitives};
 use super::{alerts, nodes, options, topology};
 use crate::input::crmsh::lex::cursor::Cursor;
 use crate::input::crmsh::section::Section;
-use crate::input::draft::{Element, Phrase};
+use crate::input::draft::{Element, SpannedText};
 use crate::text::{Span, SyntaxError};
 
-/// An element, and where it belongs.
+/// A parsed element and the section that it belongs to.
 #[derive(Debug)]
 pub(in crate::input) struct Definition {
     pub(in crate::input) section: Section,
     pub(in crate::input) element: Element,
-    /// The resources that go into it, by their names.
-    pub(in crate::input) members: Vec<Phrase>,
-    /// Whether it is a set that the text names, as crm prints it: such a set is complete.
+    /// The ids of its member resources.
+    pub(in crate::input) members: Vec<SpannedText>,
+    /// Whether this is an nvset with an explicit id. crm prints sets that way, so the set is complete.
     pub(in crate::input) is_complete: bool,
 }
 
-/// What other commands tell about this one.
+/// Information from the other commands that the parser needs.
 #[derive(Debug)]
 pub(in crate::input) struct Context {
-    pub(in crate::input) syntax: Syntax,
-    /// The names of the nodes that are defined before it.
+    pub(in crate::input) syntax: AclSyntax,
+    /// The names of the nodes defined so far.
     pub(in crate::input) nodes: Vec<String>,
 }
 
-/// Reads a command behind its first word, which is at `place`. None for a command that defines nothing.
-pub(in crate::input) fn read(
+/// Parses the words after `keyword`, which is at `span`. Returns `None` if the keyword does not define an object.
+pub(in crate::input) fn parse(
     keyword: &str,
     cursor: &mut Cursor<'_>,
-    place: Span,
+    span: Span,
     context: &Context,
 ) -> Option<Result<Definition, SyntaxError>> {
-    let holder =
-        |tag, cursor: &mut Cursor<'_>| containers::read(cursor, tag, place).map(with_members);
+    let container =
+        |tag, cursor: &mut Cursor<'_>| containers::parse(cursor, tag, span).map(with_members);
     let set = |section, tag, id, cursor: &mut Cursor<'_>| {
-        let set = options::read(cursor, tag, place, id);
+        let set = options::parse(cursor, tag, span, id);
         set.map(|(element, is_complete)| Definition {
             is_complete,
-            ..alone(section)(element)
+            ..in_section(section)(element)
         })
     };
     let meta = "meta_attributes";
     Some(match keyword {
-        "node" => nodes::read(cursor, place).map(alone(Section::Nodes)),
+        "node" => nodes::parse(cursor, span).map(in_section(Section::Nodes)),
         "primitive" | "resource" => {
-            primitives::read(cursor, "primitive", place).map(alone(Section::Resources))
+            primitives::parse(cursor, "primitive", span).map(in_section(Section::Resources))
         }
         "rsc_template" => {
-            primitives::read(cursor, "template", place).map(alone(Section::Resources))
+            primitives::parse(cursor, "template", span).map(in_section(Section::Resources))
         }
-        "group" => holder("group", cursor),
-        "clone" => holder("clone", cursor),
-        "ms" | "master" => holder("master", cursor),
-        "bundle" => bundles::read(cursor, place).map(with_members),
-        "location" => locations::read(cursor, place).map(alone(Section::Constraints)),
+        "group" => container("group", cursor),
+        "clone" => container("clone", cursor),
+        "ms" | "master" => container("master", cursor),
+        "bundle" => bundles::parse(cursor, span).map(with_members),
+        "location" => locations::parse(cursor, span).map(in_section(Section::Constraints)),
         "colocation" | "collocation" => {
-            relations::colocation(cursor, place).map(alone(Section::Constraints))
+            relations::parse_colocation(cursor, span).map(in_section(Section::Constraints))
         }
-        "order" => relations::order(cursor, place).map(alone(Section::Constraints)),
-        "rsc_ticket" => relations::ticket(cursor, place).map(alone(Section::Constraints)),
+        "order" => relations::parse_order(cursor, span).map(in_section(Section::Constraints)),
+        "rsc_ticket" => relations::parse_ticket(cursor, span).map(in_section(Section::Constraints)),
         "fencing_topology" | "fencing-topology" => {
-            let topology = topology::read(cursor, place, &context.nodes);
-            Ok(alone(Section::Topology)(topology))
+            let topology = topology::parse(cursor, span, &context.nodes);
+            Ok(in_section(Section::Topology)(topology))
         }
         "property" => {
             let (tag, id) = ("cluster_property_set", "cib-bootstrap-options");
@@ -73,17 +73,19 @@ pub(in crate::input) fn read(
         }
         "rsc_defaults" => set(Section::ResourceDefaults, meta, "rsc-options", cursor),
         "op_defaults" => set(Section::OperationDefaults, meta, "op-options", cursor),
-        "role" => acls::role(cursor, place, context.syntax).map(alone(Section::Acls)),
-        "acl_target" => acls::target(cursor, "acl_target", place).map(alone(Section::Acls)),
-        "acl_group" => acls::target(cursor, "acl_group", place).map(alone(Section::Acls)),
-        "user" => acls::user(cursor, place).map(alone(Section::Acls)),
-        "tag" => alerts::tag(cursor, place).map(alone(Section::Tags)),
-        "alert" => alerts::alert(cursor, place).map(alone(Section::Alerts)),
+        "role" => acls::parse_role(cursor, span, context.syntax).map(in_section(Section::Acls)),
+        "acl_target" => {
+            acls::parse_target(cursor, "acl_target", span).map(in_section(Section::Acls))
+        }
+        "acl_group" => acls::parse_target(cursor, "acl_group", span).map(in_section(Section::Acls)),
+        "user" => acls::parse_user(cursor, span).map(in_section(Section::Acls)),
+        "tag" => alerts::parse_tag(cursor, span).map(in_section(Section::Tags)),
+        "alert" => alerts::parse_alert(cursor, span).map(in_section(Section::Alerts)),
         _ => return None,
     })
 }
 
-fn alone(section: Section) -> impl Fn(Element) -> Definition {
+fn in_section(section: Section) -> impl Fn(Element) -> Definition {
     move |element| Definition {
         section,
         element,
@@ -92,9 +94,9 @@ fn alone(section: Section) -> impl Fn(Element) -> Definition {
     }
 }
 
-fn with_members((element, members): (Element, Vec<Phrase>)) -> Definition {
+fn with_members((element, members): (Element, Vec<SpannedText>)) -> Definition {
     Definition {
         members,
-        ..alone(Section::Resources)(element)
+        ..in_section(Section::Resources)(element)
     }
 }

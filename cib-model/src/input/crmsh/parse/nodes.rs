@@ -1,23 +1,23 @@
-//! `node 1: node1 attributes standby=on`.
+//! Parses nodes, such as `node 1: node1 attributes standby=on`.
 
-use super::common::body::{self, Grammar};
+use super::common::body::{self, BodyGrammar};
 use super::common::{nvsets, scores};
 use crate::input::crmsh::lex::cursor::Cursor;
 use crate::input::draft::{Element, values};
 use crate::text::{Span, SyntaxError};
 
-const GRAMMAR: Grammar = Grammar {
+const GRAMMAR: BodyGrammar = BodyGrammar {
     keywords: &["attributes", "utilization"],
-    first: "instance_attributes",
+    default_tag: "instance_attributes",
 };
 
-/// What may follow the name of a node and a colon.
+/// The node types that are valid in `name:type`.
 const TYPES: [&str; 4] = ["normal", "member", "ping", "remote"];
 
-pub(in crate::input) fn read(cursor: &mut Cursor<'_>, place: Span) -> Result<Element, SyntaxError> {
-    let mut node = Element::new("node", place);
+pub(in crate::input) fn parse(cursor: &mut Cursor<'_>, span: Span) -> Result<Element, SyntaxError> {
+    let mut node = Element::new("node", span);
     let mut id = None;
-    if let Some((_, own)) = cursor.peek().and_then(nvsets::own_id) {
+    if let Some((_, own)) = cursor.peek().and_then(nvsets::parse_id_attribute) {
         cursor.next();
         id = Some(own);
     } else if let Some(own) = cursor.next_if(scores::is_score) {
@@ -28,14 +28,14 @@ pub(in crate::input) fn read(cursor: &mut Cursor<'_>, place: Span) -> Result<Ele
     if let Some((uname, kind)) = text.rsplit_once(':')
         && TYPES.iter().any(|known| known.eq_ignore_ascii_case(kind))
     {
-        let kind = name.part(uname.len() + 1..text.len());
-        name = name.part(0..uname.len());
-        node.set("type", kind.place(), kind);
+        let kind = name.slice(uname.len() + 1..text.len());
+        name = name.slice(0..uname.len());
+        node.set("type", kind.span(), kind);
     }
     let id = id.unwrap_or_else(|| name.clone());
-    node.set("id", id.place(), id);
+    node.set("id", id.span(), id);
     let uname = name.text().to_owned();
-    node.set("uname", name.place(), values::attribute(&name));
-    body::read(cursor, &mut node, &uname, GRAMMAR)?;
+    node.set("uname", name.span(), values::attribute_value(&name));
+    body::parse(cursor, &mut node, &uname, GRAMMAR)?;
     Ok(node)
 }

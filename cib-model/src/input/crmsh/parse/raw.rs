@@ -1,48 +1,48 @@
-//! `xml <...>`: what crm has no words for.
+//! Parses `xml <...>`, which crm uses for elements that its syntax cannot express.
 
 use std::collections::HashSet;
 
 use crate::input::crmsh::section::Section;
-use crate::input::draft::Phrase;
+use crate::input::draft::SpannedText;
 use crate::text::{SourceFile, SyntaxError};
 use crate::xml::Document;
 
-/// An element that the text has as XML.
+/// An element that the text contains as raw XML.
 #[derive(Debug)]
-pub(in crate::input) struct Raw {
-    pub(in crate::input) xml: Phrase,
+pub(in crate::input) struct RawXml {
+    pub(in crate::input) xml: SpannedText,
     pub(in crate::input) section: Section,
-    /// Its own id.
+    /// The id of the root element.
     pub(in crate::input) id: String,
-    /// The ids of the resources in it, which crm also prints as commands of their own.
+    /// The ids of the nested resources, which crm also prints as separate commands.
     pub(in crate::input) inner: HashSet<String>,
-    /// All ids in it.
+    /// The ids of all elements in the XML.
     pub(in crate::input) ids: Vec<String>,
-    /// Whether it is a whole section.
+    /// Whether the element is a whole section, such as `<acls>`.
     pub(in crate::input) is_section: bool,
 }
 
-/// Reads what is behind the word `xml`.
-pub(in crate::input) fn read(xml: Phrase) -> Result<Raw, SyntaxError> {
+/// Parses the XML after the keyword `xml`.
+pub(in crate::input) fn parse(xml: SpannedText) -> Result<RawXml, SyntaxError> {
     let source = SourceFile::new("", xml.text());
     let document = Document::parse(&source).map_err(|error| {
         let error = error.explained(&source);
-        let place = xml.part(error.span.range()).place();
+        let span = xml.slice(error.span.range()).span();
         SyntaxError {
             message: format!("the XML is not well-formed: {}", error.message),
             help: "correct the XML here".to_owned(),
-            span: if place.is_none() { xml.place() } else { place },
+            span: if span.is_none() { xml.span() } else { span },
         }
     })?;
     let root = document.root();
     let (section, is_section) =
-        Section::of_element(root.tag(), xml.text()).ok_or_else(|| SyntaxError {
+        Section::for_element(root.tag(), xml.text()).ok_or_else(|| SyntaxError {
             message: format!(
                 "{} is not a part of a configuration",
                 crate::text::quote_value(root.tag())
             ),
             help: "remove this command".to_owned(),
-            span: xml.part(root.tag_span().range()).place(),
+            span: xml.slice(root.tag_span().range()).span(),
         })?;
     let id = |node: crate::xml::Node<'_, '_>| {
         let mut attributes = node.attributes();
@@ -52,7 +52,7 @@ pub(in crate::input) fn read(xml: Phrase) -> Result<Raw, SyntaxError> {
     let is_resource = |tag: &str| matches!(tag, "primitive" | "group" | "clone" | "master");
     let below = root.walk().skip(1).map(|(_, node)| node);
     let inner = below.filter(|node| is_resource(node.tag())).filter_map(id);
-    Ok(Raw {
+    Ok(RawXml {
         section,
         id: id(root).unwrap_or_default(),
         inner: inner.collect(),

@@ -1,60 +1,62 @@
-//! `fencing_topology node1: ipmi pdu1,pdu2 node2: ...`.
+//! Parses fencing levels, such as `fencing_topology node1: ipmi pdu1,pdu2 node2: ...`.
 
 use super::common::scores;
 use crate::input::crmsh::lex::cursor::Cursor;
 use crate::input::draft::values::implied;
-use crate::input::draft::{Element, Phrase};
+use crate::input::draft::{Element, SpannedText};
 use crate::text::Span;
 
-/// What levels are for: the attributes of each.
-type Target = Vec<(&'static str, Phrase)>;
+/// The target of a fencing level, as XML attribute names and values.
+type Target = Vec<(&'static str, SpannedText)>;
 
-/// No cluster has so many levels.
-const MOST: usize = 10_000;
+/// The most levels to generate for all nodes together. No real cluster comes close.
+const MAX_LEVELS: usize = 10_000;
 
-/// Levels that are for no target are for every node: crm writes them for each of `nodes`.
-pub(in crate::input) fn read(cursor: &mut Cursor<'_>, place: Span, nodes: &[String]) -> Element {
-    let mut topology = Element::new("fencing-topology", place);
-    let is_general = cursor.peek().is_some_and(|word| target_of(word).is_none());
-    let count = nodes.len() * cursor.left();
+/// Parses a fencing topology. Levels without a target apply to all nodes, so crm repeats them for each of `nodes`.
+pub(in crate::input) fn parse(cursor: &mut Cursor<'_>, span: Span, nodes: &[String]) -> Element {
+    let mut topology = Element::new("fencing-topology", span);
+    let is_general = cursor
+        .peek()
+        .is_some_and(|word| parse_target(word).is_none());
+    let count = nodes.len() * cursor.remaining();
     let targets: Vec<Target> = match nodes {
         _ if !is_general => Vec::new(),
-        _ if nodes.is_empty() || count > MOST => {
-            vec![vec![("target-pattern", Phrase::nowhere(".*"))]]
+        _ if nodes.is_empty() || count > MAX_LEVELS => {
+            vec![vec![("target-pattern", SpannedText::synthetic(".*"))]]
         }
         nodes => {
-            let node = |name: &String| vec![("target", Phrase::nowhere(name.as_str()))];
+            let node = |name: &String| vec![("target", SpannedText::synthetic(name.as_str()))];
             nodes.iter().map(node).collect()
         }
     };
     for target in targets {
-        levels(&mut cursor.clone(), &target, &mut topology);
+        parse_levels(&mut cursor.clone(), &target, &mut topology);
     }
     while let Some(word) = cursor.next() {
-        if let Some(target) = target_of(word) {
-            levels(cursor, &target, &mut topology);
+        if let Some(target) = parse_target(word) {
+            parse_levels(cursor, &target, &mut topology);
         }
     }
     topology
 }
 
-/// The levels up to the next target.
-fn levels(cursor: &mut Cursor<'_>, target: &Target, topology: &mut Element) {
+/// Parses the levels up to the next target, and adds them to `topology`.
+fn parse_levels(cursor: &mut Cursor<'_>, target: &Target, topology: &mut Element) {
     let mut index = 0;
-    while let Some(word) = cursor.next_if_word(|word| target_of(word).is_none()) {
+    while let Some(word) = cursor.next_if_word(|word| parse_target(word).is_none()) {
         index += 1;
-        let place = word.place();
-        let mut level = Element::new("fencing-level", place).with_id_like("fencing");
+        let span = word.span();
+        let mut level = Element::new("fencing-level", span).with_default_id("fencing");
         for (name, value) in target {
-            level.set(name, value.place(), value.clone());
+            level.set(name, value.span(), value.clone());
         }
-        level.set("index", place, implied(&index.to_string(), place));
-        level.set("devices", place, word.clone());
+        level.set("index", span, implied(&index.to_string(), span));
+        level.set("devices", span, word.clone());
         topology.push(level);
     }
 }
 
-fn target_of(word: &Phrase) -> Option<Target> {
+fn parse_target(word: &SpannedText) -> Option<Target> {
     let text = word.text();
     if scores::is_score(text) && !text.contains('=') {
         return Some(vec![("target", scores::without_colon(word))]);

@@ -1,16 +1,16 @@
-//! A call of pcs: its words, and its options, which may stand anywhere.
+//! Splits the arguments of a pcs call into positional words and options, which can appear anywhere.
 
-use crate::input::draft::Phrase;
+use crate::input::draft::SpannedText;
 
 #[derive(Debug, Default)]
-pub(super) struct Call {
-    /// All that is no option.
-    pub(super) words: Vec<Phrase>,
-    options: Vec<(String, Option<Phrase>)>,
+pub(super) struct Arguments {
+    /// The positional arguments.
+    pub(super) words: Vec<SpannedText>,
+    options: Vec<(String, Option<SpannedText>)>,
 }
 
-impl Call {
-    pub(super) fn new(words: &[Phrase]) -> Self {
+impl Arguments {
+    pub(super) fn new(words: &[SpannedText]) -> Self {
         const WITH_VALUE: [&str; 6] = [
             "-f",
             "--after",
@@ -23,7 +23,8 @@ impl Call {
         let mut words = words.iter();
         while let Some(word) = words.next() {
             let text = word.text();
-            // `-5` is a score. A variable before the subcommand holds options: `pcs "$@" resource ...`.
+            // `-5` is a score, not an option. A shell variable before the subcommand contains options: `pcs "$@"
+            // resource ...`.
             let is_option = text.starts_with("--")
                 || text == "-f"
                 || call.words.is_empty() && text.starts_with('$');
@@ -43,23 +44,23 @@ impl Call {
         self.options.iter().any(|(known, _)| known == option)
     }
 
-    pub(super) fn value(&self, option: &str) -> Option<&Phrase> {
+    pub(super) fn value(&self, option: &str) -> Option<&SpannedText> {
         let known = self.options.iter().find(|(known, _)| known == option);
         known.and_then(|(_, value)| value.as_ref())
     }
 }
 
-/// What is before the first of some keywords, and what is behind each of them.
-pub(super) fn parts<'w>(
-    words: &'w [Phrase],
+/// Splits words at keywords. Returns the words before the first keyword, and each keyword with the words after it.
+pub(super) fn split_at_keywords<'w>(
+    words: &'w [SpannedText],
     keywords: &[&str],
-) -> (&'w [Phrase], Vec<(&'w Phrase, &'w [Phrase])>) {
-    let is_keyword = |word: &Phrase| keywords.contains(&word.text());
-    let length = |words: &[Phrase]| words.iter().position(is_keyword).unwrap_or(words.len());
+) -> (&'w [SpannedText], Vec<(&'w SpannedText, &'w [SpannedText])>) {
+    let is_keyword = |word: &SpannedText| keywords.contains(&word.text());
+    let length = |words: &[SpannedText]| words.iter().position(is_keyword).unwrap_or(words.len());
     let (first, mut rest) = words.split_at(length(words));
     let mut parts = Vec::new();
-    while let [keyword, behind @ ..] = rest {
-        let (own, others) = behind.split_at(length(behind));
+    while let [keyword, after @ ..] = rest {
+        let (own, others) = after.split_at(length(after));
         parts.push((keyword, own));
         rest = others;
     }

@@ -1,88 +1,95 @@
-//! `pcs constraint ...`
+//! Applies `pcs constraint ...` commands.
 
 pub(super) mod removed;
 
-use super::call::{Call, parts};
+use super::call::{Arguments, split_at_keywords};
 use super::{expressions, roles};
-use crate::input::draft::{Element, Phrase};
+use crate::input::draft::{Element, SpannedText};
 use crate::input::pcs::config::operand::Operand;
 use crate::input::pcs::pairs::implied;
-use crate::input::pcs::state::Made;
+use crate::input::pcs::state::State;
 use crate::text::Span;
 
-/// Applies a command. Returns false if it has an unknown form.
-pub(super) fn read(call: &Call, kind: &Phrase, rest: &[Phrase], made: &mut Made) -> bool {
+/// Applies a `pcs constraint` command. Returns false if it has an unknown form.
+pub(super) fn apply(
+    call: &Arguments,
+    kind: &SpannedText,
+    rest: &[SpannedText],
+    state: &mut State,
+) -> bool {
     match (kind.text(), rest) {
         ("location", [add, id, resource, node, score @ ..]) if add.text() == "add" => {
-            let mut element = location(kind, resource).with("id", id.clone());
-            element.set("node", node.place(), node.clone());
-            removed::replaced_by(&element, made);
+            let mut element = new_location(kind, resource).with("id", id.clone());
+            element.set("node", node.span(), node.clone());
+            removed::remove_replaced_locations(&element, state);
             for word in score {
                 if word.text().contains('=') {
-                    made.give(&mut element, std::slice::from_ref(word));
+                    state.set_attributes(&mut element, std::slice::from_ref(word));
                 } else {
-                    element.set("score", word.place(), word.clone());
+                    element.set("score", word.span(), word.clone());
                 }
             }
-            made.constrain(element);
+            state.add_constraint(element);
         }
         ("location" | "colocation" | "order" | "ticket", [remove, rest @ ..])
             if matches!(remove.text(), "delete" | "remove") =>
         {
-            removed::of_kind(kind, rest, made);
+            removed::remove_by_type(kind, rest, state);
         }
         ("location", [resource, verb, rest @ ..]) => match verb.text() {
-            "prefers" | "avoids" if !rest.is_empty() => prefer(kind, resource, verb, rest, made),
-            "rule" => with_rule(kind, resource, verb, rest, made),
+            "prefers" | "avoids" if !rest.is_empty() => {
+                add_node_preferences(kind, resource, verb, rest, state)
+            }
+            "rule" => add_location_with_rule(kind, resource, verb, rest, state),
             _ => return false,
         },
         ("colocation" | "order" | "ticket", [set, ..]) if set.text() == "set" => {
-            with_sets(kind, rest, made);
+            add_set_constraint(kind, rest, state);
         }
         ("colocation", [add, rest @ ..]) if add.text() == "add" => {
-            colocation(call, kind, rest, made);
+            add_colocation(call, kind, rest, state);
         }
-        ("order", [add, rest @ ..]) if add.text() == "add" => order(call, kind, rest, made),
-        ("order", rest) => order(call, kind, rest, made),
+        ("order", [add, rest @ ..]) if add.text() == "add" => add_order(call, kind, rest, state),
+        ("order", rest) => add_order(call, kind, rest, state),
         ("ticket", [add, ticket, rest @ ..]) if add.text() == "add" => {
-            let (words, options) = options(rest);
-            let Some(resource) = Operand::of(words).map(roles::with_role) else {
+            let (words, options) = split_options(rest);
+            let Some(resource) = Operand::parse(words).map(roles::normalize_operand) else {
                 return false;
             };
-            let mut element = Element::new("rsc_ticket", kind.place());
-            element.set("ticket", ticket.place(), ticket.clone());
+            let mut element = Element::new("rsc_ticket", kind.span());
+            element.set("ticket", ticket.span(), ticket.clone());
             resource.set(&mut element, "rsc", "rsc-role");
-            made.give(&mut element, options);
+            state.set_attributes(&mut element, options);
             let id = format!("ticket-{}-{}", ticket.text(), resource.id.text());
-            made.constrain(element.with_id_like(id));
+            state.add_constraint(element.with_default_id(id));
         }
         ("rule", [remove, ids @ ..]) if matches!(remove.text(), "delete" | "remove") => {
-            removed::by_id(ids, made);
+            removed::remove_by_id(ids, state);
         }
-        ("delete" | "remove", ids) => removed::by_id(ids, made),
+        ("delete" | "remove", ids) => removed::remove_by_id(ids, state),
         _ => return false,
     }
     true
 }
 
-/// Adds a constraint between two resources.
-fn relate(call: &Call, constraint: Element, made: &mut Made) {
+/// Adds an order or colocation constraint. Without `--force`, a duplicate is dropped.
+fn add_relation(call: &Arguments, constraint: Element, state: &mut State) {
     if call.has("--force") {
-        made.constrain(constraint);
+        state.add_constraint(constraint);
     } else {
-        made.constrain_once(constraint);
+        state.add_unique_constraint(constraint);
     }
 }
 
-/// Words up to the first `NAME=VALUE`, and the rest.
-fn options(words: &[Phrase]) -> (&[Phrase], &[Phrase]) {
-    let is_option = |word: &Phrase| word.text().contains('=');
+/// Splits words at the first `NAME=VALUE`.
+fn split_options(words: &[SpannedText]) -> (&[SpannedText], &[SpannedText]) {
+    let is_option = |word: &SpannedText| word.text().contains('=');
     words.split_at(words.iter().position(is_option).unwrap_or(words.len()))
 }
 
-/// `ip`, `resource%ip`, `%ip` or `regexp%PATTERN`
-fn location(kind: &Phrase, resource: &Phrase) -> Element {
-    let element = Element::new("rsc_location", kind.place());
+/// Creates a location constraint for `ip`, `resource%ip`, `%ip` or `regexp%PATTERN`.
+fn new_location(kind: &SpannedText, resource: &SpannedText) -> Element {
+    let element = Element::new("rsc_location", kind.span());
     match resource.split_once('%') {
         Some((start, pattern)) if start.text() == "regexp" => element.with("rsc-pattern", pattern),
         Some((start, id)) if matches!(start.text(), "" | "resource") => element.with("rsc", id),
@@ -90,19 +97,25 @@ fn location(kind: &Phrase, resource: &Phrase) -> Element {
     }
 }
 
-/// `location ID prefers NODE=SCORE ...`: a constraint for each node.
-fn prefer(kind: &Phrase, resource: &Phrase, verb: &Phrase, nodes: &[Phrase], made: &mut Made) {
+/// Applies `location ID prefers|avoids NODE=SCORE ...`, which adds one constraint for each node.
+fn add_node_preferences(
+    kind: &SpannedText,
+    resource: &SpannedText,
+    verb: &SpannedText,
+    nodes: &[SpannedText],
+    state: &mut State,
+) {
     let is_ban = verb.text() == "avoids";
     for word in nodes {
         let (node, score) = match word.split_once('=') {
             Some((node, score)) => (node, score),
-            None => (word.clone(), implied("INFINITY", word.place())),
+            None => (word.clone(), implied("INFINITY", word.span())),
         };
         let score = match score.text() {
-            text if !is_ban => implied(text, score.place()),
+            text if !is_ban => implied(text, score.span()),
             text => match text.strip_prefix('-') {
-                Some(positive) => implied(positive, score.place()),
-                None => implied(&format!("-{text}"), score.place()),
+                Some(positive) => implied(positive, score.span()),
+                None => implied(&format!("-{text}"), score.span()),
             },
         };
         let id = format!(
@@ -111,16 +124,22 @@ fn prefer(kind: &Phrase, resource: &Phrase, verb: &Phrase, nodes: &[Phrase], mad
             node.text(),
             score.text()
         );
-        let element = location(kind, resource)
+        let element = new_location(kind, resource)
             .with("node", node)
             .with("score", score);
-        removed::replaced_by(&element, made);
-        made.constrain(element.with_id_like(id));
+        removed::remove_replaced_locations(&element, state);
+        state.add_constraint(element.with_default_id(id));
     }
 }
 
-/// `location ID rule id=RULE role=ROLE score=SCORE EXPRESSION`
-fn with_rule(kind: &Phrase, resource: &Phrase, verb: &Phrase, words: &[Phrase], made: &mut Made) {
+/// Applies `location ID rule id=RULE role=ROLE score=SCORE EXPRESSION`.
+fn add_location_with_rule(
+    kind: &SpannedText,
+    resource: &SpannedText,
+    verb: &SpannedText,
+    words: &[SpannedText],
+    state: &mut State,
+) {
     const OPTIONS: [&str; 6] = [
         "id",
         "constraint-id",
@@ -129,42 +148,42 @@ fn with_rule(kind: &Phrase, resource: &Phrase, verb: &Phrase, words: &[Phrase], 
         "score-attribute",
         "resource-discovery",
     ];
-    let is_option = |word: &Phrase| {
+    let is_option = |word: &SpannedText| {
         let name = word.text().split_once('=').map(|(name, _)| name);
         name.is_some_and(|name| OPTIONS.contains(&name))
     };
     let length = words.iter().position(|word| !is_option(word));
     let (options, expression) = words.split_at(length.unwrap_or(words.len()));
-    let mut rule = expressions::rule(verb.place(), expression);
-    let mut element = location(kind, resource);
+    let mut rule = expressions::parse_rule(verb.span(), expression);
+    let mut element = new_location(kind, resource);
     for option in options {
         let Some((name, value)) = option.split_once('=') else {
             continue;
         };
         match name.text() {
-            "constraint-id" => element.set("id", value.place(), value),
-            "resource-discovery" => element.set("resource-discovery", name.place(), value),
+            "constraint-id" => element.set("id", value.span(), value),
+            "resource-discovery" => element.set("resource-discovery", name.span(), value),
             "role" => {
-                let pairs = roles::in_pairs(&[(name, value)]);
+                let pairs = roles::normalize_pairs(&[(name, value)]);
                 for (name, role) in pairs {
-                    rule.set("role", name.place(), role);
+                    rule.set("role", name.span(), role);
                 }
             }
-            _ => made.give(&mut rule, std::slice::from_ref(option)),
+            _ => state.set_attributes(&mut rule, std::slice::from_ref(option)),
         }
     }
     if rule.value("score").is_none() && rule.value("score-attribute").is_none() {
-        rule.set("score", verb.place(), Phrase::nowhere("INFINITY"));
+        rule.set("score", verb.span(), SpannedText::synthetic("INFINITY"));
     }
     element.push(rule);
     let id = format!("location-{}", resource.text());
-    made.constrain(element.with_id_like(id));
+    state.add_constraint(element.with_default_id(id));
 }
 
-/// `colocation add [ROLE] ID with [ROLE] ID [SCORE] [NAME=VALUE]...`; old guides leave `with` out.
-fn colocation(call: &Call, kind: &Phrase, words: &[Phrase], made: &mut Made) {
-    let (words, options) = options(words);
-    let is_score = |word: &Phrase| {
+/// Applies `colocation add [ROLE] ID with [ROLE] ID [SCORE] [NAME=VALUE]...`. Old guides omit `with`.
+fn add_colocation(call: &Arguments, kind: &SpannedText, words: &[SpannedText], state: &mut State) {
+    let (words, options) = split_options(words);
+    let is_score = |word: &SpannedText| {
         let number = word.text().trim_start_matches(['-', '+']);
         number == "INFINITY" || number.parse::<u32>().is_ok()
     };
@@ -173,108 +192,112 @@ fn colocation(call: &Call, kind: &Phrase, words: &[Phrase], made: &mut Made) {
         words => (words, None),
     };
     let sides = match words {
-        [one, other] => {
-            Operand::of(std::slice::from_ref(one)).zip(Operand::of(std::slice::from_ref(other)))
-        }
-        words => Operand::around(words, "with"),
+        [one, other] => Operand::parse(std::slice::from_ref(one))
+            .zip(Operand::parse(std::slice::from_ref(other))),
+        words => Operand::parse_pair(words, "with"),
     };
     let Some((resource, with)) = sides else {
-        return cannot_read(kind, words, "`ID with ID`", made);
+        return report_unreadable(kind, words, "`ID with ID`", state);
     };
-    let (resource, with) = (roles::with_role(resource), roles::with_role(with));
-    let mut element = Element::new("rsc_colocation", kind.place());
+    let (resource, with) = (
+        roles::normalize_operand(resource),
+        roles::normalize_operand(with),
+    );
+    let mut element = Element::new("rsc_colocation", kind.span());
     resource.set(&mut element, "rsc", "rsc-role");
     with.set(&mut element, "with-rsc", "with-rsc-role");
     if resource.detail.is_some() || with.detail.is_some() {
-        complete(&mut element, ["rsc-role", "with-rsc-role"], "Started");
+        fill_defaults(&mut element, ["rsc-role", "with-rsc-role"], "Started");
     }
     match score {
-        Some(score) => element.set("score", score.place(), score.clone()),
-        None => element.set("score", kind.place(), Phrase::nowhere("INFINITY")),
+        Some(score) => element.set("score", score.span(), score.clone()),
+        None => element.set("score", kind.span(), SpannedText::synthetic("INFINITY")),
     }
-    made.give(&mut element, options);
-    let score = score.map_or("INFINITY", Phrase::text);
+    state.set_attributes(&mut element, options);
+    let score = score.map_or("INFINITY", SpannedText::text);
     let id = format!(
         "colocation-{}-{}-{score}",
         resource.id.text(),
         with.id.text()
     );
-    relate(call, element.with_id_like(id), made);
+    add_relation(call, element.with_default_id(id), state);
 }
 
-/// `order [ACTION] ID then [ACTION] ID [NAME=VALUE]...`
-fn order(call: &Call, kind: &Phrase, words: &[Phrase], made: &mut Made) {
-    let (words, options) = options(words);
-    let Some((first, then)) = Operand::around(words, "then") else {
-        return cannot_read(kind, words, "`ID then ID`", made);
+/// Applies `order [ACTION] ID then [ACTION] ID [NAME=VALUE]...`.
+fn add_order(call: &Arguments, kind: &SpannedText, words: &[SpannedText], state: &mut State) {
+    let (words, options) = split_options(words);
+    let Some((first, then)) = Operand::parse_pair(words, "then") else {
+        return report_unreadable(kind, words, "`ID then ID`", state);
     };
-    let mut element = Element::new("rsc_order", kind.place());
+    let mut element = Element::new("rsc_order", kind.span());
     first.set(&mut element, "first", "first-action");
     then.set(&mut element, "then", "then-action");
-    complete(&mut element, ["first-action", "then-action"], "start");
-    made.give(&mut element, options);
+    fill_defaults(&mut element, ["first-action", "then-action"], "start");
+    state.set_attributes(&mut element, options);
     let kind = element.value("score").or_else(|| element.value("kind"));
-    let kind = kind.map_or("mandatory", Phrase::text);
+    let kind = kind.map_or("mandatory", SpannedText::text);
     let id = format!("order-{}-{}-{kind}", first.id.text(), then.id.text());
-    relate(call, element.with_id_like(id), made);
+    add_relation(call, element.with_default_id(id), state);
 }
 
-/// `colocation set ID ... [NAME=VALUE]... [set ...]... [setoptions NAME=VALUE ...]`
-fn with_sets(kind: &Phrase, words: &[Phrase], made: &mut Made) {
+/// Applies a constraint with resource sets: `colocation set ID ... [NAME=VALUE]... [set ...]... [setoptions NAME=VALUE
+/// ...]`.
+fn add_set_constraint(kind: &SpannedText, words: &[SpannedText], state: &mut State) {
     let tag = match kind.text() {
         "colocation" => "rsc_colocation",
         "order" => "rsc_order",
         _ => "rsc_ticket",
     };
-    let mut element = Element::new(tag, kind.place());
-    for (keyword, words) in parts(words, &["set", "setoptions"]).1 {
+    let mut element = Element::new(tag, kind.span());
+    for (keyword, words) in split_at_keywords(words, &["set", "setoptions"]).1 {
         if keyword.text() == "setoptions" {
-            made.give(&mut element, words);
+            state.set_attributes(&mut element, words);
             continue;
         }
-        let (members, options) = options(words);
-        let mut set = Element::new("resource_set", keyword.place()).with_id_like("resource_set");
-        made.give(&mut set, options);
+        let (members, options) = split_options(words);
+        let mut set = Element::new("resource_set", keyword.span()).with_default_id("resource_set");
+        state.set_attributes(&mut set, options);
         for member in members {
-            set.push(Element::new("resource_ref", member.place()).with("id", member.clone()));
+            set.push(Element::new("resource_ref", member.span()).with("id", member.clone()));
         }
         element.push(set);
     }
     if tag == "rsc_colocation" && element.value("score").is_none() {
-        element.set("score", kind.place(), Phrase::nowhere("INFINITY"));
+        element.set("score", kind.span(), SpannedText::synthetic("INFINITY"));
     }
-    made.constrain(element.with_id_like(format!("{}_set", kind.text())));
+    state.add_constraint(element.with_default_id(format!("{}_set", kind.text())));
 }
 
-/// `resource ban ID NODE`, `resource move-with-constraint ID NODE`
-pub(super) fn send(
-    verb: &Phrase,
-    resource: &Phrase,
-    (kind, node): (&str, &Phrase),
-    made: &mut Made,
+/// Adds the location constraint for `resource ban ID NODE` or `resource move-with-constraint ID NODE`.
+pub(super) fn add_move_constraint(
+    verb: &SpannedText,
+    resource: &SpannedText,
+    (kind, node): (&str, &SpannedText),
+    state: &mut State,
 ) {
     let id = resource.text();
     let (id, score) = match kind {
         "ban" => (format!("cli-ban-{id}-on-{}", node.text()), "-INFINITY"),
         _ => (format!("cli-prefer-{id}"), "INFINITY"),
     };
-    let element = location(verb, resource)
+    let element = new_location(verb, resource)
         .with("node", node.clone())
-        .with("role", Phrase::nowhere("Started"))
-        .with("score", implied(score, verb.place()));
-    made.constrain(element.with_id_like(id));
+        .with("role", SpannedText::synthetic("Started"))
+        .with("score", implied(score, verb.span()));
+    state.add_constraint(element.with_default_id(id));
 }
 
-/// Adds what pcs writes where a command does not say it.
-fn complete(element: &mut Element, names: [&str; 2], value: &str) {
+/// Sets missing attributes to the default value that pcs writes.
+fn fill_defaults(element: &mut Element, names: [&str; 2], value: &str) {
     for name in names {
         if element.value(name).is_none() {
-            element.set(name, Span::NONE, Phrase::nowhere(value));
+            element.set(name, Span::NONE, SpannedText::synthetic(value));
         }
     }
 }
 
-fn cannot_read(kind: &Phrase, words: &[Phrase], expected: &str, made: &mut Made) {
-    made.sheet
-        .cannot_read(words.first().unwrap_or(kind), expected);
+fn report_unreadable(kind: &SpannedText, words: &[SpannedText], expected: &str, state: &mut State) {
+    state
+        .builder
+        .report_unreadable(words.first().unwrap_or(kind), expected);
 }

@@ -1,18 +1,18 @@
-//! Groups, clones and bundles.
+//! Applies the pcs commands for groups, clones and bundles.
 
-use super::call::{Call, parts};
-use crate::input::draft::{Element, Phrase};
+use super::call::{Arguments, split_at_keywords};
+use crate::input::draft::{Element, SpannedText};
 use crate::input::pcs::pairs;
-use crate::input::pcs::state::{self, Beside, Made};
+use crate::input::pcs::state::{self, GroupPosition, State};
 
-/// An empty clone for a resource: `clone [ID] NAME=VALUE ... [meta NAME=VALUE ...]`.
-pub(super) fn around(
-    keyword: &Phrase,
-    resource: &Phrase,
-    words: &[Phrase],
-    made: &mut Made,
+/// Creates an empty clone for a resource from `clone [ID] NAME=VALUE ... [meta NAME=VALUE ...]`.
+pub(super) fn new_clone(
+    keyword: &SpannedText,
+    resource: &SpannedText,
+    words: &[SpannedText],
+    state: &mut State,
 ) -> Element {
-    let place = keyword.place();
+    let span = keyword.span();
     let is_old = keyword.text() == "master";
     let (tag, ending) = if is_old {
         ("master", "master")
@@ -23,22 +23,27 @@ pub(super) fn around(
         [id, options @ ..] if !id.text().contains('=') => (id.clone(), options),
         options => {
             let id = format!("{}-{ending}", resource.text());
-            (pairs::implied(&id, resource.place()), options)
+            (pairs::implied(&id, resource.span()), options)
         }
     };
-    let mut clone = Element::new(tag, place).with("id", id);
-    let mut options = made.pairs(options);
+    let mut clone = Element::new(tag, span).with("id", id);
+    let mut options = state.parse_pairs(options);
     if keyword.text() == "promotable" {
-        let pair = |text| pairs::implied(text, place);
+        let pair = |text| pairs::implied(text, span);
         options.push((pair("promotable"), pair("true")));
     }
-    state::set(&mut clone, "meta_attributes", place, &options);
+    state::update_nvset(&mut clone, "meta_attributes", span, &options);
     clone
 }
 
-/// `resource clone ID [CLONE] NAME=VALUE ...`, and in pcs 0.9 `resource master CLONE ID NAME=VALUE ...`
-pub(super) fn clone(verb: &Phrase, id: &Phrase, rest: &[Phrase], made: &mut Made) {
-    let (own, parts) = parts(rest, &["meta"]);
+/// Applies `resource clone ID [CLONE] NAME=VALUE ...`, or `resource master CLONE ID NAME=VALUE ...` of pcs 0.9.
+pub(super) fn create_clone(
+    verb: &SpannedText,
+    id: &SpannedText,
+    rest: &[SpannedText],
+    state: &mut State,
+) {
+    let (own, parts) = split_at_keywords(rest, &["meta"]);
     let mut words = own.to_vec();
     for (_, more) in parts {
         words.extend_from_slice(more);
@@ -50,44 +55,57 @@ pub(super) fn clone(verb: &Phrase, id: &Phrase, rest: &[Phrase], made: &mut Made
         resource = first;
         words[0] = id.clone();
     }
-    if let Some(inner) = made.take_for_clone(resource.text()) {
-        let mut clone = around(verb, resource, &words, made);
-        made.name_instead(resource.text(), clone.probable_id());
+    if let Some(inner) = state.take_for_clone(resource.text()) {
+        let mut clone = new_clone(verb, resource, &words, state);
+        state.redirect_constraints(resource.text(), clone.effective_id());
         clone.push(inner);
-        made.add(clone);
+        state.add(clone);
     }
 }
 
-/// `resource group add GROUP ID ... [--before ID | --after ID]`
-pub(super) fn group(call: &Call, verb: &Phrase, id: &Phrase, members: &[Phrase], made: &mut Made) {
-    let members = made.take_members(id.text(), members);
-    made.put_into_group(verb, id, members, beside(call));
+/// Applies `resource group add GROUP ID ... [--before ID | --after ID]`.
+pub(super) fn add_group_members(
+    call: &Arguments,
+    verb: &SpannedText,
+    id: &SpannedText,
+    members: &[SpannedText],
+    state: &mut State,
+) {
+    let members = state.take_members(id.text(), members);
+    state.add_to_group(verb, id, members, group_position(call));
 }
 
-/// Where in a group an option of a command puts new members.
-pub(super) fn beside(call: &Call) -> Option<Beside<'_>> {
-    let before = call.value("--before").map(Beside::Before);
-    before.or_else(|| call.value("--after").map(Beside::Behind))
+/// Returns the position in a group that `--before` or `--after` specifies.
+pub(super) fn group_position(call: &Arguments) -> Option<GroupPosition<'_>> {
+    let before = call.value("--before").map(GroupPosition::Before);
+    before.or_else(|| call.value("--after").map(GroupPosition::After))
 }
 
-/// `resource bundle create ID container docker NAME=VALUE ... network ... port-map ... storage-map ... meta ...`
-pub(super) fn bundle(verb: &Phrase, id: &Phrase, rest: &[Phrase], made: &mut Made) {
-    let bundle = Element::new("bundle", verb.place()).with("id", id.clone());
-    let bundle = fill_bundle(bundle, rest, made);
-    made.add(bundle);
+/// Applies `resource bundle create ID container docker NAME=VALUE ... network ... port-map ... storage-map ... meta
+/// ...`.
+pub(super) fn create_bundle(
+    verb: &SpannedText,
+    id: &SpannedText,
+    rest: &[SpannedText],
+    state: &mut State,
+) {
+    let bundle = Element::new("bundle", verb.span()).with("id", id.clone());
+    let bundle = fill_bundle(bundle, rest, state);
+    state.add(bundle);
 }
 
-/// `resource bundle update ID` with what `create` has; `port-map add NAME=VALUE ...`, `port-map remove ID ...`
-pub(super) fn update_bundle(id: &Phrase, rest: &[Phrase], made: &mut Made) {
-    if let Some(bundle) = made.take(id.text()) {
-        let bundle = fill_bundle(bundle, rest, made);
-        made.add(bundle);
+/// Applies `resource bundle update ID`, which takes the arguments of `create`, `port-map add ...` and `port-map remove
+/// ID ...`.
+pub(super) fn update_bundle(id: &SpannedText, rest: &[SpannedText], state: &mut State) {
+    if let Some(bundle) = state.take_top_level(id.text()) {
+        let bundle = fill_bundle(bundle, rest, state);
+        state.add(bundle);
     }
 }
 
-fn fill_bundle(mut bundle: Element, rest: &[Phrase], made: &mut Made) -> Element {
+fn fill_bundle(mut bundle: Element, rest: &[SpannedText], state: &mut State) -> Element {
     const PARTS: [&str; 5] = ["container", "network", "port-map", "storage-map", "meta"];
-    for (keyword, words) in parts(rest, &PARTS).1 {
+    for (keyword, words) in split_at_keywords(rest, &PARTS).1 {
         match keyword.text() {
             "container" => {
                 let (tag, options) = match words {
@@ -95,70 +113,70 @@ fn fill_bundle(mut bundle: Element, rest: &[Phrase], made: &mut Made) -> Element
                     [kind, options @ ..] if !kind.text().contains('=') => ("docker", options),
                     options => ("docker", options),
                 };
-                let known = bundle.take_out(|it| matches!(it.tag(), "docker" | "podman" | "rkt"));
+                let known = bundle.extract_if(|it| matches!(it.tag(), "docker" | "podman" | "rkt"));
                 let container = known.into_iter().next();
-                let mut container = container.unwrap_or_else(|| Element::new(tag, keyword.place()));
-                made.give(&mut container, options);
+                let mut container = container.unwrap_or_else(|| Element::new(tag, keyword.span()));
+                state.set_attributes(&mut container, options);
                 bundle.push(container);
             }
             "network" => {
                 let known = bundle
-                    .take_out(|it| it.tag() == "network")
+                    .extract_if(|it| it.tag() == "network")
                     .into_iter()
                     .next();
-                let mut network = known.unwrap_or_else(|| Element::new("network", keyword.place()));
-                made.give(&mut network, words);
+                let mut network = known.unwrap_or_else(|| Element::new("network", keyword.span()));
+                state.set_attributes(&mut network, words);
                 bundle.push(network);
             }
-            "port-map" => map(
+            "port-map" => update_mappings(
                 &mut bundle,
                 ("network", "port-mapping"),
                 keyword,
                 words,
-                made,
+                state,
             ),
-            "storage-map" => map(
+            "storage-map" => update_mappings(
                 &mut bundle,
                 ("storage", "storage-mapping"),
                 keyword,
                 words,
-                made,
+                state,
             ),
             _ => {
-                let pairs = made.pairs(words);
-                state::set(&mut bundle, "meta_attributes", keyword.place(), &pairs);
+                let pairs = state.parse_pairs(words);
+                state::update_nvset(&mut bundle, "meta_attributes", keyword.span(), &pairs);
             }
         }
     }
     bundle
 }
 
-/// Adds a mapping, or removes some.
-fn map(
+/// Adds a port or storage mapping to a bundle, or removes mappings by id.
+fn update_mappings(
     bundle: &mut Element,
-    (holder, tag): (&'static str, &'static str),
-    keyword: &Phrase,
-    words: &[Phrase],
-    made: &mut Made,
+    (parent, tag): (&'static str, &'static str),
+    keyword: &SpannedText,
+    words: &[SpannedText],
+    state: &mut State,
 ) {
     let words = match words {
         [remove, ids @ ..] if matches!(remove.text(), "delete" | "remove") => {
-            for holder in bundle.elements_mut().filter(|it| it.tag() == holder) {
-                holder.take_out(|it| ids.iter().any(|id| it.probable_id() == id.text()));
+            for parent in bundle.elements_mut().filter(|it| it.tag() == parent) {
+                parent.extract_if(|it| ids.iter().any(|id| it.effective_id() == id.text()));
             }
             return;
         }
         [add, words @ ..] if add.text() == "add" => words,
         words => words,
     };
-    let mut mapping = Element::new(tag, keyword.place());
-    made.give(&mut mapping, words);
+    let mut mapping = Element::new(tag, keyword.span());
+    state.set_attributes(&mut mapping, words);
     let port = ["port", "range"]
         .iter()
         .find_map(|name| mapping.value(name));
     let like = match port {
-        Some(port) => format!("{}-port-map-{}", bundle.probable_id(), port.text()),
-        None => format!("{}-{}", bundle.probable_id(), keyword.text()),
+        Some(port) => format!("{}-port-map-{}", bundle.effective_id(), port.text()),
+        None => format!("{}-{}", bundle.effective_id(), keyword.text()),
     };
-    bundle.push_into(holder, mapping.with_id_like(like));
+    bundle.push_into(parent, mapping.with_default_id(like));
 }

@@ -1,79 +1,86 @@
-//! `pcs resource defaults ...` and `pcs resource op defaults ...`
+//! Applies `pcs resource defaults ...` and `pcs resource op defaults ...`.
 
-use super::call::parts;
+use super::call::split_at_keywords;
 use super::expressions;
-use crate::input::draft::{Element, Phrase};
-use crate::input::pcs::state::{self, Made};
+use crate::input::draft::{Element, SpannedText};
+use crate::input::pcs::state::{self, State};
 
 /// Applies `[update] NAME=VALUE ...` or `set ...`. Returns false for any other form.
-pub(super) fn read(
+pub(super) fn apply(
     section: &'static str,
-    verb: &Phrase,
-    words: &[Phrase],
-    made: &mut Made,
+    verb: &SpannedText,
+    words: &[SpannedText],
+    state: &mut State,
 ) -> bool {
     match words {
         [set, create, rest @ ..] if (set.text(), create.text()) == ("set", "create") => {
-            create_set(section, verb, rest, made);
+            create_set(section, verb, rest, state);
         }
         [set, update, id, rest @ ..] if (set.text(), update.text()) == ("set", "update") => {
             let rest = match rest {
                 [meta, rest @ ..] if meta.text() == "meta" => rest,
                 rest => rest,
             };
-            let pairs = made.pairs(rest);
-            let sets = made.sheet.known(section).into_iter();
+            let pairs = state.parse_pairs(rest);
+            let sets = state.builder.existing_section(section).into_iter();
             let mut sets = sets.flat_map(Element::elements_mut);
-            if let Some(set) = sets.find(|set| set.probable_id() == id.text()) {
-                state::replace(set, &pairs);
+            if let Some(set) = sets.find(|set| set.effective_id() == id.text()) {
+                state::replace_pairs(set, &pairs);
             }
         }
         [set, remove, ids @ ..]
             if set.text() == "set" && matches!(remove.text(), "delete" | "remove") =>
         {
-            if let Some(section) = made.sheet.known(section) {
-                section.take_out(|set| ids.iter().any(|id| set.probable_id() == id.text()));
+            if let Some(section) = state.builder.existing_section(section) {
+                section.extract_if(|set| ids.iter().any(|id| set.effective_id() == id.text()));
             }
         }
-        [update, rest @ ..] if update.text() == "update" => change(section, verb, rest, made),
-        [first, ..] if first.text().contains('=') => change(section, verb, words, made),
+        [update, rest @ ..] if update.text() == "update" => {
+            update_only_set(section, verb, rest, state)
+        }
+        [first, ..] if first.text().contains('=') => update_only_set(section, verb, words, state),
         _ => return false,
     }
     true
 }
 
-/// pcs changes the only set that there is, and refuses to choose among several.
-fn change(section: &'static str, verb: &Phrase, words: &[Phrase], made: &mut Made) {
-    let pairs = made.pairs(words);
-    let all = made.sheet.section(section, verb.place());
+/// Updates the defaults if there is at most one set. pcs refuses to choose among several.
+fn update_only_set(
+    section: &'static str,
+    verb: &SpannedText,
+    words: &[SpannedText],
+    state: &mut State,
+) {
+    let pairs = state.parse_pairs(words);
+    let all = state.builder.section(section, verb.span());
     if all.is_empty() {
-        let set = Element::new("meta_attributes", verb.place());
-        all.push(set.with_id_like(format!("{section}-meta_attributes")));
+        let set = Element::new("meta_attributes", verb.span());
+        all.push(set.with_default_id(format!("{section}-meta_attributes")));
     }
     let mut sets = all.elements_mut();
     if let (Some(only), None) = (sets.next(), sets.next()) {
-        state::replace(only, &pairs);
+        state::replace_pairs(only, &pairs);
     }
 }
 
-/// `id=ID score=SCORE meta NAME=VALUE ... rule RULE`
-fn create_set(section: &'static str, verb: &Phrase, words: &[Phrase], made: &mut Made) {
-    let set = Element::new("meta_attributes", verb.place());
-    let mut set = set.with_id_like(format!("{section}-meta_attributes"));
-    let (own, parts) = parts(words, &["meta", "rule"]);
-    made.give(&mut set, own);
+/// Applies `set create id=ID score=SCORE meta NAME=VALUE ... rule RULE`.
+fn create_set(section: &'static str, verb: &SpannedText, words: &[SpannedText], state: &mut State) {
+    let set = Element::new("meta_attributes", verb.span());
+    let mut set = set.with_default_id(format!("{section}-meta_attributes"));
+    let (own, parts) = split_at_keywords(words, &["meta", "rule"]);
+    state.set_attributes(&mut set, own);
     for (keyword, words) in parts {
         if keyword.text() == "meta" {
-            let pairs = made.pairs(words);
-            state::replace(&mut set, &pairs);
+            let pairs = state.parse_pairs(words);
+            state::replace_pairs(&mut set, &pairs);
         } else {
-            let mut rule = expressions::rule(keyword.place(), words);
-            rule.set("score", keyword.place(), Phrase::nowhere("INFINITY"));
+            let mut rule = expressions::parse_rule(keyword.span(), words);
+            rule.set("score", keyword.span(), SpannedText::synthetic("INFINITY"));
             if rule.value("boolean-op").is_none() {
-                rule.set("boolean-op", keyword.place(), Phrase::nowhere("and"));
+                rule.set("boolean-op", keyword.span(), SpannedText::synthetic("and"));
             }
             set.push(rule);
         }
     }
-    made.sheet.put(section, set);
+    state.builder.add_to_section(section, set);
 }

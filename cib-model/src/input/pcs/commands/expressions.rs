@@ -1,66 +1,66 @@
-//! Rules in one line: `#uname eq node1 or (not_defined pingd and date gt 2030-01-01)`.
+//! Parses pcs rule expressions, such as `#uname eq node1 or (not_defined pingd and date gt 2030-01-01)`.
 
-use crate::input::draft::{Element, Phrase};
+use crate::input::draft::{Element, SpannedText};
 use crate::input::pcs::config::rules;
 use crate::input::pcs::lex::split::words;
 use crate::text::Span;
 use crate::value::is_ncname;
 
-/// How deep brackets may be. Nobody writes more than two.
-const DEEPEST: usize = 20;
+/// The maximum nesting depth of parentheses. Real rules have at most two levels.
+const MAX_DEPTH: usize = 20;
 
-/// The rule that some words make. One that cannot be read is a rule of which nothing is known.
-pub(super) fn rule(place: Span, said: &[Phrase]) -> Element {
-    // Newer releases want all in one argument.
+/// Parses words into a `<rule>`. On a syntax error, returns a placeholder rule whose result is unknown.
+pub(super) fn parse_rule(span: Span, arguments: &[SpannedText]) -> Element {
+    // Newer pcs releases take the whole rule as one argument, so split each argument again.
     let mut tokens = Vec::new();
-    for word in said.iter().flat_map(words) {
-        cut(&word, &mut tokens);
+    for word in arguments.iter().flat_map(words) {
+        push_tokens(&word, &mut tokens);
     }
-    let mut reader = Reader { tokens, at: 0 };
-    let condition = reader.any(place, 0);
+    let mut reader = RuleParser { tokens, at: 0 };
+    let condition = reader.parse_or(span, 0);
     let is_whole = reader.at == reader.tokens.len();
     match condition.filter(|_| is_whole) {
         Some(rule) if rule.tag() == "rule" => rule,
-        Some(condition) => of(place, None, vec![condition]),
-        None => rules::unknown(),
+        Some(condition) => new_rule(span, None, vec![condition]),
+        None => rules::unknown_rule(),
     }
 }
 
-/// Takes brackets off a word.
-fn cut(word: &Phrase, tokens: &mut Vec<Phrase>) {
+/// Splits leading and trailing parentheses off a word, and appends all parts to `tokens`.
+fn push_tokens(word: &SpannedText, tokens: &mut Vec<SpannedText>) {
     let text = word.text();
     let start = text.len() - text.trim_start_matches('(').len();
     let end = text.trim_end_matches(')').len().max(start);
-    tokens.extend((0..start).map(|at| word.part(at..at + 1)));
+    tokens.extend((0..start).map(|at| word.slice(at..at + 1)));
     if start < end {
-        tokens.push(word.part(start..end));
+        tokens.push(word.slice(start..end));
     }
-    tokens.extend((end..text.len()).map(|at| word.part(at..at + 1)));
+    tokens.extend((end..text.len()).map(|at| word.slice(at..at + 1)));
 }
 
-struct Reader {
-    tokens: Vec<Phrase>,
+struct RuleParser {
+    tokens: Vec<SpannedText>,
     at: usize,
 }
 
-impl Reader {
+impl RuleParser {
     fn next_is(&self, word: &str) -> bool {
         self.tokens
             .get(self.at)
             .is_some_and(|token| token.text() == word)
     }
 
-    /// What `or` joins, which binds less than `and`.
-    fn any(&mut self, place: Span, depth: usize) -> Option<Element> {
-        self.joined(place, "or", |reader| {
-            reader.joined(place, "and", |reader| reader.one(place, depth))
+    /// Parses conditions joined by `or`, which has lower precedence than `and`.
+    fn parse_or(&mut self, span: Span, depth: usize) -> Option<Element> {
+        self.parse_sequence(span, "or", |reader| {
+            reader.parse_sequence(span, "and", |reader| reader.parse_operand(span, depth))
         })
     }
 
-    /// One condition, or a rule with several of them.
-    fn joined(
+    /// Parses operands separated by `word`. Returns a single operand unchanged, and wraps several in a rule.
+    fn parse_sequence(
         &mut self,
-        place: Span,
+        span: Span,
         word: &str,
         mut next: impl FnMut(&mut Self) -> Option<Element>,
     ) -> Option<Element> {
@@ -71,33 +71,33 @@ impl Reader {
         }
         match <[Element; 1]>::try_from(conditions) {
             Ok([only]) => Some(only),
-            Err(conditions) => Some(of(place, Some(word), conditions)),
+            Err(conditions) => Some(new_rule(span, Some(word), conditions)),
         }
     }
 
-    fn one(&mut self, place: Span, depth: usize) -> Option<Element> {
+    fn parse_operand(&mut self, span: Span, depth: usize) -> Option<Element> {
         if self.next_is("(") {
             self.at += 1;
-            let inner = (depth < DEEPEST).then(|| self.any(place, depth + 1))??;
+            let inner = (depth < MAX_DEPTH).then(|| self.parse_or(span, depth + 1))??;
             let is_closed = self.next_is(")");
             self.at += 1;
             return is_closed.then_some(inner);
         }
         let rest = self.tokens.get(self.at..)?;
-        let is_end = |token: &Phrase| matches!(token.text(), "and" | "or" | ")");
+        let is_end = |token: &SpannedText| matches!(token.text(), "and" | "or" | ")");
         let length = rest.iter().position(is_end).unwrap_or(rest.len());
         self.at += length;
         let words = &rest[..length];
-        dated(words, place)
-            .or_else(|| rules::condition(words, place))
-            .map(|condition| condition.with_id_like("expression"))
+        parse_date_expression(words, span)
+            .or_else(|| rules::parse_condition(words, span))
+            .map(|condition| condition.with_default_id("expression"))
     }
 }
 
-fn of(place: Span, word: Option<&str>, conditions: Vec<Element>) -> Element {
-    let mut rule = Element::new("rule", place).with_id_like("rule");
+fn new_rule(span: Span, word: Option<&str>, conditions: Vec<Element>) -> Element {
+    let mut rule = Element::new("rule", span).with_default_id("rule");
     if let Some(word) = word {
-        rule.set("boolean-op", place, Phrase::instead(word, place));
+        rule.set("boolean-op", span, SpannedText::replaced(word, span));
     }
     for condition in conditions {
         rule.push(condition);
@@ -105,30 +105,31 @@ fn of(place: Span, word: Option<&str>, conditions: Vec<Element>) -> Element {
     rule
 }
 
-/// `date gt T`, `date in_range T to T`, `date in_range T to duration months=1`, `date-spec hours=9-17`
-fn dated(words: &[Phrase], place: Span) -> Option<Element> {
-    let date = Element::new("date_expression", place).with_id_like("date");
+/// Parses a date expression: `date gt T`, `date in_range T to T`, `date in_range T to duration months=1` or `date-spec
+/// hours=9-17`.
+fn parse_date_expression(words: &[SpannedText], span: Span) -> Option<Element> {
+    let date = Element::new("date_expression", span).with_default_id("date");
     let [first, rest @ ..] = words else {
         return None;
     };
     if first.text() == "date-spec" {
-        let operation = Phrase::instead("date_spec", first.place());
+        let operation = SpannedText::replaced("date_spec", first.span());
         let mut date = date.with("operation", operation);
-        date.push(in_pairs("date_spec", first.place(), rest)?);
+        date.push(element_from_pairs("date_spec", first.span(), rest)?);
         return Some(date);
     }
     let [operation, rest @ ..] = rest else {
         return None;
     };
     let mut date = date.with("operation", operation.clone());
-    let mut set = |name: &str, value: &Phrase| date.set(name, value.place(), value.clone());
+    let mut set = |name: &str, value: &SpannedText| date.set(name, value.span(), value.clone());
     match (first.text(), operation.text(), rest) {
         ("date", "gt", [start]) => set("start", start),
         ("date", "lt", [end]) => set("end", end),
         ("date", "in_range", [start, to, end, parts @ ..]) if to.text() == "to" => {
             set("start", start);
             if end.text() == "duration" {
-                date.push(in_pairs("duration", end.place(), parts)?);
+                date.push(element_from_pairs("duration", end.span(), parts)?);
             } else {
                 set("end", end);
             }
@@ -139,14 +140,14 @@ fn dated(words: &[Phrase], place: Span) -> Option<Element> {
     Some(date)
 }
 
-fn in_pairs(tag: &'static str, place: Span, words: &[Phrase]) -> Option<Element> {
-    let mut element = Element::new(tag, place).with_id_like(tag);
+fn element_from_pairs(tag: &'static str, span: Span, words: &[SpannedText]) -> Option<Element> {
+    let mut element = Element::new(tag, span).with_default_id(tag);
     for word in words {
         let (name, value) = word.split_once('=')?;
         if !is_ncname(name.text()) {
             return None;
         }
-        element.set(name.text(), name.place(), value);
+        element.set(name.text(), name.span(), value);
     }
     Some(element)
 }

@@ -1,14 +1,14 @@
-//! `pcs resource create` and `pcs stonith create`, and what changes their resources.
+//! Applies the pcs commands that create and update primitives and fence devices.
 
-use super::call::{Call, parts};
+use super::call::{Arguments, split_at_keywords};
 use super::{containers, roles};
 use crate::facts;
-use crate::input::draft::{Element, Phrase};
+use crate::input::draft::{Element, SpannedText};
 use crate::input::pcs::config::operations;
 use crate::input::pcs::pairs::Pair;
-use crate::input::pcs::state::{self, Beside, Made};
+use crate::input::pcs::state::{self, GroupPosition, State};
 
-const PARTS: [&str; 9] = [
+const KEYWORDS: [&str; 9] = [
     "op",
     "meta",
     "clone",
@@ -20,92 +20,93 @@ const PARTS: [&str; 9] = [
     "after",
 ];
 
-/// `resource create ID AGENT NAME=VALUE ... op ACTION NAME=VALUE ... meta NAME=VALUE ...`, and what it goes into.
+/// Applies `resource create ID AGENT NAME=VALUE ... op ACTION NAME=VALUE ... meta NAME=VALUE ...`, including group,
+/// clone and bundle arguments.
 pub(super) fn create(
-    call: &Call,
+    call: &Arguments,
     is_device: bool,
-    [verb, id, agent]: [&Phrase; 3],
-    rest: &[Phrase],
-    made: &mut Made,
+    [verb, id, agent]: [&SpannedText; 3],
+    rest: &[SpannedText],
+    state: &mut State,
 ) {
-    let mut primitive = Element::new("primitive", verb.place()).with("id", id.clone());
+    let mut primitive = Element::new("primitive", verb.span()).with("id", id.clone());
     let agent = set_agent(&mut primitive, agent, is_device);
-    let (parameters, parts) = parts(rest, &PARTS);
-    let parameters = made.pairs(parameters);
-    state::set(
+    let (parameters, parts) = split_at_keywords(rest, &KEYWORDS);
+    let parameters = state.parse_pairs(parameters);
+    state::update_nvset(
         &mut primitive,
         "instance_attributes",
-        id.place(),
+        id.span(),
         &parameters,
     );
-    // What pcs 0.9 has as options.
+    // pcs 0.9 has `--clone` and `--master` options instead of keywords.
     let old = ["clone", "master"]
         .into_iter()
         .find(|name| call.has(&format!("--{name}")));
     let mut container = old.map(|name| {
-        let keyword = Phrase::instead(name, verb.place());
-        containers::around(&keyword, id, &[], made)
+        let keyword = SpannedText::replaced(name, verb.span());
+        containers::new_clone(&keyword, id, &[], state)
     });
     for (keyword, words) in &parts {
         match keyword.text() {
-            "op" => add_operations(&mut primitive, words, made),
+            "op" => add_operations(&mut primitive, words, state),
             "meta" => {
-                let pairs = made.pairs(words);
+                let pairs = state.parse_pairs(words);
                 let inner: &mut Element = container.as_mut().unwrap_or(&mut primitive);
-                state::set(inner, "meta_attributes", keyword.place(), &pairs);
+                state::update_nvset(inner, "meta_attributes", keyword.span(), &pairs);
             }
             "clone" | "promotable" | "master" => {
-                container = Some(containers::around(keyword, id, words, made));
+                container = Some(containers::new_clone(keyword, id, words, state));
             }
             _ => {}
         }
     }
-    add_advised(
+    add_default_operations(
         &mut primitive,
         &agent,
         is_device || call.has("--no-default-ops"),
     );
     if call.has("--disabled") {
-        let pair = |text| Phrase::instead(text, id.place());
+        let pair = |text| SpannedText::replaced(text, id.span());
         let stopped = [(pair("target-role"), pair("Stopped"))];
-        state::set(&mut primitive, "meta_attributes", id.place(), &stopped);
+        state::update_nvset(&mut primitive, "meta_attributes", id.span(), &stopped);
     }
     let named = |name: &str| {
         let part = parts.iter().find(|(keyword, _)| keyword.text() == name);
         part.and_then(|(_, words)| words.first())
     };
-    let holder = call.value("--group").or_else(|| named("group"));
-    match (container, holder, named("bundle")) {
+    let parent = call.value("--group").or_else(|| named("group"));
+    match (container, parent, named("bundle")) {
         (Some(mut container), ..) => {
             container.push(primitive);
-            made.add(container);
+            state.add(container);
         }
         (None, Some(group), _) => {
-            let before = named("before").map(Beside::Before);
-            let beside = before.or_else(|| named("after").map(Beside::Behind));
-            let beside = beside.or_else(|| containers::beside(call));
-            made.put_into_group(verb, group, vec![primitive], beside);
+            let before = named("before").map(GroupPosition::Before);
+            let beside = before.or_else(|| named("after").map(GroupPosition::After));
+            let beside = beside.or_else(|| containers::group_position(call));
+            state.add_to_group(verb, group, vec![primitive], beside);
         }
-        (None, None, Some(bundle)) => made.put_into(bundle.text(), primitive),
-        (None, None, None) => made.add(primitive),
+        (None, None, Some(bundle)) => state.add_member(bundle.text(), primitive),
+        (None, None, None) => state.add(primitive),
     }
 }
 
-/// Names the agent in the attributes of a resource, and returns its whole name.
-fn set_agent(primitive: &mut Element, agent: &Phrase, is_device: bool) -> String {
-    let place = agent.place();
-    let mut set = |name, value: Phrase| primitive.set(name, value.place(), value);
+/// Sets the class, provider and type of a primitive, and returns the full agent name.
+fn set_agent(primitive: &mut Element, agent: &SpannedText, is_device: bool) -> String {
+    let span = agent.span();
+    let mut set = |name, value: SpannedText| primitive.set(name, value.span(), value);
     if is_device {
         let kind = agent.text();
-        let kind = agent.part(kind.strip_prefix("stonith:").map_or(0, |_| 8)..kind.len());
-        set("class", Phrase::instead("stonith", place));
+        let kind = agent.slice(kind.strip_prefix("stonith:").map_or(0, |_| 8)..kind.len());
+        set("class", SpannedText::replaced("stonith", span));
         let name = format!("stonith:{}", kind.text());
         set("type", kind);
         return name;
     }
     let Some((class, rest)) = agent.split_once(':') else {
-        set("class", Phrase::instead("ocf", place));
-        set("provider", Phrase::instead("heartbeat", place));
+        set("class", SpannedText::replaced("ocf", span));
+        set("provider", SpannedText::replaced("heartbeat", span));
         set("type", agent.clone());
         return format!("ocf:heartbeat:{}", agent.text());
     };
@@ -120,51 +121,55 @@ fn set_agent(primitive: &mut Element, agent: &Phrase, is_device: bool) -> String
     agent.text().to_owned()
 }
 
-/// `op monitor interval=10s start timeout=60s`: several operations may follow.
-fn add_operations(primitive: &mut Element, words: &[Phrase], made: &mut Made) {
+/// Adds the operations after `op`. There can be several: `op monitor interval=10s start timeout=60s`.
+fn add_operations(primitive: &mut Element, words: &[SpannedText], state: &mut State) {
     let mut rest = words;
-    while let [name, behind @ ..] = rest {
-        let is_name = |word: &Phrase| !word.text().contains('=');
-        let length = behind.iter().position(is_name).unwrap_or(behind.len());
-        let (own, others) = behind.split_at(length);
-        let pairs = made.pairs(own);
+    while let [name, after @ ..] = rest {
+        let is_name = |word: &SpannedText| !word.text().contains('=');
+        let length = after.iter().position(is_name).unwrap_or(after.len());
+        let (own, others) = after.split_at(length);
+        let pairs = state.parse_pairs(own);
         push_operation(primitive, name, &pairs);
         rest = others;
     }
 }
 
-fn push_operation(primitive: &mut Element, name: &Phrase, pairs: &[Pair]) {
-    let operation = operation(primitive, name, pairs);
+fn push_operation(primitive: &mut Element, name: &SpannedText, pairs: &[Pair]) {
+    let operation = new_operation(primitive, name, pairs);
     primitive.push_into("operations", operation);
 }
 
-/// An operation of a resource, with the interval that pcs gives it if the command does not.
-fn operation(primitive: &Element, name: &Phrase, pairs: &[Pair]) -> Element {
+/// Creates an operation, with the default interval of pcs if the command specifies none.
+fn new_operation(primitive: &Element, name: &SpannedText, pairs: &[Pair]) -> Element {
     let is_id = |pair: &&Pair| pair.0.text() == "id";
     let id = pairs.iter().find(is_id).map(|(_, id)| id.clone());
     let others: Vec<_> = pairs.iter().filter(|pair| !is_id(pair)).cloned().collect();
-    let mut others = roles::in_pairs(&others);
+    let mut others = roles::normalize_pairs(&others);
     if !others.iter().any(|(name, _)| name.text() == "interval") {
         let interval = if name.text() == "monitor" {
             "60s"
         } else {
             "0s"
         };
-        others.push((Phrase::nowhere("interval"), Phrase::nowhere(interval)));
+        others.push((
+            SpannedText::synthetic("interval"),
+            SpannedText::synthetic(interval),
+        ));
     }
-    let owner = primitive.probable_id();
-    operations::operation(name, &others, id.as_ref(), owner)
+    let owner = primitive.effective_id();
+    operations::new_operation(name, &others, id.as_ref(), owner)
 }
 
-/// What pcs adds of its own accord: the operations that the agent advises, or only a monitor.
-fn add_advised(primitive: &mut Element, agent: &str, only_monitor: bool) {
+/// Adds the default operations, as pcs does: those that the agent recommends, or only a monitor.
+fn add_default_operations(primitive: &mut Element, agent: &str, only_monitor: bool) {
     let mut given: Vec<String> = Vec::new();
     for operation in primitive.elements().flat_map(Element::elements) {
         if operation.tag() == "op" {
             given.extend(operation.value("name").map(|name| name.text().to_owned()));
         }
     }
-    let pair = |name: &str, value: String| (Phrase::nowhere(name), Phrase::nowhere(value));
+    let pair =
+        |name: &str, value: String| (SpannedText::synthetic(name), SpannedText::synthetic(value));
     let known = facts::agent(agent);
     let advised = known.iter().flat_map(|agent| &agent.actions);
     let mut has_monitor = given.iter().any(|name| name == "monitor");
@@ -192,46 +197,47 @@ fn add_advised(primitive: &mut Element, agent: &str, only_monitor: bool) {
                 .as_ref()
                 .map(|role| pair("role", role.to_string())),
         );
-        push_operation(primitive, &Phrase::nowhere(&*action.name), &pairs);
+        push_operation(primitive, &SpannedText::synthetic(&*action.name), &pairs);
     }
     if !has_monitor {
         let interval = pair("interval", "60s".to_owned());
-        push_operation(primitive, &Phrase::nowhere("monitor"), &[interval]);
+        push_operation(primitive, &SpannedText::synthetic("monitor"), &[interval]);
     }
 }
 
-/// `resource update ID NAME=VALUE ... op ... meta ...`: a clone has only meta-attributes.
-pub(super) fn update(id: &Phrase, rest: &[Phrase], made: &mut Made) {
-    let (values, parts) = parts(rest, &["op", "meta"]);
-    let kind = made.resource(id.text()).map(|resource| resource.tag());
+/// Applies `resource update ID NAME=VALUE ... op ... meta ...`. For a clone, the leading pairs are meta-attributes.
+pub(super) fn update(id: &SpannedText, rest: &[SpannedText], state: &mut State) {
+    let (values, parts) = split_at_keywords(rest, &["op", "meta"]);
+    let kind = state.resource(id.text()).map(|resource| resource.tag());
     let set = match kind {
         Some("primitive") => "instance_attributes",
         Some("clone" | "master") => "meta_attributes",
         _ => return,
     };
-    made.set(id, set, id, values);
+    state.update_nvset(id, set, id, values);
     for (keyword, words) in parts {
         match keyword.text() {
-            "meta" => made.set(id, "meta_attributes", keyword, words),
+            "meta" => state.update_nvset(id, "meta_attributes", keyword, words),
             _ => {
                 if let [name, rest @ ..] = words {
-                    update_operation(id, name, rest, made);
+                    update_operation(id, name, rest, state);
                 }
             }
         }
     }
 }
 
-/// The new operation takes the place of that with the same name and role, of which it keeps nothing.
-fn update_operation(id: &Phrase, name: &Phrase, rest: &[Phrase], made: &mut Made) {
-    let pairs = made.pairs(rest);
-    let Some(resource) = made.resource(id.text()).filter(|_| !pairs.is_empty()) else {
+/// Replaces the operation with the same name and role completely, or adds it if there is none.
+fn update_operation(id: &SpannedText, name: &SpannedText, rest: &[SpannedText], state: &mut State) {
+    let pairs = state.parse_pairs(rest);
+    let Some(resource) = state.resource(id.text()).filter(|_| !pairs.is_empty()) else {
         return;
     };
-    let new = operation(resource, name, &pairs);
+    let new = new_operation(resource, name, &pairs);
     let is_same = |known: &Element| {
         let mut names = ["name", "role"].into_iter();
-        let text = |of: &Element, name| of.value(name).map(|value| value.text().to_owned());
+        let text =
+            |element: &Element, name| element.value(name).map(|value| value.text().to_owned());
         known.tag() == "op" && names.all(|name| text(known, name) == text(&new, name))
     };
     let all = resource.elements_mut().flat_map(Element::elements_mut);
@@ -242,31 +248,36 @@ fn update_operation(id: &Phrase, name: &Phrase, rest: &[Phrase], made: &mut Made
     resource.push_into("operations", new);
 }
 
-/// `resource op add ID ACTION NAME=VALUE ...`
-pub(super) fn add_operation(id: &Phrase, name: &Phrase, rest: &[Phrase], made: &mut Made) {
-    let pairs = made.pairs(rest);
-    if let Some(resource) = made.resource(id.text()) {
+/// Applies `resource op add ID ACTION NAME=VALUE ...`.
+pub(super) fn add_operation(
+    id: &SpannedText,
+    name: &SpannedText,
+    rest: &[SpannedText],
+    state: &mut State,
+) {
+    let pairs = state.parse_pairs(rest);
+    if let Some(resource) = state.resource(id.text()) {
         push_operation(resource, name, &pairs);
     }
 }
 
-/// `resource op remove ID ACTION NAME=VALUE ...`
-pub(super) fn remove_operation(words: &[Phrase], made: &mut Made) {
+/// Applies `resource op remove ID ACTION NAME=VALUE ...`.
+pub(super) fn remove_operation(words: &[SpannedText], state: &mut State) {
     let [id, name, rest @ ..] = words else {
         return;
     };
-    let pairs = made.pairs(rest);
-    let Some(resource) = made.resource(id.text()) else {
+    let pairs = state.parse_pairs(rest);
+    let Some(resource) = state.resource(id.text()) else {
         return;
     };
-    let is_said = |operation: &Element| {
-        let has = |name: &str, value: &Phrase| {
+    let is_match = |operation: &Element| {
+        let has = |name: &str, value: &SpannedText| {
             let known = operation.value(name);
             known.is_some_and(|known| known.text() == value.text())
         };
         has("name", name) && pairs.iter().all(|(name, value)| has(name.text(), value))
     };
     for operations in resource.elements_mut() {
-        operations.take_out(|operation| operation.tag() == "op" && is_said(operation));
+        operations.extract_if(|operation| operation.tag() == "op" && is_match(operation));
     }
 }

@@ -1,6 +1,6 @@
-//! Roles as pcs writes them into the configuration, whatever the case of their letters in a command.
+//! Normalizes the capitalization of role names, as pcs does.
 
-use crate::input::draft::Phrase;
+use crate::input::draft::SpannedText;
 use crate::input::pcs::config::operand::Operand;
 use crate::input::pcs::pairs::Pair;
 
@@ -13,29 +13,29 @@ const ROLES: [&str; 6] = [
     "Slave",
 ];
 
-/// The role that a word means.
-fn role(written: &Phrase) -> Phrase {
+/// Returns a role name with its standard capitalization. Other words are returned unchanged.
+fn normalize(written: &SpannedText) -> SpannedText {
     let mut roles = ROLES.into_iter();
     let meant = roles.find(|role| role.eq_ignore_ascii_case(written.text()));
     match meant {
-        Some(role) if role != written.text() => Phrase::instead(role, written.place()),
+        Some(role) if role != written.text() => SpannedText::replaced(role, written.span()),
         _ => written.clone(),
     }
 }
 
-/// A resource with the role before its name.
-pub(super) fn with_role(resource: Operand) -> Operand {
+/// Normalizes the role of a constraint operand.
+pub(super) fn normalize_operand(resource: Operand) -> Operand {
     Operand {
-        detail: resource.detail.as_ref().map(role),
+        detail: resource.detail.as_ref().map(normalize),
         ..resource
     }
 }
 
-/// Pairs of which one may be a role.
-pub(super) fn in_pairs(pairs: &[Pair]) -> Vec<Pair> {
+/// Returns the pairs with the value of `role` normalized.
+pub(super) fn normalize_pairs(pairs: &[Pair]) -> Vec<Pair> {
     let pairs = pairs.iter().map(|(name, value)| {
         let value = if name.text() == "role" {
-            role(value)
+            normalize(value)
         } else {
             value.clone()
         };

@@ -1,184 +1,189 @@
-//! Cluster options, defaults, fencing levels, tags and alerts.
+//! Applies the pcs commands for cluster options, fencing levels, tags and alerts.
 
-use super::call::parts;
-use crate::input::draft::{Element, Phrase};
+use super::call::split_at_keywords;
+use crate::input::draft::{Element, SpannedText};
 use crate::input::pcs::config::levels;
 use crate::input::pcs::pairs::{Pair, implied};
-use crate::input::pcs::state::{self, Made};
+use crate::input::pcs::state::{self, State};
 
-/// `property set NAME=VALUE ...`
-pub(super) fn options(verb: &Phrase, words: &[Phrase], made: &mut Made) {
-    let pairs = made.pairs(words);
-    set_options(verb, &pairs, made);
+/// Applies `property set NAME=VALUE ...`.
+pub(super) fn set_options(verb: &SpannedText, words: &[SpannedText], state: &mut State) {
+    let pairs = state.parse_pairs(words);
+    apply_options(verb, &pairs, state);
 }
 
-/// `property unset NAME ...`
-pub(super) fn unset_options(verb: &Phrase, names: &[Phrase], made: &mut Made) {
+/// Applies `property unset NAME ...`.
+pub(super) fn unset_options(verb: &SpannedText, names: &[SpannedText], state: &mut State) {
     let names = names.iter();
-    let pairs: Vec<Pair> = names.map(|it| (it.clone(), Phrase::default())).collect();
-    set_options(verb, &pairs, made);
+    let pairs: Vec<Pair> = names
+        .map(|it| (it.clone(), SpannedText::default()))
+        .collect();
+    apply_options(verb, &pairs, state);
 }
 
-fn set_options(verb: &Phrase, pairs: &[Pair], made: &mut Made) {
-    let section = made.sheet.section("crm_config", verb.place());
+fn apply_options(verb: &SpannedText, pairs: &[Pair], state: &mut State) {
+    let section = state.builder.section("crm_config", verb.span());
     if section.is_empty() {
-        let set = Element::new("cluster_property_set", verb.place());
-        section.push(set.with_id_like("cib-bootstrap-options"));
+        let set = Element::new("cluster_property_set", verb.span());
+        section.push(set.with_default_id("cib-bootstrap-options"));
     }
     for set in section.elements_mut() {
-        state::replace(set, pairs);
+        state::replace_pairs(set, pairs);
     }
 }
 
-/// `stonith level add INDEX TARGET DEVICE ...`
-pub(super) fn level(
-    verb: &Phrase,
-    index: &Phrase,
-    target: &Phrase,
-    devices: &[Phrase],
-    made: &mut Made,
+/// Applies `stonith level add INDEX TARGET DEVICE ...`.
+pub(super) fn add_level(
+    verb: &SpannedText,
+    index: &SpannedText,
+    target: &SpannedText,
+    devices: &[SpannedText],
+    state: &mut State,
 ) {
-    let mut level = Element::new("fencing-level", verb.place());
+    let mut level = Element::new("fencing-level", verb.span());
     let text = target.text();
     if text.starts_with("regexp%") {
-        let pattern = target.part("regexp%".len()..text.len());
-        level.set("target-pattern", pattern.place(), pattern);
+        let pattern = target.slice("regexp%".len()..text.len());
+        level.set("target-pattern", pattern.span(), pattern);
     } else if text.starts_with("attrib%") {
-        if let Some((name, value)) = target.part("attrib%".len()..text.len()).split_once('=') {
-            level.set("target-attribute", name.place(), name);
-            level.set("target-value", value.place(), value);
+        if let Some((name, value)) = target.slice("attrib%".len()..text.len()).split_once('=') {
+            level.set("target-attribute", name.span(), name);
+            level.set("target-value", value.span(), value);
         }
     } else {
-        level.set("target", target.place(), target.clone());
+        level.set("target", target.span(), target.clone());
     }
-    level.set("index", index.place(), index.clone());
+    level.set("index", index.span(), index.clone());
     let (devices, others): (Vec<_>, Vec<_>) = devices
         .iter()
         .cloned()
         .partition(|device| !device.text().contains('='));
-    let devices = levels::joined(&devices);
-    level.set("devices", devices.place(), devices);
-    made.give(&mut level, &others);
+    let devices = levels::join_devices(&devices);
+    level.set("devices", devices.span(), devices);
+    state.set_attributes(&mut level, &others);
     let id = format!("fl-{text}-{}", index.text());
-    made.sheet.put("fencing-topology", level.with_id_like(id));
+    state
+        .builder
+        .add_to_section("fencing-topology", level.with_default_id(id));
 }
 
-/// `tag create ID MEMBER ...`
-pub(super) fn tag(words: &[Phrase], made: &mut Made) {
+/// Applies `tag create ID MEMBER ...`.
+pub(super) fn create_tag(words: &[SpannedText], state: &mut State) {
     let [id, members @ ..] = words else { return };
-    let mut tag = Element::new("tag", id.place()).with("id", id.clone());
+    let mut tag = Element::new("tag", id.span()).with("id", id.clone());
     for member in members {
-        tag.push(reference(member));
+        tag.push(new_obj_ref(member));
     }
-    made.sheet.put("tags", tag);
+    state.builder.add_to_section("tags", tag);
 }
 
-/// `tag update ID [add MEMBER ...] [remove MEMBER ...]`
-pub(super) fn update_tag(words: &[Phrase], made: &mut Made) {
-    let (own, parts) = parts(words, &["add", "remove"]);
-    let ([id, ..], Some(tags)) = (own, made.sheet.known("tags")) else {
+/// Applies `tag update ID [add MEMBER ...] [remove MEMBER ...]`.
+pub(super) fn update_tag(words: &[SpannedText], state: &mut State) {
+    let (own, parts) = split_at_keywords(words, &["add", "remove"]);
+    let ([id, ..], Some(tags)) = (own, state.builder.existing_section("tags")) else {
         return;
     };
     let Some(tag) = tags
         .elements_mut()
-        .find(|tag| tag.probable_id() == id.text())
+        .find(|tag| tag.effective_id() == id.text())
     else {
         return;
     };
     for (keyword, members) in parts {
-        tag.take_out(|known| members.iter().any(|it| it.text() == known.probable_id()));
+        tag.extract_if(|known| members.iter().any(|it| it.text() == known.effective_id()));
         if keyword.text() == "add" {
             for member in members {
-                tag.push(reference(member));
+                tag.push(new_obj_ref(member));
             }
         }
     }
 }
 
-fn reference(member: &Phrase) -> Element {
-    Element::new("obj_ref", member.place()).with("id", member.clone())
+fn new_obj_ref(member: &SpannedText) -> Element {
+    Element::new("obj_ref", member.span()).with("id", member.clone())
 }
 
-/// `stonith level remove INDEX [target TARGET] [stonith DEVICE ...]`, `clear [TARGET]`: all levels that may be meant
-pub(super) fn remove_levels(words: &[Phrase], made: &mut Made) {
-    let Some(topology) = made.sheet.known("fencing-topology") else {
+/// Applies `stonith level remove INDEX [target TARGET] [stonith DEVICE ...]` or `clear [TARGET]`. Removes every level
+/// that may match.
+pub(super) fn remove_levels(words: &[SpannedText], state: &mut State) {
+    let Some(topology) = state.builder.existing_section("fencing-topology") else {
         return;
     };
     let (index, rest) = match words {
         [index, rest @ ..] if index.text().parse::<u32>().is_ok() => (Some(index.text()), rest),
         rest => (None, rest),
     };
-    let names = rest.iter().map(Phrase::text);
+    let names = rest.iter().map(SpannedText::text);
     let names: Vec<_> = names
         .filter(|it| !matches!(*it, "target" | "stonith"))
         .collect();
-    topology.take_out(|level| {
-        let text = |name| level.value(name).map(Phrase::text);
+    topology.extract_if(|level| {
+        let text = |name| level.value(name).map(SpannedText::text);
         let devices = text("devices").unwrap_or_default();
-        let is_of = |name: &&str| {
+        let is_named = |name: &&str| {
             text("target") == Some(name) || devices.split(',').any(|device| device == *name)
         };
         index.is_none_or(|index| text("index") == Some(index))
-            && (text("target").is_none() || names.iter().all(is_of))
+            && (text("target").is_none() || names.iter().all(is_named))
     });
 }
 
-/// `alert create path=PATH id=ID options NAME=VALUE ... meta NAME=VALUE ...`
-pub(super) fn alert(verb: &Phrase, words: &[Phrase], made: &mut Made) {
-    let alert = Element::new("alert", verb.place()).with_id_like("alert");
-    let mut alert = change_alert(alert, words, made);
+/// Applies `alert create path=PATH id=ID options NAME=VALUE ... meta NAME=VALUE ...`.
+pub(super) fn create_alert(verb: &SpannedText, words: &[SpannedText], state: &mut State) {
+    let alert = Element::new("alert", verb.span()).with_default_id("alert");
+    let mut alert = apply_alert_arguments(alert, words, state);
     if alert.value("path").is_none() {
-        alert.set("path", verb.place(), implied("", verb.place()));
+        alert.set("path", verb.span(), implied("", verb.span()));
     }
-    made.sheet.put("alerts", alert);
+    state.builder.add_to_section("alerts", alert);
 }
 
-/// `alert update ID` with what `create` has
-pub(super) fn update_alert(words: &[Phrase], made: &mut Made) {
+/// Applies `alert update ID`, which takes the same arguments as `alert create`.
+pub(super) fn update_alert(words: &[SpannedText], state: &mut State) {
     let [id, rest @ ..] = words else { return };
-    let Some(alerts) = made.sheet.known("alerts") else {
+    let Some(alerts) = state.builder.existing_section("alerts") else {
         return;
     };
-    for alert in alerts.take_out(|alert| alert.probable_id() == id.text()) {
-        let alert = change_alert(alert, rest, made);
-        made.sheet.put("alerts", alert);
+    for alert in alerts.extract_if(|alert| alert.effective_id() == id.text()) {
+        let alert = apply_alert_arguments(alert, rest, state);
+        state.builder.add_to_section("alerts", alert);
     }
 }
 
 /// Applies `alert recipient add ALERT value=VALUE id=ID options ... meta ...`. Returns false for another form.
-pub(super) fn recipient(words: &[Phrase], made: &mut Made) -> bool {
+pub(super) fn add_recipient(words: &[SpannedText], state: &mut State) -> bool {
     let [add, id, rest @ ..] = words else {
         return false;
     };
     let recipient =
-        Element::new("recipient", add.place()).with_id_like(format!("{}-recipient", id.text()));
-    let recipient = change_alert(recipient, rest, made);
-    let alerts = made.sheet.known("alerts");
-    let alert = alerts.and_then(|all| all.elements_mut().find(|it| it.probable_id() == id.text()));
+        Element::new("recipient", add.span()).with_default_id(format!("{}-recipient", id.text()));
+    let recipient = apply_alert_arguments(recipient, rest, state);
+    let alerts = state.builder.existing_section("alerts");
+    let alert = alerts.and_then(|all| all.elements_mut().find(|it| it.effective_id() == id.text()));
     match alert {
         Some(alert) => alert.push(recipient),
-        None => made.sheet.ignored.push(super::not_created(id)),
+        None => state.builder.ignored.push(super::not_created_error(id)),
     }
     true
 }
 
-fn change_alert(mut alert: Element, words: &[Phrase], made: &mut Made) -> Element {
-    let (own, parts) = parts(words, &["options", "meta"]);
-    made.give(&mut alert, own);
+fn apply_alert_arguments(mut alert: Element, words: &[SpannedText], state: &mut State) -> Element {
+    let (own, parts) = split_at_keywords(words, &["options", "meta"]);
+    state.set_attributes(&mut alert, own);
     for (keyword, words) in parts {
         let tag = match keyword.text() {
             "meta" => "meta_attributes",
             _ => "instance_attributes",
         };
-        let pairs = made.pairs(words);
-        state::set(&mut alert, tag, keyword.place(), &pairs);
+        let pairs = state.parse_pairs(words);
+        state::update_nvset(&mut alert, tag, keyword.span(), &pairs);
     }
     alert
 }
 
-/// Removes tags or alerts.
-pub(super) fn remove(made: &mut Made, section: &str, ids: &[Phrase]) {
-    if let Some(section) = made.sheet.known(section) {
-        section.take_out(|it| ids.iter().any(|id| it.probable_id() == id.text()));
+/// Removes the tags or alerts with these ids.
+pub(super) fn remove_by_id(state: &mut State, section: &str, ids: &[SpannedText]) {
+    if let Some(section) = state.builder.existing_section(section) {
+        section.extract_if(|it| ids.iter().any(|id| it.effective_id() == id.text()));
     }
 }

@@ -1,7 +1,7 @@
 //! Splits the calls of pcs in a text into words, as a shell does.
 
 use crate::input::calls::{Call, Calls, Effect, Program};
-use crate::input::draft::{Phrase, values};
+use crate::input::draft::{SpannedText, values};
 use crate::input::pcs::lex::lines::is_blank;
 use crate::input::pcs::lex::split;
 use crate::text::Span;
@@ -9,23 +9,23 @@ use crate::text::Span;
 /// A call of pcs that changes the configuration.
 pub(super) struct Command {
     /// The words after `pcs`.
-    pub(super) words: Vec<Phrase>,
+    pub(super) words: Vec<SpannedText>,
     pub(super) span: Span,
     /// The next line, if it has more arguments but no backslash joins it to the call.
-    pub(super) stray: Option<Span>,
+    pub(super) unjoined_line: Option<Span>,
 }
 
 /// Returns the calls of pcs that change the configuration.
-pub(super) fn commands(all: &Phrase) -> impl Iterator<Item = Command> {
+pub(super) fn find_commands(all: &SpannedText) -> impl Iterator<Item = Command> {
     let text = all.text();
     let mut done = 0;
     Calls::find(text).all.into_iter().filter_map(move |call| {
-        // A quoted value of the call before can span lines.
+        // Skip a call that is inside a multi-line quoted value of the previous call.
         if call.start < done || call.program != Program::Pcs || call.effect(text) != Effect::Changes
         {
             return None;
         }
-        let (words, end) = words(all, &call);
+        let (words, end) = split_call(all, &call);
         done = end;
         let is_multiline = text[call.arguments.end.min(end)..end]
             .trim_end()
@@ -35,17 +35,17 @@ pub(super) fn commands(all: &Phrase) -> impl Iterator<Item = Command> {
         } else {
             call.arguments.end
         };
-        let command = split::trimmed(&all.part(call.start..last));
+        let command = split::trimmed(&all.slice(call.start..last));
         Some(Command {
             words,
-            span: command.place(),
-            stray: stray_line(all, &call).filter(|_| !is_multiline),
+            span: command.span(),
+            unjoined_line: unjoined_arguments_line(all, &call).filter(|_| !is_multiline),
         })
     })
 }
 
-/// Returns the line after a call if it looks like more arguments, and not like an assignment of the shell.
-fn stray_line(all: &Phrase, call: &Call) -> Option<Span> {
+/// Returns the line after a call if it looks like more arguments rather than a shell assignment.
+fn unjoined_arguments_line(all: &SpannedText, call: &Call) -> Option<Span> {
     let text = all.text();
     let rest = text[call.arguments.end..].trim_start_matches([' ', '\t', '\\']);
     let rest = rest.strip_prefix('\n').filter(|_| !call.is_quoted)?;
@@ -66,14 +66,14 @@ fn stray_line(all: &Phrase, call: &Call) -> Option<Span> {
         }
     };
     let start = text.len() - rest.len();
-    is_argument.then(|| split::trimmed(&all.part(start..start + line.len())).place())
+    is_argument.then(|| split::trimmed(&all.slice(start..start + line.len())).span())
 }
 
-/// Returns the words of a call, and where the next call can start.
-fn words(all: &Phrase, call: &Call) -> (Vec<Phrase>, usize) {
+/// Returns the words of a call, and the offset where the next call can start.
+fn split_call(all: &SpannedText, call: &Call) -> (Vec<SpannedText>, usize) {
     let start = call.arguments.start;
     let text = all.text();
-    let mut reader = Reader {
+    let mut reader = WordSplitter {
         all,
         text: if call.is_quoted {
             &text[..call.arguments.end]
@@ -88,33 +88,33 @@ fn words(all: &Phrase, call: &Call) -> (Vec<Phrase>, usize) {
     if let Some(end) = reader.read(start) {
         return (reader.words, end);
     }
-    // A quote that is never closed is no quote.
+    // A quote is never closed, so fall back to splitting at whitespace.
     (
-        split::words(&all.part(call.arguments.clone())),
+        split::words(&all.slice(call.arguments.clone())),
         call.arguments.end,
     )
 }
 
-struct Reader<'t> {
-    all: &'t Phrase,
+struct WordSplitter<'t> {
+    all: &'t SpannedText,
     text: &'t str,
-    /// Line ends before this offset are blanks, because YAML folds the lines.
+    /// Newlines before this offset count as spaces, because YAML folds those lines.
     folded_until: usize,
-    words: Vec<Phrase>,
-    word: Option<Phrase>,
-    /// Bytes of the text that belong to the word as they are.
+    words: Vec<SpannedText>,
+    word: Option<SpannedText>,
+    /// The bytes that belong to the current word but are not yet appended to `word`.
     run: std::ops::Range<usize>,
 }
 
-impl Reader<'_> {
-    /// None if a quote is open at the end.
+impl WordSplitter<'_> {
+    /// Reads words until the command ends, and returns the end offset. Returns `None` if a quote is not closed.
     fn read(&mut self, start: usize) -> Option<usize> {
         let mut quote = None;
         let mut characters = self.text[start..].char_indices().peekable();
         while let Some((at, c)) = characters.next() {
             let at = start + at;
             if quote != Some('\'')
-                && let Some(length) = self.placeholder(at)
+                && let Some(length) = self.placeholder_length(at)
             {
                 self.add(at, c);
                 while let Some((next, c)) = characters.next_if(|(it, _)| start + it < at + length) {
@@ -135,8 +135,8 @@ impl Reader<'_> {
                 (None, '"' | '\'') => {
                     quote = Some(c);
                     self.word.get_or_insert_default();
-                    // An empty value has a place, too.
-                    let here = self.all.part(at + 1..at + 1);
+                    // Record a span even if the quoted value is empty.
+                    let here = self.all.slice(at + 1..at + 1);
                     self.flush();
                     self.word.get_or_insert_default().push(&here);
                 }
@@ -151,7 +151,7 @@ impl Reader<'_> {
                 }
                 (None, '>' | '<') if self.is_redirected(at) => {
                     self.run = at..at;
-                    let end = at + redirection(&self.text[at..]);
+                    let end = at + redirection_length(&self.text[at..]);
                     while characters.next_if(|(it, _)| start + it < end).is_some() {}
                 }
                 (None, _) if is_blank(c) => self.end_word(),
@@ -162,14 +162,15 @@ impl Reader<'_> {
         quote.is_none().then_some(self.text.len())
     }
 
-    /// The length of what is yet to be filled in here.
-    fn placeholder(&self, at: usize) -> Option<usize> {
+    /// Returns the length of the placeholder at offset `at`, if there is one.
+    fn placeholder_length(&self, at: usize) -> Option<usize> {
         let (before, rest) = self.text.split_at(at);
         let is_value = before.trim_end_matches('"').ends_with('=');
         values::filled_in_length(rest, is_value)
     }
 
-    /// Whether a redirection begins here, as in `2>/dev/null`, and no placeholder such as `<address>`.
+    /// Returns whether a redirection such as `2>/dev/null` starts at `at`, rather than a placeholder such as
+    /// `<address>`.
     fn is_redirected(&self, at: usize) -> bool {
         let descriptor = self.text.get(self.run.clone()).unwrap_or_default();
         let next = self.text[at + 1..].chars().next();
@@ -188,7 +189,7 @@ impl Reader<'_> {
 
     fn flush(&mut self) {
         if !self.run.is_empty() {
-            let piece = self.all.part(self.run.clone());
+            let piece = self.all.slice(self.run.clone());
             self.word.get_or_insert_default().push(&piece);
         }
         self.run = self.run.end..self.run.end;
@@ -200,8 +201,8 @@ impl Reader<'_> {
     }
 }
 
-/// The length of `> file`, `>>file` or `>&1`.
-fn redirection(text: &str) -> usize {
+/// Returns the length of a redirection: `> file`, `>>file` or `>&1`.
+fn redirection_length(text: &str) -> usize {
     let target = text.trim_start_matches(['<', '>', '&']);
     let target = target.trim_start_matches([' ', '\t']);
     let length = target.find(|c: char| is_blank(c) || ";|&()".contains(c));
@@ -212,17 +213,15 @@ fn redirection(text: &str) -> usize {
 mod tests {
     use super::*;
 
-    fn of(text: &str) -> Vec<Vec<String>> {
-        let words = |words: Vec<Phrase>| words.iter().map(|it| it.text().to_owned()).collect();
-        let all = Phrase::same(text, 0);
+    fn call_words(text: &str) -> Vec<Vec<String>> {
+        let words = |words: Vec<SpannedText>| words.iter().map(|it| it.text().to_owned()).collect();
+        let all = SpannedText::verbatim(text, 0);
         let calls = Calls::find(text).all.into_iter();
-        calls
-            .map(|call| words(super::words(&all, &call).0))
-            .collect()
+        calls.map(|call| words(split_call(&all, &call).0)).collect()
     }
 
     #[test]
-    fn calls_are_found_among_other_commands() {
+    fn finds_calls_among_other_commands() {
         let text = "#!/bin/sh
 # pcs old
 set -e
@@ -245,41 +244,47 @@ echo pcs
             &["tag", "create", "t", "a"],
             &["x"],
         ];
-        assert_eq!(of(text), expected);
+        assert_eq!(call_words(text), expected);
     }
 
     #[test]
-    fn redirections_are_no_words() {
+    fn skips_redirections() {
         for text in [
             "pcs a b >/dev/null 2>&1\n",
             "pcs a > file b 2>> log\n",
             "pcs a b \\\n  > /dev/null; ls",
         ] {
-            assert_eq!(of(text)[0][..2], ["a", "b"], "{text}");
-            assert_eq!(of(text)[0].len(), 2, "{text}");
+            assert_eq!(call_words(text)[0][..2], ["a", "b"], "{text}");
+            assert_eq!(call_words(text)[0].len(), 2, "{text}");
         }
-        assert_eq!(of("pcs a x=<ip> <node> 1>2\n"), [["a", "x=<ip>", "<node>"]]);
+        assert_eq!(
+            call_words("pcs a x=<ip> <node> 1>2\n"),
+            [["a", "x=<ip>", "<node>"]]
+        );
     }
 
     #[test]
-    fn a_command_in_backticks_is_a_value() {
+    fn keeps_backtick_command_in_value() {
         for text in ["pcs a x=`f -i` b", "pcs a x=\"`f -i`\" b"] {
-            assert_eq!(of(text), [["a", "x=`f -i`", "b"]], "{text}");
+            assert_eq!(call_words(text), [["a", "x=`f -i`", "b"]], "{text}");
         }
-        assert_eq!(of("pcs a `b`, pcs"), [["a", "`b`,", "pcs"]]);
+        assert_eq!(call_words("pcs a `b`, pcs"), [["a", "`b`,", "pcs"]]);
     }
 
     #[test]
-    fn calls_are_found_in_guides_and_playbooks() {
+    fn finds_calls_in_guides_and_playbooks() {
         for text in [
             "# pcs status x",
             "[root@z1 ~]# pcs status x",
             "  - name: y\n    command: pcs status x\n",
             "1. pcs status x\n",
         ] {
-            assert_eq!(of(text), [["status", "x"]], "{text}");
+            assert_eq!(call_words(text), [["status", "x"]], "{text}");
         }
-        assert_eq!(of("The command pcs status x"), Vec::<Vec<String>>::new());
-        assert_eq!(of("pcs it's x\n"), [["it's", "x"]]);
+        assert_eq!(
+            call_words("The command pcs status x"),
+            Vec::<Vec<String>>::new()
+        );
+        assert_eq!(call_words("pcs it's x\n"), [["it's", "x"]]);
     }
 }

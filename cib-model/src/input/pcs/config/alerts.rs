@@ -1,66 +1,71 @@
-//! Alerts and their recipients.
+//! Parses the alerts and recipients in `pcs config` output.
 
-use crate::input::draft::{Element, Phrase};
-use crate::input::pcs::builder::Sheet;
+use crate::input::draft::{Element, SpannedText};
+use crate::input::pcs::builder::DraftBuilder;
 use crate::input::pcs::lex::outline::Entry;
-use crate::input::pcs::lex::split::behind;
+use crate::input::pcs::lex::split::trimmed_from;
 use crate::input::pcs::{nvsets, pairs};
 
-/// `Alert: al (path=/usr/bin/x)`; since 0.11.10 the path is below it.
-pub(in crate::input::pcs) fn read(entry: &Entry, sheet: &mut Sheet) {
-    match entry.named() {
+/// Parses `Alert: al (path=/usr/bin/x)`. pcs 0.11.10 and later print the path on a nested line.
+pub(in crate::input::pcs) fn read(entry: &Entry, builder: &mut DraftBuilder) {
+    match entry.split_label() {
         Some(("Alert", rest)) if !rest.is_empty() => {
-            let alert = with_parts(entry, &rest, "alert", sheet);
-            sheet.put("alerts", alert);
+            let alert = parse_alert_or_recipient(entry, &rest, "alert", builder);
+            builder.add_to_section("alerts", alert);
         }
         _ if entry.text.text().starts_with("No alerts") => {}
-        _ => sheet.cannot_read_entry(entry, "`Alert: ID`"),
+        _ => builder.report_unreadable_entry(entry, "`Alert: ID`"),
     }
 }
 
-fn with_parts(entry: &Entry, rest: &Phrase, tag: &'static str, sheet: &mut Sheet) -> Element {
+fn parse_alert_or_recipient(
+    entry: &Entry,
+    rest: &SpannedText,
+    tag: &'static str,
+    builder: &mut DraftBuilder,
+) -> Element {
     let text = rest.text();
     let end = text.find(" (").unwrap_or(text.len());
-    let id = rest.part(0..end);
-    let mut element = Element::new(tag, entry.keyword().place()).with("id", id.clone());
+    let id = rest.slice(0..end);
+    let mut element = Element::new(tag, entry.keyword().span()).with("id", id.clone());
     if end < text.len() {
         let closed = text.strip_suffix(')').unwrap_or(text).len().max(end + 2);
-        pairs::set_line(&mut element, &rest.part(end + 2..closed), sheet);
+        pairs::set_attributes_from_line(&mut element, &rest.slice(end + 2..closed), builder);
     }
-    for part in &entry.below {
-        if let Some(set) = nvsets::read(part, id.text(), sheet) {
+    for part in &entry.children {
+        if let Some(set) = nvsets::read(part, id.text(), builder) {
             element.push(set);
             continue;
         }
-        let (name, value) = part.named().unwrap_or_default();
+        let (name, value) = part.split_label().unwrap_or_default();
         match name {
-            "Description" => element.set("description", value.place(), value),
-            "Path" => element.set("path", value.place(), value),
-            "Value" => element.set("value", value.place(), value),
-            "Recipients" => recipients(part, &mut element, sheet),
-            "Receives" => element.push(select(part)),
-            _ => sheet.cannot_read_entry(part, "a part of an alert, such as `Recipients:`"),
+            "Description" => element.set("description", value.span(), value),
+            "Path" => element.set("path", value.span(), value),
+            "Value" => element.set("value", value.span(), value),
+            "Recipients" => push_recipients(part, &mut element, builder),
+            "Receives" => element.push(parse_select(part)),
+            _ => builder.report_unreadable_entry(part, "a part of an alert, such as `Recipients:`"),
         }
     }
     element
 }
 
-fn recipients(entry: &Entry, alert: &mut Element, sheet: &mut Sheet) {
-    for part in &entry.below {
-        match part.named() {
+fn push_recipients(entry: &Entry, alert: &mut Element, builder: &mut DraftBuilder) {
+    for part in &entry.children {
+        match part.split_label() {
             Some(("Recipient", rest)) if !rest.is_empty() => {
-                let recipient = with_parts(part, &rest, "recipient", sheet);
+                let recipient = parse_alert_or_recipient(part, &rest, "recipient", builder);
                 alert.push(recipient);
             }
-            _ => sheet.cannot_read_entry(part, "`Recipient: ID`"),
+            _ => builder.report_unreadable_entry(part, "`Recipient: ID`"),
         }
     }
 }
 
-/// What an alert is told of: `nodes`, `fencing`, `resources`, `attributes: NAME`.
-fn select(entry: &Entry) -> Element {
-    let mut select = Element::new("select", entry.keyword().place());
-    for kind in &entry.below {
+/// Parses the event types that an alert receives: `nodes`, `fencing`, `resources`, `attributes: NAME`.
+fn parse_select(entry: &Entry) -> Element {
+    let mut select = Element::new("select", entry.keyword().span());
+    for kind in &entry.children {
         let word = kind.keyword();
         let tag = match word.text() {
             "nodes" => "select_nodes",
@@ -68,15 +73,15 @@ fn select(entry: &Entry) -> Element {
             "resources" => "select_resources",
             _ => "select_attributes",
         };
-        let mut element = Element::new(tag, word.place());
-        let names = kind.named().map(|(_, rest)| behind(&rest, 0));
+        let mut element = Element::new(tag, word.span());
+        let names = kind.split_label().map(|(_, rest)| trimmed_from(&rest, 0));
         let listed = names.iter().flat_map(crate::input::pcs::lex::split::words);
-        let below = kind.below.iter().map(|line| line.text.clone());
-        for name in listed.chain(below).filter(|name| name.text() != ",") {
+        let children = kind.children.iter().map(|line| line.text.clone());
+        for name in listed.chain(children).filter(|name| name.text() != ",") {
             let id = format!("attribute-{}", name.text());
             element.push(
-                Element::new("attribute", name.place())
-                    .with_id_like(id)
+                Element::new("attribute", name.span())
+                    .with_default_id(id)
                     .with("name", name),
             );
         }

@@ -1,14 +1,18 @@
-//! What a bundle has besides its resource.
+//! Parses the container, network and storage settings of bundles in `pcs config` output.
 
-use crate::input::draft::{Element, Phrase};
-use crate::input::pcs::builder::Sheet;
+use crate::input::draft::{Element, SpannedText};
+use crate::input::pcs::builder::DraftBuilder;
 use crate::input::pcs::lex::outline::Entry;
-use crate::input::pcs::lex::split::Notes;
+use crate::input::pcs::lex::split::Annotations;
 use crate::input::pcs::pairs;
 
-/// Adds a part of a bundle to it. Not for what other resources have, too.
-pub(in crate::input::pcs) fn add(entry: &Entry, bundle: &mut Element, sheet: &mut Sheet) -> bool {
-    let Some((name, rest)) = entry.named() else {
+/// Adds a bundle-specific entry to `bundle`. Returns false for any other entry, such as meta-attributes.
+pub(in crate::input::pcs) fn try_add_setting(
+    entry: &Entry,
+    bundle: &mut Element,
+    builder: &mut DraftBuilder,
+) -> bool {
+    let Some((name, rest)) = entry.split_label() else {
         return false;
     };
     let tag = match name {
@@ -17,35 +21,40 @@ pub(in crate::input::pcs) fn add(entry: &Entry, bundle: &mut Element, sheet: &mu
         "Rkt" => "rkt",
         "Network" => "network",
         "Port Mapping" => {
-            push_mappings(bundle, ["network", "port-mapping"], entry, sheet);
+            push_mappings(bundle, ["network", "port-mapping"], entry, builder);
             return true;
         }
         "Storage Mapping" => {
-            push_mappings(bundle, ["storage", "storage-mapping"], entry, sheet);
+            push_mappings(bundle, ["storage", "storage-mapping"], entry, builder);
             return true;
         }
         _ => return false,
     };
-    let mut element = Element::new(tag, entry.keyword().place());
-    let lines = std::iter::once(&rest).chain(entry.below.iter().map(|line| &line.text));
+    let mut element = Element::new(tag, entry.keyword().span());
+    let lines = std::iter::once(&rest).chain(entry.children.iter().map(|line| &line.text));
     for line in lines {
-        pairs::set_line(&mut element, line, sheet);
+        pairs::set_attributes_from_line(&mut element, line, builder);
     }
     bundle.push(element);
     true
 }
 
-/// `port=80 (httpd-port)`, each on a line.
-fn push_mappings(bundle: &mut Element, tags: [&'static str; 2], entry: &Entry, sheet: &mut Sheet) {
+/// Adds the port or storage mappings below an entry. Each line looks like `port=80 (httpd-port)`.
+fn push_mappings(
+    bundle: &mut Element,
+    tags: [&'static str; 2],
+    entry: &Entry,
+    builder: &mut DraftBuilder,
+) {
     let [parent, tag] = tags;
-    let owner = bundle.value("id").map_or("", Phrase::text).to_owned();
-    for line in &entry.below {
-        let (text, notes) = Notes::cut(&line.text);
-        let mut mapping = Element::new(tag, text.place()).with_id_like(format!("{owner}-{tag}"));
-        if let Some((_, id)) = notes.all().next() {
-            mapping.set("id", id.place(), id.clone());
+    let owner = bundle.value("id").map_or("", SpannedText::text).to_owned();
+    for line in &entry.children {
+        let (text, annotations) = Annotations::split_off(&line.text);
+        let mut mapping = Element::new(tag, text.span()).with_default_id(format!("{owner}-{tag}"));
+        if let Some((_, id)) = annotations.all().next() {
+            mapping.set("id", id.span(), id.clone());
         }
-        pairs::set_line(&mut mapping, &text, sheet);
+        pairs::set_attributes_from_line(&mut mapping, &text, builder);
         bundle.push_into(parent, mapping);
     }
 }

@@ -1,85 +1,89 @@
-//! Cluster options, and the defaults of resources and operations.
+//! Parses cluster options, resource defaults and operation defaults in `pcs config` output.
 
 use super::rules;
 use crate::cib::gap::Gap;
-use crate::input::draft::{Element, Phrase};
-use crate::input::pcs::builder::Sheet;
+use crate::input::draft::{Element, SpannedText};
+use crate::input::pcs::builder::DraftBuilder;
 use crate::input::pcs::lex::outline::Entry;
-use crate::input::pcs::lex::split::{Notes, behind};
+use crate::input::pcs::lex::split::{Annotations, trimmed_from};
 use crate::input::pcs::nvsets;
 use crate::input::pcs::pairs::{self, Pair};
 
-/// Cluster options: `name: value` on each line, and since 0.11.6 `name=value` below the id of their set.
-pub(in crate::input::pcs) fn options(
-    heading: &Phrase,
-    id: &Phrase,
+/// Parses cluster options: `name: value` lines, or in pcs 0.11.6 and later, `name=value` lines below the id of their
+/// set.
+pub(in crate::input::pcs) fn read_cluster_options(
+    heading: &SpannedText,
+    id: &SpannedText,
     entries: &[Entry],
-    sheet: &mut Sheet,
+    builder: &mut DraftBuilder,
 ) {
-    let like = "cib-bootstrap-options";
-    let mut set = Element::new("cluster_property_set", heading.place()).with_id_like(like);
+    let default_id = "cib-bootstrap-options";
+    let mut set = Element::new("cluster_property_set", heading.span()).with_default_id(default_id);
     if !id.is_empty() {
-        set.set("id", id.place(), id.clone());
-        // Only the first set is shown.
-        sheet.lacks(Gap::Options);
+        set.set("id", id.span(), id.clone());
+        // In this format, pcs shows only the first option set.
+        builder.add_gap(Gap::Options);
     }
     for entry in entries {
-        if rules::is_one(entry) {
-            set.push(rules::read(entry, like, sheet));
+        if rules::is_rule(entry) {
+            set.push(rules::read(entry, default_id, builder));
             continue;
         }
-        // `pcs property --all` shows defaults, too.
-        let (text, notes) = Notes::cut(&entry.text);
-        if notes.get("default").is_some() {
+        // Skip the default values that `pcs property --all` also shows.
+        let (text, annotations) = Annotations::split_off(&entry.text);
+        if annotations.get("default").is_some() {
             continue;
         }
-        match named(&text) {
+        match parse_colon_pair(&text) {
             Some(pair) => {
-                // So it is since 0.10.17, which only releases 8 of Red Hat and its relatives have.
-                let is_on_8 = pair.0.text() == "dc-version" && pair.1.text().contains(".el8");
-                if is_on_8 && sheet.has(Gap::Sets) {
-                    sheet.lacks(Gap::Options);
+                // pcs 0.10.17 and later also show only the first set. Only RHEL 8 and its derivatives ship those
+                // releases.
+                let is_el8 = pair.0.text() == "dc-version" && pair.1.text().contains(".el8");
+                if is_el8 && builder.has_gap(Gap::Sets) {
+                    builder.add_gap(Gap::Options);
                 }
-                set.push(pairs::element(&pair, like));
+                set.push(pairs::new_nvpair(&pair, default_id));
             }
-            None => nvsets::push(&mut set, &entry.text, like, sheet),
+            None => nvsets::push_pairs(&mut set, &entry.text, default_id, builder),
         }
     }
-    sheet.put("crm_config", set);
+    builder.add_to_section("crm_config", set);
 }
 
-/// `name: value`, where the value is never in quotes.
-fn named(line: &Phrase) -> Option<Pair> {
+/// Parses `name: value`. pcs never quotes the value in this format.
+fn parse_colon_pair(line: &SpannedText) -> Option<Pair> {
     let end = line.text().find([':', '=', ' '])?;
     let is_named = line.text()[end..].starts_with(':');
-    is_named.then(|| (line.part(0..end), behind(line, end + 1)))
+    is_named.then(|| (line.slice(0..end), trimmed_from(line, end + 1)))
 }
 
-/// Defaults: one set without a name up to 0.10.7, and sets with their rules since then.
-pub(in crate::input::pcs) fn of(
+/// Parses resource or operation defaults: one unnamed set up to pcs 0.10.7, and named sets with rules in later
+/// releases.
+pub(in crate::input::pcs) fn read_defaults(
     section: &'static str,
-    heading: &Phrase,
+    heading: &SpannedText,
     entries: &[Entry],
-    sheet: &mut Sheet,
+    builder: &mut DraftBuilder,
 ) {
-    let like = format!("{section}-meta_attributes");
-    sheet.section(section, heading.place());
-    let mut unnamed = Element::new("meta_attributes", heading.place()).with_id_like(like.as_str());
+    let default_id = format!("{section}-meta_attributes");
+    builder.section(section, heading.span());
+    let mut unnamed =
+        Element::new("meta_attributes", heading.span()).with_default_id(default_id.as_str());
     for entry in entries {
-        if let Some(set) = nvsets::read(entry, section, sheet) {
-            // Parameters mean nothing here.
+        if let Some(set) = nvsets::read(entry, section, builder) {
+            // Instance attributes have no effect in defaults.
             if set.tag() == "meta_attributes" {
-                sheet.put(section, set);
+                builder.add_to_section(section, set);
             }
             continue;
         }
-        match named(&entry.text) {
+        match parse_colon_pair(&entry.text) {
             _ if entry.text.text().starts_with("No defaults") => {}
-            Some(pair) => unnamed.push(pairs::element(&pair, &like)),
-            None => nvsets::push(&mut unnamed, &entry.text, &like, sheet),
+            Some(pair) => unnamed.push(pairs::new_nvpair(&pair, &default_id)),
+            None => nvsets::push_pairs(&mut unnamed, &entry.text, &default_id, builder),
         }
     }
     if !unnamed.is_empty() {
-        sheet.put(section, unnamed);
+        builder.add_to_section(section, unnamed);
     }
 }

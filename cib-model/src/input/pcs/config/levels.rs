@@ -1,82 +1,82 @@
-//! Fencing levels.
+//! Parses the fencing levels in `pcs config` output.
 
-use super::nodes::Of;
-use crate::input::draft::{Element, Phrase};
-use crate::input::pcs::builder::Sheet;
+use super::nodes::NodeSetKind;
+use crate::input::draft::{Element, SpannedText};
+use crate::input::pcs::builder::DraftBuilder;
 use crate::input::pcs::lex::outline::Entry;
-use crate::input::pcs::lex::split::{behind, words};
+use crate::input::pcs::lex::split::{trimmed_from, words};
 use crate::input::pcs::pairs::implied;
 use crate::text::Span;
 use crate::value::placeholder::HIDDEN;
 
-/// `Target: node1`, with its levels below it. `Node: node1` in pcs 0.9.
-pub(in crate::input::pcs) fn read(entry: &Entry, sheet: &mut Sheet) {
+/// Parses `Target: node1` (`Node: node1` in pcs 0.9) and the levels below it.
+pub(in crate::input::pcs) fn read(entry: &Entry, builder: &mut DraftBuilder) {
     let expected = "`Target: NODE`";
-    let Some((name, target)) = entry.named() else {
-        return sheet.cannot_read_entry(entry, expected);
+    let Some((name, target)) = entry.split_label() else {
+        return builder.report_unreadable_entry(entry, expected);
     };
     let kind = match name {
         "Target" | "Node" if target.text().contains('=') => "attribute",
-        // Before 0.10.11 a pattern is shown as a node.
-        "Target" | "Node" if target.text().contains(is_of_pattern) => "regexp",
+        // pcs before 0.10.11 shows a pattern like a node name.
+        "Target" | "Node" if target.text().contains(is_regex_operator) => "regexp",
         "Target" | "Node" => "node",
         _ => match name.strip_prefix("Target (") {
             Some(kind) => kind.trim_end_matches(')'),
-            None => return sheet.cannot_read_entry(entry, expected),
+            None => return builder.report_unreadable_entry(entry, expected),
         },
     };
-    for level in &entry.below {
-        let Some((index, devices)) = index_and_devices(&level.text) else {
-            sheet.cannot_read_entry(level, "`Level 1 - DEVICE`");
+    for level in &entry.children {
+        let Some((index, devices)) = parse_level_line(&level.text) else {
+            builder.report_unreadable_entry(level, "`Level 1 - DEVICE`");
             continue;
         };
         let id = format!("fl-{}-{}", target.text(), index.text());
-        let mut element = Element::new("fencing-level", level.text.place()).with_id_like(id);
-        element.place_at(level.keyword().place());
+        let mut element = Element::new("fencing-level", level.text.span()).with_default_id(id);
+        element.set_span(level.keyword().span());
         match kind {
-            // pcs 0.9.115 shows no pattern and no attribute.
+            // pcs 0.9.115 leaves the target empty if it is a pattern or an attribute.
             _ if target.is_empty() => {
-                element.set("target-pattern", Span::NONE, Phrase::nowhere(HIDDEN));
+                element.set("target-pattern", Span::NONE, SpannedText::synthetic(HIDDEN));
             }
-            "regexp" => element.set("target-pattern", target.place(), target.clone()),
+            "regexp" => element.set("target-pattern", target.span(), target.clone()),
             "attribute" => {
                 if let Some((name, value)) = target.split_once('=') {
-                    sheet.nodes.asks(Of::Attributes, &name);
-                    element.set("target-attribute", name.place(), name);
-                    element.set("target-value", value.place(), value);
+                    builder.nodes.note_reference(NodeSetKind::Attributes, &name);
+                    element.set("target-attribute", name.span(), name);
+                    element.set("target-value", value.span(), value);
                 }
             }
-            _ => element.set("target", target.place(), target.clone()),
+            _ => element.set("target", target.span(), target.clone()),
         }
-        element.set("index", index.place(), index);
-        element.set("devices", devices.place(), devices);
-        sheet.put("fencing-topology", element);
+        element.set("index", index.span(), index);
+        element.set("devices", devices.span(), devices);
+        builder.add_to_section("fencing-topology", element);
     }
 }
 
-/// No name of a node has such a character.
-fn is_of_pattern(c: char) -> bool {
+/// Returns whether a character is a regular expression operator, which node names never contain.
+fn is_regex_operator(c: char) -> bool {
     matches!(
         c,
         '*' | '+' | '?' | '[' | '(' | '{' | '|' | '^' | '$' | '\\'
     )
 }
 
-/// `Level 1 - fence1,fence2` or `Level 1: fence1 fence2`
-fn index_and_devices(line: &Phrase) -> Option<(Phrase, Phrase)> {
+/// Parses `Level 1 - fence1,fence2` or `Level 1: fence1 fence2`.
+fn parse_level_line(line: &SpannedText) -> Option<(SpannedText, SpannedText)> {
     let text = line.text();
     let rest = text.strip_prefix("Level ")?;
     let start = text.len() - rest.len();
     let length = rest.find(|c: char| !c.is_ascii_digit())?;
-    let index = line.part(start..start + length);
+    let index = line.slice(start..start + length);
     let written = &rest[length..];
     let sign = written.find([':', '-'])?;
-    let devices = behind(line, start + length + sign + 1);
-    Some((index, joined(&words(&devices))))
+    let devices = trimmed_from(line, start + length + sign + 1);
+    Some((index, join_devices(&words(&devices))))
 }
 
-/// Takes a device out of a level, which has no `devices` then if it was the last.
-pub(in crate::input::pcs) fn remove(level: &mut Element, device: &str) {
+/// Removes a device from a fencing level. Removing the last device also removes the `devices` attribute.
+pub(in crate::input::pcs) fn remove_device(level: &mut Element, device: &str) {
     let Some(all) = level.value("devices").cloned() else {
         return;
     };
@@ -85,23 +85,23 @@ pub(in crate::input::pcs) fn remove(level: &mut Element, device: &str) {
     for name in all.text().split(',') {
         let end = start + name.len();
         if name != device {
-            others.push(all.part(start..end));
+            others.push(all.slice(start..end));
         }
         start = end + 1;
     }
     if others.is_empty() {
         level.unset("devices");
     } else {
-        level.set("devices", all.place(), joined(&others));
+        level.set("devices", all.span(), join_devices(&others));
     }
 }
 
-/// The names of devices as the configuration has them.
-pub(in crate::input::pcs) fn joined(devices: &[Phrase]) -> Phrase {
-    let mut all = Phrase::default();
+/// Joins device names with commas, as in the `devices` attribute.
+pub(in crate::input::pcs) fn join_devices(devices: &[SpannedText]) -> SpannedText {
+    let mut all = SpannedText::default();
     for device in devices {
         if !all.is_empty() && !all.text().ends_with(',') {
-            all.push(&implied(",", device.place()));
+            all.push(&implied(",", device.span()));
         }
         all.push(device);
     }

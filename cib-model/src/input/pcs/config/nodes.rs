@@ -1,22 +1,22 @@
-//! Nodes, and what they have. Only pcs 0.9 shows that with the rest of the configuration.
+//! Parses nodes with their attributes and utilization. Only pcs 0.9 includes these values in `pcs config`.
 
 use std::collections::BTreeSet;
 
-use crate::input::draft::{Element, Phrase};
-use crate::input::pcs::builder::Sheet;
+use crate::input::draft::{Element, SpannedText};
+use crate::input::pcs::builder::DraftBuilder;
 use crate::input::pcs::lex::outline::Entry;
 use crate::input::pcs::lex::split::words;
 use crate::input::pcs::nvsets;
 use crate::text::Span;
 
-/// What a node may have.
+/// The kind of an nvset on a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::input::pcs) enum Of {
+pub(in crate::input::pcs) enum NodeSetKind {
     Attributes,
     Utilization,
 }
 
-impl Of {
+impl NodeSetKind {
     fn tag(self) -> &'static str {
         match self {
             Self::Attributes => "instance_attributes",
@@ -25,18 +25,18 @@ impl Of {
     }
 }
 
-/// All that is known of nodes.
+/// The information about nodes that was collected from pcs output.
 #[derive(Debug, Default)]
 pub(in crate::input::pcs) struct Nodes {
-    names: Vec<Phrase>,
-    /// What pcs shows of each.
+    names: Vec<SpannedText>,
+    /// The nvsets that pcs shows, each with its node name.
     sets: Vec<(String, Element)>,
-    /// What somebody asks nodes for.
-    asked: BTreeSet<(Of, String)>,
+    /// The node attribute and utilization names that the configuration refers to.
+    referenced: BTreeSet<(NodeSetKind, String)>,
 }
 
 impl Nodes {
-    /// Adds the names on some lines.
+    /// Adds the node names that these entries list.
     pub(in crate::input::pcs) fn add(&mut self, entries: &[Entry]) {
         let lines = entries.iter().flat_map(Entry::walk);
         for name in lines.flat_map(|line| words(&line.text)) {
@@ -46,57 +46,62 @@ impl Nodes {
         }
     }
 
-    /// Somebody asks nodes for this.
-    pub(in crate::input::pcs) fn asks(&mut self, of: Of, name: &Phrase) {
+    /// Records that the configuration refers to a node attribute or utilization name. Ignores built-in attributes such
+    /// as `#uname`.
+    pub(in crate::input::pcs) fn note_reference(&mut self, kind: NodeSetKind, name: &SpannedText) {
         if !name.text().starts_with('#') {
-            self.asked.insert((of, name.text().to_owned()));
+            self.referenced.insert((kind, name.text().to_owned()));
         }
     }
 
-    /// The elements of all nodes.
+    /// Returns a `<node>` element for each node.
     pub(in crate::input::pcs) fn finish(mut self) -> Vec<Element> {
         let names = std::mem::take(&mut self.names).into_iter();
-        names.map(|name| self.element(&name)).collect()
+        names.map(|name| self.node_element(&name)).collect()
     }
 
-    fn element(&self, name: &Phrase) -> Element {
+    fn node_element(&self, name: &SpannedText) -> Element {
         let own = self.sets.iter().filter(|(node, _)| node == name.text());
-        let mut node = Element::new("node", name.place()).with_id_like(name.text());
-        node.set("uname", name.place(), name.clone());
+        let mut node = Element::new("node", name.span()).with_default_id(name.text());
+        node.set("uname", name.span(), name.clone());
         for (_, set) in own {
             node.push(set.clone());
         }
-        for of in [Of::Attributes, Of::Utilization] {
-            // A value that is shown stands before one that is not known.
-            let asked = self.asked.iter().filter(|(known, _)| *known == of);
-            let names: Vec<_> = asked.map(|(_, name)| name.as_str()).collect();
+        for kind in [NodeSetKind::Attributes, NodeSetKind::Utilization] {
+            // Add the unknown values last, so that the values that pcs shows take precedence.
+            let referenced = self.referenced.iter().filter(|(known, _)| *known == kind);
+            let names: Vec<_> = referenced.map(|(_, name)| name.as_str()).collect();
             if !names.is_empty() {
-                node.push(unknown(of, &names));
+                node.push(unknown_nvset(kind, &names));
             }
         }
         node
     }
 }
 
-/// `node1: standby=on rack=r 1`, each node on a line.
-pub(in crate::input::pcs) fn read(of: Of, entries: &[Entry], sheet: &mut Sheet) {
+/// Parses the nvsets of nodes from lines such as `node1: standby=on rack=r 1`.
+pub(in crate::input::pcs) fn read(
+    kind: NodeSetKind,
+    entries: &[Entry],
+    builder: &mut DraftBuilder,
+) {
     for entry in entries {
-        let Some((node, rest)) = entry.named() else {
-            sheet.cannot_read_entry(entry, "`NODE: NAME=VALUE`");
+        let Some((node, rest)) = entry.split_label() else {
+            builder.report_unreadable_entry(entry, "`NODE: NAME=VALUE`");
             continue;
         };
         let id = format!("nodes-{node}");
-        let mut set = Element::new(of.tag(), entry.keyword().place()).with_id_like(id.as_str());
-        nvsets::push(&mut set, &rest, &id, sheet);
-        sheet.nodes.sets.push((node.to_owned(), set));
+        let mut set = Element::new(kind.tag(), entry.keyword().span()).with_default_id(id.as_str());
+        nvsets::push_pairs(&mut set, &rest, &id, builder);
+        builder.nodes.sets.push((node.to_owned(), set));
     }
 }
 
-/// What a node has of all that it is asked for.
-fn unknown(of: Of, names: &[&str]) -> Element {
-    let mut set = Element::new(of.tag(), Span::NONE).with_id_like(of.tag());
+/// Returns an nvset in which each of `names` has an unknown value.
+fn unknown_nvset(kind: NodeSetKind, names: &[&str]) -> Element {
+    let mut set = Element::new(kind.tag(), Span::NONE).with_default_id(kind.tag());
     for name in names {
-        nvsets::may_have(&mut set, name);
+        nvsets::push_unknown_pair(&mut set, name);
     }
     set
 }

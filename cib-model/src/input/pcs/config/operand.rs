@@ -1,20 +1,20 @@
-//! What a constraint is about: `ip`, `promote S-clone`, `Promoted resource 'S-clone'`.
+//! Parses a resource in a constraint: `ip`, `promote S-clone`, `Promoted resource 'S-clone'`.
 
-use crate::input::draft::{Element, Phrase};
+use crate::input::draft::{Element, SpannedText};
 
-/// A resource in a constraint.
+/// A resource in a constraint, with its optional role or action.
 #[derive(Debug)]
 pub(in crate::input::pcs) struct Operand {
-    /// The role or action before its name.
-    pub(in crate::input::pcs) detail: Option<Phrase>,
-    pub(in crate::input::pcs) id: Phrase,
-    /// Whether the name is a pattern.
+    /// The role or action that precedes the id.
+    pub(in crate::input::pcs) detail: Option<SpannedText>,
+    pub(in crate::input::pcs) id: SpannedText,
+    /// Whether `id` is a regular expression.
     pub(in crate::input::pcs) is_pattern: bool,
 }
 
 impl Operand {
-    /// Reads the words of one; none where they are none.
-    pub(in crate::input::pcs) fn of(words: &[Phrase]) -> Option<Self> {
+    /// Parses the words of one operand. Returns `None` if they have another form.
+    pub(in crate::input::pcs) fn parse(words: &[SpannedText]) -> Option<Self> {
         let (id, before) = words.split_last()?;
         let is_pattern = matches!(before, [.., kind, pattern]
             if kind.text() == "resource" && pattern.text() == "pattern");
@@ -36,18 +36,22 @@ impl Operand {
         })
     }
 
-    /// Both sides of a word: `ip with S-clone`.
-    pub(in crate::input::pcs) fn around(words: &[Phrase], word: &str) -> Option<(Self, Self)> {
+    /// Parses the operands on both sides of `word`, as in `ip with S-clone`.
+    pub(in crate::input::pcs) fn parse_pair(
+        words: &[SpannedText],
+        word: &str,
+    ) -> Option<(Self, Self)> {
         let mut inner = words.iter().skip(1);
         let at = 1 + inner.position(|known| known.text() == word)?;
-        Some((Self::of(&words[..at])?, Self::of(&words[at + 1..])?))
+        Some((Self::parse(&words[..at])?, Self::parse(&words[at + 1..])?))
     }
 
-    /// Names the attributes for the resource and for what is before it.
+    /// Writes the operand to a constraint. `id` and `detail` are the attribute names for the resource and its role or
+    /// action.
     pub(in crate::input::pcs) fn set(&self, element: &mut Element, id: &str, detail: &str) {
-        element.set(id, self.id.place(), self.id.clone());
+        element.set(id, self.id.span(), self.id.clone());
         if let Some(known) = &self.detail {
-            element.set(detail, known.place(), known.clone());
+            element.set(detail, known.span(), known.clone());
         }
     }
 }

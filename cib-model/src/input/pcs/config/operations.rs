@@ -1,15 +1,15 @@
-//! The operations of a resource.
+//! Parses the operations of a resource in `pcs config` output.
 
 use std::collections::HashSet;
 
-use crate::input::draft::{Element, Phrase};
-use crate::input::pcs::builder::Sheet;
+use crate::input::draft::{Element, SpannedText};
+use crate::input::pcs::builder::DraftBuilder;
 use crate::input::pcs::lex::outline::Entry;
-use crate::input::pcs::lex::split::{Notes, behind};
+use crate::input::pcs::lex::split::{Annotations, trimmed_from};
 use crate::input::pcs::pairs::{self, Pair};
 use crate::text::Span;
 
-/// What stands on the operation itself. Everything else is a parameter of it, or a meta-attribute: which, is not told.
+/// The attributes of `<op>`. Other names are parameters or meta-attributes, and pcs does not show which.
 const ATTRIBUTES: [&str; 9] = [
     "description",
     "enabled",
@@ -22,74 +22,74 @@ const ATTRIBUTES: [&str; 9] = [
     "timeout",
 ];
 
-/// The operations below or behind `Operations:`.
+/// Parses the operations on the `Operations:` line and below it.
 pub(in crate::input::pcs) fn read(
     entry: &Entry,
-    rest: &Phrase,
+    rest: &SpannedText,
     owner: &str,
-    sheet: &mut Sheet,
+    builder: &mut DraftBuilder,
 ) -> Element {
-    let mut operations = Element::new("operations", entry.keyword().place());
+    let mut operations = Element::new("operations", entry.keyword().span());
     if !rest.is_empty() {
-        operations.push(on_one_line(rest, owner, sheet));
+        operations.push(parse_single_line(rest, owner, builder));
     }
-    for line in &entry.below {
-        let operation = match line.named() {
+    for line in &entry.children {
+        let operation = match line.split_label() {
             Some((name, id)) if !name.contains(['=', ' ']) => {
-                let name = line.text.part(0..name.len());
+                let name = line.text.slice(0..name.len());
                 let mut all = Vec::new();
-                for line in &line.below {
-                    all.extend(pairs_of(&line.text, sheet));
+                for line in &line.children {
+                    all.extend(parse_pairs(&line.text, builder));
                 }
-                operation(&name, &all, Some(&id).filter(|id| !id.is_empty()), owner)
+                new_operation(&name, &all, Some(&id).filter(|id| !id.is_empty()), owner)
             }
-            _ => on_one_line(&line.text, owner, sheet),
+            _ => parse_single_line(&line.text, owner, builder),
         };
         operations.push(operation);
     }
     operations
 }
 
-/// `monitor interval=10s timeout=20s (vip-monitor-10s)`
-fn on_one_line(line: &Phrase, owner: &str, sheet: &mut Sheet) -> Element {
-    let (text, notes) = Notes::cut(line);
+/// Parses an operation such as `monitor interval=10s timeout=20s (vip-monitor-10s)`.
+fn parse_single_line(line: &SpannedText, owner: &str, builder: &mut DraftBuilder) -> Element {
+    let (text, annotations) = Annotations::split_off(line);
     let all = text.text();
     let end = all.find(' ').unwrap_or(all.len());
-    let pairs = pairs_of(&behind(&text, end), sheet);
-    let id = notes.all().next().map(|(_, id)| id);
-    operation(&text.part(0..end), &pairs, id, owner)
+    let pairs = parse_pairs(&trimmed_from(&text, end), builder);
+    let id = annotations.all().next().map(|(_, id)| id);
+    new_operation(&text.slice(0..end), &pairs, id, owner)
 }
 
-/// The operations of a resource that only refers to those of another: pcs does not show them.
-pub(in crate::input::pcs) fn elsewhere() -> Element {
+/// Returns placeholder monitors for a resource that may refer to the operations of another, which pcs does not show.
+pub(in crate::input::pcs) fn placeholder_operations() -> Element {
     let mut operations = Element::new("operations", Span::NONE);
     for (role, interval) in [
         (None, "10s"),
         (Some("Promoted"), "11s"),
         (Some("Unpromoted"), "12s"),
     ] {
-        let mut monitor = Element::new("op", Span::NONE).with_id_like("not-shown");
+        let mut monitor = Element::new("op", Span::NONE).with_default_id("not-shown");
         let role = role.map(|role| ("role", role));
         let known = [("name", "monitor"), ("interval", interval)];
         for (name, value) in known.into_iter().chain(role) {
-            monitor.set(name, Span::NONE, Phrase::nowhere(value));
+            monitor.set(name, Span::NONE, SpannedText::synthetic(value));
         }
         operations.push(monitor);
     }
     operations
 }
 
-/// The agents of resources that have operations. Others of the same agent may refer to these.
-pub(in crate::input::pcs) fn shared(entries: &[Entry]) -> HashSet<String> {
+/// Returns the agents of the resources that have operations. Other resources with the same agent may refer to those.
+pub(in crate::input::pcs) fn agents_with_operations(entries: &[Entry]) -> HashSet<String> {
     let all = entries.iter().flat_map(Entry::walk);
-    let having = all.filter(|entry| entry.part("Operations").is_some());
-    having.filter_map(agent_of).collect()
+    let having = all.filter(|entry| entry.child("Operations").is_some());
+    having.filter_map(agent_key).collect()
 }
 
-/// `class=ocf provider=heartbeat type=IPaddr2`, whatever else is between the brackets.
-pub(in crate::input::pcs) fn agent_of(resource: &Entry) -> Option<String> {
-    let (_, said) = resource.text.text().split_once(" (")?;
-    let words = said.trim_end_matches(')').split(' ');
+/// Returns the `class`, `provider` and `type` pairs of a resource entry as a sorted string, for use as a key.
+pub(in crate::input::pcs) fn agent_key(resource: &Entry) -> Option<String> {
+    let (_, details) = resource.text.text().split_once(" (")?;
+    let words = details.trim_end_matches(')').split(' ');
     let is_agent = |word: &&str| {
         let name = word.split('=').next().unwrap_or_default();
         matches!(name, "class" | "provider" | "type")
@@ -99,44 +99,44 @@ pub(in crate::input::pcs) fn agent_of(resource: &Entry) -> Option<String> {
     Some(words.join(" "))
 }
 
-fn pairs_of(line: &Phrase, sheet: &mut Sheet) -> Vec<Pair> {
-    let (pairs, rest) = pairs::read(line);
+fn parse_pairs(line: &SpannedText, builder: &mut DraftBuilder) -> Vec<Pair> {
+    let (pairs, rest) = pairs::parse(line);
     if let Some(rest) = rest {
-        sheet.cannot_read(&rest, "`NAME=VALUE`");
+        builder.report_unreadable(&rest, "`NAME=VALUE`");
     }
     pairs
 }
 
-/// An operation with these values.
-pub(in crate::input::pcs) fn operation(
-    name: &Phrase,
+/// Creates an `<op>` element from its name and `NAME=VALUE` pairs.
+pub(in crate::input::pcs) fn new_operation(
+    name: &SpannedText,
     pairs: &[Pair],
-    id: Option<&Phrase>,
+    id: Option<&SpannedText>,
     owner: &str,
 ) -> Element {
-    let mut operation = Element::new("op", name.place());
+    let mut operation = Element::new("op", name.span());
     if let Some(id) = id {
-        operation.set("id", id.place(), id.clone());
+        operation.set("id", id.span(), id.clone());
     }
-    operation.set("name", name.place(), name.clone());
+    operation.set("name", name.span(), name.clone());
     let (own, others): (Vec<_>, Vec<_>) = pairs
         .iter()
         .cloned()
         .partition(|(name, _)| ATTRIBUTES.contains(&name.text()));
     for (name, value) in &own {
-        operation.set(name.text(), name.place(), pairs::attribute(value));
+        operation.set(name.text(), name.span(), pairs::attribute_value(value));
     }
-    let interval = operation.value("interval").map_or("0", Phrase::text);
+    let interval = operation.value("interval").map_or("0", SpannedText::text);
     let id = format!("{owner}-{}-interval-{interval}", name.text());
     let level = others
         .iter()
         .find(|(name, _)| name.text() == "OCF_CHECK_LEVEL");
     if let Some(level) = level {
         let set_id = format!("{id}-instance_attributes");
-        let place = level.0.place();
-        let mut set = Element::new("instance_attributes", place).with_id_like(set_id.as_str());
-        set.push(pairs::element(level, &set_id));
+        let span = level.0.span();
+        let mut set = Element::new("instance_attributes", span).with_default_id(set_id.as_str());
+        set.push(pairs::new_nvpair(level, &set_id));
         operation.push(set);
     }
-    operation.with_id_like(id)
+    operation.with_default_id(id)
 }

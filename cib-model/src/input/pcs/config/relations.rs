@@ -1,14 +1,14 @@
-//! Colocations, orders and tickets.
+//! Parses the colocation, order and ticket constraints in `pcs config` output.
 
 use super::operand::Operand;
 use super::resource_sets;
-use crate::input::draft::{Element, Phrase};
-use crate::input::pcs::builder::Sheet;
+use crate::input::draft::{Element, SpannedText};
+use crate::input::pcs::builder::DraftBuilder;
 use crate::input::pcs::lex::outline::Entry;
-use crate::input::pcs::lex::split::{Notes, behind, words};
+use crate::input::pcs::lex::split::{Annotations, trimmed_from, words};
 use crate::input::pcs::pairs::{self, implied};
 
-/// What the constraints of a section have in common.
+/// The type of the constraints in a section of `pcs config` output.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::input::pcs) enum Relation {
     Colocation,
@@ -25,7 +25,7 @@ impl Relation {
         }
     }
 
-    fn form(self) -> &'static str {
+    fn expected_syntax(self) -> &'static str {
         match self {
             Self::Colocation => "`ID with ID`",
             Self::Order => "`ID then ID`",
@@ -34,86 +34,93 @@ impl Relation {
     }
 }
 
-/// Reads a constraint, or those with sets of resources.
-pub(in crate::input::pcs) fn read(entry: &Entry, relation: Relation, sheet: &mut Sheet) {
-    match entry.named() {
+/// Parses a plain constraint, or an entry with resource set constraints.
+pub(in crate::input::pcs) fn read(entry: &Entry, relation: Relation, builder: &mut DraftBuilder) {
+    match entry.split_label() {
         Some(("Resource Sets", _)) => {
-            for line in &entry.below {
-                resource_sets::on_one_line(line, relation.tag(), sheet);
+            for line in &entry.children {
+                resource_sets::read_single_line(line, relation.tag(), builder);
             }
         }
-        Some(("Set Constraint", _)) => resource_sets::read(entry, relation.tag(), sheet),
-        _ => one(entry, relation, sheet),
+        Some(("Set Constraint", _)) => resource_sets::read(entry, relation.tag(), builder),
+        _ => read_plain_constraint(entry, relation, builder),
     }
 }
 
-fn one(entry: &Entry, relation: Relation, sheet: &mut Sheet) {
-    let (text, notes) = Notes::cut(&entry.text);
+fn read_plain_constraint(entry: &Entry, relation: Relation, builder: &mut DraftBuilder) {
+    let (text, annotations) = Annotations::split_off(&entry.text);
     let words = words(&text);
-    let place = words.first().map_or(text.place(), Phrase::place);
-    let mut element = Element::new(relation.tag(), place);
-    let like = match relation {
-        Relation::Colocation => Operand::around(&words, "with").map(|(resource, with)| {
+    let span = words.first().map_or(text.span(), SpannedText::span);
+    let mut element = Element::new(relation.tag(), span);
+    let default_id = match relation {
+        Relation::Colocation => Operand::parse_pair(&words, "with").map(|(resource, with)| {
             resource.set(&mut element, "rsc", "rsc-role");
             with.set(&mut element, "with-rsc", "with-rsc-role");
             format!("colocation-{}-{}", resource.id.text(), with.id.text())
         }),
-        Relation::Order => Operand::around(&words, "then").map(|(first, then)| {
+        Relation::Order => Operand::parse_pair(&words, "then").map(|(first, then)| {
             first.set(&mut element, "first", "first-action");
             then.set(&mut element, "then", "then-action");
             format!("order-{}-{}", first.id.text(), then.id.text())
         }),
-        Relation::Ticket => ticket(&text, &words, &mut element, sheet),
+        Relation::Ticket => parse_ticket(&text, &words, &mut element, builder),
     };
-    let Some(like) = like else {
-        return sheet.cannot_read_entry(entry, relation.form());
+    let Some(default_id) = default_id else {
+        return builder.report_unreadable_entry(entry, relation.expected_syntax());
     };
-    for (name, value) in notes.all() {
-        note(&mut element, name, value, sheet);
+    for (name, value) in annotations.all() {
+        apply_annotation(&mut element, name, value, builder);
     }
-    for line in &entry.below {
-        pairs::set_line(&mut element, &line.text, sheet);
+    for line in &entry.children {
+        pairs::set_attributes_from_line(&mut element, &line.text, builder);
     }
-    sheet.put("constraints", element.with_id_like(like));
+    builder.add_to_section("constraints", element.with_default_id(default_id));
 }
 
-/// `Started ip loss-policy=stop ticket=tkt`, or `Started resource 'ip' depends on ticket 'tkt'`
-fn ticket(
-    line: &Phrase,
-    words: &[Phrase],
+/// Parses `Started ip loss-policy=stop ticket=tkt` or `Started resource 'ip' depends on ticket 'tkt'`, and returns a
+/// default id.
+fn parse_ticket(
+    line: &SpannedText,
+    words: &[SpannedText],
     element: &mut Element,
-    sheet: &mut Sheet,
+    builder: &mut DraftBuilder,
 ) -> Option<String> {
     let end = words
         .iter()
         .position(|word| word.text() == "depends" || word.text().contains('='));
     let (about, rest) = words.split_at(end?);
-    let resource = Operand::of(about)?;
+    let resource = Operand::parse(about)?;
     resource.set(element, "rsc", "rsc-role");
     if let [_, _, _, ticket] = rest
         && !ticket.text().contains('=')
     {
-        element.set("ticket", ticket.place(), ticket.clone());
+        element.set("ticket", ticket.span(), ticket.clone());
     } else {
         let start = rest.first()?.text();
         let at = line.text().find(start)?;
-        pairs::set_line(element, &behind(line, at), sheet);
+        pairs::set_attributes_from_line(element, &trimmed_from(line, at), builder);
     }
     Some(format!("ticket-{}", resource.id.text()))
 }
 
-/// `(score:INFINITY)`, `(non-symmetrical)`, `(Options: require-all=false)`; only a kind in pcs 0.9.115.
-fn note(element: &mut Element, name: &str, value: &Phrase, sheet: &mut Sheet) {
-    let place = value.place();
+/// Applies an annotation such as `(score:INFINITY)`, `(non-symmetrical)` or `(Options: require-all=false)`. pcs 0.9.115
+/// prints a kind without a name.
+fn apply_annotation(
+    element: &mut Element,
+    name: &str,
+    value: &SpannedText,
+    builder: &mut DraftBuilder,
+) {
+    let span = value.span();
     match name {
-        "non-symmetrical" => element.set("symmetrical", place, implied("false", place)),
+        "non-symmetrical" => element.set("symmetrical", span, implied("false", span)),
         "symmetrical" if value.text() == name => {
-            element.set("symmetrical", place, implied("true", place));
+            element.set("symmetrical", span, implied("true", span));
         }
-        "Options" => pairs::set_line(element, value, sheet),
-        "Mandatory" | "Optional" | "Serialize" => element.set("kind", place, value.clone()),
-        // So does pcs 0.9.115 show a score.
-        _ if value.text() == name => element.set("score", place, value.clone()),
-        _ => pairs::set(element, (name, place), value, sheet),
+        "Options" => pairs::set_attributes_from_line(element, value, builder),
+        "Mandatory" | "Optional" | "Serialize" => element.set("kind", span, value.clone()),
+        // pcs 0.9.115 prints a score without a name.
+        _ if value.text() == name => element.set("score", span, value.clone()),
+        _ => pairs::set_attribute(element, (name, span), value, builder),
     }
 }

@@ -1,98 +1,107 @@
-//! Constraints with sets of resources.
+//! Parses the constraints with resource sets in `pcs config` output.
 
 use crate::cib::gap::Gap;
-use crate::input::draft::{Element, Phrase};
-use crate::input::pcs::builder::Sheet;
+use crate::input::draft::{Element, SpannedText};
+use crate::input::pcs::builder::DraftBuilder;
 use crate::input::pcs::lex::outline::Entry;
-use crate::input::pcs::lex::split::{Notes, behind, words};
+use crate::input::pcs::lex::split::{Annotations, trimmed_from, words};
 use crate::input::pcs::pairs;
 
-/// `set ip g sequential=false (id:c3-0) set S-clone (id:c3-1) setoptions score=INFINITY (id:c3)`
-pub(in crate::input::pcs) fn on_one_line(entry: &Entry, tag: &'static str, sheet: &mut Sheet) {
-    let (line, notes) = Notes::cut_last(&entry.text);
-    let mut constraint = Element::new(tag, line.place());
+/// Parses the one-line format: `set ip g sequential=false (id:c3-0) set S-clone (id:c3-1) setoptions score=INFINITY
+/// (id:c3)`.
+pub(in crate::input::pcs) fn read_single_line(
+    entry: &Entry,
+    tag: &'static str,
+    builder: &mut DraftBuilder,
+) {
+    let (line, annotations) = Annotations::split_last_off(&entry.text);
+    let mut constraint = Element::new(tag, line.span());
     if let Some(first) = words(&line).first() {
-        constraint.place_at(first.place());
+        constraint.set_span(first.span());
     }
-    if let Some(id) = notes.get("id") {
-        constraint.set("id", id.place(), id.clone());
+    if let Some(id) = annotations.get("id") {
+        constraint.set("id", id.span(), id.clone());
     }
     let (sets, options) = match line.text().find("setoptions ") {
-        Some(at) => (line.part(0..at), behind(&line, at + "setoptions ".len())),
-        None => (line.clone(), Phrase::default()),
+        Some(at) => (
+            line.slice(0..at),
+            trimmed_from(&line, at + "setoptions ".len()),
+        ),
+        None => (line.clone(), SpannedText::default()),
     };
-    pairs::set_line(&mut constraint, &options, sheet);
+    pairs::set_attributes_from_line(&mut constraint, &options, builder);
     let starts = sets.text().match_indices("set ").map(|(at, _)| at);
     let starts: Vec<_> = starts
         .filter(|at| *at == 0 || sets.text()[..*at].ends_with(' '))
         .collect();
     if starts.first() != Some(&0) {
-        return sheet.cannot_read_entry(entry, "`set ID ID`");
+        return builder.report_unreadable_entry(entry, "`set ID ID`");
     }
     let ends = starts.iter().skip(1).copied().chain([sets.text().len()]);
     for (start, end) in starts.iter().zip(ends) {
-        let (set, notes) = Notes::cut(&behind(&sets.part(0..end), start + "set ".len()));
-        let mut element = Element::new("resource_set", set.place()).with_id_like("resource_set");
-        if let Some(id) = notes.get("id") {
-            element.set("id", id.place(), id.clone());
+        let (set, annotations) =
+            Annotations::split_off(&trimmed_from(&sets.slice(0..end), start + "set ".len()));
+        let mut element = Element::new("resource_set", set.span()).with_default_id("resource_set");
+        if let Some(id) = annotations.get("id") {
+            element.set("id", id.span(), id.clone());
         }
         for word in words(&set) {
             if word.text().contains('=') {
-                pairs::set_line(&mut element, &word, sheet);
+                pairs::set_attributes_from_line(&mut element, &word, builder);
             } else {
-                element.push(reference(&word));
+                element.push(new_resource_ref(&word));
             }
         }
         constraint.push(element);
     }
-    sheet.put("constraints", constraint.with_id_like(id_of(tag)));
+    builder.add_to_section("constraints", constraint.with_default_id(id_prefix(tag)));
 }
 
-/// `Set Constraint: c3`, and below it options and sets.
-pub(in crate::input::pcs) fn read(entry: &Entry, tag: &'static str, sheet: &mut Sheet) {
-    let (_, id) = entry.named().unwrap_or_default();
-    let mut constraint = Element::new(tag, entry.keyword().place());
+/// Parses `Set Constraint: c3` with its nested options and sets.
+pub(in crate::input::pcs) fn read(entry: &Entry, tag: &'static str, builder: &mut DraftBuilder) {
+    let (_, id) = entry.split_label().unwrap_or_default();
+    let mut constraint = Element::new(tag, entry.keyword().span());
     if !id.is_empty() {
-        constraint.set("id", id.place(), id.clone());
+        constraint.set("id", id.span(), id.clone());
     }
-    for part in &entry.below {
-        match part.named() {
-            Some(("Resource Set", id)) => constraint.push(set(part, &id, sheet)),
-            _ => pairs::set_line(&mut constraint, &part.text, sheet),
+    for part in &entry.children {
+        match part.split_label() {
+            Some(("Resource Set", id)) => constraint.push(parse_resource_set(part, &id, builder)),
+            _ => pairs::set_attributes_from_line(&mut constraint, &part.text, builder),
         }
     }
     if tag == "rsc_location" {
-        // Neither the node nor the score is shown.
-        return sheet.lacks(Gap::Constraints);
+        // pcs shows neither the node nor the score, so the constraint cannot be reconstructed.
+        return builder.add_gap(Gap::Constraints);
     }
-    sheet.put("constraints", constraint.with_id_like(id_of(tag)));
+    builder.add_to_section("constraints", constraint.with_default_id(id_prefix(tag)));
 }
 
-fn set(entry: &Entry, id: &Phrase, sheet: &mut Sheet) -> Element {
+fn parse_resource_set(entry: &Entry, id: &SpannedText, builder: &mut DraftBuilder) -> Element {
     let mut set =
-        Element::new("resource_set", entry.keyword().place()).with_id_like("resource_set");
+        Element::new("resource_set", entry.keyword().span()).with_default_id("resource_set");
     if !id.is_empty() {
-        set.set("id", id.place(), id.clone());
+        set.set("id", id.span(), id.clone());
     }
-    for part in &entry.below {
-        match part.named() {
+    for part in &entry.children {
+        match part.split_label() {
             Some(("Resources", names)) => {
-                let lines = std::iter::once(&names).chain(part.below.iter().map(|it| &it.text));
+                let lines = std::iter::once(&names).chain(part.children.iter().map(|it| &it.text));
                 for name in lines.flat_map(words).filter(|name| name.text() != ",") {
-                    set.push(reference(&name));
+                    set.push(new_resource_ref(&name));
                 }
             }
-            _ => pairs::set_line(&mut set, &part.text, sheet),
+            _ => pairs::set_attributes_from_line(&mut set, &part.text, builder),
         }
     }
     set
 }
 
-fn reference(name: &Phrase) -> Element {
-    Element::new("resource_ref", name.place()).with("id", name.clone())
+fn new_resource_ref(name: &SpannedText) -> Element {
+    Element::new("resource_ref", name.span()).with("id", name.clone())
 }
 
-/// How pcs begins the ids of such constraints.
-fn id_of(tag: &str) -> String {
+/// Returns the prefix that pcs uses for the ids of set constraints, such as `order_set`.
+fn id_prefix(tag: &str) -> String {
     format!("{}_set", tag.trim_start_matches("rsc_"))
 }

@@ -1,15 +1,15 @@
-//! Resources, and what they are in.
+//! Parses the primitives, groups, clones and bundles in `pcs config` output.
 
 use super::{bundles, operations};
 use crate::cib::gap::Gap;
-use crate::input::draft::{Element, Phrase};
-use crate::input::pcs::builder::Sheet;
+use crate::input::draft::{Element, SpannedText};
+use crate::input::pcs::builder::DraftBuilder;
 use crate::input::pcs::lex::outline::Entry;
-use crate::input::pcs::lex::split::behind;
+use crate::input::pcs::lex::split::trimmed_from;
 use crate::input::pcs::{nvsets, pairs};
 
-/// What the line of each is called, and which element it is.
-const KINDS: [(&str, &str); 5] = [
+/// The label that pcs prints for each resource type, and its XML tag.
+const RESOURCE_LABELS: [(&str, &str); 5] = [
     ("Resource", "primitive"),
     ("Group", "group"),
     ("Clone", "clone"),
@@ -17,85 +17,96 @@ const KINDS: [(&str, &str); 5] = [
     ("Bundle", "bundle"),
 ];
 
-/// Whether an entry is a resource.
-pub(in crate::input::pcs) fn is_one(entry: &Entry) -> bool {
-    tag_of(entry).is_some()
+/// Returns whether an entry describes a resource.
+pub(in crate::input::pcs) fn is_resource(entry: &Entry) -> bool {
+    resource_tag(entry).is_some()
 }
 
-fn tag_of(entry: &Entry) -> Option<&'static str> {
-    let (name, rest) = entry.named()?;
-    let known = KINDS.iter().find(|(known, _)| *known == name);
+fn resource_tag(entry: &Entry) -> Option<&'static str> {
+    let (name, rest) = entry.split_label()?;
+    let known = RESOURCE_LABELS.iter().find(|(known, _)| *known == name);
     known.map(|(_, tag)| *tag).filter(|_| !rest.is_empty())
 }
 
-/// Reads a resource with all that is in it; none for one that was there before.
-pub(in crate::input::pcs) fn read(entry: &Entry, sheet: &mut Sheet) -> Option<Element> {
-    let tag = tag_of(entry)?;
-    let (_, rest) = entry.named()?;
-    let mut resource = Element::new(tag, entry.keyword().place());
+/// Parses a resource with its members. Returns `None` if the resource was already read.
+pub(in crate::input::pcs) fn read(entry: &Entry, builder: &mut DraftBuilder) -> Option<Element> {
+    let tag = resource_tag(entry)?;
+    let (_, rest) = entry.split_label()?;
+    let mut resource = Element::new(tag, entry.keyword().span());
     let text = rest.text();
     let end = text.find(" (").unwrap_or(text.len());
-    let id = rest.part(0..end);
-    if !sheet.is_new(id.text()) {
+    let id = rest.slice(0..end);
+    if !builder.register_resource(id.text()) {
         return None;
     }
-    resource.set("id", id.place(), id.clone());
+    resource.set("id", id.span(), id.clone());
     if end < text.len() {
         let closed = text.strip_suffix(')').unwrap_or(text).len().max(end + 2);
-        pairs::set_line(&mut resource, &rest.part(end + 2..closed), sheet);
+        pairs::set_attributes_from_line(&mut resource, &rest.slice(end + 2..closed), builder);
     }
     if resource.value("template").is_some() {
-        // Templates are never shown.
-        sheet.lacks(Gap::Resources);
+        // pcs never shows templates.
+        builder.add_gap(Gap::Resources);
     }
-    for part in &entry.below {
-        if tag == "bundle" && bundles::add(part, &mut resource, sheet) {
+    for part in &entry.children {
+        if tag == "bundle" && bundles::try_add_setting(part, &mut resource, builder) {
             continue;
         }
-        match child(part, &id, tag, sheet) {
+        match parse_child(part, &id, tag, builder) {
             Some(Child::Element(element)) => resource.push(element),
-            Some(Child::Said) => {}
-            Some(Child::Description(text)) => resource.set("description", text.place(), text),
-            None => sheet.cannot_read_entry(part, "a part of a resource, such as `Attributes:`"),
+            Some(Child::Ignored) => {}
+            Some(Child::Description(text)) => resource.set("description", text.span(), text),
+            None => {
+                builder.report_unreadable_entry(part, "a part of a resource, such as `Attributes:`")
+            }
         }
     }
-    if tag == "primitive" && entry.part("Operations").is_none() && sheet.shares(entry) {
-        resource.push(operations::elsewhere());
+    if tag == "primitive"
+        && entry.child("Operations").is_none()
+        && builder.may_share_operations(entry)
+    {
+        resource.push(operations::placeholder_operations());
     }
     Some(resource)
 }
 
 enum Child {
     Element(Element),
-    Description(Phrase),
-    /// It is known, but there is nothing to say of it.
-    Said,
+    Description(SpannedText),
+    /// A valid entry that adds nothing to the resource.
+    Ignored,
 }
 
-fn child(part: &Entry, id: &Phrase, tag: &str, sheet: &mut Sheet) -> Option<Child> {
-    if let Some(mut set) = nvsets::read(part, id.text(), sheet) {
-        // Another set may have it, which pcs does not show.
-        let is_meta = set.tag() == "meta_attributes" && !part.below.is_empty();
-        let mut shown = part.below.iter().map(|line| line.text.text());
+fn parse_child(
+    part: &Entry,
+    id: &SpannedText,
+    tag: &str,
+    builder: &mut DraftBuilder,
+) -> Option<Child> {
+    if let Some(mut set) = nvsets::read(part, id.text(), builder) {
+        // `interleave` may be in another set, which pcs does not show.
+        let is_meta = set.tag() == "meta_attributes" && !part.children.is_empty();
+        let mut shown = part.children.iter().map(|line| line.text.text());
         if is_meta && tag == "clone" && !shown.any(|line| line.starts_with("interleave=")) {
-            nvsets::may_have(&mut set, "interleave");
+            nvsets::push_unknown_pair(&mut set, "interleave");
         }
-        // A clone for which pcs makes up that it is promotable is a `master` in the configuration.
-        let is_made_up = tag == "clone" && part.named().is_some_and(|(_, rest)| rest.is_empty());
+        // pcs shows a legacy `<master>` as a clone, with a made-up set of meta-attributes that has no id.
+        let is_made_up =
+            tag == "clone" && part.split_label().is_some_and(|(_, rest)| rest.is_empty());
         return Some(if is_made_up && set.is_empty() {
-            Child::Said
+            Child::Ignored
         } else {
             Child::Element(set)
         });
     }
-    let (name, rest) = part.named()?;
+    let (name, rest) = part.split_label()?;
     match name {
         "Operations" => {
-            let operations = operations::read(part, &rest, id.text(), sheet);
+            let operations = operations::read(part, &rest, id.text(), builder);
             Some(Child::Element(operations))
         }
-        "Description" => Some(Child::Description(behind(&rest, 0))),
-        _ if is_one(part) => Some(read(part, sheet).map_or(Child::Said, Child::Element)),
+        "Description" => Some(Child::Description(trimmed_from(&rest, 0))),
+        _ if is_resource(part) => Some(read(part, builder).map_or(Child::Ignored, Child::Element)),
         _ => None,
     }
 }

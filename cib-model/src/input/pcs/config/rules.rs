@@ -1,9 +1,9 @@
-//! Rules and their expressions.
+//! Parses the rules and expressions in `pcs config` output.
 
-use crate::input::draft::{Element, Phrase};
-use crate::input::pcs::builder::Sheet;
+use crate::input::draft::{Element, SpannedText};
+use crate::input::pcs::builder::DraftBuilder;
 use crate::input::pcs::lex::outline::Entry;
-use crate::input::pcs::lex::split::{Notes, behind, behind_words, trimmed, words};
+use crate::input::pcs::lex::split::{Annotations, after_words, trimmed, trimmed_from, words};
 use crate::input::pcs::pairs::{self, implied};
 use crate::text::Span;
 use crate::value::placeholder::HIDDEN;
@@ -11,151 +11,164 @@ use crate::value::placeholder::HIDDEN;
 const COMPARISONS: [&str; 6] = ["lt", "gt", "lte", "gte", "eq", "ne"];
 const TYPES: [&str; 4] = ["string", "integer", "number", "version"];
 
-/// Whether an entry is a rule. Of one that is over, pcs says so.
-pub(in crate::input::pcs) fn is_one(entry: &Entry) -> bool {
-    let named = entry.named();
+/// Returns whether an entry is a rule. pcs can add a status to the label, as in `Rule (expired):`.
+pub(in crate::input::pcs) fn is_rule(entry: &Entry) -> bool {
+    let named = entry.split_label();
     named.is_some_and(|(name, _)| name == "Rule" || name.starts_with("Rule ("))
 }
 
-/// `Rule: boolean-op=or score=-INFINITY (id:r)`, with its expressions below it.
-pub(in crate::input::pcs) fn read(entry: &Entry, owner: &str, sheet: &mut Sheet) -> Element {
-    let (_, rest) = entry.named().unwrap_or_default();
-    let (text, notes) = Notes::cut(&rest);
-    let mut rule = Element::new("rule", entry.keyword().place());
+/// Parses `Rule: boolean-op=or score=-INFINITY (id:r)` with its nested expressions.
+pub(in crate::input::pcs) fn read(
+    entry: &Entry,
+    owner: &str,
+    builder: &mut DraftBuilder,
+) -> Element {
+    let (_, rest) = entry.split_label().unwrap_or_default();
+    let (text, annotations) = Annotations::split_off(&rest);
+    let mut rule = Element::new("rule", entry.keyword().span());
     let mut id = format!("{owner}-rule");
-    if let Some(own) = notes.get("id") {
+    if let Some(own) = annotations.get("id") {
         own.text().clone_into(&mut id);
-        rule.set("id", own.place(), own.clone());
+        rule.set("id", own.span(), own.clone());
     }
-    pairs::set_line(&mut rule, &text, sheet);
-    for part in &entry.below {
-        let element = if is_one(part) {
-            Some(read(part, &id, sheet))
+    pairs::set_attributes_from_line(&mut rule, &text, builder);
+    for part in &entry.children {
+        let element = if is_rule(part) {
+            Some(read(part, &id, builder))
         } else {
-            expression(part, &id, sheet)
+            parse_expression(part, &id, builder)
         };
         match element {
             Some(element) => rule.push(element),
-            None => sheet.cannot_read_entry(part, "`Expression:` and a comparison"),
+            None => builder.report_unreadable_entry(part, "`Expression:` and a comparison"),
         }
     }
-    rule.with_id_like(id)
+    rule.with_default_id(id)
 }
 
-fn expression(entry: &Entry, rule: &str, sheet: &mut Sheet) -> Option<Element> {
-    let (name, rest) = entry.named()?;
+fn parse_expression(entry: &Entry, rule: &str, builder: &mut DraftBuilder) -> Option<Element> {
+    let (name, rest) = entry.split_label()?;
     if !name.starts_with("Expression") {
         return None;
     }
-    let (text, notes) = Notes::cut(&rest);
-    let mut expression = comparison(&text, entry, sheet)?;
-    if let Some(id) = notes.get("id") {
-        expression.set("id", id.place(), id.clone());
+    let (text, annotations) = Annotations::split_off(&rest);
+    let mut expression = parse_expression_text(&text, entry, builder)?;
+    if let Some(id) = annotations.get("id") {
+        expression.set("id", id.span(), id.clone());
     }
-    Some(expression.with_id_like(format!("{rule}-expr")))
+    Some(expression.with_default_id(format!("{rule}-expr")))
 }
 
-fn comparison(text: &Phrase, entry: &Entry, sheet: &mut Sheet) -> Option<Element> {
-    let place = entry.keyword().place();
+fn parse_expression_text(
+    text: &SpannedText,
+    entry: &Entry,
+    builder: &mut DraftBuilder,
+) -> Option<Element> {
+    let span = entry.keyword().span();
     let words = words(text);
     let [first, rest @ ..] = words.as_slice() else {
-        return date_part(entry, "Date Spec", "date_spec", sheet).map(|spec| {
-            let operation = implied("date_spec", place);
-            let mut date = Element::new("date_expression", place).with("operation", operation);
+        return parse_date_child(entry, "Date Spec", "date_spec", builder).map(|spec| {
+            let operation = implied("date_spec", span);
+            let mut date = Element::new("date_expression", span).with("operation", operation);
             date.push(spec);
             date
         });
     };
     if first.text().contains('=') {
-        return Some(in_pairs(text, entry, sheet));
+        return Some(parse_raw_expression(text, entry, builder));
     }
     match (first.text(), rest) {
-        ("date", [operation, _, ..]) => date(text, operation, entry, sheet),
+        ("date", [operation, _, ..]) => parse_date_expression(text, operation, entry, builder),
         (_, [operation, ..]) if COMPARISONS.contains(&operation.text()) => {
-            let mut element = condition(&words, place)?;
-            // A value may have blanks.
+            let mut element = parse_condition(&words, span)?;
+            // The value can contain spaces, so take the rest of the line.
             let has_type = element.value("type").is_some();
-            let mut value = behind_words(text, 2 + usize::from(has_type));
-            // pcs 0.9.115 puts the type behind the value.
+            let mut value = after_words(text, 2 + usize::from(has_type));
+            // pcs 0.9.115 prints the type after the value.
             if let Some(at) = value.text().rfind(" type=") {
-                let kind = behind(&value, at + " type=".len());
-                element.set("type", kind.place(), kind);
-                value = value.part(0..at);
+                let kind = trimmed_from(&value, at + " type=".len());
+                element.set("type", kind.span(), kind);
+                value = value.slice(0..at);
             }
             let is_number = value.text().parse::<f64>().is_ok();
             let is_equality = matches!(operation.text(), "eq" | "ne");
-            // pcs does not show that a value is the name of a parameter.
+            // pcs does not show `value-source`, so a non-numeric value may be the name of a parameter.
             let value = if is_number || is_equality {
-                pairs::attribute(&value)
+                pairs::attribute_value(&value)
             } else {
-                Phrase::nowhere(value.text())
+                SpannedText::synthetic(value.text())
             };
-            element.set("value", value.place(), value);
+            element.set("value", value.span(), value);
             Some(element)
         }
-        _ => condition(&words, place),
+        _ => parse_condition(&words, span),
     }
 }
 
-/// A condition that has no date in it, by its words.
-pub(in crate::input::pcs) fn condition(words: &[Phrase], place: Span) -> Option<Element> {
+/// Parses a node attribute, resource or operation expression. Date expressions are not handled here.
+pub(in crate::input::pcs) fn parse_condition(words: &[SpannedText], span: Span) -> Option<Element> {
     let [first, rest @ ..] = words else {
         return None;
     };
     match (first.text(), rest) {
-        ("resource", [agent]) => Some(agent_of(place, agent)),
+        ("resource", [agent]) => Some(new_rsc_expression(span, agent)),
         ("op", [name, interval @ ..]) => {
-            let mut element = Element::new("op_expression", place).with("name", name.clone());
+            let mut element = Element::new("op_expression", span).with("name", name.clone());
             let interval = interval.first().and_then(|pair| pair.split_once('='));
             if let Some((_, interval)) = interval {
-                element.set("interval", interval.place(), interval);
+                element.set("interval", interval.span(), interval);
             }
             Some(element)
         }
         ("defined" | "not_defined", [attribute]) => Some(
-            Element::new("expression", place)
+            Element::new("expression", span)
                 .with("attribute", attribute.clone())
                 .with("operation", first.clone()),
         ),
         (_, [operation, rest @ ..]) if COMPARISONS.contains(&operation.text()) => {
-            let mut element = Element::new("expression", place)
+            let mut element = Element::new("expression", span)
                 .with("attribute", first.clone())
                 .with("operation", operation.clone());
             let value = match rest {
                 [kind, value, ..] if TYPES.contains(&kind.text()) => {
-                    element.set("type", kind.place(), kind.clone());
+                    element.set("type", kind.span(), kind.clone());
                     value
                 }
                 [value, ..] => value,
                 [] => return None,
             };
-            element.set("value", value.place(), pairs::attribute(value));
+            element.set("value", value.span(), pairs::attribute_value(value));
             Some(element)
         }
         _ => None,
     }
 }
 
-/// `date gt 2030-01-01`, `date in_range 2024-01-01 to 2025-01-01`, `date in_range 2024-01-01 to duration`. A date may have
-/// blanks in it.
-fn date(text: &Phrase, operation: &Phrase, entry: &Entry, sheet: &mut Sheet) -> Option<Element> {
-    let place = entry.keyword().place();
-    let mut date = Element::new("date_expression", place).with("operation", operation.clone());
-    let dates = behind_words(text, 2);
-    let mut set = |name: &str, value: Phrase| date.set(name, value.place(), value);
+/// Parses `date gt 2030-01-01`, `date in_range 2024-01-01 to 2025-01-01` or `date in_range 2024-01-01 to duration`. A
+/// date can contain spaces.
+fn parse_date_expression(
+    text: &SpannedText,
+    operation: &SpannedText,
+    entry: &Entry,
+    builder: &mut DraftBuilder,
+) -> Option<Element> {
+    let span = entry.keyword().span();
+    let mut date = Element::new("date_expression", span).with("operation", operation.clone());
+    let dates = after_words(text, 2);
+    let mut set = |name: &str, value: SpannedText| date.set(name, value.span(), value);
     match operation.text() {
         "gt" => set("start", dates),
         "lt" => set("end", dates),
         "in_range" => {
-            let said = format!(" {}", dates.text());
-            let to = said.find(" to ")?;
-            let start = trimmed(&dates.part(0..to.saturating_sub(1)));
+            let padded = format!(" {}", dates.text());
+            let to = padded.find(" to ")?;
+            let start = trimmed(&dates.slice(0..to.saturating_sub(1)));
             if !start.is_empty() {
                 set("start", start);
             }
-            let end = behind(&dates, to + " to".len());
+            let end = trimmed_from(&dates, to + " to".len());
             if end.text() == "duration" {
-                date.push(date_part(entry, "Duration", "duration", sheet)?);
+                date.push(parse_date_child(entry, "Duration", "duration", builder)?);
             } else {
                 set("end", end);
             }
@@ -165,11 +178,12 @@ fn date(text: &Phrase, operation: &Phrase, entry: &Entry, sheet: &mut Sheet) -> 
     Some(date)
 }
 
-/// pcs 0.9.115 shows the attributes of an expression as they are, and a rule in a rule elsewhere.
-fn in_pairs(text: &Phrase, entry: &Entry, sheet: &mut Sheet) -> Element {
-    let place = entry.keyword().place();
-    let mut date = Element::new("date_expression", place);
-    pairs::set_line(&mut date, text, sheet);
+/// Parses an expression that pcs 0.9.115 prints as raw attributes. A nested rule is printed elsewhere, so it is unknown
+/// here.
+fn parse_raw_expression(text: &SpannedText, entry: &Entry, builder: &mut DraftBuilder) -> Element {
+    let span = entry.keyword().span();
+    let mut date = Element::new("date_expression", span);
+    pairs::set_attributes_from_line(&mut date, text, builder);
     if date.value("operation").is_some() {
         return date;
     }
@@ -178,39 +192,44 @@ fn in_pairs(text: &Phrase, entry: &Entry, sheet: &mut Sheet) -> Element {
 
 fn unknown_expression() -> Element {
     Element::new("expression", Span::NONE)
-        .with_id_like("not-shown")
-        .with("attribute", Phrase::nowhere(HIDDEN))
-        .with("operation", Phrase::nowhere("defined"))
+        .with_default_id("not-shown")
+        .with("attribute", SpannedText::synthetic(HIDDEN))
+        .with("operation", SpannedText::synthetic("defined"))
 }
 
-/// A rule of which nothing is known.
-pub(in crate::input::pcs) fn unknown() -> Element {
+/// Returns a placeholder rule whose result is unknown.
+pub(in crate::input::pcs) fn unknown_rule() -> Element {
     let mut rule = Element::new("rule", Span::NONE)
-        .with_id_like("not-shown")
-        .with("score", Phrase::nowhere("INFINITY"));
+        .with_default_id("not-shown")
+        .with("score", SpannedText::synthetic("INFINITY"));
     rule.push(unknown_expression());
     rule
 }
 
-/// `Date Spec: hours=9-17 (id:d)` and `Duration: months=2 (id:d)` below an expression.
-fn date_part(entry: &Entry, name: &str, tag: &'static str, sheet: &mut Sheet) -> Option<Element> {
-    let part = entry.part(name)?;
-    let (_, rest) = part.named()?;
-    let (text, notes) = Notes::cut(&rest);
-    let mut element = Element::new(tag, part.keyword().place()).with_id_like(tag);
-    if let Some(id) = notes.get("id") {
-        element.set("id", id.place(), id.clone());
+/// Parses `Date Spec: hours=9-17 (id:d)` or `Duration: months=2 (id:d)` below an expression.
+fn parse_date_child(
+    entry: &Entry,
+    name: &str,
+    tag: &'static str,
+    builder: &mut DraftBuilder,
+) -> Option<Element> {
+    let part = entry.child(name)?;
+    let (_, rest) = part.split_label()?;
+    let (text, annotations) = Annotations::split_off(&rest);
+    let mut element = Element::new(tag, part.keyword().span()).with_default_id(tag);
+    if let Some(id) = annotations.get("id") {
+        element.set("id", id.span(), id.clone());
     }
-    pairs::set_line(&mut element, &text, sheet);
+    pairs::set_attributes_from_line(&mut element, &text, builder);
     Some(element)
 }
 
-/// `ocf:heartbeat:IPaddr2`, where each part may be empty.
-fn agent_of(place: Span, agent: &Phrase) -> Element {
-    let mut element = Element::new("rsc_expression", place);
-    let mut set = |name: &str, value: Phrase| {
+/// Creates an `<rsc_expression>` from an agent name such as `ocf:heartbeat:IPaddr2`, in which each part may be empty.
+fn new_rsc_expression(span: Span, agent: &SpannedText) -> Element {
+    let mut element = Element::new("rsc_expression", span);
+    let mut set = |name: &str, value: SpannedText| {
         if !value.is_empty() {
-            element.set(name, value.place(), value);
+            element.set(name, value.span(), value);
         }
     };
     match agent.split_once(':') {

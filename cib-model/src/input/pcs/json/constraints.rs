@@ -1,12 +1,12 @@
-//! Constraints, whose kinds are names of the document.
+//! Parses the constraints in pcs JSON output, which has one top-level key for each constraint type.
 
 use super::sets;
 use super::values::Object;
 use crate::input::draft::Element;
-use crate::input::pcs::state::Made;
+use crate::input::pcs::state::State;
 
-/// What is called otherwise than in the configuration.
-const NAMES: [(&str, &str); 12] = [
+/// The JSON keys that differ from their XML attribute names.
+const ATTRIBUTE_NAMES: [(&str, &str); 12] = [
     ("resource_id", "rsc"),
     ("resource_pattern", "rsc-pattern"),
     ("with_resource_id", "with-rsc"),
@@ -21,7 +21,7 @@ const NAMES: [(&str, &str); 12] = [
     ("then_action", "then-action"),
 ];
 
-pub(super) fn read(document: &Object<'_, '_>, made: &mut Made) {
+pub(super) fn read(document: &Object<'_, '_>, state: &mut State) {
     for (kind, tag) in [
         ("location", "rsc_location"),
         ("colocation", "rsc_colocation"),
@@ -33,16 +33,16 @@ pub(super) fn read(document: &Object<'_, '_>, made: &mut Made) {
             .iter()
             .chain(&document.objects(&format!("{kind}_set")))
         {
-            made.constrain(of(constraint, tag));
+            state.add_constraint(parse_constraint(constraint, tag));
         }
     }
 }
 
-fn of(constraint: &Object<'_, '_>, tag: &'static str) -> Element {
-    let mut element = Element::new(tag, constraint.place()).with_id_like(tag);
-    for (name, attribute) in NAMES {
+fn parse_constraint(constraint: &Object<'_, '_>, tag: &'static str) -> Element {
+    let mut element = Element::new(tag, constraint.span()).with_default_id(tag);
+    for (name, attribute) in ATTRIBUTE_NAMES {
         if let Some(value) = constraint.text(name) {
-            element.set(attribute, value.place(), value);
+            element.set(attribute, value.span(), value);
         }
     }
     if let Some(role) = constraint.text("role") {
@@ -51,19 +51,19 @@ fn of(constraint: &Object<'_, '_>, tag: &'static str) -> Element {
         } else {
             "role"
         };
-        element.set(name, role.place(), role);
+        element.set(name, role.span(), role);
     }
     if let Some(attributes) = constraint.object("attributes") {
-        attributes.give(&mut element, &[]);
+        attributes.set_attributes(&mut element, &[]);
         for rule in attributes.objects("rules") {
-            element.push(sets::condition(&rule));
+            element.push(sets::parse_rule(&rule));
         }
     }
     for set in constraint.objects("resource_sets") {
-        let mut inner = Element::new("resource_set", set.place()).with_id_like("resource_set");
-        set.give(&mut inner, &[]);
+        let mut inner = Element::new("resource_set", set.span()).with_default_id("resource_set");
+        set.set_attributes(&mut inner, &[]);
         for id in set.texts("resources_ids") {
-            inner.push(Element::new("resource_ref", id.place()).with("id", id));
+            inner.push(Element::new("resource_ref", id.span()).with("id", id));
         }
         element.push(inner);
     }

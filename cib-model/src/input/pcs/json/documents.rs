@@ -1,7 +1,7 @@
-//! Several documents in one text.
+//! Splits a text into top-level JSON objects.
 
-/// Each document with the place of its first byte.
-pub(super) fn of(text: &str) -> Vec<(usize, &str)> {
+/// Returns the byte offset and text of each top-level JSON object.
+pub(super) fn split(text: &str) -> Vec<(usize, &str)> {
     let mut documents = Vec::new();
     let (mut start, mut depth) = (0, 0_usize);
     let (mut is_quoted, mut is_escaped) = (false, false);
@@ -34,12 +34,12 @@ pub(super) fn of(text: &str) -> Vec<(usize, &str)> {
 
 #[cfg(test)]
 mod tests {
-    use super::of;
+    use super::split;
 
     #[test]
-    fn documents_are_told_apart() {
+    fn splits_concatenated_documents() {
         let text = "# pcs a\n{\"a\": \"}\\\"{\"}\n{\"b\": {}} x {\"c\"";
-        let documents: Vec<_> = of(text).into_iter().map(|(_, text)| text).collect();
+        let documents: Vec<_> = split(text).into_iter().map(|(_, text)| text).collect();
         assert_eq!(documents, ["{\"a\": \"}\\\"{\"}", "{\"b\": {}}", "{\"c\""]);
     }
 }

@@ -1,32 +1,33 @@
-//! Sets of names and values, with their rules.
+//! Parses the nvsets and rules in pcs JSON output.
 
 use super::values::Object;
-use crate::input::draft::{Element, Phrase, values};
+use crate::input::draft::{Element, SpannedText, values};
 
-/// `{"id": ..., "options": {...}, "rule": ..., "nvpairs": [...]}`
-pub(super) fn read(set: &Object<'_, '_>, tag: &'static str, like: &str) -> Element {
-    let mut element = Element::new(tag, set.place()).with_id_like(like);
-    set.give(&mut element, &[]);
+/// Parses an nvset: `{"id": ..., "options": {...}, "rule": ..., "nvpairs": [...]}`.
+pub(super) fn read(set: &Object<'_, '_>, tag: &'static str, default_id: &str) -> Element {
+    let mut element = Element::new(tag, set.span()).with_default_id(default_id);
+    set.set_attributes(&mut element, &[]);
     if let Some(options) = set.object("options") {
-        options.give(&mut element, &[]);
+        options.set_attributes(&mut element, &[]);
     }
     if let Some(rule) = set.object("rule") {
-        element.push(condition(&rule));
+        element.push(parse_rule(&rule));
     }
     for pair in set.objects("nvpairs") {
-        let mut nvpair = Element::new("nvpair", pair.place()).with_id_like(format!("{like}-pair"));
-        pair.give(&mut nvpair, &["value"]);
+        let mut nvpair =
+            Element::new("nvpair", pair.span()).with_default_id(format!("{default_id}-pair"));
+        pair.set_attributes(&mut nvpair, &["value"]);
         let value = pair
             .text("value")
-            .unwrap_or_else(|| Phrase::instead("", pair.place()));
-        nvpair.set("value", pair.place(), values::value(&value));
+            .unwrap_or_else(|| SpannedText::replaced("", pair.span()));
+        nvpair.set("value", pair.span(), values::nvpair_value(&value));
         element.push(nvpair);
     }
     element
 }
 
-/// Whether a set has what only operations have.
-pub(super) fn is_of_operations(set: &Object<'_, '_>) -> bool {
+/// Returns whether an nvset has a name that only applies to operations.
+pub(super) fn has_operation_options(set: &Object<'_, '_>) -> bool {
     const NAMES: [&str; 6] = [
         "enabled",
         "interval",
@@ -40,35 +41,35 @@ pub(super) fn is_of_operations(set: &Object<'_, '_>) -> bool {
     names.any(|name| NAMES.contains(&name.text()))
 }
 
-/// A rule, or an expression in one.
-pub(super) fn condition(rule: &Object<'_, '_>) -> Element {
+/// Parses a rule or one of its expressions.
+pub(super) fn parse_rule(rule: &Object<'_, '_>) -> Element {
     let kind = rule.text("type");
-    let tag = match kind.as_ref().map_or("", Phrase::text) {
+    let tag = match kind.as_ref().map_or("", SpannedText::text) {
         "EXPRESSION" => "expression",
         "DATE_EXPRESSION" => "date_expression",
         "OP_EXPRESSION" => "op_expression",
         "RSC_EXPRESSION" => "rsc_expression",
         _ => "rule",
     };
-    let mut element = Element::new(tag, rule.place()).with_id_like(tag);
+    let mut element = Element::new(tag, rule.span()).with_default_id(tag);
     if let Some(id) = rule.text("id") {
-        element.set("id", id.place(), id);
+        element.set("id", id.span(), id);
     }
     if let Some(options) = rule.object("options") {
-        options.give(&mut element, &[]);
+        options.set_attributes(&mut element, &[]);
     }
     for (name, tag) in [("date_spec", "date_spec"), ("duration", "duration")] {
         if let Some(part) = rule.object(name) {
-            let mut inner = Element::new(tag, part.place()).with_id_like(tag);
-            part.give(&mut inner, &[]);
+            let mut inner = Element::new(tag, part.span()).with_default_id(tag);
+            part.set_attributes(&mut inner, &[]);
             if let Some(options) = part.object("options") {
-                options.give(&mut inner, &[]);
+                options.set_attributes(&mut inner, &[]);
             }
             element.push(inner);
         }
     }
     for expression in rule.objects("expressions") {
-        element.push(condition(&expression));
+        element.push(parse_rule(&expression));
     }
     element
 }

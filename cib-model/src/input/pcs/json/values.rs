@@ -1,4 +1,4 @@
-//! Values of JSON that know their places. Only this file knows the parser.
+//! JSON values with source spans. This is the only file that uses the JSON parser.
 
 use std::borrow::Cow;
 
@@ -6,18 +6,18 @@ use jsonc_parser::ast::{self, Value};
 use jsonc_parser::common::Ranged as _;
 use jsonc_parser::{CollectOptions, ParseOptions, parse_to_ast};
 
-use crate::input::draft::{Element, Phrase};
+use crate::input::draft::{Element, SpannedText};
 use crate::text::Span;
 
-/// An object in a document.
+/// A JSON object whose values have source spans.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Object<'v, 't> {
     object: &'v ast::Object<'t>,
-    /// Where the document starts.
+    /// The offset of the JSON document in the source file.
     start: usize,
 }
 
-/// Reads a document and does something with it. The place of the mistake where it is none.
+/// Parses a JSON object and passes it to `work`. If parsing fails, returns the span of the document's first line.
 pub(super) fn with_object(
     text: &str,
     start: usize,
@@ -47,7 +47,7 @@ impl<'v, 't> Object<'v, 't> {
         known.map(|property| &property.value)
     }
 
-    fn of(&self, object: &'v ast::Object<'t>) -> Self {
+    fn nested(&self, object: &'v ast::Object<'t>) -> Self {
         Self { object, ..*self }
     }
 
@@ -55,64 +55,70 @@ impl<'v, 't> Object<'v, 't> {
         self.get(name).is_some()
     }
 
-    /// Where findings about the object as a whole point: its first name.
-    pub(super) fn place(&self) -> Span {
+    /// Returns the span of the first key, which is used for findings about the object as a whole.
+    pub(super) fn span(&self) -> Span {
         let first = self.object.properties.first();
-        first.map_or(Span::NONE, |property| self.span(property.name.range()))
+        first.map_or(Span::NONE, |property| {
+            self.absolute_span(property.name.range())
+        })
     }
 
-    fn span(&self, range: jsonc_parser::common::Range) -> Span {
+    fn absolute_span(&self, range: jsonc_parser::common::Range) -> Span {
         Span::from_range(&(self.start + range.start..self.start + range.end))
     }
 
-    /// A text, number or truth value. None for one that is not set.
-    pub(super) fn text(&self, name: &str) -> Option<Phrase> {
-        self.phrase(self.get(name)?).filter(|text| !text.is_empty())
+    /// Returns a string, number or boolean as text. Returns `None` if the value is missing, null or empty.
+    pub(super) fn text(&self, name: &str) -> Option<SpannedText> {
+        self.scalar_text(self.get(name)?)
+            .filter(|text| !text.is_empty())
     }
 
-    fn phrase(&self, value: &Value<'_>) -> Option<Phrase> {
-        let place = self.span(value.range());
+    fn scalar_text(&self, value: &Value<'_>) -> Option<SpannedText> {
+        let span = self.absolute_span(value.range());
         match value {
             Value::StringLit(text) => Some(match &text.value {
-                Cow::Borrowed(same) => Phrase::same(same, place.start() as usize + 1),
-                Cow::Owned(other) => Phrase::instead(other.as_str(), place),
+                Cow::Borrowed(same) => SpannedText::verbatim(same, span.start() as usize + 1),
+                Cow::Owned(other) => SpannedText::replaced(other.as_str(), span),
             }),
-            Value::NumberLit(number) => Some(Phrase::instead(number.value, place)),
-            Value::BooleanLit(truth) => Some(Phrase::instead(truth.value.to_string(), place)),
+            Value::NumberLit(number) => Some(SpannedText::replaced(number.value, span)),
+            Value::BooleanLit(truth) => Some(SpannedText::replaced(truth.value.to_string(), span)),
             _ => None,
         }
     }
 
-    pub(super) fn texts(&self, name: &str) -> Vec<Phrase> {
+    pub(super) fn texts(&self, name: &str) -> Vec<SpannedText> {
         let array = self.get(name).and_then(Value::as_array);
         let elements = array.iter().flat_map(|array| &array.elements);
-        elements.filter_map(|value| self.phrase(value)).collect()
+        elements
+            .filter_map(|value| self.scalar_text(value))
+            .collect()
     }
 
     pub(super) fn object(&self, name: &str) -> Option<Self> {
         let object = self.get(name).and_then(Value::as_object);
-        object.map(|object| self.of(object))
+        object.map(|object| self.nested(object))
     }
 
     pub(super) fn objects(&self, name: &str) -> Vec<Self> {
         let array = self.get(name).and_then(Value::as_array);
         let elements = array.iter().flat_map(|array| &array.elements);
         let objects = elements.filter_map(Value::as_object);
-        objects.map(|object| self.of(object)).collect()
+        objects.map(|object| self.nested(object)).collect()
     }
 
-    /// Gives an element all values that are set, but for some. JSON has `_` where XML has `-`.
-    pub(super) fn give(&self, element: &mut Element, without: &[&str]) {
+    /// Copies the non-empty scalar values to attributes of `element`, except the keys in `without`. Replaces `_` in
+    /// keys with `-`.
+    pub(super) fn set_attributes(&self, element: &mut Element, without: &[&str]) {
         for property in &self.object.properties {
             let name = property.name.as_str();
-            let value = self.phrase(&property.value);
+            let value = self.scalar_text(&property.value);
             if let Some(value) = value.filter(|_| !without.contains(&name)) {
                 let name = match name {
                     "constraint_id" | "set_id" => "id".to_owned(),
                     name => name.replace('_', "-"),
                 };
                 if !value.is_empty() && crate::value::is_ncname(&name) {
-                    element.set(&name, self.span(property.name.range()), value);
+                    element.set(&name, self.absolute_span(property.name.range()), value);
                 }
             }
         }

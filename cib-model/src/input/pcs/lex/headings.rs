@@ -1,16 +1,16 @@
-//! The sections of `pcs config`.
+//! Recognizes the section headings of `pcs config`.
 
-use crate::input::pcs::config::nodes::Of;
+use crate::input::pcs::config::nodes::NodeSetKind;
 use crate::input::pcs::config::relations::Relation;
 
-/// What the lines below a heading are.
+/// A section of `pcs config` output.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::input::pcs) enum Section {
-    /// Not from the configuration: corosync, or the machine where pcs ran.
+    /// Information that is not from the CIB, but from corosync or the machine where pcs ran.
     Other,
     Nodes,
-    /// What nodes have.
-    OfNodes(Of),
+    /// Node attributes or node utilization.
+    NodeSets(NodeSetKind),
     Resources,
     Levels,
     Locations,
@@ -53,13 +53,19 @@ const HEADINGS: [(&str, Section); 23] = [
     ("Cluster Properties", Section::Options),
     ("Tags", Section::Tags),
     ("Quorum", Section::Other),
-    ("Node Attributes", Section::OfNodes(Of::Attributes)),
-    ("Node Utilization", Section::OfNodes(Of::Utilization)),
+    (
+        "Node Attributes",
+        Section::NodeSets(NodeSetKind::Attributes),
+    ),
+    (
+        "Node Utilization",
+        Section::NodeSets(NodeSetKind::Utilization),
+    ),
 ];
 
 impl Section {
-    /// The section that a line begins. Behind most headings there is nothing.
-    pub(in crate::input::pcs) fn of(line: &str) -> Option<Self> {
+    /// Returns the section if a line is a heading. Most headings must have nothing after the colon.
+    pub(in crate::input::pcs) fn from_heading(line: &str) -> Option<Self> {
         let (name, rest) = line.split_once(':')?;
         let (_, section) = HEADINGS.iter().find(|(known, _)| *known == name)?;
         let has_more = matches!(name, "Cluster Name" | "Cluster Properties");

@@ -1,31 +1,31 @@
-//! The lines of a text, each as long as it was before a terminal broke it.
+//! Splits pcs output into lines, and rejoins those that were wrapped to the terminal width.
 
 use super::split::trimmed;
-use crate::input::draft::{Phrase, Repairs};
+use crate::input::draft::{Repairs, SpannedText};
 use crate::input::paste;
 use crate::input::pcs::detect;
 use crate::text::SourceFile;
 
-/// A line as pcs wrote it.
+/// A logical line of pcs output.
 #[derive(Debug)]
 pub(in crate::input::pcs) struct Line {
-    /// How many blanks are before its text.
+    /// The number of leading whitespace characters.
     pub(in crate::input::pcs) indent: usize,
-    /// Without blanks at its ends.
-    pub(in crate::input::pcs) text: Phrase,
-    /// Its length where it was broken; else where it ends.
+    /// The text without surrounding whitespace.
+    pub(in crate::input::pcs) text: SpannedText,
+    /// The width of the last physical line, including its indentation.
     width: usize,
-    /// Its last part, if it was broken.
+    /// The text of the last physical line.
     tail: String,
 }
 
-/// By how much more than its beginning the rest of a broken line is indented. Nothing else is indented so.
-const WRAPPED: usize = 4;
+/// The extra indentation that pcs gives to the remainder of a wrapped line. Nothing else is indented by this amount.
+const WRAP_INDENT: usize = 4;
 
-/// All lines with text. Since pcs 0.10.14 the width of the terminal breaks them.
-pub(in crate::input::pcs) fn read(source: &SourceFile, repairs: &mut Repairs) -> Vec<Line> {
+/// Returns all non-empty lines, and rejoins those that pcs 0.10.14 and later wrap to the terminal width.
+pub(in crate::input::pcs) fn read_lines(source: &SourceFile, repairs: &mut Repairs) -> Vec<Line> {
     let mut lines = Vec::new();
-    for line in paste::read(source.text(), repairs, is_whole) {
+    for line in paste::unwrapped_lines(source.text(), repairs, starts_new_line) {
         let raw = line.text();
         let text = trimmed(&line);
         if !text.is_empty() {
@@ -38,17 +38,18 @@ pub(in crate::input::pcs) fn read(source: &SourceFile, repairs: &mut Repairs) ->
             });
         }
     }
-    joined(lines)
+    rejoin_wrapped(lines)
 }
 
-/// Whether a line is no rest of another one that a terminal has broken. pcs begins only headings and resources at the first
-/// column, and the oldest releases indent by one blank.
-fn is_whole(line: &str) -> bool {
+/// Returns whether a line is a real line rather than the remainder of one that a terminal wrapped.
+///
+/// pcs starts only headings and resources in the first column, and the oldest releases indent by one space.
+fn starts_new_line(line: &str) -> bool {
     let text = line.trim_start_matches(is_blank);
     let first = text.split(is_blank).next().unwrap_or_default();
     match line.len() - text.len() {
         0 => {
-            detect::is_other(text)
+            detect::is_ignorable(text)
                 || text.starts_with(|c: char| c.is_ascii_uppercase()) && text.contains(':')
         }
         1 => !first.starts_with('(') && !first.contains('='),
@@ -60,9 +61,10 @@ pub(in crate::input::pcs) fn is_blank(c: char) -> bool {
     c.is_whitespace() || matches!(c, '\u{feff}' | '\u{200b}')
 }
 
-fn joined(lines: Vec<Line>) -> Vec<Line> {
-    let is_rest = |line: &Line, next: &Line| next.indent == line.indent + WRAPPED;
-    // A word that is too long for a line fills the terminal.
+fn rejoin_wrapped(lines: Vec<Line>) -> Vec<Line> {
+    let is_rest = |line: &Line, next: &Line| next.indent == line.indent + WRAP_INDENT;
+    // Estimate the terminal width from the longest wrapped line: a word that is too long for a line fills it
+    // completely.
     let mut width = 0;
     let mut first = None;
     for (at, line) in lines.iter().enumerate() {
@@ -90,10 +92,12 @@ impl Line {
         let is_cut = self.width == width && is_too_long;
         let is_one_word = self.tail.ends_with('-') || next.starts_with("--") || is_cut;
         if !is_one_word {
-            let end = self.text.place().end();
-            let start = rest.text.place().start();
-            self.text
-                .push(&Phrase::instead(" ", crate::text::Span::new(end, start)));
+            let end = self.text.span().end();
+            let start = rest.text.span().start();
+            self.text.push(&SpannedText::replaced(
+                " ",
+                crate::text::Span::new(end, start),
+            ));
         }
         self.text.push(&rest.text);
         self.width = rest.width;
@@ -106,12 +110,12 @@ mod tests {
     use super::*;
 
     fn texts(text: &str) -> Vec<String> {
-        let lines = read(&SourceFile::new("pcs", text), &mut Repairs::default()).into_iter();
+        let lines = read_lines(&SourceFile::new("pcs", text), &mut Repairs::default()).into_iter();
         lines.map(|line| line.text.text().to_owned()).collect()
     }
 
     #[test]
-    fn a_broken_line_is_joined() {
+    fn rejoins_wrapped_lines() {
         let text = "  Resource: S2 (class=ocf provider=pacemaker
       type=Stateful)
     Docker: image=a options=\"--log-

@@ -1,23 +1,23 @@
-//! Ways to take a line apart.
+//! Splits lines of pcs output into words and annotations.
 
 use super::lines::is_blank;
-use crate::input::draft::Phrase;
+use crate::input::draft::SpannedText;
 
-/// Without blanks at its ends.
-pub(in crate::input::pcs) fn trimmed(text: &Phrase) -> Phrase {
+/// Returns the text without surrounding whitespace.
+pub(in crate::input::pcs) fn trimmed(text: &SpannedText) -> SpannedText {
     let all = text.text();
     let start = all.len() - all.trim_start_matches(is_blank).len();
     let end = all.trim_end_matches(is_blank).len().max(start);
-    text.part(start..end)
+    text.slice(start..end)
 }
 
-/// What is behind the first `start` bytes, without blanks.
-pub(in crate::input::pcs) fn behind(text: &Phrase, start: usize) -> Phrase {
-    trimmed(&text.part(start..text.text().len()))
+/// Returns the text after the first `start` bytes, trimmed.
+pub(in crate::input::pcs) fn trimmed_from(text: &SpannedText, start: usize) -> SpannedText {
+    trimmed(&text.slice(start..text.text().len()))
 }
 
-/// The words of a line. Quotes are taken away: pcs puts names into them.
-pub(in crate::input::pcs) fn words(text: &Phrase) -> Vec<Phrase> {
+/// Splits a line into words, and removes the single quotes that pcs puts around names.
+pub(in crate::input::pcs) fn words(text: &SpannedText) -> Vec<SpannedText> {
     let all = text.text();
     let mut words = Vec::new();
     let mut at = 0;
@@ -26,78 +26,78 @@ pub(in crate::input::pcs) fn words(text: &Phrase) -> Vec<Phrase> {
         let rest = &all[start..];
         let quoted = rest.strip_prefix('\'').and_then(|inner| inner.find('\''));
         if let Some(length) = quoted {
-            words.push(text.part(start + 1..start + 1 + length));
+            words.push(text.slice(start + 1..start + 1 + length));
             at = start + length + 2;
         } else {
             at = start + rest.find(is_blank).unwrap_or(rest.len());
-            words.push(text.part(start..at));
+            words.push(text.slice(start..at));
         }
     }
     words
 }
 
-/// What is behind the first words of a line.
-pub(in crate::input::pcs) fn behind_words(line: &Phrase, count: usize) -> Phrase {
+/// Returns the rest of a line after its first `count` words.
+pub(in crate::input::pcs) fn after_words(line: &SpannedText, count: usize) -> SpannedText {
     let mut rest = trimmed(line);
     for _ in 0..count {
         let end = rest.text().find(is_blank);
-        rest = behind(&rest, end.unwrap_or(rest.text().len()));
+        rest = trimmed_from(&rest, end.unwrap_or(rest.text().len()));
     }
     rest
 }
 
-/// Notes at the end of a line: `(score:100) (id: l1)`.
+/// The parenthesized annotations at the end of a line, such as `(score:100) (id: l1)`.
 #[derive(Debug, Default)]
-pub(in crate::input::pcs) struct Notes(Vec<(String, Phrase)>);
+pub(in crate::input::pcs) struct Annotations(Vec<(String, SpannedText)>);
 
-impl Notes {
-    /// Takes the notes off a line.
-    pub(in crate::input::pcs) fn cut(line: &Phrase) -> (Phrase, Self) {
+impl Annotations {
+    /// Splits a line into its text and its trailing annotations.
+    pub(in crate::input::pcs) fn split_off(line: &SpannedText) -> (SpannedText, Self) {
         let mut text = line.clone();
-        let mut notes = Vec::new();
-        while let Some((rest, note)) = last(&text) {
-            notes.push(note);
+        let mut annotations = Vec::new();
+        while let Some((rest, note)) = split_last_annotation(&text) {
+            annotations.push(note);
             text = rest;
         }
-        notes.reverse();
-        (text, Self(notes))
+        annotations.reverse();
+        (text, Self(annotations))
     }
 
-    /// Takes only the last note off a line.
-    pub(in crate::input::pcs) fn cut_last(line: &Phrase) -> (Phrase, Self) {
-        match last(line) {
+    /// Splits only the last annotation off a line.
+    pub(in crate::input::pcs) fn split_last_off(line: &SpannedText) -> (SpannedText, Self) {
+        match split_last_annotation(line) {
             Some((rest, note)) => (rest, Self(vec![note])),
             None => (line.clone(), Self::default()),
         }
     }
 
-    /// What a note says.
-    pub(in crate::input::pcs) fn get(&self, name: &str) -> Option<&Phrase> {
+    /// Returns the value of the annotation with this name.
+    pub(in crate::input::pcs) fn get(&self, name: &str) -> Option<&SpannedText> {
         let known = self.0.iter().find(|(known, _)| known == name);
         known.map(|(_, value)| value)
     }
 
-    pub(in crate::input::pcs) fn all(&self) -> impl Iterator<Item = (&str, &Phrase)> {
+    pub(in crate::input::pcs) fn all(&self) -> impl Iterator<Item = (&str, &SpannedText)> {
         self.0.iter().map(|(name, value)| (name.as_str(), value))
     }
 }
 
-fn last(line: &Phrase) -> Option<(Phrase, (String, Phrase))> {
+fn split_last_annotation(line: &SpannedText) -> Option<(SpannedText, (String, SpannedText))> {
     let text = line.text();
     let inner = text.strip_suffix(')')?;
     let start = inner.rfind('(')?;
     let is_apart = text[..start].chars().next_back().is_none_or(is_blank);
     is_apart.then(|| {
-        let note = line.part(start + 1..inner.len());
-        (trimmed(&line.part(0..start)), split(&note))
+        let note = line.slice(start + 1..inner.len());
+        (trimmed(&line.slice(0..start)), parse_annotation(&note))
     })
 }
 
-/// `id: l1`, `resource-discovery=never`, or a word alone, which is its own value.
-fn split(note: &Phrase) -> (String, Phrase) {
+/// Splits `id: l1` or `resource-discovery=never` into name and value. A single word is both.
+fn parse_annotation(note: &SpannedText) -> (String, SpannedText) {
     let text = note.text();
     match text.find([':', '=']) {
-        Some(at) => (text[..at].to_owned(), behind(note, at + 1)),
+        Some(at) => (text[..at].to_owned(), trimmed_from(note, at + 1)),
         None => (text.to_owned(), note.clone()),
     }
 }
@@ -107,24 +107,24 @@ mod tests {
     use super::*;
 
     #[test]
-    fn notes_are_taken_off_a_line() {
-        let line = Phrase::same("node1 (score:100) (non-symmetrical) (id: l1)", 0);
-        let (rest, notes) = Notes::cut(&line);
+    fn splits_annotations_off_a_line() {
+        let line = SpannedText::verbatim("node1 (score:100) (non-symmetrical) (id: l1)", 0);
+        let (rest, annotations) = Annotations::split_off(&line);
         assert_eq!(rest.text(), "node1");
-        assert_eq!(notes.get("score").unwrap().text(), "100");
+        assert_eq!(annotations.get("score").unwrap().text(), "100");
         assert_eq!(
-            notes.get("id").unwrap().place(),
+            annotations.get("id").unwrap().span(),
             crate::text::Span::new(41, 43)
         );
-        assert!(notes.get("non-symmetrical").is_some());
-        let (rest, _) = Notes::cut(&Phrase::same("f(x)", 0));
+        assert!(annotations.get("non-symmetrical").is_some());
+        let (rest, _) = Annotations::split_off(&SpannedText::verbatim("f(x)", 0));
         assert_eq!(rest.text(), "f(x)");
     }
 
     #[test]
-    fn words_lose_their_quotes() {
-        let words = words(&Phrase::same("resource 'a b' prefers  node", 0));
-        let texts: Vec<_> = words.iter().map(Phrase::text).collect();
+    fn strips_quotes_from_words() {
+        let words = words(&SpannedText::verbatim("resource 'a b' prefers  node", 0));
+        let texts: Vec<_> = words.iter().map(SpannedText::text).collect();
         assert_eq!(texts, ["resource", "a b", "prefers", "node"]);
     }
 }

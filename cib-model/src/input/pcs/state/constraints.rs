@@ -1,27 +1,27 @@
 //! The constraints that commands have created, indexed by the names in them.
 
 use super::removed::REFERENCES;
-use crate::input::draft::{Element, Phrase};
+use crate::input::draft::{Element, SpannedText};
 use crate::text::hash::HashMap;
 
 /// Constraints in the order of their creation. A slot stays empty after its constraint is removed.
 #[derive(Debug, Default)]
 pub(super) struct Constraints {
     slots: Vec<Option<Element>>,
-    /// The slots of the constraints that have an id, or name a resource or pattern.
+    /// The slots of the constraints, by constraint id, rule id, resource id and resource pattern.
     by_name: HashMap<String, Vec<usize>>,
 }
 
 impl Constraints {
     pub(super) fn push(&mut self, constraint: Element) {
-        for name in names(&constraint) {
+        for name in index_keys(&constraint) {
             let slots = self.by_name.entry(name.to_owned()).or_default();
             slots.push(self.slots.len());
         }
         self.slots.push(Some(constraint));
     }
 
-    /// Returns whether a constraint passes a test. Only constraints about the same resources as `like` are tested.
+    /// Returns whether any constraint that shares its resources with `like` matches a predicate.
     pub(super) fn any_like(&self, like: &Element, test: impl Fn(&Element) -> bool) -> bool {
         let lists =
             resources(like).map(|name| self.by_name.get(name).map_or(&[][..], Vec::as_slice));
@@ -32,7 +32,8 @@ impl Constraints {
             .any(test)
     }
 
-    /// Passes each constraint with this name in it to `keep`, which can change it or ask for its removal.
+    /// Calls `keep` for each constraint that is indexed under `name`. It can modify the constraint, or return false to
+    /// remove it.
     pub(super) fn retain(&mut self, name: &str, mut keep: impl FnMut(&mut Element) -> bool) {
         if let Some(slots) = self.by_name.get_mut(name) {
             slots.retain(|slot| {
@@ -44,7 +45,7 @@ impl Constraints {
         }
     }
 
-    /// Makes the constraints that have one name findable by another name, too.
+    /// Indexes the constraints that mention `name` under `alias` too.
     pub(super) fn alias(&mut self, name: &str, alias: &str) {
         let slots = self.by_name.get(name).cloned().unwrap_or_default();
         self.by_name
@@ -61,14 +62,14 @@ impl Constraints {
 /// Returns the resources and patterns that a constraint names, also in its sets.
 pub(super) fn resources(constraint: &Element) -> impl Iterator<Item = &str> {
     let attributes = REFERENCES.into_iter().chain(["rsc-pattern"]);
-    let named = attributes.filter_map(|name| constraint.value(name).map(Phrase::text));
+    let named = attributes.filter_map(|name| constraint.value(name).map(SpannedText::text));
     let members = constraint.elements().flat_map(Element::elements);
     let members = members.filter(|it| it.tag() == "resource_ref");
-    named.chain(members.map(Element::probable_id))
+    named.chain(members.map(Element::effective_id))
 }
 
-fn names(constraint: &Element) -> impl Iterator<Item = &str> {
+fn index_keys(constraint: &Element) -> impl Iterator<Item = &str> {
     let rules = constraint.elements().filter(|it| it.tag() == "rule");
-    let ids = rules.chain([constraint]).map(Element::probable_id);
+    let ids = rules.chain([constraint]).map(Element::effective_id);
     resources(constraint).chain(ids)
 }

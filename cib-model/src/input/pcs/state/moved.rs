@@ -1,49 +1,50 @@
-//! Resources that a command puts into others.
+//! Moves resources into groups and clones.
 
 use super::removed::{REFERENCES, take_from};
-use super::{Made, has_id, is_resource};
-use crate::input::draft::{Element, Phrase};
+use super::{State, has_id, is_resource};
+use crate::input::draft::{Element, SpannedText};
 use crate::text::hash::HashSet;
 
-/// The member of a group that new ones stand before or behind.
+/// The position of new members in a group, relative to an existing member.
 #[derive(Debug, Clone, Copy)]
-pub(in crate::input::pcs) enum Beside<'w> {
-    Before(&'w Phrase),
-    Behind(&'w Phrase),
+pub(in crate::input::pcs) enum GroupPosition<'w> {
+    Before(&'w SpannedText),
+    After(&'w SpannedText),
 }
 
-impl Made {
-    /// What was said of a resource is now said of the clone that it is in. Sets and tickets keep the name that they have.
-    pub(in crate::input::pcs) fn name_instead(&mut self, id: &str, clone: &str) {
+impl State {
+    /// Redirects the constraints on a resource to its new clone. Resource sets and ticket constraints keep the old id.
+    pub(in crate::input::pcs) fn redirect_constraints(&mut self, id: &str, clone: &str) {
         self.constraints.alias(id, clone);
         self.constraints.retain(id, |constraint| {
             for name in REFERENCES {
                 let known = constraint.value(name).filter(|known| known.text() == id);
-                if let Some(place) = known.map(Phrase::place)
+                if let Some(span) = known.map(SpannedText::span)
                     && constraint.tag() != "rsc_ticket"
                 {
-                    constraint.set(name, place, Phrase::instead(clone, place));
+                    constraint.set(name, span, SpannedText::replaced(clone, span));
                 }
             }
             true
         });
     }
 
-    /// Takes resources out of where they are, so that they can go into a group. None of them if pcs refuses one.
+    /// Removes and returns resources so that they can join `group`. Returns nothing if pcs would refuse to move any of
+    /// them.
     pub(in crate::input::pcs) fn take_members(
         &mut self,
         group: &str,
-        ids: &[Phrase],
+        ids: &[SpannedText],
     ) -> Vec<Element> {
-        let moved: HashSet<_> = ids.iter().map(Phrase::text).collect();
-        let is_moved = |it: &Element| moved.contains(it.probable_id());
+        let moved: HashSet<_> = ids.iter().map(SpannedText::text).collect();
+        let is_moved = |it: &Element| moved.contains(it.effective_id());
         let slots = ids
             .iter()
             .filter_map(|id| self.resources.slot_of(id.text()));
         let is_refused = slots.filter_map(|slot| self.resources.get(slot)).any(|it| {
             let mut inner = it.elements().filter(|inner| is_resource(inner)).peekable();
             match it.tag() {
-                // Another group would be empty.
+                // pcs refuses a move that would leave another group empty.
                 "group" => !has_id(it, group) && inner.all(is_moved),
                 "primitive" => false,
                 _ => is_moved(it) || inner.any(is_moved),
@@ -52,17 +53,17 @@ impl Made {
         if is_refused {
             return Vec::new();
         }
-        let ids = ids.iter().map(Phrase::text);
+        let ids = ids.iter().map(SpannedText::text);
         ids.filter_map(|id| self.take_anywhere(id)).collect()
     }
 
-    /// Takes a resource out of where it is, so that it can go into a clone. None if it is in one already.
+    /// Removes and returns a resource so that it can be cloned. Returns `None` if it is already in a clone or bundle.
     pub(in crate::input::pcs) fn take_for_clone(&mut self, id: &str) -> Option<Element> {
-        self.take(id).or_else(|| {
+        self.take_top_level(id).or_else(|| {
             let slot = self.resources.slot_of(id)?;
             let group = self
                 .resources
-                .outermost(id)
+                .top_level_mut(id)
                 .filter(|it| it.tag() == "group")?;
             let taken = take_from(group, id);
             self.remove_if_empty(slot);
@@ -70,28 +71,28 @@ impl Made {
         })
     }
 
-    /// Puts resources into a group, which is made if there is none.
-    pub(in crate::input::pcs) fn put_into_group(
+    /// Inserts resources into a group, and creates the group if needed.
+    pub(in crate::input::pcs) fn add_to_group(
         &mut self,
-        verb: &Phrase,
-        group: &Phrase,
+        verb: &SpannedText,
+        group: &SpannedText,
         new: Vec<Element>,
-        beside: Option<Beside<'_>>,
+        beside: Option<GroupPosition<'_>>,
     ) {
         if new.is_empty() {
             return;
         }
         let Some(slot) = self.resources.slot_of(group.text()) else {
-            let mut made = Element::new("group", verb.place()).with("id", group.clone());
+            let mut created = Element::new("group", verb.span()).with("id", group.clone());
             for member in new {
-                made.push(member);
+                created.push(member);
             }
-            return self.add(made);
+            return self.add(created);
         };
         if beside.is_none() {
             return new
                 .into_iter()
-                .for_each(|member| self.put_into(group.text(), member));
+                .for_each(|member| self.add_member(group.text(), member));
         }
         for member in &new {
             self.resources.index(member, slot);
@@ -99,11 +100,12 @@ impl Made {
         let Some(known) = self.resource(group.text()) else {
             return;
         };
-        let mut members = known.take_out(is_resource);
-        let position = |id: &Phrase| members.iter().position(|member| has_id(member, id.text()));
+        let mut members = known.extract_if(is_resource);
+        let position =
+            |id: &SpannedText| members.iter().position(|member| has_id(member, id.text()));
         let at = match beside {
-            Some(Beside::Before(id)) => position(id),
-            Some(Beside::Behind(id)) => position(id).map(|at| at + 1),
+            Some(GroupPosition::Before(id)) => position(id),
+            Some(GroupPosition::After(id)) => position(id).map(|at| at + 1),
             None => None,
         };
         let at = at.unwrap_or(members.len());

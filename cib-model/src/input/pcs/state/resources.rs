@@ -9,7 +9,7 @@ use crate::text::hash::HashMap;
 pub(super) struct Resources {
     slots: Vec<Option<Element>>,
     /// The slot in which each resource was last put, at any depth. Entries of removed resources remain.
-    homes: HashMap<String, usize>,
+    slot_by_id: HashMap<String, usize>,
 }
 
 impl Resources {
@@ -20,7 +20,8 @@ impl Resources {
 
     /// Records that a resource and its members are in this slot.
     pub(super) fn index(&mut self, resource: &Element, slot: usize) {
-        self.homes.insert(resource.probable_id().to_owned(), slot);
+        self.slot_by_id
+            .insert(resource.effective_id().to_owned(), slot);
         for inner in resource.elements().filter(|it| is_resource(it)) {
             self.index(inner, slot);
         }
@@ -28,7 +29,7 @@ impl Resources {
 
     /// Returns the slot of the top-level resource that is or contains `id`.
     pub(super) fn slot_of(&self, id: &str) -> Option<usize> {
-        let slot = *self.homes.get(id)?;
+        let slot = *self.slot_by_id.get(id)?;
         self.get(slot).filter(|it| contains(it, id)).map(|_| slot)
     }
 
@@ -37,7 +38,7 @@ impl Resources {
     }
 
     /// Returns the top-level resource that is or contains `id`.
-    pub(super) fn outermost(&mut self, id: &str) -> Option<&mut Element> {
+    pub(super) fn top_level_mut(&mut self, id: &str) -> Option<&mut Element> {
         let slot = self.slot_of(id)?;
         self.slots.get_mut(slot)?.as_mut()
     }

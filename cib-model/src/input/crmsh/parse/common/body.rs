@@ -1,4 +1,4 @@
-//! What resources and nodes have in common: a description, and sets behind keywords.
+//! Parses the body of a resource or node command: the description, nvsets and operations.
 
 use super::nvsets;
 use crate::input::crmsh::lex::cursor::Cursor;
@@ -6,41 +6,47 @@ use crate::input::crmsh::parse::resources::operations;
 use crate::input::draft::Element;
 use crate::text::SyntaxError;
 
-/// What may follow the name of an object.
+/// The syntax that may follow the id of a resource or node.
 #[derive(Debug, Clone, Copy)]
-pub(in crate::input) struct Grammar {
-    /// The keywords of its sets.
+pub(in crate::input) struct BodyGrammar {
+    /// The keywords that start an nvset or an operation.
     pub(in crate::input) keywords: &'static [&'static str],
-    /// The set that `name=value` belongs to where no keyword is before it.
-    pub(in crate::input) first: &'static str,
+    /// The tag of the nvset for `name=value` pairs that have no keyword before them.
+    pub(in crate::input) default_tag: &'static str,
 }
 
-/// Reads up to the end of the command, or to a word that does not belong here.
-pub(in crate::input) fn read(
+/// Parses the rest of the command into `element`. Fails at the first unexpected word.
+pub(in crate::input) fn parse(
     cursor: &mut Cursor<'_>,
     element: &mut Element,
     id: &str,
-    grammar: Grammar,
+    grammar: BodyGrammar,
 ) -> Result<(), SyntaxError> {
     let mut operations = None;
     let mut is_first = true;
     while let Some(word) = cursor.peek() {
-        let place = word.place();
-        if let Some(description) = description(cursor) {
-            element.set("description", place, description);
+        let span = word.span();
+        if let Some(description) = parse_description(cursor) {
+            element.set("description", span, description);
             continue;
         }
         if cursor.is_keyword(&["op", "operations"]) && grammar.keywords.contains(&"op") {
-            operations::read(cursor, &mut operations, id, grammar.keywords)?;
+            operations::parse(cursor, &mut operations, id, grammar.keywords)?;
         } else if cursor.is_keyword(grammar.keywords) {
             cursor.next();
-            let tag = nvsets::tag_of(word.text()).unwrap_or(grammar.first);
-            element.push(nvsets::set(cursor, tag, place, id, grammar.keywords)?);
-        } else if is_first && word.text().contains('=') {
-            element.push(nvsets::set(
+            let tag = nvsets::tag_for_keyword(word.text()).unwrap_or(grammar.default_tag);
+            element.push(nvsets::parse_nvset(
                 cursor,
-                grammar.first,
-                place,
+                tag,
+                span,
+                id,
+                grammar.keywords,
+            )?);
+        } else if is_first && word.text().contains('=') {
+            element.push(nvsets::parse_nvset(
+                cursor,
+                grammar.default_tag,
+                span,
                 id,
                 grammar.keywords,
             )?);
@@ -48,7 +54,7 @@ pub(in crate::input) fn read(
             return Err(cursor
                 .finish()
                 .err()
-                .unwrap_or_else(|| cursor.wrong("a keyword")));
+                .unwrap_or_else(|| cursor.expected_error("a keyword")));
         }
         is_first = false;
     }
@@ -58,10 +64,10 @@ pub(in crate::input) fn read(
     Ok(())
 }
 
-/// `description=...`
-pub(in crate::input) fn description(
+/// Consumes `description=...` if it follows, and returns the value.
+pub(in crate::input) fn parse_description(
     cursor: &mut Cursor<'_>,
-) -> Option<crate::input::draft::Phrase> {
+) -> Option<crate::input::draft::SpannedText> {
     let word = cursor.next_if(|word| word.starts_with("description="))?;
     word.split_once('=').map(|(_, value)| value)
 }

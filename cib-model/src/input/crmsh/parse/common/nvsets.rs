@@ -1,12 +1,12 @@
-//! Sets of names and values: `params ip=192.0.2.1 nic=eth0`.
+//! Parses nvsets, such as `params ip=192.0.2.1 nic=eth0`.
 
 use super::{rules, scores};
 use crate::input::crmsh::lex::cursor::Cursor;
-use crate::input::draft::{Element, Phrase, values};
+use crate::input::draft::{Element, SpannedText, values};
 use crate::text::{Span, SyntaxError};
 
-/// The words behind which a set stands, and the element that each is.
-pub(in crate::input) const KINDS: [(&str, &str); 7] = [
+/// The keywords that start an nvset, each with its XML tag.
+pub(in crate::input) const NVSET_KEYWORDS: [(&str, &str); 7] = [
     ("params", "instance_attributes"),
     ("attributes", "instance_attributes"),
     ("meta", "meta_attributes"),
@@ -16,61 +16,64 @@ pub(in crate::input) const KINDS: [(&str, &str); 7] = [
     ("operations", "operations"),
 ];
 
-/// The element that a keyword stands for.
-pub(in crate::input) fn tag_of(keyword: &str) -> Option<&'static str> {
-    let known = KINDS
+/// Returns the XML tag for an nvset keyword.
+pub(in crate::input) fn tag_for_keyword(keyword: &str) -> Option<&'static str> {
+    let known = NVSET_KEYWORDS
         .iter()
         .find(|(it, _)| it.eq_ignore_ascii_case(keyword));
     known.map(|(_, tag)| *tag)
 }
 
-/// The set behind a word at `place`, up to one of the `stops`. `owner` is the id of what has it.
-pub(in crate::input) fn set(
+/// Parses an nvset up to the first keyword in `stops`. `span` is that of its own keyword, and `owner` is the parent's
+/// id.
+pub(in crate::input) fn parse_nvset(
     cursor: &mut Cursor<'_>,
     tag: &'static str,
-    place: Span,
+    span: Span,
     owner: &str,
     stops: &[&str],
 ) -> Result<Element, SyntaxError> {
-    named_set(cursor, tag, place, &format!("{owner}-{tag}"), stops)
+    parse_nvset_with_id(cursor, tag, span, &format!("{owner}-{tag}"), stops)
 }
 
-/// The same for a set that has this id unless the text gives it another.
-pub(in crate::input) fn named_set(
+/// Parses an nvset up to the first keyword in `stops`. It gets the id `id` unless the text specifies another.
+pub(in crate::input) fn parse_nvset_with_id(
     cursor: &mut Cursor<'_>,
     tag: &'static str,
-    place: Span,
+    span: Span,
     id: &str,
     stops: &[&str],
 ) -> Result<Element, SyntaxError> {
     let mut id = id.to_owned();
-    let mut set = Element::new(tag, place);
+    let mut set = Element::new(tag, span);
     while !cursor.is_keyword(stops) {
         let Some(word) = cursor.next() else { break };
         let text = word.text();
-        if let Some((name, value)) = own_id(word) {
+        if let Some((name, value)) = parse_id_attribute(word) {
             if name == "id" {
                 value.text().clone_into(&mut id);
             }
-            set.set(name, word.place(), value);
+            set.set(name, word.span(), value);
         } else if text.eq_ignore_ascii_case("rule") {
-            set.push(rules::rule(cursor, word.place(), &id)?);
+            set.push(rules::parse_rule(cursor, word.span(), &id)?);
         } else if set.is_empty() && scores::is_score(text) && !text.contains('=') {
-            scores::set(&mut set, word);
+            scores::set_score(&mut set, word);
         } else {
-            set.push(pair(word, &id));
+            set.push(parse_nvpair(word, &id));
         }
     }
     let is_reference = set.value("id-ref").is_some();
     Ok(if is_reference {
         set
     } else {
-        set.with_id_like(id)
+        set.with_default_id(id)
     })
 }
 
-/// `$id=x` or `$id-ref=x`.
-pub(in crate::input) fn own_id(word: &Phrase) -> Option<(&'static str, Phrase)> {
+/// Parses `$id=x` or `$id-ref=x` into the attribute name and value.
+pub(in crate::input) fn parse_id_attribute(
+    word: &SpannedText,
+) -> Option<(&'static str, SpannedText)> {
     let (name, value) = word.split_once('=')?;
     match name.text() {
         "$id" => Some(("id", value)),
@@ -79,18 +82,18 @@ pub(in crate::input) fn own_id(word: &Phrase) -> Option<(&'static str, Phrase)> 
     }
 }
 
-/// `name=value`, `name`, `$id:name=value`, or `@id` and `@id:name` for one that refers to another.
-pub(in crate::input) fn pair(word: &Phrase, set: &str) -> Element {
-    let mut pair = Element::new("nvpair", word.place());
+/// Parses an nvpair: `name=value`, `name`, `$id:name=value`, or a reference (`@id` or `@id:name`).
+pub(in crate::input) fn parse_nvpair(word: &SpannedText, set: &str) -> Element {
+    let mut pair = Element::new("nvpair", word.span());
     let text = word.text();
     if text.starts_with('@') {
-        let reference = word.part(1..text.len());
+        let reference = word.slice(1..text.len());
         match reference.split_once(':') {
             Some((id, name)) => {
-                pair.set("id-ref", id.place(), id);
-                pair.set("name", name.place(), name);
+                pair.set("id-ref", id.span(), id);
+                pair.set("name", name.span(), name);
             }
-            None => pair.set("id-ref", reference.place(), reference),
+            None => pair.set("id-ref", reference.span(), reference),
         }
         return pair;
     }
@@ -99,17 +102,17 @@ pub(in crate::input) fn pair(word: &Phrase, set: &str) -> Element {
         None => (word.clone(), None),
     };
     if name.text().starts_with('$')
-        && let Some((id, own)) = name.part(1..name.text().len()).split_once(':')
+        && let Some((id, own)) = name.slice(1..name.text().len()).split_once(':')
     {
-        pair.set("id", id.place(), id);
+        pair.set("id", id.span(), id);
         name = own;
     }
-    pair.place_at(name.place());
+    pair.set_span(name.span());
     let id = format!("{set}-{}", name.text());
-    pair.set("name", name.place(), name);
+    pair.set("name", name.span(), name);
     if let Some(value) = value {
-        let place = value.place();
-        pair.set("value", place, values::value(&value));
+        let span = value.span();
+        pair.set("value", span, values::nvpair_value(&value));
     }
-    pair.with_id_like(id)
+    pair.with_default_id(id)
 }

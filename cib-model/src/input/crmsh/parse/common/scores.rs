@@ -1,29 +1,29 @@
-//! Scores as crm writes them: `inf:`, `-inf:`, `100:`, `mandatory:`.
+//! Parses crm scores: `inf:`, `-inf:`, `100:`, `mandatory:`.
 
 use crate::input::crmsh::lex::cursor::Cursor;
-use crate::input::draft::{Element, Phrase, values};
+use crate::input::draft::{Element, SpannedText, values};
 use crate::text::{SyntaxError, quote_value};
 
-/// The score before a colon, or the node attribute that has it.
-pub(in crate::input) fn set(element: &mut Element, word: &Phrase) {
+/// Sets `score` from a word such as `inf:`, or `score-attribute` if the word names a node attribute.
+pub(in crate::input) fn set_score(element: &mut Element, word: &SpannedText) {
     let written = without_colon(word);
-    let place = word.place();
-    match score(&written) {
-        Some(score) => element.set("score", place, score),
-        None => element.set("score-attribute", place, written),
+    let span = word.span();
+    match parse_score(&written) {
+        Some(score) => element.set("score", span, score),
+        None => element.set("score-attribute", span, written),
     }
 }
 
-/// The score that a word means. None for one that is the name of a node attribute.
-pub(in crate::input) fn score(written: &Phrase) -> Option<Phrase> {
+/// Converts a crm score to Pacemaker's spelling. Returns `None` for other words, which name a node attribute.
+pub(in crate::input) fn parse_score(written: &SpannedText) -> Option<SpannedText> {
     let text = written.text().to_ascii_lowercase();
-    // Word processors make a dash of the hyphen.
+    // Word processors turn the hyphen into a dash.
     let text = text.replace(['–', '—', '−'], "-");
     let (sign, number) = match text.strip_prefix(['+', '-']) {
         Some(number) => (&text[..1], number),
         None => ("", &*text),
     };
-    let known = |score: String| Some(values::implied(&score, written.place()));
+    let known = |score: String| Some(values::implied(&score, written.span()));
     match number {
         "inf" | "infinity" => known(format!("{}INFINITY", sign.trim_start_matches('+'))),
         "mandatory" => known("INFINITY".to_owned()),
@@ -31,31 +31,31 @@ pub(in crate::input) fn score(written: &Phrase) -> Option<Phrase> {
         _ if !number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit()) => {
             Some(written.clone())
         }
-        _ if values::is_unknown(&text) => Some(Phrase::nowhere("0")),
+        _ if values::is_unknown(&text) => Some(SpannedText::synthetic("0")),
         _ => None,
     }
 }
 
-/// What to say where a score is expected: it may only lack its colon.
-pub(in crate::input) fn missing(cursor: &Cursor<'_>, expected: &str) -> SyntaxError {
+/// Returns the error for a missing score, with specific advice if only the colon is missing.
+pub(in crate::input) fn missing_score_error(cursor: &Cursor<'_>, expected: &str) -> SyntaxError {
     match cursor.peek() {
-        Some(word) if score(word).is_some() => SyntaxError {
+        Some(word) if parse_score(word).is_some() => SyntaxError {
             message: format!("the colon after {} is missing", quote_value(word.text())),
             help: format!("write {}", quote_value(&format!("{}:", word.text()))),
-            span: word.place(),
+            span: word.span(),
         },
-        _ => cursor.wrong(expected),
+        _ => cursor.expected_error(expected),
     }
 }
 
-/// Whether a word is a score, which ends in a colon.
+/// Returns whether a word ends in a colon, as scores do.
 pub(in crate::input) fn is_score(word: &str) -> bool {
     word.len() > 1 && word.ends_with(':')
 }
 
-pub(in crate::input) fn without_colon(word: &Phrase) -> Phrase {
+pub(in crate::input) fn without_colon(word: &SpannedText) -> SpannedText {
     let text = word.text();
-    word.part(0..text.strip_suffix(':').unwrap_or(text).len())
+    word.slice(0..text.strip_suffix(':').unwrap_or(text).len())
 }
 
 #[cfg(test)]
@@ -63,8 +63,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_score_is_what_pacemaker_calls_it() {
-        let of = |word: &str| score(&Phrase::same(word, 0)).map(|score| score.text().to_owned());
+    fn converts_scores_to_pacemaker_spelling() {
+        let parse = |word: &str| {
+            parse_score(&SpannedText::verbatim(word, 0)).map(|score| score.text().to_owned())
+        };
         for (word, expected) in [
             ("inf", "INFINITY"),
             ("-inf", "-INFINITY"),
@@ -75,8 +77,8 @@ mod tests {
             ("+100", "+100"),
             ("-5", "-5"),
         ] {
-            assert_eq!(of(word).as_deref(), Some(expected), "{word}");
+            assert_eq!(parse(word).as_deref(), Some(expected), "{word}");
         }
-        assert_eq!(of("pingd"), None);
+        assert_eq!(parse("pingd"), None);
     }
 }

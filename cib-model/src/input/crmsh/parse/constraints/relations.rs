@@ -1,25 +1,28 @@
-//! `colocation c inf: a b`, `order o Mandatory: a b` and `rsc_ticket t ticket: a`.
+//! Parses `colocation c inf: a b`, `order o Mandatory: a b` and `rsc_ticket t ticket: a`.
 
-use super::resource_sets::{self, Detail, Named};
+use super::resource_sets::{self, ResourceRef, SuffixKind};
 use crate::input::crmsh::lex::cursor::Cursor;
 use crate::input::crmsh::parse::common::scores;
 use crate::input::draft::values::{self, implied};
-use crate::input::draft::{Element, Phrase};
+use crate::input::draft::{Element, SpannedText};
 use crate::text::{Span, SyntaxError};
 
 const KINDS: [&str; 3] = ["Mandatory", "Optional", "Serialize"];
 
-pub(in crate::input) fn colocation(
+pub(in crate::input) fn parse_colocation(
     cursor: &mut Cursor<'_>,
-    place: Span,
+    span: Span,
 ) -> Result<Element, SyntaxError> {
     let id = cursor.expect("a name")?;
-    let mut element = Element::new("rsc_colocation", place).with("id", id.clone());
+    let mut element = Element::new("rsc_colocation", span).with("id", id.clone());
     let Some(score) = cursor.next_if(scores::is_score) else {
-        return Err(scores::missing(cursor, "a score, such as `inf:`"));
+        return Err(scores::missing_score_error(
+            cursor,
+            "a score, such as `inf:`",
+        ));
     };
-    scores::set(&mut element, score);
-    let resources = resource_sets::read(cursor, id.text(), Detail::Role)?;
+    scores::set_score(&mut element, score);
+    let resources = resource_sets::parse(cursor, id.text(), SuffixKind::Role)?;
     if let [resource, with] = &*resources.plain {
         set_resource(&mut element, resource, ["rsc", "rsc-role", "rsc-instance"]);
         set_resource(
@@ -30,26 +33,26 @@ pub(in crate::input) fn colocation(
     } else {
         push_sets(&mut element, resources.sets, cursor)?;
     }
-    attributes(cursor, &mut element, &["node-attribute"])?;
+    parse_options(cursor, &mut element, &["node-attribute"])?;
     Ok(element)
 }
 
-pub(in crate::input) fn order(
+pub(in crate::input) fn parse_order(
     cursor: &mut Cursor<'_>,
-    place: Span,
+    span: Span,
 ) -> Result<Element, SyntaxError> {
     let id = cursor.expect("a name")?;
-    let mut element = Element::new("rsc_order", place).with("id", id.clone());
+    let mut element = Element::new("rsc_order", span).with("id", id.clone());
     if let Some(kind) = cursor.next_if(scores::is_score) {
-        let kind = kind_of(&scores::without_colon(kind));
-        element.set("kind", kind.place(), kind);
+        let kind = order_kind(&scores::without_colon(kind));
+        element.set("kind", kind.span(), kind);
     } else if cursor.peek().is_some_and(is_kind) {
-        return Err(scores::missing(
+        return Err(scores::missing_score_error(
             cursor,
             "a kind with a colon, such as `Mandatory:`",
         ));
     }
-    let resources = resource_sets::read(cursor, id.text(), Detail::Action)?;
+    let resources = resource_sets::parse(cursor, id.text(), SuffixKind::Action)?;
     if let [first, then] = &*resources.plain {
         set_resource(
             &mut element,
@@ -60,62 +63,64 @@ pub(in crate::input) fn order(
     } else {
         push_sets(&mut element, resources.sets, cursor)?;
     }
-    attributes(cursor, &mut element, &["symmetrical"])?;
+    parse_options(cursor, &mut element, &["symmetrical"])?;
     Ok(element)
 }
 
-/// Whether a word is a kind or score that has lost its colon.
-fn is_kind(word: &Phrase) -> bool {
+/// Returns whether a word is an order kind or score without its colon.
+fn is_kind(word: &SpannedText) -> bool {
     KINDS
         .iter()
         .any(|kind| kind.eq_ignore_ascii_case(word.text()))
-        || scores::score(word).is_some()
+        || scores::parse_score(word).is_some()
 }
 
-/// Since crmsh 4.2.1 a score is read as a kind: 0 as optional, and every other one as mandatory.
-fn kind_of(written: &Phrase) -> Phrase {
+/// Converts a kind or score to an order kind. crmsh 4.2.1 and later treat 0 as `Optional` and other scores as
+/// `Mandatory`.
+fn order_kind(written: &SpannedText) -> SpannedText {
     let text = written.text();
     if let Some(kind) = KINDS.iter().find(|kind| kind.eq_ignore_ascii_case(text)) {
-        return implied(kind, written.place());
+        return implied(kind, written.span());
     }
-    match scores::score(written) {
+    match scores::parse_score(written) {
         Some(score) if score.text().trim_matches(['0', '+', '-']).is_empty() => {
-            implied("Optional", written.place())
+            implied("Optional", written.span())
         }
-        Some(_) => implied("Mandatory", written.place()),
+        Some(_) => implied("Mandatory", written.span()),
         None => written.clone(),
     }
 }
 
-pub(in crate::input) fn ticket(
+pub(in crate::input) fn parse_ticket(
     cursor: &mut Cursor<'_>,
-    place: Span,
+    span: Span,
 ) -> Result<Element, SyntaxError> {
     let id = cursor.expect("a name")?;
-    let mut element = Element::new("rsc_ticket", place).with("id", id.clone());
+    let mut element = Element::new("rsc_ticket", span).with("id", id.clone());
     let Some(ticket) = cursor.next_if(scores::is_score) else {
-        return Err(cursor.wrong("a ticket with a colon"));
+        return Err(cursor.expected_error("a ticket with a colon"));
     };
     let ticket = scores::without_colon(ticket);
-    element.set("ticket", ticket.place(), ticket);
-    let resources = resource_sets::read(cursor, id.text(), Detail::Role)?;
+    element.set("ticket", ticket.span(), ticket);
+    let resources = resource_sets::parse(cursor, id.text(), SuffixKind::Role)?;
     if let [resource] = &*resources.plain {
         set_resource(&mut element, resource, ["rsc", "rsc-role", "rsc-instance"]);
     } else {
         push_sets(&mut element, resources.sets, cursor)?;
     }
-    attributes(cursor, &mut element, &["loss-policy"])?;
+    parse_options(cursor, &mut element, &["loss-policy"])?;
     Ok(element)
 }
 
-/// Names the attributes of a resource, of what is behind its colon, and of the number of an instance.
-fn set_resource(element: &mut Element, resource: &Named, names: [&str; 3]) {
+/// Sets the attributes for one resource of a constraint. `names` are those for its id, its role or action, and its
+/// instance number.
+fn set_resource(element: &mut Element, resource: &ResourceRef, names: [&str; 3]) {
     let [id, detail, instance] = names;
-    element.set(id, resource.id.place(), resource.id.clone());
+    element.set(id, resource.id.span(), resource.id.clone());
     if let Some(given) = &resource.detail {
         let is_number = given.text().parse::<u32>().is_ok();
         let name = if is_number { instance } else { detail };
-        element.set(name, given.place(), given.clone());
+        element.set(name, given.span(), given.clone());
     }
 }
 
@@ -125,7 +130,7 @@ fn push_sets(
     cursor: &Cursor<'_>,
 ) -> Result<(), SyntaxError> {
     if sets.is_empty() {
-        return Err(cursor.wrong("a resource"));
+        return Err(cursor.expected_error("a resource"));
     }
     for set in sets {
         element.push(set);
@@ -133,8 +138,8 @@ fn push_sets(
     Ok(())
 }
 
-/// What is said of the constraint itself, to the end of the command.
-fn attributes(
+/// Parses the constraint options that are listed in `known`, and fails if any other word remains.
+fn parse_options(
     cursor: &mut Cursor<'_>,
     element: &mut Element,
     known: &[&str],
@@ -144,7 +149,7 @@ fn attributes(
         name.is_some_and(|name| known.contains(&name))
     }) {
         if let Some((name, value)) = word.split_once('=') {
-            element.set(name.text(), name.place(), values::attribute(&value));
+            element.set(name.text(), name.span(), values::attribute_value(&value));
         }
     }
     cursor.finish()

@@ -1,30 +1,30 @@
-//! The resources of a constraint: `a b`, `( a b ) c:Master`, `[ a b ]`.
+//! Parses the resources of a constraint: `a b`, `( a b ) c:Master`, `[ a b ]`.
 
 use crate::input::crmsh::lex::cursor::Cursor;
 use crate::input::draft::values::implied;
-use crate::input::draft::{Element, Phrase};
+use crate::input::draft::{Element, SpannedText};
 use crate::text::{Span, SyntaxError, prose_list, quote_value};
 
-/// What stands behind the colon of a resource.
+/// The meaning of the suffix in `resource:suffix`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(in crate::input) enum Detail {
+pub(in crate::input) enum SuffixKind {
     Role,
     Action,
 }
 
-/// A resource with what stands behind its colon.
+/// A resource id with its optional role, action or instance number.
 #[derive(Debug, Clone)]
-pub(in crate::input) struct Named {
-    pub(in crate::input) id: Phrase,
-    pub(in crate::input) detail: Option<Phrase>,
+pub(in crate::input) struct ResourceRef {
+    pub(in crate::input) id: SpannedText,
+    pub(in crate::input) detail: Option<SpannedText>,
 }
 
-/// The resources of a constraint.
+/// The resources of a constraint, both as a plain list and as resource sets.
 #[derive(Debug, Default)]
 pub(in crate::input) struct Resources {
-    /// Those that stand alone, without a bracket anywhere.
-    pub(in crate::input) plain: Vec<Named>,
-    /// The same as sets, for all constraints whose resources are not attributes.
+    /// The resources as a plain list. Empty if the command uses any set syntax.
+    pub(in crate::input) plain: Vec<ResourceRef>,
+    /// The resources as `<resource_set>` elements, for constraints that cannot name them in attributes.
     pub(in crate::input) sets: Vec<Element>,
 }
 
@@ -38,11 +38,11 @@ const ROLES: [&str; 6] = [
 ];
 const ACTIONS: [&str; 4] = ["start", "stop", "promote", "demote"];
 
-/// What crm writes before resources that are one set, though they could be attributes.
-const SET: &str = "_rsc_set_";
+/// The marker that crm prints before a resource set that would otherwise look like a plain constraint.
+const SET_MARKER: &str = "_rsc_set_";
 
-impl Detail {
-    /// The attribute of a resource set.
+impl SuffixKind {
+    /// Returns the name of the matching `<resource_set>` attribute.
     fn attribute(self) -> &'static str {
         match self {
             Self::Role => "role",
@@ -50,8 +50,8 @@ impl Detail {
         }
     }
 
-    /// As Pacemaker spells it, whatever the case of its letters.
-    fn read(self, written: &Phrase) -> Result<Phrase, SyntaxError> {
+    /// Parses a role or action, ignoring case, and returns Pacemaker's spelling.
+    fn parse(self, written: &SpannedText) -> Result<SpannedText, SyntaxError> {
         let known: &[&str] = match self {
             Self::Role => &ROLES,
             Self::Action => &ACTIONS,
@@ -59,7 +59,7 @@ impl Detail {
         let text = written.text();
         match known.iter().find(|it| it.eq_ignore_ascii_case(text)) {
             Some(same) if *same == text => Ok(written.clone()),
-            Some(other) => Ok(implied(other, written.place())),
+            Some(other) => Ok(implied(other, written.span())),
             None => {
                 let kind = match self {
                     Self::Role => "a role",
@@ -67,25 +67,25 @@ impl Detail {
                 };
                 Err(SyntaxError {
                     message: format!("{} is not {kind}", quote_value(text)),
-                    help: format!("write {}", listed(known)),
-                    span: written.place(),
+                    help: format!("write {}", format_choices(known)),
+                    span: written.span(),
                 })
             }
         }
     }
 }
 
-fn listed(words: &[&str]) -> String {
+fn format_choices(words: &[&str]) -> String {
     prose_list(words.iter().map(|word| format!("`{word}`")), "or")
 }
 
-/// Reads resources as long as they come. `owner` is the id of the constraint.
-pub(in crate::input) fn read(
+/// Parses all resources that follow. `owner` is the id of the constraint.
+pub(in crate::input) fn parse(
     cursor: &mut Cursor<'_>,
     owner: &str,
-    detail: Detail,
+    detail: SuffixKind,
 ) -> Result<Resources, SyntaxError> {
-    let mut reader = Reader {
+    let mut reader = SetParser {
         owner,
         detail,
         resources: Resources::default(),
@@ -93,111 +93,111 @@ pub(in crate::input) fn read(
         is_plain: true,
         open: None,
     };
-    while let Some(word) = cursor.next_if(is_part) {
+    while let Some(word) = cursor.next_if(is_set_token) {
         if word.text().contains('=') {
-            reader.attribute(word);
+            reader.set_option(word);
         } else {
-            reader.word(word)?;
+            reader.push_word(word)?;
         }
     }
-    if let Some((_, place)) = reader.bracket {
+    if let Some((_, span)) = reader.bracket {
         return Err(SyntaxError {
             message: "the closing bracket is missing".to_owned(),
             help: "add the closing bracket behind the last resource of the set".to_owned(),
-            span: place,
+            span,
         });
     }
-    reader.close();
+    reader.close_set();
     if !reader.is_plain {
         reader.resources.plain.clear();
     }
     Ok(reader.resources)
 }
 
-/// Resources, brackets, and what is said of a set. All other `name=value` are attributes of the constraint.
-fn is_part(word: &str) -> bool {
+/// Returns whether a word is a resource, bracket or set option. Any other `name=value` is an option of the constraint.
+fn is_set_token(word: &str) -> bool {
     match word.split_once('=') {
         Some((name, _)) => matches!(name, "sequential" | "require-all"),
         None => !matches!(word, "{" | "}"),
     }
 }
 
-struct Reader<'o> {
+struct SetParser<'o> {
     owner: &'o str,
-    detail: Detail,
+    detail: SuffixKind,
     resources: Resources,
-    /// The bracket that is open.
+    /// The opening bracket that is not closed yet, and its span.
     bracket: Option<(char, Span)>,
     is_plain: bool,
-    /// The set that the next resource goes into, and what all of its resources have behind their colon.
+    /// The current set, and the role or action that its resources share.
     open: Option<(Element, Option<String>)>,
 }
 
-impl Reader<'_> {
-    /// A resource, perhaps with brackets right before or behind it.
-    fn word(&mut self, word: &Phrase) -> Result<(), SyntaxError> {
+impl SetParser<'_> {
+    /// Parses a resource and any brackets that are attached to it.
+    fn push_word(&mut self, word: &SpannedText) -> Result<(), SyntaxError> {
         let text = word.text();
-        if text == SET {
+        if text == SET_MARKER {
             self.is_plain = false;
             return Ok(());
         }
         let start = text.len() - text.trim_start_matches(['(', '[']).len();
         for at in 0..start {
-            let place = word.part(at..at + 1).place();
-            self.close();
+            let span = word.slice(at..at + 1).span();
+            self.close_set();
             self.is_plain = false;
-            self.bracket = text[at..].chars().next().map(|bracket| (bracket, place));
+            self.bracket = text[at..].chars().next().map(|bracket| (bracket, span));
         }
         let end = text.trim_end_matches([')', ']']).len().max(start);
         if start < end {
-            self.resource(&word.part(start..end))?;
+            self.push_resource(&word.slice(start..end))?;
         }
         if end < text.len() {
-            self.close();
+            self.close_set();
             self.bracket = None;
         }
         Ok(())
     }
 
-    fn resource(&mut self, word: &Phrase) -> Result<(), SyntaxError> {
+    fn push_resource(&mut self, word: &SpannedText) -> Result<(), SyntaxError> {
         let (id, detail) = match word.split_once(':') {
-            // The number of an instance, as old releases have it.
+            // Old releases allow a clone instance number here.
             Some((id, number)) if number.text().parse::<u32>().is_ok() => (id, Some(number)),
-            Some((id, detail)) => (id, Some(self.detail.read(&detail)?)),
+            Some((id, detail)) => (id, Some(self.detail.parse(&detail)?)),
             None => (word.clone(), None),
         };
         let kind = detail.as_ref().map(|detail| detail.text().to_owned());
         if self.open.as_ref().is_some_and(|(_, open)| *open != kind) {
-            self.close();
+            self.close_set();
         }
         if self.open.is_none() {
-            let mut set = self.new_set(id.place());
+            let mut set = self.new_set(id.span());
             if let Some(detail) = &detail {
-                set.set(self.detail.attribute(), detail.place(), detail.clone());
+                set.set(self.detail.attribute(), detail.span(), detail.clone());
             }
             self.open = Some((set, kind));
         }
         if let Some((set, _)) = &mut self.open {
-            set.push(Element::new("resource_ref", id.place()).with("id", id.clone()));
+            set.push(Element::new("resource_ref", id.span()).with("id", id.clone()));
         }
-        self.resources.plain.push(Named { id, detail });
+        self.resources.plain.push(ResourceRef { id, detail });
         Ok(())
     }
 
-    fn new_set(&self, place: Span) -> Element {
-        let mut set = Element::new("resource_set", place);
-        if let Some((bracket, place)) = self.bracket {
+    fn new_set(&self, span: Span) -> Element {
+        let mut set = Element::new("resource_set", span);
+        if let Some((bracket, span)) = self.bracket {
             if bracket == '[' {
-                set.set("require-all", place, implied("false", place));
+                set.set("require-all", span, implied("false", span));
             }
-            set.set("sequential", place, implied("false", place));
+            set.set("sequential", span, implied("false", span));
         }
         let number = self.resources.sets.len();
-        set.with_id_like(format!("{}-{number}", self.owner))
+        set.with_default_id(format!("{}-{number}", self.owner))
     }
 
-    /// `sequential=true`, before, between or behind the resources of a set.
-    fn attribute(&mut self, word: &Phrase) {
+    /// Applies a set option such as `sequential=true`, which can come before, between or after the resources.
+    fn set_option(&mut self, word: &SpannedText) {
         self.is_plain = false;
         let Some((name, value)) = word.split_once('=') else {
             return;
@@ -207,12 +207,12 @@ impl Reader<'_> {
             if is_default {
                 set.unset(name.text());
             } else {
-                set.set(name.text(), name.place(), value);
+                set.set(name.text(), name.span(), value);
             }
         }
     }
 
-    fn close(&mut self) {
+    fn close_set(&mut self) {
         let set = self.open.take();
         self.resources.sets.extend(set.map(|(set, _)| set));
     }

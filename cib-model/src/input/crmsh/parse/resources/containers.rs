@@ -1,23 +1,23 @@
-//! What is around other resources: `group g a b`, `clone c g`, `ms m db`. The members have commands of their own.
+//! Parses groups and clones: `group g a b`, `clone c g`, `ms m db`. Separate commands define their members.
 
 use crate::input::crmsh::lex::cursor::Cursor;
-use crate::input::crmsh::parse::common::body::{self, Grammar};
-use crate::input::draft::{Element, Phrase};
+use crate::input::crmsh::parse::common::body::{self, BodyGrammar};
+use crate::input::draft::{Element, SpannedText};
 use crate::text::{Span, SyntaxError};
 
-const GRAMMAR: Grammar = Grammar {
+const GRAMMAR: BodyGrammar = BodyGrammar {
     keywords: &["params", "meta"],
-    first: "instance_attributes",
+    default_tag: "instance_attributes",
 };
 
-/// The element without its members, and their names.
-pub(in crate::input) fn read(
+/// Returns the group or clone element without its members, and their ids.
+pub(in crate::input) fn parse(
     cursor: &mut Cursor<'_>,
     tag: &'static str,
-    place: Span,
-) -> Result<(Element, Vec<Phrase>), SyntaxError> {
+    span: Span,
+) -> Result<(Element, Vec<SpannedText>), SyntaxError> {
     let id = cursor.expect("a name")?;
-    let mut element = Element::new(tag, place).with("id", id.clone());
+    let mut element = Element::new(tag, span).with("id", id.clone());
     let mut members = vec![cursor.expect("a resource")?.clone()];
     if tag == "group" {
         let is_member = |word: &str| !word.contains('=');
@@ -27,6 +27,6 @@ pub(in crate::input) fn read(
             members.push(member.clone());
         }
     }
-    body::read(cursor, &mut element, id.text(), GRAMMAR)?;
+    body::parse(cursor, &mut element, id.text(), GRAMMAR)?;
     Ok((element, members))
 }

@@ -1,18 +1,18 @@
-//! `primitive vip IPaddr2 params ip=192.0.2.1`, and `rsc_template`, which is written in the same way.
+//! Parses `primitive vip IPaddr2 params ip=192.0.2.1`, and `rsc_template`, which has the same syntax.
 
 use crate::input::crmsh::lex::cursor::Cursor;
-use crate::input::crmsh::parse::common::body::{self, Grammar};
+use crate::input::crmsh::parse::common::body::{self, BodyGrammar};
 use crate::input::draft::values::implied;
-use crate::input::draft::{Element, Phrase};
+use crate::input::draft::{Element, SpannedText};
 use crate::text::{Span, SyntaxError};
 
-const GRAMMAR: Grammar = Grammar {
+const GRAMMAR: BodyGrammar = BodyGrammar {
     keywords: &["params", "meta", "utilization", "operations", "op"],
-    first: "instance_attributes",
+    default_tag: "instance_attributes",
 };
 
-/// Agents that have no provider.
-const CLASSES: [&str; 7] = [
+/// The agent classes that have no provider.
+const CLASSES_WITHOUT_PROVIDER: [&str; 7] = [
     "heartbeat",
     "lsb",
     "nagios",
@@ -22,39 +22,39 @@ const CLASSES: [&str; 7] = [
     "upstart",
 ];
 
-pub(in crate::input) fn read(
+pub(in crate::input) fn parse(
     cursor: &mut Cursor<'_>,
     tag: &'static str,
-    place: Span,
+    span: Span,
 ) -> Result<Element, SyntaxError> {
     let id = cursor.expect("a name")?;
     let agent = cursor.expect("an agent, such as `IPaddr2`")?;
-    let mut element = Element::new(tag, place).with("id", id.clone());
+    let mut element = Element::new(tag, span).with("id", id.clone());
     set_agent(&mut element, agent);
-    body::read(cursor, &mut element, id.text(), GRAMMAR)?;
+    body::parse(cursor, &mut element, id.text(), GRAMMAR)?;
     Ok(element)
 }
 
-/// `CLASS:PROVIDER:TYPE`, `CLASS:TYPE`, `TYPE`, or `@TEMPLATE`.
-fn set_agent(element: &mut Element, agent: &Phrase) {
-    let place = agent.place();
+/// Sets the agent attributes from `CLASS:PROVIDER:TYPE`, `CLASS:TYPE`, `TYPE` or `@TEMPLATE`.
+fn set_agent(element: &mut Element, agent: &SpannedText) {
+    let span = agent.span();
     let text = agent.text();
     if text.starts_with('@') {
-        let template = agent.part(1..text.len());
-        return element.set("template", template.place(), template);
+        let template = agent.slice(1..text.len());
+        return element.set("template", template.span(), template);
     }
-    let mut set = |name, value: Phrase| element.set(name, value.place(), value);
+    let mut set = |name, value: SpannedText| element.set(name, value.span(), value);
     let Some((class, rest)) = agent.split_once(':') else {
-        // Nobody means a fence agent of the class `ocf`, which crmsh before 4.6.1 makes of it.
+        // crmsh before 4.6.1 gives a bare fence agent the class `ocf`, which is never what the user intends.
         if text.starts_with("fence_") {
-            set("class", implied("stonith", place));
+            set("class", implied("stonith", span));
         } else {
-            set("class", implied("ocf", place));
-            set("provider", implied("heartbeat", place));
+            set("class", implied("ocf", span));
+            set("provider", implied("heartbeat", span));
         }
         return set("type", agent.clone());
     };
-    let has_provider = !CLASSES.contains(&class.text());
+    let has_provider = !CLASSES_WITHOUT_PROVIDER.contains(&class.text());
     set("class", class);
     match rest.split_once(':') {
         Some((provider, kind)) if has_provider => {
@@ -63,7 +63,7 @@ fn set_agent(element: &mut Element, agent: &Phrase) {
         }
         _ => {
             if has_provider {
-                set("provider", implied("heartbeat", place));
+                set("provider", implied("heartbeat", span));
             }
             set("type", rest);
         }

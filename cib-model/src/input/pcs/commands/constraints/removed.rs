@@ -1,16 +1,16 @@
-//! Constraints that a command takes away.
+//! Applies the pcs commands that remove constraints.
 
-use crate::input::draft::{Element, Phrase};
-use crate::input::pcs::state::Made;
+use crate::input::draft::{Element, SpannedText};
+use crate::input::pcs::state::State;
 
-/// Removes constraints by their ids, or by those of their rules.
-pub(super) fn by_id(ids: &[Phrase], made: &mut Made) {
+/// Removes the constraints that have one of these ids, or contain a rule that has one.
+pub(super) fn remove_by_id(ids: &[SpannedText], state: &mut State) {
     let is_named = |element: &Element| {
-        let id = element.probable_id();
+        let id = element.effective_id();
         ids.iter().any(|known| known.text() == id)
     };
     for id in ids {
-        made.remove_constraints(id.text(), |it| {
+        state.remove_constraints(id.text(), |it| {
             is_named(it)
                 || it
                     .elements()
@@ -19,35 +19,37 @@ pub(super) fn by_id(ids: &[Phrase], made: &mut Made) {
     }
 }
 
-/// `location remove ID`, `colocation remove ID ID`, `order remove ID ...`, `ticket remove TICKET ID`
-pub(super) fn of_kind(kind: &Phrase, words: &[Phrase], made: &mut Made) {
-    let is_one = |value: Option<&Phrase>| {
+/// Applies `location remove ID`, `colocation remove ID ID`, `order remove ID ...` or `ticket remove TICKET ID`.
+pub(super) fn remove_by_type(kind: &SpannedText, words: &[SpannedText], state: &mut State) {
+    let is_listed = |value: Option<&SpannedText>| {
         value.is_some_and(|value| words.iter().any(|word| word.text() == value.text()))
     };
-    let is_meant = |it: &Element| match (kind.text(), it.tag()) {
-        ("colocation", "rsc_colocation") => is_one(it.value("with-rsc")) && is_one(it.value("rsc")),
-        ("order", "rsc_order") => is_one(it.value("first")) || is_one(it.value("then")),
-        ("ticket", "rsc_ticket") => is_one(it.value("ticket")) && is_one(it.value("rsc")),
+    let is_target = |it: &Element| match (kind.text(), it.tag()) {
+        ("colocation", "rsc_colocation") => {
+            is_listed(it.value("with-rsc")) && is_listed(it.value("rsc"))
+        }
+        ("order", "rsc_order") => is_listed(it.value("first")) || is_listed(it.value("then")),
+        ("ticket", "rsc_ticket") => is_listed(it.value("ticket")) && is_listed(it.value("rsc")),
         _ => false,
     };
     if kind.text() == "location" {
-        return by_id(words, made);
+        return remove_by_id(words, state);
     }
     for word in words {
-        made.remove_constraints(word.text(), is_meant);
+        state.remove_constraints(word.text(), is_target);
         // pcs removes the resource from the sets of all kinds of constraints.
         if kind.text() == "order" {
-            made.remove_from_sets(word.text());
+            state.remove_from_sets(word.text());
         }
     }
 }
 
-/// A resource has one preference for a node: the last.
-pub(super) fn replaced_by(new: &Element, made: &mut Made) {
+/// Removes the location constraints that `new` replaces: pcs keeps only the last one for each resource and node.
+pub(super) fn remove_replaced_locations(new: &Element, state: &mut State) {
     let resource = new.value("rsc").or_else(|| new.value("rsc-pattern"));
-    made.remove_constraints(resource.map_or("", Phrase::text), |it| {
+    state.remove_constraints(resource.map_or("", SpannedText::text), |it| {
         let is_same = |name: &&str| {
-            let [known, new] = [it, new].map(|of| of.value(name).map(Phrase::text));
+            let [known, new] = [it, new].map(|element| element.value(name).map(SpannedText::text));
             known == new
         };
         it.tag() == "rsc_location"
@@ -56,18 +58,18 @@ pub(super) fn replaced_by(new: &Element, made: &mut Made) {
     });
 }
 
-/// `resource clear ID [NODE]`: takes back what `ban` and `move` leave.
-pub(in crate::input::pcs::commands) fn clear(
-    resource: &Phrase,
-    node: Option<&Phrase>,
-    made: &mut Made,
+/// Applies `resource clear ID [NODE]`, which removes the constraints that `ban` and `move` created.
+pub(in crate::input::pcs::commands) fn clear_move_constraints(
+    resource: &SpannedText,
+    node: Option<&SpannedText>,
+    state: &mut State,
 ) {
-    made.remove_constraints(resource.text(), |it| {
-        let has = |name, value: &Phrase| {
-            let known: Option<&Phrase> = it.value(name);
+    state.remove_constraints(resource.text(), |it| {
+        let has = |name, value: &SpannedText| {
+            let known: Option<&SpannedText> = it.value(name);
             known.is_some_and(|known| known.text() == value.text())
         };
-        it.probable_id().starts_with("cli-")
+        it.effective_id().starts_with("cli-")
             && has("rsc", resource)
             && node.is_none_or(|node| has("node", node))
     });
