@@ -27,29 +27,29 @@ use clap::{CommandFactory as _, Parser as _};
 
 use crate::report::hints;
 
-/// Nothing at or above `--fail-on`.
-const CLEAN: u8 = 0;
-/// Findings.
-const FINDINGS: u8 = 1;
-/// Wrong usage, or something that could not be read or written.
-const TROUBLE: u8 = 2;
+/// Exit status: no finding at or above `--fail-on`.
+const EXIT_CLEAN: u8 = 0;
+/// Exit status: at least one finding at or above `--fail-on`.
+const EXIT_FINDINGS: u8 = 1;
+/// Exit status: wrong usage, or an input or output error.
+const EXIT_ERROR: u8 = 2;
 
-/// Does what the arguments say, and tells how it went: 0 clean, 1 findings, 2 trouble.
+/// Runs the command line and returns the exit status: 0 if clean, 1 for findings, 2 for errors.
 ///
 /// The first argument is the name of the program.
 pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     let code = match Args::try_parse_from(arguments) {
-        Ok(args) => command(args),
-        Err(error) => usage(&error),
+        Ok(args) => dispatch(args),
+        Err(error) => print_usage_error(&error),
     };
     code.into()
 }
 
-fn command(args: Args) -> u8 {
+fn dispatch(args: Args) -> u8 {
     match args.command {
-        Some(Command::Fencing(show)) => commands::fencing::show(&show, args.color),
-        Some(Command::Needs(show)) => commands::needs::show(&show, args.color),
-        Some(Command::Drill(show)) => commands::drill::show(&show, args.color),
+        Some(Command::Fencing(options)) => commands::fencing::run(&options, args.color),
+        Some(Command::Needs(options)) => commands::needs::run(&options, args.color),
+        Some(Command::Drill(options)) => commands::drill::run(&options, args.color),
         Some(Command::Explain { rule }) => commands::catalogue::explain(&rule, args.color),
         Some(Command::Rules { format }) => commands::catalogue::rules(format, args.color),
         Some(Command::Init(init)) => commands::init::init(&init),
@@ -59,28 +59,32 @@ fn command(args: Args) -> u8 {
     }
 }
 
-/// Help and the version are asked for; everything else is wrong usage.
-fn usage(error: &clap::Error) -> u8 {
-    // Nobody is left to tell if this fails.
+/// Prints a clap error and returns the exit status. `--help` and `--version` also arrive here, and succeed.
+fn print_usage_error(error: &clap::Error) -> u8 {
+    // If printing fails, there is no way to report it.
     let _ = error.print();
-    if error.use_stderr() { TROUBLE } else { CLEAN }
+    if error.use_stderr() {
+        EXIT_ERROR
+    } else {
+        EXIT_CLEAN
+    }
 }
 
 fn lint(args: &LintArgs, color: args::Color) -> u8 {
     if args.paths.is_empty() && !args.live {
-        return usage(&nothing_to_lint());
+        return print_usage_error(&missing_input_error());
     }
-    if let Err(error) = is_possible(args) {
-        return usage(&error);
+    if let Err(error) = validate_args(args) {
+        return print_usage_error(&error);
     }
     commands::check::check(args, color).unwrap_or_else(|error| {
-        output::complain(&error);
-        TROUBLE
+        output::print_message(&error);
+        EXIT_ERROR
     })
 }
 
-/// What the clock of this machine says.
-fn clock() -> DateTime {
+/// Returns the current system time.
+fn system_time() -> DateTime {
     let epoch = SystemTime::UNIX_EPOCH;
     let seconds = match SystemTime::now().duration_since(epoch) {
         Ok(since) => i64::try_from(since.as_secs()),
@@ -89,12 +93,12 @@ fn clock() -> DateTime {
     DateTime::from_epoch_seconds(seconds.unwrap_or_default())
 }
 
-fn nothing_to_lint() -> clap::Error {
+fn missing_input_error() -> clap::Error {
     let message = "nothing to check: name a file, `-` for standard input, or --live";
     Args::command().error(ErrorKind::MissingRequiredArgument, message)
 }
 
-fn is_possible(args: &LintArgs) -> Result<(), clap::Error> {
+fn validate_args(args: &LintArgs) -> Result<(), clap::Error> {
     let (kind, message) = if args.fixes.fix && args.live {
         let message = format!(
             "--{} cannot change a running cluster; --live --{} shows what it would fix",

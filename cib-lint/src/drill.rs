@@ -1,6 +1,6 @@
-//! The fire drill: what the cluster does when a node or a service fails.
+//! Failure simulation (the drill): shows what the cluster does when a node or a service fails.
 //!
-//! [`DrillReport`] is plain data. Each format has its own file, which only shows these data.
+//! [`DrillReport`] is plain data. Each output format has its own file, which only renders that data.
 //!
 //! ```
 //! use cib_lint::drill::{self, DrillReport};
@@ -38,49 +38,52 @@ pub use query::unknown::UnknownEvent;
 use serde::Serialize;
 pub use table::{event_table, scores_table, table};
 
-/// What the cluster does when something fails.
+/// The simulated reaction of a cluster to each failure.
 ///
-/// Names are as in the document. The formats escape them.
+/// Names are unescaped, as in the document. The output formats escape them.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct DrillReport {
     /// The name of the cluster, if the document has it.
     pub cluster: Option<String>,
-    /// The cluster nodes, in the order of the document.
+    /// The cluster nodes, in document order.
     pub nodes: Vec<String>,
-    /// What runs on them, in the order of the document.
+    /// The services of the cluster, in document order.
     pub services: Vec<Service>,
-    /// The primitives that are to stay stopped (`target-role`).
+    /// The primitives that `target-role` keeps stopped.
     pub disabled: Vec<String>,
     /// Whether the cluster starts nothing, because fencing is enabled and there is no fence device.
     pub lacks_fencing: bool,
     /// The cluster option that keeps the cluster from starting anything, such as `maintenance-mode`.
     pub idle_by: Option<String>,
-    /// What runs before anything happens.
+    /// The placement before any event.
     pub running: Vec<PlacedInstance>,
-    /// What runs by the status section, where the cluster will change that although nothing more happens. Else empty.
+    /// The placement according to the status section, if the cluster is about to change it without any further event.
+    /// Otherwise empty.
     pub found: Vec<PlacedInstance>,
-    /// Why it is not known what runs now, so that nothing is known but the start: words behind `because`.
+    /// The reason why the current placement is unknown, so that only the cold start can be simulated. A clause to
+    /// follow "because".
     pub doubt: Option<String>,
-    /// Why it is not known what the cluster makes of [`found`](Self::found), so that `running` is empty.
+    /// The reason why the placement that follows [`found`](Self::found) is unknown. `running` is then empty.
     pub unsettled: Option<String>,
-    /// What can happen, and what follows.
+    /// The simulated events and their outcomes.
     pub events: Vec<PlayedEvent>,
-    /// The scores of the first services that run nowhere after the start.
+    /// The scores of the first few services that cannot run anywhere after a cold start.
     pub unstarted: Vec<Scores>,
-    /// The scores that decide after the first event, if one was asked for. Behind a resource that follows another is that other.
+    /// The deciding scores after the first event, if an event was requested. A resource that is placed with another is
+    /// followed by that other resource.
     pub scores: Vec<Scores>,
 }
 
-/// What people see as one: a primitive or a group, cloned or not.
+/// A top-level resource as users see it: a primitive or a group, cloned or not.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Service {
     /// The id of the group, else of the primitive.
     pub name: String,
-    /// Its primitives.
+    /// The ids of its primitives.
     pub resources: Vec<String>,
-    /// The ids of what it is in, such as its clone.
+    /// The ids of the enclosing resources, such as its clone.
     pub containers: Vec<String>,
     /// Whether it runs on several nodes at once.
     pub is_clone: bool,
@@ -88,7 +91,7 @@ pub struct Service {
     pub is_fence_device: bool,
 }
 
-/// Something that can happen, and what follows.
+/// A simulated event and its outcome.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 #[expect(
@@ -96,116 +99,117 @@ pub struct Service {
     reason = "programs read `is_unnoticed` and `is_left_alone`"
 )]
 pub struct PlayedEvent {
-    /// What happens.
+    /// The kind of event.
     pub event: EventKind,
-    /// To which node or primitive. None for the start.
+    /// The affected node or primitive. `None` for the cold start.
     pub subject: Option<String>,
-    /// To which instance of a unique clone.
+    /// The affected instance, for a unique clone.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub instance: Option<u32>,
-    /// On which node a primitive fails.
+    /// The node on which the primitive fails.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub node: Option<String>,
-    /// Whether it is known what follows.
+    /// Whether the outcome is known.
     pub known: bool,
-    /// Why it is not known: words behind `because`.
+    /// The reason why the outcome is unknown: a clause to follow "because".
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
-    /// What runs afterwards.
+    /// The placement after the event.
     pub placement: Vec<PlacedInstance>,
-    /// The results that were found where promotion scores decide, so that it is not known: first that of the assumed scores.
+    /// The possible outcomes, if the result depends on promotion scores. The outcome for the assumed scores comes
+    /// first.
     #[serde(skip)]
     pub possible: Vec<Self>,
-    /// Of a possible result: the promotion scores that lead to it, in words behind `with`. None if they are the assumed ones, or
-    /// only choose between instances.
+    /// For a possible outcome: the promotion scores that lead to it, as a phrase to follow "with". `None` if they are
+    /// the assumed scores, or only choose between instances.
     #[serde(skip)]
     pub condition: Option<String>,
-    /// Of a possible result: whether the agent is known to give these scores by default.
+    /// For a possible outcome: whether the agent is known to set these scores by default.
     #[serde(skip)]
     pub is_default: bool,
-    /// What ran before.
+    /// The placement before the event.
     #[serde(skip)]
     pub before: Vec<PlacedInstance>,
-    /// Primitives that run where they ran, and were stopped in between.
+    /// Primitives that are restarted and end up on the same node.
     #[serde(skip)]
     pub restarted: Vec<String>,
-    /// The same, with the node of each and the reason.
+    /// The restarted instances, each with its node and the reason.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub restarts: Vec<RestartedInstance>,
-    /// Primitives that move although they could stay: the least `resource-stickiness` would keep them.
+    /// Primitives that move although they could stay: any positive `resource-stickiness` would keep them.
     #[serde(skip)]
     pub unforced: Vec<String>,
-    /// Primitives that are promoted, and the other nodes on which they could be as well.
+    /// Promoted primitives, each with the other nodes on which it could equally be promoted.
     #[serde(skip)]
     pub alternatives: Vec<(String, Vec<String>)>,
-    /// Primitives that are promoted and could be elsewhere, and what would then run nowhere.
+    /// Primitives that could be promoted elsewhere, each with the resources that could then not run.
     #[serde(skip)]
     pub stranded: Vec<(String, Vec<String>)>,
-    /// The same with what would then run, and runs nowhere now.
+    /// Primitives that could be promoted elsewhere, each with the stopped resources that could then run.
     #[serde(skip)]
     pub rescued: Vec<(String, Vec<String>)>,
-    /// The devices that fence the node that failed.
+    /// The devices that fence the failed node.
     #[serde(skip)]
     pub fenced_by: Vec<String>,
-    /// What the cluster does about a resource that fails.
+    /// The cluster's reaction to the resource failure.
     #[serde(skip)]
     pub reaction: Reaction,
-    /// Whether nobody notices the failure. [`reaction`](Self::reaction) says why.
+    /// Whether the cluster does not notice the failure. [`reaction`](Self::reaction) gives the reason.
     #[serde(skip)]
     pub is_unnoticed: bool,
-    /// Whether the resource that failed is left as it is (`on-fail`), as [`reaction`](Self::reaction) says too.
+    /// Whether `on-fail` leaves the failed resource as it is. [`reaction`](Self::reaction) reports this too.
     #[serde(skip)]
     pub is_left_alone: bool,
-    /// Whether this follows its first failure: Pacemaker does not try to start it there again.
+    /// Whether the outcome follows the first failure: Pacemaker does not retry the start on that node.
     #[serde(skip)]
     pub is_at_once: bool,
-    /// Why no device fences it.
+    /// The reason why the failed node is not fenced.
     #[serde(skip)]
     pub not_fenced: Option<NotFenced>,
 }
 
-/// What the cluster does about a resource that fails.
+/// The cluster's reaction to a resource failure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum Reaction {
-    /// It starts the resource again, there or elsewhere.
+    /// The cluster restarts the resource, on the same node or another.
     Recovery,
-    /// It does not notice: the resource has no monitor.
+    /// The failure goes unnoticed: the resource has no monitor.
     Nothing,
-    /// It does not notice: the resource has a monitor, but none for the role that it has there.
+    /// The failure goes unnoticed: the resource has no monitor for its role on that node.
     NothingInRole,
-    /// It leaves the resource as it is (`on-fail`).
+    /// The cluster leaves the resource as it is (`on-fail`).
     LeftAlone,
-    /// It puts the node in standby (`on-fail`).
+    /// The cluster puts the node in standby (`on-fail`).
     Standby,
-    /// It does not notice: the resource is in maintenance, so that its monitors do not run.
+    /// The failure goes unnoticed: the resource is in maintenance, so its monitors do not run.
     NothingInMaintenance,
-    /// It notices the failure, but does not restart the resource (`is-managed=false`).
+    /// The cluster notices the failure, but does not restart the resource (`is-managed=false`).
     Unmanaged,
 }
 
-/// Why a node that failed is not fenced.
+/// The reason why a failed node is not fenced.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum NotFenced {
     /// Fencing is disabled: the cluster does not wait for it.
     Disabled,
-    /// Nothing can fence the node: the cluster waits until somebody confirms that it is off.
+    /// No device can fence the node: the cluster waits until an administrator confirms that it is off.
     Impossible,
 }
 
-/// What can happen to a cluster.
+/// The kind of a simulated event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum EventKind {
-    /// All nodes come up, and nothing runs yet.
+    /// A cold start: all nodes come up, and no resource runs yet.
     Start,
-    /// Nothing more happens than what the cluster has to do now.
+    /// No new event: the cluster only completes its pending actions.
     Now,
     /// A node fails.
     NodeFails,
-    /// A node that failed comes back.
+    /// A failed node rejoins the cluster.
     NodeReturns,
     /// A node is put in standby.
     NodeStandby,
@@ -219,27 +223,28 @@ pub enum EventKind {
 pub struct PlacedInstance {
     /// The id of the primitive.
     pub resource: String,
-    /// Which instance of a unique clone.
+    /// The instance number, for a unique clone.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub instance: Option<u32>,
-    /// The node. None if it runs nowhere.
+    /// The node that runs the instance. `None` if it is stopped.
     pub node: Option<String>,
-    /// In which role.
+    /// The role of the instance.
     pub role: Role,
 }
 
-/// An instance that runs where it ran before, and was stopped in between.
+/// An instance that is restarted and ends up on the same node.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[non_exhaustive]
 pub struct RestartedInstance {
     /// The id of the primitive.
     pub resource: String,
-    /// Where it runs.
+    /// The node that runs the instance.
     pub node: String,
     /// Another node on which it ran in between.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub via: Option<String>,
-    /// What makes it restart: words behind `because`. None if nothing else does, as after its own failure.
+    /// The cause of the restart: a clause to follow "because". `None` without an outside cause, as after its own
+    /// failure.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
 }
@@ -248,35 +253,35 @@ pub struct RestartedInstance {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Role {
-    /// It runs nowhere.
+    /// The instance is stopped.
     Stopped,
-    /// It runs, and cannot be promoted.
+    /// The instance runs, and is not promotable.
     Started,
-    /// It runs, and is not promoted.
+    /// The instance runs in the unpromoted role.
     Unpromoted,
-    /// It is promoted.
+    /// The instance runs in the promoted role.
     Promoted,
 }
 
 impl DrillReport {
-    /// What happens to all nodes together, after a full stop of the cluster.
+    /// Returns the cold start event, in which all nodes start after a full stop of the cluster.
     pub fn start(&self) -> Option<&PlayedEvent> {
         let mut events = self.events.iter();
         events.find(|event| event.event == EventKind::Start)
     }
 
-    /// Whether the cluster starts nothing for want of a fence device: what does not run cannot fail.
+    /// Returns whether nothing runs because there is no fence device. No resource can fail then.
     fn runs_nothing(&self) -> bool {
         self.lacks_fencing && self.running.iter().all(|it| it.node.is_none())
     }
 
-    /// The primitives that run nowhere although nobody disabled them: after the start, or after the events that were asked for.
-    /// Fence devices do not count: the cluster can use them wherever they run.
+    /// Returns the primitives that are not disabled but cannot run anywhere, after the cold start or the requested
+    /// events. Fence devices are left out: the cluster can use them wherever they run.
     pub fn gaps(&self) -> impl Iterator<Item = &str> {
         let start = self.start().map(std::slice::from_ref);
         let events = start.unwrap_or(&self.events).iter();
         let stopped = events.flat_map(|event| {
-            let stopped = event.assumed().placement.iter();
+            let stopped = event.assumed_outcome().placement.iter();
             let is_sure = |it| event.possible.iter().all(|end| end.placement.contains(it));
             stopped.filter(move |it| it.node.is_none() && is_sure(*it))
         });
@@ -291,8 +296,8 @@ impl DrillReport {
 }
 
 impl Service {
-    /// What a name means here: one of the primitives, or all.
-    fn meant(&self, name: &str) -> &str {
+    /// Returns `name` if it is one of the primitives, else the name of the whole service.
+    fn resolve_name(&self, name: &str) -> &str {
         let mut resources = self.resources.iter();
         let named = resources.find(|it| *it == name);
         named.map_or(&self.name, String::as_str)

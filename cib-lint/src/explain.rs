@@ -15,7 +15,7 @@ use std::fmt::Write as _;
 
 use cib_model::facts;
 use cib_rules::{Category, Example, Rule};
-use example::Text;
+use example::ExampleFile;
 #[cfg(feature = "html")]
 pub(crate) use html::html;
 pub use profiles::profiles;
@@ -23,7 +23,7 @@ pub use profiles::profiles;
 pub(crate) use terminal::severity;
 pub use terminal::terminal;
 
-/// The page of a rule as Markdown.
+/// Returns the page of a rule as Markdown.
 ///
 /// ```
 /// let rule = cib_rules::find("xml-syntax").unwrap();
@@ -44,7 +44,7 @@ pub fn markdown(rule: &'static Rule) -> String {
         let _ = write!(page, "\n## {}\n", section.title);
         for part in section.parts {
             let _ = match part {
-                Part::Words(words) => write!(page, "\n{words}\n"),
+                Part::Prose(words) => write!(page, "\n{words}\n"),
                 Part::Example { title, texts } => {
                     let _ = write!(page, "\n{title}:\n");
                     texts
@@ -66,14 +66,14 @@ pub fn markdown(rule: &'static Rule) -> String {
     page
 }
 
-fn example_text(text: &Text, page: &mut String) -> std::fmt::Result {
+fn example_text(text: &ExampleFile, page: &mut String) -> std::fmt::Result {
     if let Some(name) = text.name {
         write!(page, "\n`{name}`:\n")?;
     }
     write!(page, "\n```{}\n{}```\n", text.language(), text.text)
 }
 
-/// The list of these rules as Markdown, with links to their pages.
+/// Returns a Markdown index of these rules, with links to their pages.
 pub fn index(rules: &[&Rule]) -> String {
     let mut page = String::from(
         "# Rules\n\nAll rules, by category. `cib-lint explain RULE` prints the page of a rule.\n",
@@ -138,14 +138,14 @@ struct Section {
 }
 
 enum Part {
-    /// Markdown.
-    Words(&'static str),
-    /// A configuration, and the files beside it.
+    /// Markdown text.
+    Prose(&'static str),
+    /// An example configuration and its related files.
     Example {
         title: String,
-        texts: Vec<Text>,
+        texts: Vec<ExampleFile>,
     },
-    /// Lines for a shell, one for each tool.
+    /// Shell commands, one for each tool.
     Commands(Vec<String>),
     Link(&'static str),
 }
@@ -169,8 +169,8 @@ fn sections(rule: &'static Rule) -> impl Iterator<Item = Section> {
     let commands = commands.map(Part::Commands);
     let links = rule.references.iter().copied().map(Part::Link);
     let sections = [
-        ("Why", vec![Part::Words(rule.why)]),
-        ("What to do", vec![Part::Words(rule.remedy)]),
+        ("Why", vec![Part::Prose(rule.why)]),
+        ("What to do", vec![Part::Prose(rule.remedy)]),
         ("Reported", bad.collect()),
         ("Commands", commands.into_iter().collect()),
         ("Not reported", good.collect()),

@@ -1,6 +1,6 @@
 //! How each node of a cluster is fenced: by which devices, from which nodes, and what can prevent it.
 //!
-//! [`FencingReport`] is plain data. Each format has its own file, which only shows these data.
+//! [`FencingReport`] is plain data. Each output format has its own file, which only renders that data.
 //!
 //! ```
 //! use cib_lint::fencing::{self, FencingReport};
@@ -26,9 +26,9 @@ mod svg;
 mod table;
 
 pub use dot::dot;
-pub use files::of_files;
 #[cfg(feature = "cli")]
-pub(crate) use files::of_files_to_be_shown;
+pub(crate) use files::display_reports;
+pub use files::of_files;
 pub use json::{json, json_with_record};
 pub(crate) use labels::summary;
 pub use mermaid::mermaid;
@@ -38,41 +38,42 @@ pub(crate) use svg::STYLE;
 pub use svg::svg;
 pub use table::table;
 
-/// How each node of a cluster is fenced.
+/// A report on how each node of a cluster is fenced.
 ///
-/// Names are as in the document. The formats escape them.
+/// Names are unescaped, as in the document. The output formats escape them.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct FencingReport {
     /// The name of the cluster, if the document has it.
     pub cluster: Option<String>,
     /// The Pacemaker release that the report is for.
     pub pacemaker: String,
-    /// Whether fencing is enabled. None if the document does not tell.
+    /// Whether fencing is enabled. `None` if unknown.
     pub enabled: Option<bool>,
-    /// The nodes, in the order of the document.
+    /// The nodes, in document order.
     pub nodes: Vec<FencedNode>,
-    /// The fence devices that fence no node, in the order of the document.
+    /// The fence devices that fence no node, in document order.
     pub idle: Vec<IdleDevice>,
-    /// What happens when the cluster splits into two partitions of the same size. None if it cannot, or if fencing is disabled.
+    /// The analysis of a split into two partitions of equal size. `None` if no such split is possible, or if fencing is
+    /// disabled.
     pub split: Option<Split>,
 }
 
-/// How one node is fenced.
+/// The fencing setup of one node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct FencedNode {
-    /// Its name.
+    /// The name of the node.
     pub name: String,
-    /// What it is.
+    /// The kind of node.
     pub kind: Kind,
-    /// Whether the cluster can fence it.
+    /// Whether the cluster can fence the node.
     pub coverage: Coverage,
-    /// The ways to fence it, in the order in which the fencer tries them.
+    /// The ways to fence the node, in the order in which the fencer tries them.
     pub ways: Vec<Way>,
-    /// What can prevent its fencing, the worst first.
+    /// Problems that can prevent the fencing of the node, worst first.
     pub weaknesses: Vec<Weakness>,
 }
 
-/// What a node is.
+/// The kind of a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Kind {
@@ -92,22 +93,22 @@ pub enum Kind {
 pub enum Coverage {
     /// Fencing is disabled.
     Disabled,
-    /// No device can fence it.
+    /// No device can fence the node.
     Uncovered,
     /// Only the node itself can run its fence devices.
     OnlyByItself,
-    /// Another node can fence it.
+    /// Another node can fence the node.
     Covered,
     /// A guest node, fenced by stopping its resource.
     WithItsHost,
-    /// Its own watchdog resets it, and the other nodes wait for that.
+    /// The node's own watchdog resets it, and the other nodes wait for that.
     ByWatchdog,
-    /// The document does not tell.
+    /// The document is not sufficient to decide.
     Undecided,
 }
 
 impl Coverage {
-    /// Whether the node cannot be fenced.
+    /// Returns whether the node cannot be fenced.
     pub fn is_gap(self) -> bool {
         matches!(self, Self::Disabled | Self::Uncovered | Self::OnlyByItself)
     }
@@ -116,71 +117,71 @@ impl Coverage {
 /// One way to fence a node: a level of its topology, or without a topology all devices that can fence it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Way {
-    /// The index of the level: all its devices must succeed. None without a topology: one device is enough.
+    /// The index of the level, whose devices must all succeed. `None` without a topology, where one device is enough.
     pub level: Option<u8>,
-    /// Whether it works. None if the document does not tell.
+    /// Whether this way can fence the node. `None` if unknown.
     pub works: Option<bool>,
-    /// The devices.
+    /// The fence devices of this way.
     pub devices: Vec<Device>,
 }
 
 /// A fence device, from the point of view of its target.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Device {
-    /// Its id.
+    /// The resource id of the device.
     pub name: String,
-    /// Its agent. None if the device does not exist.
+    /// The fence agent. `None` if the device does not exist.
     pub agent: Option<String>,
-    /// Why it cannot fence the node.
+    /// The reason why the device cannot fence the node, if any.
     pub fault: Option<Fault>,
-    /// Whether it can fence the node. None if the document does not tell.
+    /// Whether the device can fence the node. `None` if unknown.
     pub usable: Option<bool>,
-    /// The name that the agent has for the node, if it is a different one.
+    /// The name under which the agent knows the node, if it differs from the node name.
     pub plug: Option<String>,
-    /// The other cluster nodes that can run it.
+    /// The other cluster nodes that can run the device.
     pub runs_on: Vec<String>,
-    /// The other cluster nodes that may be able to run it: the document does not tell.
+    /// The other cluster nodes for which it is unknown whether they can run the device.
     pub may_run_on: Vec<String>,
     /// The number of other cluster nodes.
     pub others: usize,
-    /// Whether the node itself can run it. None if the document does not tell.
+    /// Whether the target node itself can run the device. `None` if unknown.
     pub runs_on_target: Option<bool>,
     /// Whether this is the watchdog of the node itself, not a device.
     pub is_watchdog: bool,
-    /// The delay before it fences the node. None if it depends on a rule.
+    /// The delay before the device fences the node. `None` if it depends on a rule.
     pub delay: Option<Delay>,
     /// The action that Pacemaker requests: `reboot` or `off`.
     pub action: Option<String>,
     /// The timeout, in milliseconds.
     pub timeout_ms: Option<u64>,
-    /// What it uses to fence.
+    /// The hypervisor, board or disk through which the device fences.
     pub endpoint: Option<Endpoint>,
 }
 
 /// A fence device that fences no node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct IdleDevice {
-    /// Its id.
+    /// The resource id of the device.
     pub name: String,
-    /// Its agent.
+    /// The fence agent.
     pub agent: String,
-    /// Its targets, as in the document. None if the document does not tell.
+    /// The targets of the device, as written in the document. `None` if unknown.
     pub targets: Option<Vec<String>>,
 }
 
-/// Why a device cannot fence a node.
+/// The reason why a device cannot fence a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Fault {
     /// The device does not exist.
     Missing,
-    /// The configuration keeps it stopped.
+    /// The configuration keeps the device stopped.
     Stopped,
-    /// The node is not one of its targets.
+    /// The node is not a target of the device.
     NotItsTarget,
-    /// Only the node itself can run it.
+    /// Only the target node itself can run the device.
     OnlyOnItsTarget,
-    /// No cluster node can run it.
+    /// No cluster node can run the device.
     NobodyMayRun,
 }
 
@@ -193,68 +194,68 @@ pub struct Delay {
     pub max_ms: u64,
 }
 
-/// What a device uses to fence.
+/// The hypervisor, board, disk or other system through which a device fences.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Endpoint {
-    /// `hypervisor`, `board`, `disk`, ...
+    /// The kind of endpoint, such as `hypervisor`, `board` or `disk`.
     pub kind: &'static str,
-    /// The host, address or path. Of a URI, only the host. None if the document does not tell or hides it.
+    /// The host, address or path; for a URI, only its host. `None` if it is unknown or hidden.
     pub host: Option<String>,
 }
 
-/// Something that can prevent the fencing of a node.
+/// A problem that can prevent the fencing of a node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Weakness {
-    /// Its kind, for programs. A `condition` is what has to be true outside the configuration, and a `finding` is a
-    /// warning or error of the lint about one of the node's devices.
+    /// The machine-readable kind. A `condition` is a requirement outside the configuration, and a `finding` is a lint
+    /// warning or error about one of the node's devices.
     pub kind: &'static str,
     /// The description: lower case, no full stop.
     pub text: String,
-    /// The endpoint, if it is about one.
+    /// The affected endpoint, if any.
     pub endpoint: Option<Endpoint>,
 }
 
-/// What happens when the cluster splits into two partitions of the same size.
+/// The analysis of a cluster split into two partitions of equal size.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Split {
-    /// The partitions.
+    /// The two partitions.
     pub halves: [Half; 2],
-    /// Which partition keeps quorum. None without a `corosync.conf` that tells.
+    /// The partition that keeps quorum. `None` unless a `corosync.conf` determines it.
     pub tie: Option<Tie>,
-    /// Which partition survives.
+    /// The partition that survives.
     pub outcome: Outcome,
 }
 
-/// Which partition keeps quorum in a split into two of the same size.
+/// The partition that keeps quorum in a split into two of equal size.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Tie {
-    /// Both, in a cluster of two nodes (`two_node`).
+    /// Both partitions keep quorum, in a two-node cluster (`two_node`).
     Both,
-    /// The one that `auto_tie_breaker` selects.
+    /// The partition that `auto_tie_breaker` selects keeps quorum.
     TieBreaker,
-    /// The one that the quorum device votes for.
+    /// The partition that the quorum device votes for keeps quorum.
     QuorumDevice,
-    /// Neither.
+    /// Neither partition keeps quorum.
     Neither,
 }
 
 /// One partition of a split cluster.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Half {
-    /// Its cluster nodes.
+    /// The cluster nodes in the partition.
     pub nodes: Vec<String>,
-    /// Whether it keeps quorum. None if the document does not tell.
+    /// Whether the partition keeps quorum. `None` if unknown.
     pub quorum: Option<bool>,
-    /// Whether it is allowed to fence the other partition.
+    /// Whether the partition is allowed to fence the other one.
     pub may_fence: Option<bool>,
-    /// Whether it has devices that can do so.
+    /// Whether the partition has devices that can fence the other one.
     pub can_fence: Option<bool>,
-    /// The delay before it does. None if it is unknown.
+    /// The delay before the partition fences the other one. `None` if unknown.
     pub delay: Option<Delay>,
 }
 
-/// How a split ends.
+/// The result of a cluster split.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Outcome {
@@ -274,7 +275,7 @@ pub enum Outcome {
     OnlySecond,
     /// Neither can fence.
     Nobody,
-    /// The document does not tell.
+    /// The document is not sufficient to decide.
     Undecided,
 }
 
@@ -287,7 +288,7 @@ pub struct Tally {
     pub fenced: usize,
     /// The nodes that cannot be fenced.
     pub not_fenced: usize,
-    /// The nodes of which the document does not tell.
+    /// The nodes whose coverage is unknown.
     pub undecided: usize,
 }
 
@@ -297,7 +298,7 @@ impl FencingReport {
         summary(self)
     }
 
-    /// The number of nodes, by coverage.
+    /// Counts the nodes by coverage.
     pub fn tally(&self) -> Tally {
         let count = |is: fn(Coverage) -> bool| {
             let nodes = self.nodes.iter();
@@ -313,7 +314,7 @@ impl FencingReport {
         }
     }
 
-    /// The nodes that cannot be fenced.
+    /// Returns the nodes that cannot be fenced.
     pub fn gaps(&self) -> impl Iterator<Item = &FencedNode> {
         self.nodes.iter().filter(|node| node.coverage.is_gap())
     }

@@ -16,7 +16,7 @@ pub(crate) mod reports;
 
 use std::path::Path;
 
-use archive::Form;
+use archive::ArchiveKind;
 use cib_model::SourceFile;
 use cib_model::input::{FileKind, OtherFormat, SourceError, Translation};
 use cib_model::xml::XmlRecovery;
@@ -26,26 +26,26 @@ use crate::linter::Linter;
 use crate::report::not_checked::NotChecked;
 use crate::text::sanitize::plain;
 
-/// How many GiB of an archive are unpacked where nobody says otherwise.
+/// The default limit for unpacking an archive, in GiB.
 pub(crate) const UNPACK_LIMIT: u64 = 4;
 
-/// The files of a cluster, and what there is to say about them.
+/// The files of a cluster, and notes about reading them.
 #[derive(Debug, Default)]
 #[non_exhaustive]
 pub struct Inputs {
     /// The files that can be checked.
     pub sources: Vec<SourceFile>,
-    /// What could not be read, and what was chosen of an archive: a sentence each.
+    /// One sentence for each file that could not be read, and for each choice made in an archive.
     pub notes: Vec<String>,
     /// The files that were not checked. Add them to [`Review::not_checked`](crate::linter::suppress::review::Review::not_checked).
     pub not_checked: Vec<NotChecked>,
 }
 
-/// Why a file is none of those of a cluster.
+/// The reason why a file cannot be linted as part of a cluster.
 #[derive(Debug, thiserror::Error)]
-pub(crate) enum Unfit {
-    #[error("{name} {reason}{}", expected(*.reason))]
-    NoText { name: String, reason: SourceError },
+pub(crate) enum InputRejection {
+    #[error("{name} {reason}{}", expected_input_hint(*.reason))]
+    NotText { name: String, reason: SourceError },
     #[error("{name} is not a file that cib-lint can check{EXPECTED}")]
     UnknownKind { name: String },
     #[error("{name} is not a cluster configuration: {reason}")]
@@ -62,20 +62,20 @@ pub(crate) const EXPECTED: &str = " (expected: the XML of a CIB or of one sectio
                                    `crm configure show` or `pcs config`; corosync.conf; libvirtd.conf; or a domain, as \
                                    `virsh dumpxml` prints it)";
 
-/// What is expected, where the reason does not say what to do.
-fn expected(reason: SourceError) -> &'static str {
+/// Returns the hint about expected input, for errors whose message does not suggest a remedy.
+fn expected_input_hint(reason: SourceError) -> &'static str {
     match reason {
         SourceError::Empty | SourceError::Binary => EXPECTED,
         _ => "",
     }
 }
 
-/// Reads files of one cluster, or one archive, each with its name, as the command does.
+/// Reads the files of one cluster, or a single archive, as the command does. Each file is a name and its bytes.
 pub fn read(files: Vec<(String, Vec<u8>)>) -> Inputs {
     let is_alone = files.len() == 1;
     let (mut sources, mut notes) = (Vec::new(), Vec::new());
     for (name, bytes) in files {
-        match Form::of(&*bytes) {
+        match ArchiveKind::detect(&*bytes) {
             Some(form) if is_alone => {
                 let unpacked = archive::read(form, &name, &bytes, UNPACK_LIMIT);
                 notes.extend(unpacked.notes);
@@ -84,15 +84,18 @@ pub fn read(files: Vec<(String, Vec<u8>)>) -> Inputs {
             }
             Some(_) => {
                 let shown = plain(&name).into_owned();
-                notes.push(Note::unread(&name, Unfit::Archive { name: shown }));
+                notes.push(Note::unreadable(
+                    &name,
+                    InputRejection::Archive { name: shown },
+                ));
             }
-            None => match text(&name, bytes).and_then(fit) {
+            None => match decode(&name, bytes).and_then(validate) {
                 Ok(source) => sources.push(source),
-                Err(unfit) => notes.push(Note::unread(&name, unfit)),
+                Err(unfit) => notes.push(Note::unreadable(&name, unfit)),
             },
         }
     }
-    notes.extend(apart(&sources).map(Note::Choice));
+    notes.extend(multiple_cibs_note(&sources).map(Note::Choice));
     Inputs {
         sources,
         not_checked: notes.iter().filter_map(Note::entry).cloned().collect(),
@@ -100,8 +103,8 @@ pub fn read(files: Vec<(String, Vec<u8>)>) -> Inputs {
     }
 }
 
-/// What to say where files cannot be linted together.
-pub(crate) fn apart(sources: &[SourceFile]) -> Option<String> {
+/// Returns a note if the files cannot be linted together because they include several CIBs.
+pub(crate) fn multiple_cibs_note(sources: &[SourceFile]) -> Option<String> {
     let cibs = sources
         .iter()
         .filter(|source| FileKind::is_read_as_cib(source));
@@ -114,41 +117,42 @@ pub(crate) fn apart(sources: &[SourceFile]) -> Option<String> {
     })
 }
 
-/// The text of a file.
-pub(crate) fn text(name: &str, bytes: Vec<u8>) -> Result<SourceFile, Unfit> {
+/// Decodes a file to text.
+pub(crate) fn decode(name: &str, bytes: Vec<u8>) -> Result<SourceFile, InputRejection> {
     SourceFile::from_bytes(name, bytes).map_err(|reason| {
         let name = plain(name).into_owned();
-        Unfit::NoText { name, reason }
+        InputRejection::NotText { name, reason }
     })
 }
 
-/// Whether a text is one of the files of a cluster, or has one in it: what is wrong with that is for the linter to say.
-pub(crate) fn is_ours(source: &SourceFile) -> bool {
+/// Returns whether a text is a cluster file or contains one. The linter reports any syntax problems.
+pub(crate) fn is_cluster_file(source: &SourceFile) -> bool {
     FileKind::of(source).is_some()
-        || content::holds_configuration(Path::new(source.name()), source.text())
+        || content::contains_configuration(Path::new(source.name()), source.text())
 }
 
-/// Gives a text back that can be one of the files of a cluster. Somebody named it, so that it should be one.
-pub(crate) fn fit(source: SourceFile) -> Result<SourceFile, Unfit> {
+/// Accepts a text that can be a cluster file, and explains why any other is rejected. Use it for files that the user
+/// named.
+pub(crate) fn validate(source: SourceFile) -> Result<SourceFile, InputRejection> {
     let name = plain(source.name()).into_owned();
     if reports::is_report(&source) {
-        return Err(Unfit::Report { name });
+        return Err(InputRejection::Report { name });
     }
-    if is_ours(&source) || Translation::reads(&source) {
+    if is_cluster_file(&source) || Translation::reads(&source) {
         return Ok(source);
     }
-    match foreign(&source) {
-        Some(reason) => Err(Unfit::Foreign { name, reason }),
+    match describe_foreign_file(&source) {
+        Some(reason) => Err(InputRejection::Foreign { name, reason }),
         None if !source.content().starts_with('<') && XmlRecovery::of(&source).rest().is_none() => {
-            Err(Unfit::UnknownKind { name })
+            Err(InputRejection::UnknownKind { name })
         }
-        // What is not even XML is worth a finding with its place.
+        // Malformed XML is accepted, so that it gets a finding with a position.
         None => Ok(source),
     }
 }
 
-/// What is said of a file that is known to be something else, and of XML of another kind.
-fn foreign(source: &SourceFile) -> Option<String> {
+/// Describes a file that has another known format, or is XML of another kind.
+fn describe_foreign_file(source: &SourceFile) -> Option<String> {
     if let Some(kind) = OtherFormat::of(source) {
         return Some(format!("{}; {}", kind.message(), kind.help()));
     }

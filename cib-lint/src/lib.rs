@@ -1,4 +1,4 @@
-//! Finds mistakes in the configuration of Pacemaker clusters, offline, and shows their place and what to do.
+//! Finds mistakes in the configuration of Pacemaker clusters, offline, and shows where they are and how to fix them.
 //!
 //! ```
 //! use cib_lint::{Config, Linter};

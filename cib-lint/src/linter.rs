@@ -1,4 +1,4 @@
-//! A source to a report.
+//! Runs the rules on source files and builds the report.
 
 pub(crate) mod fix;
 pub(crate) mod load;
@@ -23,8 +23,8 @@ use cib_model::xml::{Root, XmlRecovery};
 use cib_model::{Cluster, Parsed, SourceFile, Span, Version, parse};
 use cib_rules::finding::Finding;
 use cib_rules::{Context, Rule, Severity, reading};
-use read_errors::{flawed, foreign_document, malformed_companion, moved};
-use survey::Survey;
+use read_errors::{foreign_document, malformed_companion, map_to_original, syntax_finding};
+use survey::CibInfo;
 
 use crate::linter::selector::RuleSelector;
 use crate::linter::suppress::allow::Allow;
@@ -33,36 +33,36 @@ use crate::linter::threads::Processors;
 use crate::report::not_checked::syntax;
 use crate::report::{FileReport, Report, ReportedFinding, help};
 
-/// What to look for, and for whom.
+/// The settings of a [`Linter`]: which rules run, and for which kind of cluster.
 #[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct Config {
-    /// The release of Pacemaker to judge for. None: the release that wrote the document, else the newest known.
+    /// The Pacemaker release to check for. `None` selects the release that wrote the document, else the newest known.
     pub pacemaker: Option<Version>,
-    /// The schema to judge by. None: the one that the document names.
+    /// The schema to validate against. `None` selects the one that the document names.
     pub schema: Option<&'static Schema>,
-    /// The release that the cluster is to be upgraded to: what the rules of the category `upgrade` judge for, and
-    /// without which most of them are silent.
+    /// The release that the cluster will be upgraded to. Most rules of the category `upgrade` report nothing without
+    /// it.
     pub target: Option<Version>,
-    /// The platform that the cluster is to be upgraded to: what it ships and supports counts too, and its release of
-    /// Pacemaker, unless [`target`](Self::target) is another.
+    /// The platform that the cluster will be upgraded to. Rules then check what it ships and supports. Its Pacemaker
+    /// release is the default for [`target`](Self::target).
     pub platform: Option<&'static Platform>,
-    /// What the clock says. None: nothing is said that depends on it, so that a report depends on the files alone.
+    /// The current time. `None` skips time-dependent checks, so that a report depends only on the files.
     pub now: Option<DateTime>,
-    /// The kinds of cluster whose vendors' advice is to be held.
+    /// The profiles whose vendor recommendations are checked.
     pub profiles: Vec<&'static Profile>,
-    /// Agents as they are installed where the configuration is used: each takes the place of what is known of it. Of two
-    /// with the same name the first counts.
+    /// Metadata of the agents installed on the cluster, which overrides the built-in metadata. If two have the same
+    /// name, the first wins.
     pub agents: Vec<Agent>,
-    /// The tool whose commands the help shows. None: the tool in whose words the configuration is.
+    /// The tool whose commands the help shows. `None` selects the tool that printed the configuration.
     pub commands: Option<Language>,
-    /// Whether rules do the fire drill of large clusters too, which can take seconds.
+    /// Whether rules also simulate failures in large clusters, which can take seconds.
     pub drill: bool,
     /// The rules that run, in this order.
     pub rules: Vec<&'static Rule>,
-    /// How bad the findings of some rules are for this user. Of several that cover a rule the last counts.
+    /// Severity overrides. If several match a rule, the last wins.
     pub severities: Vec<(RuleSelector, Severity)>,
-    /// Findings that are accepted.
+    /// The findings to accept instead of reporting them.
     pub allows: Vec<Allow>,
 }
 
@@ -85,20 +85,20 @@ impl Default for Config {
     }
 }
 
-/// What is found, each with the rule that found it.
-type Found = Vec<(&'static Rule, Finding)>;
+/// Findings, each with the rule that produced it.
+type RuleFindings = Vec<(&'static Rule, Finding)>;
 
 /// Runs rules over configurations.
 #[derive(Debug, Default)]
 pub struct Linter {
     config: Config,
     processors: Processors,
-    /// Whether only the place, severity and message of each finding are shown.
+    /// Whether only the location, severity and message of each finding are needed.
     is_brief: bool,
 }
 
 impl Linter {
-    /// A linter with these settings.
+    /// Creates a linter with these settings.
     pub fn new(config: Config) -> Self {
         Self {
             config,
@@ -107,16 +107,16 @@ impl Linter {
         }
     }
 
-    /// The same where nothing else is linted at the same time.
+    /// Declares that nothing else is linted at the same time, so that this linter may use all processors.
     #[cfg(feature = "cli")]
-    pub(crate) fn alone(mut self) -> Self {
+    pub(crate) fn with_all_processors(mut self) -> Self {
         self.processors.are_idle = true;
         self
     }
 
-    /// The same where nobody sees the help, the fix and the other places of a finding.
+    /// Skips the help, fix and related locations of findings, for output that does not show them.
     #[cfg(feature = "cli")]
-    pub(crate) fn brief(mut self) -> Self {
+    pub(crate) fn without_details(mut self) -> Self {
         self.is_brief = true;
         self
     }
@@ -125,7 +125,7 @@ impl Linter {
         self.is_brief
     }
 
-    pub(crate) fn runs(&self, rule: &str) -> bool {
+    pub(crate) fn is_enabled(&self, rule: &str) -> bool {
         self.config.rules.iter().any(|own| own.id == rule)
     }
 
@@ -133,32 +133,34 @@ impl Linter {
         &self.config
     }
 
-    /// Everything that is wrong with one source. Never fails: a text that cannot be read is a finding too.
+    /// Lints one source. Never fails: a text that cannot be parsed produces a finding.
     pub fn lint(&self, source: &SourceFile) -> Report {
         self.lint_cluster(std::slice::from_ref(source))
     }
 
-    /// Everything that is wrong with the files of one cluster, in any order: its CIB, and those that stand beside it,
-    /// told by their content ([`FileKind`]). Of several CIBs each is a cluster of its own, and nobody knows which of
-    /// them the other files belong to: then these are judged without one.
+    /// Lints the files of one cluster: its CIB and related files, in any order. They are identified by content
+    /// ([`FileKind`]).
     ///
-    /// What is accepted is left out: [`review`](Self::review) has it.
+    /// If there are several CIBs, each is a separate cluster. The other files cannot be assigned to one of them, and
+    /// are checked without a CIB.
+    ///
+    /// Accepted findings are left out; [`review`](Self::review) returns them too.
     pub fn lint_cluster(&self, sources: &[SourceFile]) -> Report {
         self.review(sources).report
     }
 
     /// Returns all findings, accepted or not, and the record of what was not checked.
-    pub(crate) fn all(&self, sources: &[SourceFile]) -> Review {
+    pub(crate) fn lint_unfiltered(&self, sources: &[SourceFile]) -> Review {
         let is_cib = |at: &usize| FileKind::is_read_as_cib(&sources[*at]);
         let (cibs, others): (Vec<_>, Vec<_>) = (0..sources.len()).partition(is_cib);
-        let lead = match cibs[..] {
+        let main_file = match cibs[..] {
             [cib] => cib,
             _ => others.first().copied().unwrap_or_default(),
         };
         let mut review = Review::default();
         review.report.rules.clone_from(&self.config.rules);
         for source in sources {
-            review.origins.push(Origin::new(lead));
+            review.origins.push(Origin::new(main_file));
             review.report.files.push(FileReport {
                 name: source.name().to_owned(),
                 findings: Vec::new(),
@@ -167,17 +169,17 @@ impl Linter {
         let companions = Companions::read(sources);
         let secrets = Secrets::of(sources);
         if let [cib] = cibs[..] {
-            self.judge(sources, Some(cib), &companions, &secrets, &mut review);
+            self.add_cluster_findings(sources, Some(cib), &companions, &secrets, &mut review);
         } else {
             for cib in cibs {
                 let alone = Companions::default();
-                self.judge(sources, Some(cib), &alone, &secrets, &mut review);
+                self.add_cluster_findings(sources, Some(cib), &alone, &secrets, &mut review);
             }
             if !others.is_empty() {
-                self.judge(sources, None, &companions, &secrets, &mut review);
+                self.add_cluster_findings(sources, None, &companions, &secrets, &mut review);
             }
         }
-        let unread = syntax::of_companions(sources, &companions, &secrets);
+        let unread = syntax::companion_entries(sources, &companions, &secrets);
         review.not_checked.extend(unread);
         for file in &mut review.report.files {
             let findings = &mut file.findings;
@@ -186,8 +188,8 @@ impl Linter {
         review
     }
 
-    /// Adds what is wrong with one cluster to the reports of its files.
-    fn judge(
+    /// Lints one CIB with its related files, and adds the findings to the report of each file.
+    fn add_cluster_findings(
         &self,
         sources: &[SourceFile],
         cib: Option<usize>,
@@ -195,15 +197,15 @@ impl Linter {
         secrets: &Secrets<'_>,
         review: &mut Review,
     ) {
-        let nothing = nothing_known();
+        let nothing = placeholder_cib();
         let source = cib.and_then(|at| sources.get(at)).unwrap_or(&nothing);
-        let mut survey = Survey::default();
-        let found = self.findings(source, companions, &mut survey);
+        let mut survey = CibInfo::default();
+        let found = self.lint_source(source, companions, &mut survey);
         review.not_checked.extend(survey.entries(source, secrets));
         if let Some(cib) = cib
             && let Some(origin) = review.origins.get_mut(cib)
         {
-            origin.lead = cib;
+            origin.main_file = cib;
             origin.identity = survey.identity.redacted(secrets);
             origin.language = survey.language;
         }
@@ -216,96 +218,98 @@ impl Linter {
             file.findings.reserve(found.iter().map(Vec::len).sum());
         }
         for (rule, finding) in found.into_iter().flatten() {
-            let Some(home) = at(finding.primary.file) else {
+            let Some(file_index) = at(finding.primary.file) else {
                 continue;
             };
             let source_of = |file| at(file).and_then(|at| sources.get(at));
-            if let (Some(source), Some(file)) = (sources.get(home), files.get_mut(home)) {
+            if let (Some(source), Some(file)) = (sources.get(file_index), files.get_mut(file_index))
+            {
                 let finding = ReportedFinding::new(rule, finding, secrets, source, source_of);
                 file.findings.push(finding);
             }
         }
     }
 
-    /// Everything that is wrong with a source and the files beside it, in any number of lists.
-    fn findings(
+    /// Returns the findings for a source and its related files, in several lists.
+    fn lint_source(
         &self,
         source: &SourceFile,
         companions: &Companions<'_>,
-        survey: &mut Survey,
-    ) -> Vec<Found> {
+        survey: &mut CibInfo,
+    ) -> Vec<RuleFindings> {
         if let Some(translation) = Translation::of(source) {
-            return vec![self.translated(&translation, companions, survey)];
+            return vec![self.lint_translated(&translation, companions, survey)];
         }
-        // Nearly every configuration has findings: each needs its line, and none may quote a secret.
+        // Nearly every configuration has findings, so compute the secrets and the line index in the background.
         let prepare_findings = || {
             Secrets::of([source]).is_empty();
             source.position(0);
         };
         let threads = self.threads(source);
         let read = || WellFormed::read(source);
-        let (tag, salvage) = match threads::beside(threads, read, prepare_findings) {
-            Ok(text) => match self.well_formed(&text, companions, threads, survey) {
+        let (tag, recovery) = match threads::with_background(threads, read, prepare_findings) {
+            Ok(text) => match self.lint_well_formed(&text, companions, threads, survey) {
                 Ok(found) => return found,
                 Err(tag) => (Some(tag), XmlRecovery::of(source)),
             },
-            Err(salvage) => (None, salvage),
+            Err(recovery) => (None, recovery),
         };
-        vec![match foreign_document(source, tag, &salvage) {
+        vec![match foreign_document(source, tag, &recovery) {
             Some(finding) => {
                 survey.add_unread(finding.primary.span, &finding.message);
-                let mut findings = self.beside(companions);
-                self.keep(&mut findings, reading::FOREIGN_DOCUMENT, finding);
+                let mut findings = self.lint_companions(companions);
+                self.push_if_enabled(&mut findings, reading::FOREIGN_DOCUMENT, finding);
                 findings
             }
-            None => self.salvaged(&salvage, companions, survey),
+            None => self.lint_recovered(&recovery, companions, survey),
         }]
     }
 
-    /// What is wrong with a configuration, or its first tag where it is none.
-    fn well_formed(
+    /// Lints well-formed XML. Returns the span of the root tag as the error if it is not a CIB.
+    fn lint_well_formed(
         &self,
         text: &WellFormed<'_>,
         companions: &Companions<'_>,
         threads: usize,
-        survey: &mut Survey,
-    ) -> Result<Vec<Found>, Span> {
-        // The schema needs nothing but the text, and only the rules need what it says.
-        let judgement = OnceLock::new();
+        survey: &mut CibInfo,
+    ) -> Result<Vec<RuleFindings>, Span> {
+        // Schema validation needs only the text, and only the rules need its result, so it can run in parallel with
+        // parsing.
+        let validation = OnceLock::new();
         let Config {
             schema, pacemaker, ..
         } = self.config;
-        let judge =
-            || judgement.get_or_init(|| ValidationReport::of(text.clone(), schema, pacemaker));
+        let validate =
+            || validation.get_or_init(|| ValidationReport::of(text.clone(), schema, pacemaker));
         if threads == 1 {
-            // The model then gets the memory that this needs for a while.
-            judge();
+            // Validate first, so that the model can reuse the memory that validation frees.
+            validate();
         }
         let own = || {
             let parsed = text.clone().parse();
             if parsed.root == Root::Unknown {
                 return Err(parsed.root_tag);
             }
-            Ok(self.configured(&parsed, judge, companions, Language::Xml, survey))
+            Ok(self.run_rules(&parsed, validate, companions, Language::Xml, survey))
         };
-        threads::beside(threads, own, || {
-            judge();
+        threads::with_background(threads, own, || {
+            validate();
         })
     }
 
-    /// What is wrong with a configuration and the files beside it, in a list for each rule.
-    fn configured<'j>(
+    /// Runs the rules on a parsed CIB and its related files. Returns one list of findings for each rule.
+    fn run_rules<'j>(
         &self,
         parsed: &Parsed<'_>,
-        judge: impl FnOnce() -> &'j ValidationReport<'j>,
+        validate: impl FnOnce() -> &'j ValidationReport<'j>,
         companions: &Companions<'_>,
         language: Language,
-        survey: &mut Survey,
-    ) -> Vec<Found> {
+        survey: &mut CibInfo,
+    ) -> Vec<RuleFindings> {
         let mut findings = Vec::new();
         for malformed in &companions.malformed {
             let finding = malformed_companion(&malformed.it).in_file(malformed.file);
-            self.keep(&mut findings, reading::XML_SYNTAX, finding);
+            self.push_if_enabled(&mut findings, reading::XML_SYNTAX, finding);
         }
         let cluster = Cluster::with_agents(parsed, self.config.pacemaker, &self.config.agents);
         survey.inspect(parsed.source.name(), &cluster, self);
@@ -313,7 +317,7 @@ impl Linter {
         let platform = self.config.platform;
         let target = self.config.target.or(platform.map(|it| it.release));
         let upgrade = target.map(|target| Upgrade::new(parsed, target).on(platform));
-        let mut context = Context::new(&cluster, judge(), companions);
+        let mut context = Context::new(&cluster, validate(), companions);
         context.upgrade = upgrade;
         context.now = self.config.now;
         context.profiles = &self.config.profiles;
@@ -321,7 +325,7 @@ impl Linter {
         context.advises = !self.is_brief;
         context.shows_commands = language != Language::Xml;
         let rules = &self.config.rules;
-        let mut found = threads::each(self.threads(parsed.source), rules, || {
+        let mut found = threads::map(self.threads(parsed.source), rules, || {
             let mut context = context.fork();
             let commands = Commands::new(&cluster, language);
             move |rule| {
@@ -331,66 +335,70 @@ impl Linter {
                     if context.advises {
                         (*rule, help::with_command(it, &commands))
                     } else {
-                        (*rule, help::left_out(it))
+                        (*rule, help::strip_details(it))
                     }
                 });
-                found.collect::<Found>()
+                found.collect::<RuleFindings>()
             }
         });
         found.push(findings);
         found
     }
 
-    /// What is wrong with a text that cannot be read as it stands, and with the configuration in it.
-    fn salvaged(
+    /// Reports the syntax errors of malformed XML, and lints the configuration that could be recovered.
+    fn lint_recovered(
         &self,
-        salvage: &XmlRecovery,
+        recovery: &XmlRecovery,
         companions: &Companions<'_>,
-        survey: &mut Survey,
-    ) -> Found {
-        survey.add_flaws(salvage.flaws());
+        survey: &mut CibInfo,
+    ) -> RuleFindings {
+        survey.add_syntax_errors(recovery.flaws());
         let mut findings = Vec::new();
-        for flaw in salvage.flaws() {
-            self.keep(&mut findings, reading::XML_SYNTAX, flawed(flaw));
+        for flaw in recovery.flaws() {
+            self.push_if_enabled(&mut findings, reading::XML_SYNTAX, syntax_finding(flaw));
         }
-        let Some(rest) = salvage.rest().and_then(|rest| parse(rest).ok()) else {
-            findings.extend(self.beside(companions));
+        let Some(rest) = recovery.rest().and_then(|rest| parse(rest).ok()) else {
+            findings.extend(self.lint_companions(companions));
             return findings;
         };
         findings.extend(
-            self.copied(&rest, companions, Language::Xml, survey, |place| {
-                Some(salvage.original(place))
+            self.lint_derived(&rest, companions, Language::Xml, survey, |place| {
+                Some(recovery.original(place))
             }),
         );
         findings
     }
 
-    /// What is wrong with a configuration in the words of another tool, and with these words.
-    fn translated(
+    /// Reports the syntax errors of crm or pcs text, and lints its translation to XML.
+    fn lint_translated(
         &self,
         translation: &Translation,
         companions: &Companions<'_>,
-        survey: &mut Survey,
-    ) -> Found {
+        survey: &mut CibInfo,
+    ) -> RuleFindings {
         survey.language = Some(translation.language());
-        survey.add_flaws(syntax::untranslated(translation));
+        survey.add_syntax_errors(syntax::untranslated(translation));
         let mut findings = Vec::new();
         for flaw in translation.unread() {
-            self.keep(&mut findings, reading::LINE_UNREADABLE, flawed(flaw));
+            self.push_if_enabled(
+                &mut findings,
+                reading::LINE_UNREADABLE,
+                syntax_finding(flaw),
+            );
         }
         for flaw in translation.ignored() {
-            let finding = flawed(flaw).severity(Severity::Info);
-            self.keep(&mut findings, reading::LINE_UNREADABLE, finding);
+            let finding = syntax_finding(flaw).severity(Severity::Info);
+            self.push_if_enabled(&mut findings, reading::LINE_UNREADABLE, finding);
         }
         if let Some(damage) = translation.damage() {
-            self.keep(&mut findings, reading::TEXT_DAMAGED, flawed(damage));
+            self.push_if_enabled(&mut findings, reading::TEXT_DAMAGED, syntax_finding(damage));
         }
         let Ok(parsed) = translation.parse() else {
             survey.add_unread(Span::new(0, 0), "the text cannot be converted to a CIB");
-            findings.extend(self.beside(companions));
+            findings.extend(self.lint_companions(companions));
             return findings;
         };
-        findings.extend(self.copied(
+        findings.extend(self.lint_derived(
             &parsed,
             companions,
             translation.language(),
@@ -400,47 +408,48 @@ impl Linter {
         findings
     }
 
-    /// What is wrong with a configuration that was made from another text, at its places in that one.
-    fn copied(
+    /// Lints a CIB that was derived from another text, and maps the spans of the findings back to that text.
+    fn lint_derived(
         &self,
         parsed: &Parsed<'_>,
         companions: &Companions<'_>,
         language: Language,
-        survey: &mut Survey,
+        survey: &mut CibInfo,
         original: impl Fn(Span) -> Option<Span>,
-    ) -> Found {
+    ) -> RuleFindings {
         let Config {
             schema, pacemaker, ..
         } = self.config;
-        let judgement = ValidationReport::new(parsed, schema, pacemaker);
-        let found = self.configured(parsed, || &judgement, companions, language, survey);
+        let validation = ValidationReport::new(parsed, schema, pacemaker);
+        let found = self.run_rules(parsed, || &validation, companions, language, survey);
         let found = found.into_iter().flatten();
-        let moved = found.filter_map(|(rule, finding)| Some((rule, moved(finding, &original)?)));
-        moved.collect()
+        let mapped =
+            found.filter_map(|(rule, finding)| Some((rule, map_to_original(finding, &original)?)));
+        mapped.collect()
     }
 
-    /// What is wrong with the companions of a CIB that cannot be read.
-    fn beside(&self, companions: &Companions<'_>) -> Found {
+    /// Lints only the related files, for a CIB that cannot be read.
+    fn lint_companions(&self, companions: &Companions<'_>) -> RuleFindings {
         if companions.is_empty() {
             return Vec::new();
         }
-        let found = self.findings(&nothing_known(), companions, &mut Survey::default());
+        let found = self.lint_source(&placeholder_cib(), companions, &mut CibInfo::default());
         found.into_iter().flatten().collect()
     }
 
-    /// How many threads a file is worth.
+    /// Returns the number of threads to use for a file of this size.
     fn threads(&self, source: &SourceFile) -> usize {
         self.processors.threads(source.text().len())
     }
 
-    fn keep(&self, findings: &mut Found, rule: &'static Rule, finding: Finding) {
-        if self.runs(rule.id) {
+    fn push_if_enabled(&self, findings: &mut RuleFindings, rule: &'static Rule, finding: Finding) {
+        if self.is_enabled(rule.id) {
             findings.push((rule, finding));
         }
     }
 }
 
-/// The configuration of a cluster of which none is given: no rule finds anything in it.
-fn nothing_known() -> SourceFile {
+/// Returns a placeholder CIB in which no rule finds anything, for linting related files alone.
+fn placeholder_cib() -> SourceFile {
     SourceFile::new("", "<tags/>")
 }

@@ -1,4 +1,4 @@
-//! The command `cib-lint`.
+//! The `cib-lint` binary.
 
 use std::process::ExitCode;
 

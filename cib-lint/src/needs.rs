@@ -1,6 +1,6 @@
-//! What resources need of each other, and whether the constraints see to it.
+//! Dependencies between resources, and whether constraints ensure them.
 //!
-//! [`NeedsReport`] is plain data. Each format has its own file, which only shows these data.
+//! [`NeedsReport`] is plain data. Each output format has its own file, which only renders that data.
 //!
 //! ```
 //! use cib_lint::needs::NeedsReport;
@@ -22,45 +22,45 @@ pub use json::{json, json_with_record};
 use serde::Serialize;
 pub use table::table;
 
-/// What the resources of a cluster need of each other.
+/// The dependencies between the resources of a cluster.
 ///
-/// Names are as in the document. The formats escape them.
+/// Names are unescaped, as in the document. The output formats escape them.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct NeedsReport {
-    /// The needs that another resource meets, in the order of the document.
+    /// The dependencies that another resource provides, in document order.
     pub needs: Vec<Need>,
 }
 
-/// Something that one resource needs and another provides.
+/// A dependency: something that one resource needs and another provides.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Need {
-    /// The resource that needs it.
+    /// The id of the dependent resource.
     pub resource: String,
-    /// The kind of thing, for programs: `mount`, `device`, `lock-manager`, ...
+    /// The machine-readable kind of dependency, such as `mount`, `device` or `lock-manager`.
     pub kind: &'static str,
-    /// Which one: a path or a name. None if a cluster has only one.
+    /// The path or name of the needed thing. `None` if a cluster has only one of its kind.
     pub value: Option<String>,
-    /// The same in words.
+    /// A human-readable description of the needed thing.
     pub text: String,
-    /// The resource that provides it.
+    /// The id of the providing resource.
     pub provider: String,
-    /// Whether only the promoted instance provides it.
+    /// Whether only the promoted instance of the provider satisfies the dependency.
     pub promoted: bool,
-    /// Whether the resource runs only where it is provided.
+    /// Whether the resource is colocated with its provider.
     pub place: Place,
     /// Whether the resource starts after its provider.
     pub order: Order,
 }
 
-/// Whether a resource runs only where what it needs is provided.
+/// Whether a resource runs only on nodes where its dependency is provided.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Place {
-    /// It does, or it does not have to.
+    /// The colocation is ensured, or not required.
     Ensured,
-    /// It can run with an instance that is not promoted.
+    /// The resource can run next to an unpromoted instance of the provider.
     AnyRole,
-    /// No constraint ensures it.
+    /// No constraint ensures the colocation.
     Missing,
 }
 
@@ -68,27 +68,27 @@ pub enum Place {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Order {
-    /// It does.
+    /// The order is ensured.
     Ensured,
-    /// It waits for the start of the provider, but not for its promotion.
+    /// The resource waits for the start of the provider, but not for its promotion.
     BeforePromotion,
-    /// It starts before its provider.
+    /// The resource starts before its provider.
     Reversed,
     /// The provider can stop while the resource migrates.
     NotInMigration,
-    /// No constraint ensures it.
+    /// No constraint ensures the order.
     Missing,
 }
 
 impl Need {
-    /// Whether the constraints ensure the place and the order.
+    /// Returns whether the constraints ensure both the colocation and the order.
     pub fn is_met(&self) -> bool {
         self.place == Place::Ensured && self.order == Order::Ensured
     }
 }
 
 impl NeedsReport {
-    /// The report for a cluster. None if the document does not have all its resources and constraints.
+    /// Builds the report for a cluster. Returns `None` if the document may lack resources or constraints.
     pub fn new(cluster: &Cluster<'_>) -> Option<Self> {
         if !cluster.knows_resources() || !cluster.knows_constraints() {
             return None;
@@ -124,7 +124,7 @@ impl NeedsReport {
         })
     }
 
-    /// The needs that the constraints do not ensure.
+    /// Returns the dependencies that the constraints do not ensure.
     pub fn gaps(&self) -> impl Iterator<Item = &Need> {
         self.needs.iter().filter(|need| !need.is_met())
     }

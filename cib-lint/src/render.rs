@@ -1,6 +1,6 @@
-//! A report as bytes: one file a format.
+//! The output formats of a lint report, one file for each.
 //!
-//! A format shows what is in the report and works out nothing of its own, so all formats tell the same findings.
+//! A format only renders the report and computes nothing itself, so all formats show the same findings.
 //!
 //! ```
 //! use cib_lint::{Config, Linter, render};
@@ -48,5 +48,5 @@ pub use junit::{junit, junit_review};
 pub use markdown::{markdown, markdown_review};
 pub use sarif::{sarif, sarif_review, sarif_with_sources};
 
-/// The name of an entry of the record, in formats that need a rule for everything that they list.
+/// The pseudo rule id of `not_checked` entries, for formats that need a rule for every item.
 const NOT_CHECKED: &str = "not-checked";

@@ -1,4 +1,4 @@
-//! What was found, with every place worked out.
+//! The lint report: findings with their lines and columns.
 
 mod fix;
 pub(crate) mod help;
@@ -15,7 +15,7 @@ use cib_rules::finding::Finding;
 use cib_rules::{Rule, Severity, Subject};
 pub use fix::ReportedFix;
 
-/// What was found in one or several files.
+/// The findings for one or several files.
 #[derive(Debug, Default)]
 pub struct Report {
     /// The files, in the order in which they were linted.
@@ -24,74 +24,74 @@ pub struct Report {
     pub rules: Vec<&'static Rule>,
 }
 
-/// What was found in one file.
+/// The findings for one file.
 #[derive(Debug)]
 pub struct FileReport {
     /// The name of the source.
     pub name: String,
-    /// The findings, ordered by place, then by rule.
+    /// The findings, sorted by span, then by rule.
     pub findings: Vec<ReportedFinding>,
 }
 
-/// One finding.
+/// A finding with resolved positions and redacted secrets.
 #[derive(Debug)]
 pub struct ReportedFinding {
-    /// The rule that found it.
+    /// The rule that produced the finding.
     pub rule: &'static Rule,
-    /// How bad it is.
+    /// The severity of the finding.
     pub severity: Severity,
-    /// What is wrong.
+    /// The description of the problem.
     pub message: String,
-    /// Where.
+    /// The location of the problem.
     pub primary: Location,
-    /// Other places that have to do with it.
+    /// Other locations that are involved.
     pub related: Vec<Location>,
-    /// What to do.
+    /// Advice on how to correct the problem.
     pub help: Option<String>,
-    /// What it is about.
+    /// The object that the finding is about.
     pub subject: Subject,
-    /// What would mend it.
+    /// The fix that the rule offers, if any.
     pub fix: Option<ReportedFix>,
 }
 
-/// A place with a few words about it.
+/// A span in a source, with its positions and a label.
 #[derive(Debug)]
 pub struct Location {
-    /// The name of the file, where it is not the one that the finding is in.
+    /// The name of the file, if it differs from the file of the finding.
     pub elsewhere: Option<String>,
-    /// The bytes of the source.
+    /// The byte range in the source.
     pub span: Span,
-    /// Where they begin.
+    /// The position of the first character.
     pub start: Position,
-    /// Where they end; the column is that behind the last character.
+    /// The position just after the last character.
     pub end: Position,
-    /// The words, or none.
+    /// The label, which may be empty.
     pub text: String,
 }
 
-/// How many findings there are of each severity.
+/// The number of findings for each severity.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Counts {
-    /// Errors.
+    /// The number of errors.
     pub errors: usize,
-    /// Warnings.
+    /// The number of warnings.
     pub warnings: usize,
-    /// Advice.
+    /// The number of findings of severity `info`.
     pub infos: usize,
 }
 
 impl Report {
-    /// All findings of all files.
+    /// Returns the findings of all files.
     pub fn findings(&self) -> impl Iterator<Item = &ReportedFinding> {
         self.files.iter().flat_map(|file| &file.findings)
     }
 
-    /// The worst severity among the findings; none where nothing was found.
+    /// Returns the highest severity among the findings, or `None` if there are none.
     pub fn worst(&self) -> Option<Severity> {
         self.findings().map(|finding| finding.severity).max()
     }
 
-    /// How many findings there are of each severity.
+    /// Counts the findings by severity.
     pub fn counts(&self) -> Counts {
         let count = |severity| {
             self.findings()
@@ -116,8 +116,8 @@ impl Report {
 }
 
 impl ReportedFinding {
-    /// `source` is the file that the finding is in, `source_of` tells those that its other places are in. What a rule
-    /// quotes of them is shown without `secrets`.
+    /// Resolves the positions of a finding, and redacts `secrets` from it. `source` is the file of the finding, and
+    /// `source_of` looks up the files of its related locations.
     pub(crate) fn new<'s>(
         rule: &'static Rule,
         mut finding: Finding,
@@ -125,7 +125,7 @@ impl ReportedFinding {
         source: &'s SourceFile,
         source_of: impl Fn(FileId) -> Option<&'s SourceFile>,
     ) -> Self {
-        hide(&mut finding, secrets);
+        redact(&mut finding, secrets);
         let home = finding.primary.file;
         let related = finding.related.into_iter().filter_map(|label| {
             let file = label.file;
@@ -134,7 +134,7 @@ impl ReportedFinding {
             location.elsewhere = (file != home).then(|| other.name().to_owned());
             Some(location)
         });
-        // By itself a list makes room for four places, and most findings have one.
+        // A growing `Vec` would allocate room for four locations, and most findings have one.
         let mut places = Vec::with_capacity(related.size_hint().1.unwrap_or_default());
         places.extend(related);
         Self {
@@ -144,7 +144,7 @@ impl ReportedFinding {
             primary: Location::new(finding.primary.span, finding.primary.text, source),
             related: places,
             help: finding.help,
-            subject: bounded(finding.subject),
+            subject: truncate_id(finding.subject),
             fix: finding
                 .fix
                 .map(|fix| ReportedFix::new(fix, source, secrets)),
@@ -152,8 +152,8 @@ impl ReportedFinding {
     }
 }
 
-/// Takes the secrets out of all that a finding says. Only the edits of its fix keep them.
-fn hide(finding: &mut Finding, secrets: &Secrets<'_>) {
+/// Redacts secrets from all texts of a finding. Only the edits of its fix keep them.
+fn redact(finding: &mut Finding, secrets: &Secrets<'_>) {
     if secrets.is_empty() {
         return;
     }
@@ -172,14 +172,14 @@ fn hide(finding: &mut Finding, secrets: &Secrets<'_>) {
     if command(finding) != before
         && let Some(help) = &mut finding.help
     {
-        // A command with a masked value would do harm.
+        // Drop the command: running it with a masked value would do harm.
         *help = help::split(help).0.to_owned();
     }
     secrets.hide_in_value(&mut finding.subject.id);
 }
 
-/// A document may give an object an id of any length; a report is no place to copy it to.
-fn bounded(mut subject: Subject) -> Subject {
+/// Truncates the id of a subject, which can have any length in a document.
+fn truncate_id(mut subject: Subject) -> Subject {
     const LONGEST: usize = 200;
     if let Some((end, _)) = subject.id.char_indices().nth(LONGEST) {
         subject.id.truncate(end);

@@ -1,4 +1,4 @@
-//! What is known of agents besides the catalogue: metadata in directories, and installed agents.
+//! Loads agent metadata beyond the built-in catalogue: from `--agents` directories and from installed agents.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error;
@@ -18,13 +18,13 @@ use crate::report::hints;
 use crate::system::crm_resource::{self, NoMetadata};
 use crate::text::sanitize::plain;
 
-/// Why a directory of metadata cannot be used.
+/// An error in a directory of agent metadata.
 #[derive(Debug, thiserror::Error)]
 enum FolderError {
     #[error("cannot read {name}: {reason}")]
     Unreadable { name: String, reason: io::Error },
     #[error("{name} {reason}{EXPECTED}")]
-    NoText { name: String, reason: SourceError },
+    NotText { name: String, reason: SourceError },
     #[error("{name}:{line}:{column}: {reason}{EXPECTED}")]
     NoMetadata {
         name: String,
@@ -33,7 +33,7 @@ enum FolderError {
         reason: String,
     },
     #[error("the path {name} does not tell which agent this describes{EXPECTED}")]
-    Nameless { name: String },
+    UnknownAgentName { name: String },
     #[error(
         "{name} contains no agent metadata{EXPECTED}; use --{} for the agents that are installed here",
         hints::INSTALLED_AGENTS
@@ -44,23 +44,23 @@ enum FolderError {
 const EXPECTED: &str = " (expected: ocf/PROVIDER/TYPE.xml, stonith/TYPE.xml and stonith/external/TYPE.xml, each as \
                         `crm_resource --show-metadata` prints it)";
 
-/// How many directories deep the files are: `ocf/PROVIDER`, `stonith/external`.
-const DEEPEST: usize = 2;
+/// The maximum directory depth of metadata files, as in `ocf/PROVIDER` and `stonith/external`.
+const MAX_DEPTH: usize = 2;
 
-/// The agents that take the place of what is known of them. What says nothing, and was not to be relied on, is told on
+/// Loads the agents that override the built-in metadata. An installed agent without metadata only causes a warning on
 /// stderr.
-pub(super) fn agents<'s>(
+pub(super) fn load<'s>(
     args: &AgentArgs,
     sources: impl Iterator<Item = &'s SourceFile>,
 ) -> Result<Vec<Agent>, Box<dyn Error>> {
     let mut agents = BTreeMap::new();
     for folder in &args.folders {
-        for agent in in_folder(folder)? {
+        for agent in load_folder(folder)? {
             agents.insert(agent.name.clone().into_owned(), agent);
         }
     }
     if args.installed_agents {
-        let mut names = named(sources);
+        let mut names = used_agent_names(sources);
         names.retain(|name| !agents.contains_key(name));
         let names: Vec<_> = names.into_iter().collect();
         for (name, answer) in crm_resource::ask(&names)? {
@@ -68,24 +68,24 @@ pub(super) fn agents<'s>(
                 Ok(agent) => {
                     agents.insert(name, agent);
                 }
-                Err(reason) => tell(&name, &reason),
+                Err(reason) => warn_no_metadata(&name, &reason),
             }
         }
     }
     Ok(agents.into_values().collect())
 }
 
-/// Says of an installed agent why it is known as if nobody had asked it.
-fn tell(name: &str, reason: &NoMetadata) {
+/// Warns that an installed agent gave no metadata, so that the built-in metadata is used.
+fn warn_no_metadata(name: &str, reason: &NoMetadata) {
     let (name, reason) = (quote_value(name), reason.to_string());
     let reason = plain(&reason);
-    output::complain(&format_args!(
+    output::print_message(&format_args!(
         "the agent {name} {reason}; using the built-in metadata, if there is any"
     ));
 }
 
-/// The names of the agents that the resources of CIBs have.
-fn named<'s>(sources: impl Iterator<Item = &'s SourceFile>) -> BTreeSet<String> {
+/// Returns the names of all agents that the resources in these CIBs use.
+fn used_agent_names<'s>(sources: impl Iterator<Item = &'s SourceFile>) -> BTreeSet<String> {
     let cibs = sources.filter(|source| FileKind::is_read_as_cib(source));
     let mut names = BTreeSet::new();
     for parsed in cibs.filter_map(|source| parse(source).ok()) {
@@ -100,20 +100,24 @@ fn named<'s>(sources: impl Iterator<Item = &'s SourceFile>) -> BTreeSet<String> 
     names
 }
 
-/// The agents whose metadata is in a directory.
-fn in_folder(folder: &Path) -> Result<Vec<Agent>, FolderError> {
+/// Loads all agent metadata in a directory.
+fn load_folder(folder: &Path) -> Result<Vec<Agent>, FolderError> {
     let mut files = Vec::new();
-    add_files(folder, DEEPEST, &mut files)?;
+    collect_xml_files(folder, MAX_DEPTH, &mut files)?;
     if files.is_empty() {
         return Err(FolderError::Empty {
-            name: shown_path(folder),
+            name: display_path(folder),
         });
     }
-    files.iter().map(|file| agent(file)).collect()
+    files.iter().map(|file| load_file(file)).collect()
 }
 
-/// Adds the XML files of a directory, by their names, and those of the directories in it.
-fn add_files(folder: &Path, deeper: usize, files: &mut Vec<PathBuf>) -> Result<(), FolderError> {
+/// Collects the XML files of a directory in name order, descending at most `deeper` levels.
+fn collect_xml_files(
+    folder: &Path,
+    deeper: usize,
+    files: &mut Vec<PathBuf>,
+) -> Result<(), FolderError> {
     let entries = fs::read_dir(folder).and_then(Iterator::collect::<io::Result<Vec<_>>>);
     let entries = entries.map_err(|reason| unreadable(folder, reason))?;
     let mut paths: Vec<_> = entries.into_iter().map(|entry| entry.path()).collect();
@@ -121,9 +125,10 @@ fn add_files(folder: &Path, deeper: usize, files: &mut Vec<PathBuf>) -> Result<(
     for path in paths {
         if path.is_dir() {
             if deeper > 0 {
-                add_files(&path, deeper - 1, files)?;
+                collect_xml_files(&path, deeper - 1, files)?;
             }
-        } else if path.extension().is_some_and(|extension| extension == "xml") && !is_special(&path)
+        } else if path.extension().is_some_and(|extension| extension == "xml")
+            && !is_special_file(&path)
         {
             files.push(path);
         }
@@ -131,29 +136,30 @@ fn add_files(folder: &Path, deeper: usize, files: &mut Vec<PathBuf>) -> Result<(
     Ok(())
 }
 
-/// Whether it is neither a file nor a link that leads nowhere: reading a pipe would wait for its other end.
-fn is_special(path: &Path) -> bool {
+/// Returns whether the path is a special file, such as a pipe, which would block when read. A dangling link is not
+/// special.
+fn is_special_file(path: &Path) -> bool {
     path.metadata().is_ok_and(|metadata| !metadata.is_file())
 }
 
-fn agent(file: &Path) -> Result<Agent, FolderError> {
-    // `--agents .` has a name, too.
+fn load_file(file: &Path) -> Result<Agent, FolderError> {
+    // The agent name comes from the directory names, which a relative path such as `--agents .` lacks.
     let whole = std::path::absolute(file).map_err(|reason| unreadable(file, reason))?;
     let agent = Agent::name_of_file(&whole);
-    let agent = agent.ok_or_else(|| FolderError::Nameless {
-        name: shown_path(file),
+    let agent = agent.ok_or_else(|| FolderError::UnknownAgentName {
+        name: display_path(file),
     })?;
     let bytes = File::open(file).and_then(cib_model::input::read_limited);
     let bytes = bytes.map_err(|reason| unreadable(file, reason))?;
     let printed = SourceFile::from_bytes(file.to_string_lossy(), bytes);
-    let printed = printed.map_err(|reason| FolderError::NoText {
-        name: shown_path(file),
+    let printed = printed.map_err(|reason| FolderError::NotText {
+        name: display_path(file),
         reason,
     })?;
     Agent::from_metadata(&agent, &printed).map_err(|error| {
         let place = printed.position(error.span.start());
         FolderError::NoMetadata {
-            name: shown_path(file),
+            name: display_path(file),
             line: place.line,
             column: place.column,
             reason: plain(&error.message).into_owned(),
@@ -161,13 +167,13 @@ fn agent(file: &Path) -> Result<Agent, FolderError> {
     })
 }
 
-fn shown_path(path: &Path) -> String {
+fn display_path(path: &Path) -> String {
     plain(&path.to_string_lossy()).into_owned()
 }
 
 fn unreadable(path: &Path, reason: io::Error) -> FolderError {
     FolderError::Unreadable {
-        name: shown_path(path),
+        name: display_path(path),
         reason,
     }
 }

@@ -1,4 +1,4 @@
-//! The arguments.
+//! The command-line arguments.
 
 use std::path::PathBuf;
 
@@ -12,7 +12,7 @@ pub(super) use values::{
     Color, DrillFormat, FailOn, FencingFormat, Format, ListFormat, NeedsFormat, Target, Tool,
     schema,
 };
-use values::{category, changed_severity, now, output, profile, target};
+use values::{category, now, output, parse_severity_override, profile, target};
 
 use super::output::{Stream, default_format};
 use crate::input::UNPACK_LIMIT;
@@ -55,7 +55,7 @@ Examples:
 pub(super) struct Args {
     #[command(subcommand)]
     pub(super) command: Option<Command>,
-    // Before the others: it would get the last of their headings.
+    // Must come before the flattened arguments, or it would be listed under their last heading.
     /// When to use colours
     #[arg(
         long,
@@ -111,7 +111,7 @@ pub(super) struct LintArgs {
     /// A rule that --select names by its id runs anyway.
     #[arg(long, value_name = "RULES", value_delimiter = ',', help_heading = RULES)]
     pub(super) ignore: Vec<RuleSelector>,
-    /// What does not run even if `select` names it, because only the settings do.
+    /// Rules from `--ignore` that stay off even if `select` names them, because `select` came from the settings file.
     #[arg(skip)]
     pub(super) never: Vec<RuleSelector>,
     /// Run only the rules of these categories, such as `schema,safety`
@@ -121,7 +121,7 @@ pub(super) struct LintArgs {
     #[arg(long, value_name = "CATEGORY", value_delimiter = ',', value_parser = category(), help_heading = RULES)]
     pub(super) category: Vec<Category>,
     /// Change the severity of rules, such as `fence-race=error,style=info`
-    #[arg(long, value_name = "RULES=SEVERITY", value_delimiter = ',', value_parser = changed_severity, help_heading = RULES)]
+    #[arg(long, value_name = "RULES=SEVERITY", value_delimiter = ',', value_parser = parse_severity_override, help_heading = RULES)]
     pub(super) severity: Vec<(RuleSelector, Severity)>,
     /// Also check vendor recommendations for this kind of cluster, such as `sap-hana,azure`
     #[arg(long, value_name = "PROFILE", value_delimiter = ',', value_parser = profile(), help_heading = RULES)]
@@ -167,14 +167,14 @@ pub(super) struct LintArgs {
 
 impl LintArgs {
     /// Returns the format of the report on this stream.
-    pub(super) fn shown_format(&self, stream: Stream) -> Format {
+    pub(super) fn stream_format(&self, stream: Stream) -> Format {
         self.format.unwrap_or_else(|| default_format(stream))
     }
 
     /// Returns the formats of all reports of a run.
     pub(super) fn formats(&self, stream: Stream) -> impl Iterator<Item = Format> {
         let of_files = self.output.iter().map(|(format, _)| *format);
-        of_files.chain([self.shown_format(stream)])
+        of_files.chain([self.stream_format(stream)])
     }
 }
 
@@ -227,8 +227,8 @@ pub(super) struct FixArgs {
 }
 
 impl FixArgs {
-    /// How safe a fix has to be to be applied.
-    pub(super) fn least_safety(&self) -> Safety {
+    /// Returns the minimum safety that a fix needs to be applied.
+    pub(super) fn min_safety(&self) -> Safety {
         if self.unsafe_fixes {
             Safety::Unsafe
         } else {

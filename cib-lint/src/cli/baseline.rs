@@ -6,63 +6,66 @@ use std::path::Path;
 use cib_model::SourceFile;
 use cib_model::input::{FileKind, SourceError, Translation};
 
-use super::commands::check::Checked;
+use super::commands::check::LintResults;
 use super::input::{self, Inputs};
 use super::output;
-use super::settings::scope::Scope;
+use super::settings::scope::SettingsScope;
 use crate::input::reports::is_report;
 use crate::linter::suppress::baseline::{Baseline, BaselineError};
 use crate::linter::suppress::review::Review;
 use crate::text::sanitize::plain;
 
-/// Why there is nothing to compare with.
+/// The reason why a baseline cannot be used.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum UnusableBaseline {
     #[error("cannot read the baseline {name}: {reason}")]
     Unreadable { name: String, reason: io::Error },
     #[error("the baseline {name} {reason}")]
-    NoText { name: String, reason: SourceError },
+    NotText { name: String, reason: SourceError },
     #[error("the baseline {0} is neither a JSON report of cib-lint nor a cluster configuration")]
     Other(String),
     #[error("the baseline {name} {reason}")]
-    NoReport { name: String, reason: BaselineError },
+    InvalidReport { name: String, reason: BaselineError },
     #[error("cannot use the baseline: {0}")]
     Incomplete(String),
 }
 
-/// Takes the known findings out of the review. A baseline that several scopes share is applied to all their clusters at once, so
-/// that each of its findings counts for one cluster only.
-pub(super) fn apply_all(scopes: &[Scope], checked: &mut Checked) -> Result<(), UnusableBaseline> {
+/// Removes the findings that are in a baseline from the review. A baseline that several scopes share is applied to all
+/// their clusters at once, so that each of its findings matches in one cluster only.
+pub(super) fn apply_all(
+    scopes: &[SettingsScope],
+    checked: &mut LintResults,
+) -> Result<(), UnusableBaseline> {
     let mut done = Vec::new();
     for scope in scopes {
         let Some(path) = scope.args.baseline.as_deref() else {
             continue;
         };
-        if !done.contains(&identity(path)) {
-            done.push(identity(path));
+        if !done.contains(&canonical_path(path)) {
+            done.push(canonical_path(path));
             apply(path, scope, scopes, checked)?;
         }
     }
     Ok(())
 }
 
-fn identity(path: &Path) -> std::path::PathBuf {
+fn canonical_path(path: &Path) -> std::path::PathBuf {
     path.canonicalize().unwrap_or_else(|_| path.to_owned())
 }
 
 fn apply(
     path: &Path,
-    scope: &Scope,
-    scopes: &[Scope],
-    checked: &mut Checked,
+    scope: &SettingsScope,
+    scopes: &[SettingsScope],
+    checked: &mut LintResults,
 ) -> Result<(), UnusableBaseline> {
-    let own = Some(identity(path));
+    let own = Some(canonical_path(path));
     let uses: Vec<_> = scopes
         .iter()
-        .map(|it| it.args.baseline.as_deref().map(identity) == own)
+        .map(|it| it.args.baseline.as_deref().map(canonical_path) == own)
         .collect();
     let wanted = |file: usize| checked.scopes.get(file).is_some_and(|scope| uses[*scope]);
-    // Files of settings are at the end, and have no origin.
+    // Settings files come last in the report, and have no origin.
     let sources = checked
         .sources
         .iter()
@@ -74,15 +77,18 @@ fn apply(
         .collect();
     let baseline = read(path, scope, &sources)?;
     let unpaired = baseline.apply_to(&mut checked.review, &wanted, &|name| {
-        alias(name, path, scope)
+        name_in_baseline(name, path, scope)
     });
     let review = &checked.review;
-    let unpaired = unpaired
-        .into_iter()
-        .filter(|at| review.origins.get(*at).is_some_and(|it| it.lead == *at));
+    let unpaired = unpaired.into_iter().filter(|at| {
+        review
+            .origins
+            .get(*at)
+            .is_some_and(|it| it.main_file == *at)
+    });
     let unpaired = unpaired.filter_map(|at| review.report.files.get(at));
     for file in unpaired.filter(|file| !file.findings.is_empty()) {
-        output::complain(&format_args!(
+        output::print_message(&format_args!(
             "the baseline {} does not have the cluster of {}: all its findings are new",
             plain(&path.to_string_lossy()),
             plain(&file.name)
@@ -91,8 +97,8 @@ fn apply(
     Ok(())
 }
 
-/// Returns the name that a checked file has in the baseline, if cib-lint ran in another folder then.
-fn alias(name: &str, baseline: &Path, scope: &Scope) -> Option<String> {
+/// Returns the name that a checked file has in a baseline that was recorded in another working directory.
+fn name_in_baseline(name: &str, baseline: &Path, scope: &SettingsScope) -> Option<String> {
     let path = if baseline.is_dir() {
         let mut inputs = scope.args.paths.iter();
         baseline.join(inputs.find_map(|input| Path::new(name).strip_prefix(input).ok())?)
@@ -108,13 +114,17 @@ fn alias(name: &str, baseline: &Path, scope: &Scope) -> Option<String> {
     Some(path.to_string_lossy().into_owned())
 }
 
-/// Reads the baseline, and checks it if it is a configuration. `current` are the files that it is compared with.
-fn read(path: &Path, scope: &Scope, current: &[&SourceFile]) -> Result<Baseline, UnusableBaseline> {
-    let most_gib = scope.args.archive.unpack_limit;
+/// Reads the baseline, and lints it if it is a configuration. `current` has the files that it is compared with.
+fn read(
+    path: &Path,
+    scope: &SettingsScope,
+    current: &[&SourceFile],
+) -> Result<Baseline, UnusableBaseline> {
+    let limit_gib = scope.args.archive.unpack_limit;
     let name = plain(&path.to_string_lossy()).into_owned();
     if input::is_folder_or_archive(path) {
-        let inputs = input::read(&[path.to_owned()], false, most_gib);
-        return of_configuration(inputs, name, scope, current);
+        let inputs = input::read(&[path.to_owned()], false, limit_gib);
+        return from_configuration(inputs, name, scope, current);
     }
     let bytes = match input::bytes(path) {
         Ok(bytes) => bytes,
@@ -129,20 +139,22 @@ fn read(path: &Path, scope: &Scope, current: &[&SourceFile]) -> Result<Baseline,
             || Baseline::from_json(text.content()).is_ok())
     {
         let baseline = Baseline::from_json(text.content());
-        return baseline.map_err(|reason| UnusableBaseline::NoReport { name, reason });
+        return baseline.map_err(|reason| UnusableBaseline::InvalidReport { name, reason });
     }
-    let inputs = input::read_bytes(path, bytes, most_gib);
+    let inputs = input::read_bytes(path, bytes, limit_gib);
     match text {
         Ok(_) if inputs.clusters.is_empty() => Err(UnusableBaseline::Other(name)),
-        Err(reason) if inputs.clusters.is_empty() => Err(UnusableBaseline::NoText { name, reason }),
-        _ => of_configuration(inputs, name, scope, current),
+        Err(reason) if inputs.clusters.is_empty() => {
+            Err(UnusableBaseline::NotText { name, reason })
+        }
+        _ => from_configuration(inputs, name, scope, current),
     }
 }
 
-fn of_configuration(
+fn from_configuration(
     inputs: Inputs,
     name: String,
-    scope: &Scope,
+    scope: &SettingsScope,
     current: &[&SourceFile],
 ) -> Result<Baseline, UnusableBaseline> {
     if let Some(note) = inputs.notes.iter().find(|it| it.is_unread()) {
@@ -158,7 +170,8 @@ fn of_configuration(
     for cluster in inputs.clusters {
         let mut sources: Vec<_> = cluster.into_iter().map(|read| read.source).collect();
         let own = sources.len();
-        // An earlier CIB alone is compared with the current related files. What is wrong with these may be new.
+        // If the baseline is a lone CIB, lint it together with the current related files. Findings in those files may
+        // be new, so they are left out of the baseline.
         if is_one_cluster && own == 1 {
             sources.extend(related.iter().map(|it| it.with_text(it.text())));
         }

@@ -1,4 +1,4 @@
-//! Where the files of a cluster come from. Nothing else in this crate reads; what their bytes are, `crate::input` knows.
+//! Reads the input files of clusters. All reading happens here; `crate::input` only classifies the bytes.
 
 mod archive;
 mod clusters;
@@ -16,35 +16,36 @@ use std::path::{Path, PathBuf};
 use archive::Archive;
 use cib_model::SourceFile;
 pub(super) use clusters::{Inputs, read, read_bytes};
-use found::Found;
+use found::FoundFile;
 
 use crate::input::archive::Role;
-use crate::input::{self, EXPECTED, Unfit, names};
+use crate::input::{self, EXPECTED, InputRejection, names};
 use crate::system::cibadmin::{self, LiveError};
 use crate::text::sanitize::plain;
 
-/// One thing to lint.
+/// The origin of one file to lint.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Input {
     File(PathBuf),
-    /// A file of a folder, which may be something else.
+    /// A file found in a folder, which may be unrelated to the cluster.
     Found(PathBuf),
     Stdin,
     Live,
-    /// A part of a file: of an archive, or of a text that holds others. None for one of standard input.
+    /// A member of an archive, or a section of a text that contains several files. The path is `None` for standard
+    /// input.
     Part(Option<PathBuf>),
 }
 
 /// An input and its text.
 #[derive(Debug)]
-pub(super) struct Read {
+pub(super) struct InputFile {
     pub(super) input: Input,
     pub(super) source: SourceFile,
-    /// The file, folder or archive where the search for its settings starts.
+    /// The file, folder or archive where the search for `cib-lint.toml` starts.
     pub(super) origin: PathBuf,
 }
 
-/// Why there is nothing to lint in an input.
+/// The reason why an input cannot be linted.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum InputError {
     #[error("cannot read {name}: {reason}")]
@@ -52,21 +53,21 @@ pub(super) enum InputError {
     #[error("found nothing to check{EXPECTED}")]
     Nothing,
     #[error(transparent)]
-    Unfit(#[from] Unfit),
+    InputRejection(#[from] InputRejection),
     #[error(transparent)]
     Live(#[from] LiveError),
 }
 
-/// Reads a file, or standard input for `-`, up to the limits.
+/// Reads a file, or standard input for `-`, up to the size limit.
 pub(super) fn bytes(path: &Path) -> io::Result<Vec<u8>> {
-    match Input::of(path) {
+    match Input::from_path(path) {
         Input::Stdin => cib_model::input::read_limited(io::stdin().lock()),
         _ => File::open(path).and_then(cib_model::input::read_limited),
     }
 }
 
 pub(super) fn is_folder_or_archive(path: &Path) -> bool {
-    path.is_dir() || Archive::of_file(path).is_some()
+    path.is_dir() || Archive::from_file(path).is_some()
 }
 
 /// Returns whether a file in an input folder can belong to a cluster, even if it is not checked or cannot be read.
@@ -74,21 +75,24 @@ pub(super) fn is_relevant(path: &Path) -> bool {
     if !path.is_file() {
         return false;
     }
-    let role = Role::of(&path.to_string_lossy());
-    let is_named_so = role.is_some_and(|it| it != Role::Xml) || names::promises_configuration(path);
+    let role = Role::from_path(&path.to_string_lossy());
+    let is_named_so =
+        role.is_some_and(|it| it != Role::Xml) || names::is_named_like_configuration(path);
     match Input::Found(path.to_owned())
         .bytes()
-        .and_then(|bytes| Found::new(path, bytes))
+        .and_then(|bytes| FoundFile::new(path, bytes))
     {
-        Ok(Found::Report) => false,
-        Ok(Found::Other(source)) => is_named_so || cib_model::input::Translation::reads(&source),
-        Ok(Found::Unknown) => is_named_so || Archive::of_file(path).is_some(),
-        Ok(Found::Ours(_)) | Err(_) => true,
+        Ok(FoundFile::Report) => false,
+        Ok(FoundFile::Other(source)) => {
+            is_named_so || cib_model::input::Translation::reads(&source)
+        }
+        Ok(FoundFile::Unknown) => is_named_so || Archive::from_file(path).is_some(),
+        Ok(FoundFile::Cluster(_)) | Err(_) => true,
     }
 }
 
 impl Input {
-    fn of(path: &Path) -> Self {
+    fn from_path(path: &Path) -> Self {
         if path == Path::new("-") {
             Self::Stdin
         } else {
@@ -96,15 +100,15 @@ impl Input {
         }
     }
 
-    /// An input that was named, so that it has to be one of the files of a cluster.
-    fn named(self) -> Result<Read, InputError> {
+    /// Reads an input that the user named explicitly. Fails unless it is a cluster file.
+    fn read_named(self) -> Result<InputFile, InputError> {
         let bytes = self.bytes()?;
-        self.named_with(bytes)
+        self.decode_named(bytes)
     }
 
-    fn named_with(self, bytes: Vec<u8>) -> Result<Read, InputError> {
-        let source = input::text(&self.name(), bytes).and_then(input::fit)?;
-        Ok(Read {
+    fn decode_named(self, bytes: Vec<u8>) -> Result<InputFile, InputError> {
+        let source = input::decode(&self.name(), bytes).and_then(input::validate)?;
+        Ok(InputFile {
             // Standard input and the running cluster belong to the current folder.
             origin: self.path().unwrap_or(Path::new(".")).to_owned(),
             input: self,
@@ -123,7 +127,7 @@ impl Input {
         bytes.map_err(|error| unreadable(&self.name(), error))
     }
 
-    /// The file that it is, if it is one.
+    /// Returns the path of the file, if the input has one.
     fn path(&self) -> Option<&Path> {
         match self {
             Self::File(path) | Self::Found(path) | Self::Part(Some(path)) => Some(path),

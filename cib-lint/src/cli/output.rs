@@ -1,4 +1,4 @@
-//! Where reports and complaints go.
+//! Writes reports and error messages.
 
 pub(super) mod overwrite;
 
@@ -16,8 +16,8 @@ use crate::render::{self, TerminalOptions};
 use crate::system::atomic_write::{self, WriteError};
 use crate::text::sanitize::plain;
 
-/// How wide a line is where nobody knows.
-const WIDTH: usize = 100;
+/// The line width to use if the terminal size is unknown.
+const DEFAULT_WIDTH: usize = 100;
 
 /// The report could not be written.
 #[derive(Debug, thiserror::Error)]
@@ -25,12 +25,12 @@ pub(super) enum OutputError {
     #[error("cannot write the report: {0}")]
     Stream(io::Error),
     #[error("cannot write the report to {0}: this run reads that file")]
-    Needed(String),
+    OverwritesInput(String),
     #[error("cannot write the report to {name}: {reason}")]
     File { name: String, reason: WriteError },
 }
 
-/// Where people and programs look for what they asked for.
+/// The standard stream that output is written to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Stream {
     Stdout,
@@ -53,32 +53,36 @@ impl Stream {
     }
 }
 
-/// What reports are made of.
-pub(super) struct Reported {
+/// The data from which every report format is rendered.
+pub(super) struct ReportData {
     pub(super) review: Review,
     /// The sources of the report's files, in their order.
     pub(super) sources: Vec<SourceFile>,
-    /// How the nodes of each of these sources are fenced, where a format shows it.
+    /// The fencing report for each source. Empty unless a format shows it.
     pub(super) fencing: Vec<Option<FencingReport>>,
 }
 
-/// Writes the report.
-pub(super) fn report(
+/// Writes the report to a stream.
+pub(super) fn write_report(
     stream: Stream,
-    reported: &Reported,
+    reported: &ReportData,
     format: Format,
     color: Color,
 ) -> Result<(), OutputError> {
     print(stream, |out| {
-        write_as(format, reported, look(stream, color), out)
+        write_as(format, reported, terminal_options(stream, color), out)
     })
 }
 
-/// Writes the report to a file, whole or not at all.
-pub(super) fn file(path: &Path, reported: &Reported, format: Format) -> Result<(), OutputError> {
+/// Writes the report to a file atomically.
+pub(super) fn write_file(
+    path: &Path,
+    reported: &ReportData,
+    format: Format,
+) -> Result<(), OutputError> {
     let look = TerminalOptions {
         color: false,
-        width: WIDTH,
+        width: DEFAULT_WIDTH,
     };
     let mut bytes = Vec::new();
     write_as(format, reported, look, &mut bytes).map_err(OutputError::Stream)?;
@@ -90,11 +94,11 @@ pub(super) fn file(path: &Path, reported: &Reported, format: Format) -> Result<(
 
 fn write_as(
     format: Format,
-    reported: &Reported,
+    reported: &ReportData,
     look: TerminalOptions,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let Reported {
+    let ReportData {
         review,
         sources,
         fencing,
@@ -113,7 +117,7 @@ fn write_as(
     }
 }
 
-/// Writes to a stream. Whoever closes the pipe has read enough.
+/// Writes to a stream through a buffer. A closed pipe, as with `head`, is not an error.
 pub(super) fn print(
     stream: Stream,
     write: impl FnOnce(&mut dyn Write) -> io::Result<()>,
@@ -123,27 +127,27 @@ pub(super) fn print(
     match written {
         Err(error) if error.kind() != io::ErrorKind::BrokenPipe => Err(OutputError::Stream(error)),
         _ => {
-            // What is left in the buffer has no reader.
+            // Discard the rest of the buffer instead of flushing it on drop.
             let _ = out.into_parts();
             Ok(())
         }
     }
 }
 
-/// Says on stderr what went wrong.
-pub(super) fn complain(error: &dyn Display) {
-    // Nobody is left to tell if this fails.
+/// Prints a message on stderr, prefixed with the program name.
+pub(super) fn print_message(error: &dyn Display) {
+    // If this fails, there is no way to report it.
     let _ = writeln!(io::stderr(), "cib-lint: {error}");
 }
 
 /// Prints each message on stderr.
-pub(super) fn complain_each(messages: &[impl Display]) {
+pub(super) fn print_messages(messages: &[impl Display]) {
     for message in messages {
-        complain(message);
+        print_message(message);
     }
 }
 
-/// The format where none is asked for.
+/// Returns the format to use without `--format`.
 pub(super) fn default_format(stream: Stream) -> Format {
     if stream.is_terminal() {
         Format::Fancy
@@ -152,8 +156,8 @@ pub(super) fn default_format(stream: Stream) -> Format {
     }
 }
 
-/// What a stream can show.
-pub(super) fn look(stream: Stream, color: Color) -> TerminalOptions {
+/// Returns the colour and width settings for a stream.
+pub(super) fn terminal_options(stream: Stream, color: Color) -> TerminalOptions {
     let size = terminal_size::terminal_size();
     TerminalOptions {
         color: match color {
@@ -161,11 +165,11 @@ pub(super) fn look(stream: Stream, color: Color) -> TerminalOptions {
             Color::Never => false,
             Color::Auto => stream.is_terminal() && !wants_no_color(),
         },
-        width: size.map_or(WIDTH, |(width, _)| width.0.into()),
+        width: size.map_or(DEFAULT_WIDTH, |(width, _)| width.0.into()),
     }
 }
 
-/// <https://no-color.org>: set and not empty.
+/// Returns whether `NO_COLOR` is set and not empty (<https://no-color.org>), or `TERM` is `dumb`.
 fn wants_no_color() -> bool {
     env::var_os("NO_COLOR").is_some_and(|value| !value.is_empty())
         || env::var_os("TERM").is_some_and(|value| value == "dumb")

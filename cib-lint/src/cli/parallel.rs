@@ -14,7 +14,7 @@ const DELAY: Duration = Duration::from_secs(1);
 const TICK: Duration = Duration::from_millis(200);
 
 /// Maps the items in parallel and in order. `done` completes the progress line: `12 of 400 archives read, 3s`.
-pub(super) fn each<T: Sync, R: Send>(
+pub(super) fn map<T: Sync, R: Send>(
     items: &[T],
     done: &'static str,
     work: impl Fn(&T) -> R + Sync,
@@ -27,8 +27,8 @@ pub(super) fn each<T: Sync, R: Send>(
         // Dropping the sender ends the progress line.
         let (_running, ended) = mpsc::channel();
         // If no thread can be started, there is no progress line.
-        let _ = thread::Builder::new().spawn_scoped(scope, move || show(bar, &ended));
-        threads::each(threads::available(), items, || {
+        let _ = thread::Builder::new().spawn_scoped(scope, move || draw_progress(bar, &ended));
+        threads::map(threads::available(), items, || {
             |item: &T| {
                 let result = work(item);
                 bar.inc(1);
@@ -47,7 +47,7 @@ fn hidden_bar(length: usize, done: &'static str) -> ProgressBar {
 }
 
 /// Draws the bar on stderr, if that is a terminal, from [`DELAY`] until the channel is closed.
-fn show(bar: &ProgressBar, ended: &Receiver<()>) {
+fn draw_progress(bar: &ProgressBar, ended: &Receiver<()>) {
     let is_running_after = |time| ended.recv_timeout(time) == Err(RecvTimeoutError::Timeout);
     if !is_running_after(DELAY) {
         return;
@@ -65,15 +65,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn results_are_in_the_order_of_the_things() {
+    fn keeps_results_in_input_order() {
         let things: Vec<u64> = (0..50).collect();
-        let doubled = each(&things, "doubled", |thing| {
-            // The first take longest.
+        let doubled = map(&things, "doubled", |thing| {
+            // The first items take longest.
             thread::sleep(Duration::from_micros(50 - thing));
             thing * 2
         });
         assert_eq!(doubled, (0..50).map(|it| it * 2).collect::<Vec<_>>());
         let none: [u8; 0] = [];
-        assert!(each(&none, "done", |it| *it).is_empty());
+        assert!(map(&none, "done", |it| *it).is_empty());
     }
 }

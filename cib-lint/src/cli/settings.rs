@@ -1,4 +1,4 @@
-//! `cib-lint.toml`: what a team has settled about its clusters. `docs/settings.md` describes it.
+//! The settings file `cib-lint.toml`. `docs/settings.md` describes it.
 
 mod apply;
 pub(super) mod scope;
@@ -21,20 +21,20 @@ use crate::linter::selector::RuleSelector;
 use crate::linter::suppress::allow::Allow;
 use crate::text::sanitize::plain;
 
-/// The name under which the file is looked for.
+/// The name of the settings file.
 pub(super) const NAME: &str = "cib-lint.toml";
 
-/// The settings of a file.
+/// A parsed settings file.
 #[derive(Debug)]
 pub(super) struct Settings {
     pub(super) source: SourceFile,
-    /// Paths in it are relative to this folder.
+    /// The folder that relative paths in the file are resolved against.
     folder: PathBuf,
     pub(super) allows: Vec<Allow>,
     file: File,
 }
 
-/// The file as it is written. `docs/settings.schema.json` says the same.
+/// The raw contents of the file. Keep it in sync with `docs/settings.schema.json`.
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 struct File {
@@ -59,32 +59,32 @@ struct AllowTable {
     reason: Spanned<String>,
 }
 
-/// Why settings cannot be used.
+/// An error in reading or validating a settings file.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum SettingsError {
     #[error("cannot read {name}: {reason}")]
     Unreadable { name: String, reason: io::Error },
     #[error("{name} {reason}")]
-    NoText { name: String, reason: SourceError },
-    /// `file:line:column: message`
+    NotText { name: String, reason: SourceError },
+    /// An invalid setting, printed as `file:line:column: message`.
     #[error("{place}: {message}")]
-    Wrong { place: String, message: String },
+    Invalid { place: String, message: String },
 }
 
-/// Returns the file of settings for an input: the one that is named, else the nearest one in or above `origin`.
+/// Returns the settings file for an input: the one from `--config`, else the nearest one in or above `origin`.
 pub(super) fn find(args: &LintArgs, origin: &Path) -> Option<PathBuf> {
     if args.no_config {
         return None;
     }
-    args.config.clone().or_else(|| nearest(origin))
+    args.config.clone().or_else(|| find_nearest(origin))
 }
 
-fn nearest(start: &Path) -> Option<PathBuf> {
+fn find_nearest(start: &Path) -> Option<PathBuf> {
     let start = fs::canonicalize(start).ok()?;
     let folders = start.ancestors();
     let mut files = folders.map(|folder| folder.join(NAME));
     let found = files.find(|file| file.is_file())?;
-    // As short as people would write it.
+    // Prefer a path relative to the working directory, for shorter messages.
     let here = std::env::current_dir().ok();
     let relative = here.and_then(|here| found.strip_prefix(here).ok().map(Path::to_owned));
     Some(relative.unwrap_or(found))
@@ -99,13 +99,13 @@ impl Settings {
             name: shown(),
             reason,
         })?;
-        let source = decode(&name, bytes).map_err(|reason| SettingsError::NoText {
+        let source = decode(&name, bytes).map_err(|reason| SettingsError::NotText {
             name: shown(),
             reason,
         })?;
         let file: File = toml::from_str(source.text()).map_err(|error| {
             let span = error.span().unwrap_or_default();
-            wrong(&source, &span, &in_words_of_toml(error.message()))
+            invalid_setting(&source, &span, &use_toml_terms(error.message()))
         })?;
         let allows = file.allow.iter().map(|allow| allow.read(&source));
         Ok(Self {
@@ -116,17 +116,18 @@ impl Settings {
         })
     }
 
-    /// A text that means something here, with its place in the error if it does not.
+    /// Parses a setting with `read`, and adds its location to any error.
     fn value<T>(
         &self,
         text: &Spanned<String>,
         read: impl FnOnce(&str) -> Result<T, String>,
     ) -> Result<T, SettingsError> {
-        read(text.get_ref()).map_err(|message| wrong(&self.source, &text.span(), &message))
+        read(text.get_ref())
+            .map_err(|message| invalid_setting(&self.source, &text.span(), &message))
     }
 }
 
-/// Decodes a file of settings. TOML is UTF-8, but an editor may have saved a comment or a reason in Latin-1.
+/// Decodes a settings file. TOML is UTF-8, but an editor may have saved a comment or a reason in Latin-1.
 fn decode(name: &str, bytes: Vec<u8>) -> Result<SourceFile, SourceError> {
     let is_utf8 = std::str::from_utf8(&bytes).is_ok();
     let latin1 = (!is_utf8).then(|| bytes.iter().copied().map(char::from).collect::<String>());
@@ -141,23 +142,26 @@ fn decode(name: &str, bytes: Vec<u8>) -> Result<SourceFile, SourceError> {
 
 impl AllowTable {
     fn read(&self, source: &SourceFile) -> Result<Allow, SettingsError> {
-        let wrong = |text: &Spanned<String>, message: &str| wrong(source, &text.span(), message);
+        let invalid_setting =
+            |text: &Spanned<String>, message: &str| invalid_setting(source, &text.span(), message);
         let choice: RuleSelector = (self.rule.get_ref().parse()).map_err(
-            |error: crate::linter::selector::UnknownChoice| wrong(&self.rule, &error.to_string()),
+            |error: crate::linter::selector::UnknownChoice| {
+                invalid_setting(&self.rule, &error.to_string())
+            },
         )?;
         let RuleSelector::Rule(rule) = choice else {
             let message = "name one rule; `ignore` is for categories and areas";
-            return Err(wrong(&self.rule, message));
+            return Err(invalid_setting(&self.rule, message));
         };
         let subject = Pattern::new(self.subject.get_ref()).map_err(|error| {
-            wrong(
+            invalid_setting(
                 &self.subject,
                 &format!("the pattern is invalid: {}", error.msg),
             )
         })?;
         let reason = self.reason.get_ref().trim();
         if reason.is_empty() {
-            return Err(wrong(&self.reason, "write why this is accepted"));
+            return Err(invalid_setting(&self.reason, "write why this is accepted"));
         }
         Ok(Allow {
             rule,
@@ -168,8 +172,8 @@ impl AllowTable {
     }
 }
 
-/// The parser speaks of the types of Rust.
-fn in_words_of_toml(message: &str) -> String {
+/// Replaces serde's terms in an error message with those of TOML.
+fn use_toml_terms(message: &str) -> String {
     message
         .replace("invalid type: map", "invalid type: table")
         .replace("expected a map", "expected a table")
@@ -181,15 +185,19 @@ fn span(range: &std::ops::Range<usize>) -> Span {
     Span::new(at(range.start), at(range.end))
 }
 
-fn wrong(source: &SourceFile, range: &std::ops::Range<usize>, message: &str) -> SettingsError {
+fn invalid_setting(
+    source: &SourceFile,
+    range: &std::ops::Range<usize>,
+    message: &str,
+) -> SettingsError {
     let start = source.position(span(range).start());
-    SettingsError::Wrong {
+    SettingsError::Invalid {
         place: format!("{}:{}:{}", plain(source.name()), start.line, start.column),
         message: plain(message.trim_end()).into_owned(),
     }
 }
 
-/// A severity by its name.
+/// Parses a severity name.
 pub(super) fn severity(name: &str) -> Result<Severity, String> {
     let known = Severity::ALL
         .iter()

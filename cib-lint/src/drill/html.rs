@@ -1,4 +1,4 @@
-//! The report for a browser: the rows of the table.
+//! The drill report as an HTML table.
 
 use std::io::{self, Write};
 
@@ -7,21 +7,21 @@ use maud::{Markup, html as markup};
 use super::DrillReport;
 use super::describe::members::legend;
 use super::table::rows::{self, Row};
-use super::table::{FAILURES, assumed, title};
+use super::table::{FAILURES_HEADING, assumptions_note, title};
 use crate::text::terminal::Style;
 
-/// Writes the table with its heading, as a part of a page. Colours only repeat what the text says.
+/// Writes the table and its heading as an HTML fragment. Colours only repeat information that is in the text.
 pub fn html(report: &DrillReport, out: &mut dyn Write) -> io::Result<()> {
     let rows = rows::all(report);
     let part = markup! {
         h3 { (title(report)) }
-        (table(&rows.of_cluster))
-        @if !rows.of_services.is_empty() {
-            p { (FAILURES) }
-            (table(&rows.of_services))
+        (table(&rows.cluster_rows))
+        @if !rows.service_rows.is_empty() {
+            p { (FAILURES_HEADING) }
+            (table(&rows.service_rows))
         }
         @for sentence in legend(report, &rows) { p { (sentence) } }
-        p.place { (assumed(report)) }
+        p.place { (assumptions_note(report)) }
     };
     out.write_all(part.into_string().as_bytes())
 }
@@ -31,9 +31,9 @@ fn table(rows: &[Row]) -> Markup {
         table {
             @for row in rows {
                 tr {
-                    th scope="row" { (row.what) }
+                    th scope="row" { (row.label) }
                     td {
-                        @for (words, style) in &row.follows { p class=[class(*style)] { (words) } }
+                        @for (words, style) in &row.outcome { p class=[css_class(*style)] { (words) } }
                     }
                 }
             }
@@ -41,8 +41,8 @@ fn table(rows: &[Row]) -> Markup {
     }
 }
 
-/// What is bad looks like an error, and what is not known like a warning.
-fn class(style: Style) -> Option<&'static str> {
+/// Returns the CSS class for a style: bad outcomes look like errors, and unknown ones like warnings.
+fn css_class(style: Style) -> Option<&'static str> {
     match style {
         Style::Bad | Style::Alarm => Some("error"),
         Style::Doubtful => Some("warning"),

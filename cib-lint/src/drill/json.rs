@@ -1,4 +1,4 @@
-//! The report for programs, version 1. Its schema is `docs/drill-v1.schema.json`.
+//! The drill report as JSON, version 1. Its schema is `docs/drill-v1.schema.json`.
 
 use std::io::{self, Write};
 
@@ -21,26 +21,26 @@ struct Entry<'r> {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     choices: Vec<Choice<'r>>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    possible: Vec<Possible<'r>>,
+    possible: Vec<PossibleOutcome<'r>>,
 }
 
-/// One result of an event that is not known.
+/// One possible outcome of an event whose result is unknown.
 #[derive(Serialize)]
-struct Possible<'r> {
+struct PossibleOutcome<'r> {
     placement: &'r [PlacedInstance],
     #[serde(skip_serializing_if = "<[RestartedInstance]>::is_empty")]
     restarts: &'r [RestartedInstance],
 }
 
-/// What the agent of a promoted primitive may decide otherwise.
+/// An alternative promotion that the agent of a primitive may choose.
 #[derive(Serialize)]
 struct Choice<'r> {
     resource: &'r str,
-    /// The nodes on which it may be promoted instead.
+    /// The nodes on which the primitive may be promoted instead.
     nodes: &'r [String],
-    /// What then runs nowhere.
+    /// The resources that could then not run.
     stopped: &'r [String],
-    /// What then runs, and runs nowhere now.
+    /// The stopped resources that could then run.
     #[serde(skip_serializing_if = "<[String]>::is_empty")]
     started: &'r [String],
 }
@@ -59,7 +59,7 @@ pub fn json_with_record(
     let entries = report.events.iter().map(|event| Entry {
         event,
         choices: choices(event),
-        possible: event.possible.iter().map(possible).collect(),
+        possible: event.possible.iter().map(possible_outcome).collect(),
     });
     let document = Document {
         schema: 1,
@@ -70,8 +70,8 @@ pub fn json_with_record(
     writeln!(out)
 }
 
-fn possible(end: &PlayedEvent) -> Possible<'_> {
-    Possible {
+fn possible_outcome(end: &PlayedEvent) -> PossibleOutcome<'_> {
+    PossibleOutcome {
         placement: &end.placement,
         restarts: &end.restarts,
     }

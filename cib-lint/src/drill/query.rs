@@ -1,4 +1,4 @@
-//! Which event is meant by `node web1 fails`.
+//! Parses `--event` queries such as `node web1 fails`.
 
 mod alternatives;
 pub(super) mod unknown;
@@ -9,8 +9,8 @@ use super::table::rows;
 use super::{DrillReport, EventKind, Service, UnknownEvent};
 use crate::text::phrases::short_list;
 
-/// What people write before a name.
-const KINDS: [&str; 8] = [
+/// Words that may precede a name.
+const NAME_PREFIXES: [&str; 8] = [
     "node",
     "resource",
     "primitive",
@@ -20,14 +20,14 @@ const KINDS: [&str; 8] = [
     "the",
     "if",
 ];
-/// What people write between a resource and its node.
-const PLACES: [&str; 3] = ["on", "at", "in"];
+/// Prepositions between a resource and its node.
+const PREPOSITIONS: [&str; 3] = ["on", "at", "in"];
 
-/// What people write besides.
+/// Words that are ignored.
 const FILLERS: [&str; 7] = ["is", "goes", "comes", "to", "into", "gets", "again"];
 
-/// What happens, by a word of the text.
-fn kind(word: &str) -> Option<EventKind> {
+/// Maps a word such as `fails` or `returns` to the kind of event.
+fn event_kind(word: &str) -> Option<EventKind> {
     Some(match &*word.to_lowercase() {
         "fail" | "fails" | "failed" | "node-fails" | "resource-fails" | "dies" | "dead"
         | "crashes" | "crashed" | "breaks" | "stops" | "lost" | "down" | "failure" => {
@@ -40,30 +40,31 @@ fn kind(word: &str) -> Option<EventKind> {
     })
 }
 
-/// The events that are meant, in the order of the table. A row of the table names several: `web1 or web2 fails`.
-pub(super) fn meant<'v>(
+/// Returns the events that match a query, in table order. Like a row label, a query can name several: `web1 or web2
+/// fails`.
+pub(super) fn matching_events<'v>(
     report: &DrillReport,
     events: &[Event<'v>],
     text: &str,
 ) -> Result<Vec<Event<'v>>, UnknownEvent> {
     let words: Vec<_> = text.split_whitespace().collect();
-    // The table has rows of these names.
+    // These are row labels of the table.
     if let [word] = words[..]
         && ["now", rows::SOON].contains(&word)
         && report.service(word).is_none()
     {
         return Ok(vec![Event::Now]);
     }
-    let each = alternatives::one_by_one(&words, &report.nodes);
+    let each = alternatives::expand(&words, &report.nodes);
     if let [_] = each[..] {
-        return one(report, events, text);
+        return resolve_single(report, events, text);
     }
     let mut found: Vec<Event<'v>> = Vec::new();
     let mut error = None;
     for text in each {
-        match one(report, events, &text) {
+        match resolve_single(report, events, &text) {
             Ok(more) => found.extend(more),
-            // What fails on any node need not run on all.
+            // With `on any node`, the resource need not run on every node.
             Err(other) => error = error.or(Some(other)),
         }
     }
@@ -78,42 +79,41 @@ pub(super) fn meant<'v>(
     }
 }
 
-/// A text without any choice, taken apart: `the resource vip fails on web1`.
-struct Question<'w> {
-    /// The node or resource that something happens to.
+/// A parsed query without alternatives, such as `the resource vip fails on web1`.
+struct Query<'w> {
+    /// The affected node or resource.
     subject: &'w str,
     kind: Option<EventKind>,
     place: Option<&'w str>,
-    /// Whether there are words that are none of this.
+    /// Whether the query has unrecognized words.
     is_unclear: bool,
 }
 
-impl<'w> Question<'w> {
-    /// None where no word is a name.
+impl<'w> Query<'w> {
+    /// Parses the words. Returns `None` if none of them names a node or resource.
     fn new(report: &DrillReport, words: &'w [String]) -> Option<Self> {
         let is_name = |word: &String| report.nodes.contains(word) || report.service(word).is_some();
-        // A resource may be called `node`, and `start` may be one.
+        // A resource may itself be called `node` or `start`.
         let skip = match words {
-            [first, second, ..] if KINDS.contains(&&**first) && is_name(second) => 1,
+            [first, second, ..] if NAME_PREFIXES.contains(&&**first) && is_name(second) => 1,
             _ => 0,
         };
         let at = skip + words.iter().skip(skip).position(is_name)?;
         let rest = words.iter().enumerate().filter(|(other, _)| *other != at);
         let rest: Vec<&String> = rest.map(|(_, word)| word).collect();
-        let kind = rest.iter().find_map(|word| kind(word));
+        let kind = rest.iter().find_map(|word| event_kind(word));
         let behind_place = rest
             .iter()
-            .position(|it| PLACES.contains(&&*it.to_lowercase()));
+            .position(|it| PREPOSITIONS.contains(&&*it.to_lowercase()));
         let named = behind_place.and_then(|at| rest.get(at + 1));
-        let named =
-            named.filter(|it| !it.eq_ignore_ascii_case("node") && super::query::kind(it).is_none());
+        let named = named.filter(|it| !it.eq_ignore_ascii_case("node") && event_kind(it).is_none());
         let place = named.or_else(|| rest.iter().find(|it| report.nodes.contains(it)));
-        // Whoever writes more than this asks for something else.
+        // Any other word suggests that the user means something else.
         let is_meant = |word: &&String| {
             let lower = &*word.to_lowercase();
-            super::query::kind(word).is_some()
-                || KINDS.contains(&lower)
-                || PLACES.contains(&lower)
+            event_kind(word).is_some()
+                || NAME_PREFIXES.contains(&lower)
+                || PREPOSITIONS.contains(&lower)
                 || FILLERS.contains(&lower)
                 || place.is_some_and(|place| place == word)
         };
@@ -127,8 +127,8 @@ impl<'w> Question<'w> {
     }
 }
 
-/// The events that a text without any choice means.
-fn one<'v>(
+/// Returns the events that match a query without alternatives.
+fn resolve_single<'v>(
     report: &DrillReport,
     events: &[Event<'v>],
     text: &str,
@@ -136,30 +136,30 @@ fn one<'v>(
     let marks = ['`', '\'', '"', ',', '.', '?'];
     let words = text.split_whitespace();
     let words: Vec<String> = words
-        .map(|word| report.as_written(word.trim_matches(marks).to_owned()))
+        .map(|word| report.canonical_node_name(word.trim_matches(marks).to_owned()))
         .collect();
-    let Some(question) = Question::new(report, &words) else {
-        return without_name(report, events, text, &words);
+    let Some(query) = Query::new(report, &words) else {
+        return resolve_without_name(report, events, text, &words);
     };
-    if question.is_unclear {
+    if query.is_unclear {
         return Err(report.unknown_words(text));
     }
-    if report.nodes.iter().any(|it| it == question.subject) {
-        return Ok(of_node(events, question.subject, question.kind));
+    if report.nodes.iter().any(|it| it == query.subject) {
+        return Ok(node_events(events, query.subject, query.kind));
     }
-    if let Some(place) = question.place
+    if let Some(place) = query.place
         && !report.nodes.iter().any(|it| it == place)
     {
         return Err(report.unknown_name(place));
     }
-    if matches!(question.kind, Some(kind) if kind != EventKind::NodeFails) {
+    if matches!(query.kind, Some(kind) if kind != EventKind::NodeFails) {
         return Err(report.unknown_words(text));
     }
-    failure(report, events, &question)
+    resolve_failure(report, events, &query)
 }
 
-/// The start, or what is wrong with a text that names nothing.
-fn without_name<'v>(
+/// Resolves a query that names no node or resource: either the cold start, or an error.
+fn resolve_without_name<'v>(
     report: &DrillReport,
     events: &[Event<'v>],
     text: &str,
@@ -171,7 +171,7 @@ fn without_name<'v>(
     }
     let is_filler = |word: &&String| {
         let word = &&*word.to_lowercase();
-        kind(word).is_some() || KINDS.contains(word) || PLACES.contains(word)
+        event_kind(word).is_some() || NAME_PREFIXES.contains(word) || PREPOSITIONS.contains(word)
     };
     Err(match words.iter().find(|it| !is_filler(it)) {
         Some(name) => report.unknown_name(name),
@@ -179,23 +179,23 @@ fn without_name<'v>(
     })
 }
 
-/// The failure of a resource, on one node or wherever it runs.
-fn failure<'v>(
+/// Returns the failure events of a resource, on one node or on all nodes that run it.
+fn resolve_failure<'v>(
     report: &DrillReport,
     events: &[Event<'v>],
-    question: &Question<'_>,
+    query: &Query<'_>,
 ) -> Result<Vec<Event<'v>>, UnknownEvent> {
-    let subject = question.subject;
+    let subject = query.subject;
     let Some(service) = report.service(subject) else {
         return Err(report.unknown_name(subject));
     };
     if let Some(reason) = report.doubt.clone() {
         return Err(UnknownEvent::Doubtful { reason });
     }
-    let found = of_resource(events, service, subject, question.place);
-    // Where the start is not known, nothing else can be asked.
+    let found = resource_events(events, service, subject, query.place);
+    // If the outcome of the start is unknown, it is the only event.
     if found.is_empty() && events.len() > 1 {
-        let elsewhere = of_resource(events, service, subject, None).into_iter();
+        let elsewhere = resource_events(events, service, subject, None).into_iter();
         let nodes = elsewhere.filter_map(|event| match event {
             Event::ResourceFails { node, .. } => Some(node.to_owned()),
             _ => None,
@@ -216,7 +216,7 @@ fn failure<'v>(
     })
 }
 
-fn of_node<'v>(events: &[Event<'v>], name: &str, kind: Option<EventKind>) -> Vec<Event<'v>> {
+fn node_events<'v>(events: &[Event<'v>], name: &str, kind: Option<EventKind>) -> Vec<Event<'v>> {
     let found = events.iter().filter(|event| match event {
         Event::NodeFails(node) => *node == name && kind.is_none_or(|it| it == EventKind::NodeFails),
         Event::NodeReturns(node) => {
@@ -235,7 +235,7 @@ fn of_node<'v>(events: &[Event<'v>], name: &str, kind: Option<EventKind>) -> Vec
     }
 }
 
-fn of_resource<'v>(
+fn resource_events<'v>(
     events: &[Event<'v>],
     service: &Service,
     name: &str,
@@ -254,8 +254,9 @@ fn of_resource<'v>(
 }
 
 impl DrillReport {
-    /// The name of a node as the configuration has it: case does not count there.
-    fn as_written(&self, word: String) -> String {
+    /// Returns a node name as the configuration spells it, because node names are case-insensitive. Other words are
+    /// unchanged.
+    fn canonical_node_name(&self, word: String) -> String {
         if self.service(&word).is_some() {
             return word;
         }
@@ -264,7 +265,7 @@ impl DrillReport {
         node.cloned().unwrap_or(word)
     }
 
-    /// The service that has the name, or is in something that has it, or has a primitive of the name.
+    /// Finds a service by its name, or by the id of one of its primitives or containers.
     pub(super) fn service(&self, name: &str) -> Option<&Service> {
         self.services.iter().find(|it| {
             let names = it.resources.iter().chain(&it.containers);

@@ -1,4 +1,4 @@
-//! The report for a terminal: one row for each event.
+//! The drill report as a terminal table, with one row for each event.
 
 pub(super) mod rows;
 
@@ -11,20 +11,21 @@ use super::{DrillReport, NodeScores, NotFenced, PlayedEvent, Role};
 use crate::text::phrases::{line, name, short_list};
 use crate::text::terminal::{Style, wrap};
 
-/// In fewer columns than this words would be torn apart.
-const NARROWEST: usize = 60;
-/// In more the eye loses the line.
-const WIDEST: usize = 140;
-/// What is between two columns.
+/// The minimum table width. A narrower table would split words.
+const MIN_WIDTH: usize = 60;
+/// The maximum table width. Longer lines are hard to follow.
+const MAX_WIDTH: usize = 140;
+/// The number of spaces between two columns.
 const GAP: usize = 2;
 
-/// More nodes are counted.
-const MOST_NODES: usize = 5;
+/// The maximum number of nodes to list. The rest is counted.
+const MAX_NODES: usize = 5;
 const INFINITY: i32 = 1_000_000;
 const MINUS_INFINITY: i32 = -INFINITY;
 
-/// What stands above the rows for services.
-pub(super) const FAILURES: &str = "If a service fails and cannot start again on the same node:";
+/// The heading above the rows for service failures.
+pub(super) const FAILURES_HEADING: &str =
+    "If a service fails and cannot start again on the same node:";
 const STANDBY: &str = "`X returns` continues from `X fails`. Standby moves the same services as a node failure, unless it has its own row. The row of a group is for the failure of any member. A fence device has a row only if it stays stopped or affects a service.";
 const BALANCE: &str = "Without stickiness, Pacemaker moves resources to even out their number on the nodes; fence devices count too. ";
 const ASSUMED_SCORES: &str =
@@ -32,16 +33,16 @@ const ASSUMED_SCORES: &str =
 const DEFAULT_SCORES: &str = "With the default promotion scores of DRBD:";
 const ASSUMED: &str = "the cluster keeps quorum, and replicas are in sync.";
 
-/// Writes the report as a table for a terminal of that many columns.
+/// Writes the report as a table for a terminal with `width` columns.
 ///
-/// Colours only repeat what the text says.
+/// Colours only repeat information that is in the text.
 pub fn table(
     report: &DrillReport,
     color: bool,
     width: usize,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let width = width.clamp(NARROWEST, WIDEST);
+    let width = width.clamp(MIN_WIDTH, MAX_WIDTH);
     writeln!(out, "{}\n", Style::Strong.paint(&title(report), color))?;
     let rows = rows::all(report);
     write(&rows, color, width, out)?;
@@ -49,7 +50,7 @@ pub fn table(
     for line in legend(report, &rows).iter().flat_map(|it| wrap(it, width)) {
         writeln!(out, "{line}")?;
     }
-    for line in wrap(&assumed(report), width) {
+    for line in wrap(&assumptions_note(report), width) {
         writeln!(out, "{}", Style::Faint.paint(&line, color))?;
     }
     Ok(())
@@ -62,8 +63,8 @@ pub(super) fn title(report: &DrillReport) -> String {
     }
 }
 
-/// What each row begins with, and what has to be true for the rows to be.
-pub(super) fn assumed(report: &DrillReport) -> String {
+/// Returns the footnote with the initial state and the assumptions of the simulation.
+pub(super) fn assumptions_note(report: &DrillReport) -> String {
     let has_events = report.events.len() > 1 && report.doubt.is_none() && !report.runs_nothing();
     let begins = match report.nodes.first() {
         Some(node) if has_events => {
@@ -97,7 +98,10 @@ pub(super) fn assumed(report: &DrillReport) -> String {
         ""
     };
     let is_service = |name: &String| report.service(name).is_some_and(|it| !it.is_fence_device);
-    let mut unforced = report.events.iter().flat_map(|it| &it.assumed().unforced);
+    let mut unforced = report
+        .events
+        .iter()
+        .flat_map(|it| &it.assumed_outcome().unforced);
     let balance = if unforced.any(is_service) {
         BALANCE
     } else {
@@ -114,8 +118,8 @@ pub fn event_table(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let events: Vec<_> = report.events.iter().collect();
-    let rows = rows::of(report, &events);
-    write(&rows, color, width.clamp(NARROWEST, WIDEST), out)
+    let rows = rows::for_events(report, &events);
+    write(&rows, color, width.clamp(MIN_WIDTH, MAX_WIDTH), out)
 }
 
 /// Writes the scores that decide where resources run.
@@ -125,10 +129,10 @@ pub fn scores_table(
     width: usize,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let width = width.clamp(NARROWEST, WIDEST);
+    let width = width.clamp(MIN_WIDTH, MAX_WIDTH);
     let open = report.events.first().filter(|it| !it.possible.is_empty());
     if let Some(event) = open.filter(|_| !report.scores.is_empty()) {
-        let scores = if event.likely().is_default {
+        let scores = if event.likely_outcome().is_default {
             DEFAULT_SCORES
         } else {
             ASSUMED_SCORES
@@ -141,45 +145,51 @@ pub fn scores_table(
         }
         let resource = name(&scores.resource);
         if let Some(reason) = &scores.reason {
-            let says = format!(
+            let message = format!(
                 "Why {resource} runs where it does is not known, because {}",
                 line(reason)
             );
-            writeln!(out, "{}", Style::Doubtful.paint(&says, color))?;
+            writeln!(out, "{}", Style::Doubtful.paint(&message, color))?;
             continue;
         }
         let heading = if scores.is_down {
             format!("{resource} stays down")
         } else {
-            format!("{resource} {}", runs(&scores.nodes))
+            format!("{resource} {}", describe_placement(&scores.nodes))
         };
         writeln!(out, "{}", Style::Strong.paint(&heading, color))?;
-        let rows = of_scores(&scores.nodes);
-        write_rows(&rows, first_column(rows.iter(), width), color, width, out)?;
+        let rows = score_rows(&scores.nodes);
+        write_rows(
+            &rows,
+            first_column_width(rows.iter(), width),
+            color,
+            width,
+            out,
+        )?;
     }
     Ok(())
 }
 
-/// A row for the nodes with the same score for the same reasons.
-fn of_scores(nodes: &[NodeScores]) -> Vec<Row> {
+/// Returns the score rows. Nodes with the same role, score and reasons share a row.
+fn score_rows(nodes: &[NodeScores]) -> Vec<Row> {
     let mut alike: Vec<(Vec<String>, Option<Role>, Vec<String>)> = Vec::new();
     for node in nodes {
-        let because = because(node);
+        let reasons = explain_score(node);
         let mut known = alike.iter_mut();
-        match known.find(|(known, role, _)| *known == because && *role == node.role) {
+        match known.find(|(known, role, _)| *known == reasons && *role == node.role) {
             Some((.., names)) => names.push(node.node.clone()),
-            None => alike.push((because, node.role, vec![node.node.clone()])),
+            None => alike.push((reasons, node.role, vec![node.node.clone()])),
         }
     }
-    let rows = alike.into_iter().map(|(because, _, names)| Row {
-        what: short_list(&names, MOST_NODES),
-        follows: because.into_iter().map(|it| (it, Style::Normal)).collect(),
+    let rows = alike.into_iter().map(|(reasons, _, names)| Row {
+        label: short_list(&names, MAX_NODES),
+        outcome: reasons.into_iter().map(|it| (it, Style::Normal)).collect(),
     });
     rows.collect()
 }
 
-/// "runs on web2, promoted on web1"
-fn runs(nodes: &[NodeScores]) -> String {
+/// Returns a phrase such as "is promoted on web1, and runs on web2".
+fn describe_placement(nodes: &[NodeScores]) -> String {
     let with = |is: fn(Role) -> bool| {
         let there = nodes.iter().filter(|node| node.role.is_some_and(is));
         there.map(|node| node.node.clone()).collect::<Vec<_>>()
@@ -188,24 +198,24 @@ fn runs(nodes: &[NodeScores]) -> String {
     let others = with(|role| role != Role::Promoted);
     match (&promoted[..], &others[..]) {
         ([], []) => "runs nowhere".to_owned(),
-        ([], others) => format!("runs on {}", short_list(others, MOST_NODES)),
-        (promoted, []) => format!("is promoted on {}", short_list(promoted, MOST_NODES)),
+        ([], others) => format!("runs on {}", short_list(others, MAX_NODES)),
+        (promoted, []) => format!("is promoted on {}", short_list(promoted, MAX_NODES)),
         (promoted, others) => format!(
             "is promoted on {}, and runs on {}",
-            short_list(promoted, MOST_NODES),
-            short_list(others, MOST_NODES)
+            short_list(promoted, MAX_NODES),
+            short_list(others, MAX_NODES)
         ),
     }
 }
 
-/// The score of a node, and what it is made of. Beside an infinity nothing else counts.
-fn because(node: &NodeScores) -> Vec<String> {
+/// Returns the score of a node and its components. An infinite score hides the finite components.
+fn explain_score(node: &NodeScores) -> Vec<String> {
     let is_infinite = |score: i32| score.abs() >= INFINITY;
     let parts = node.parts.iter();
     let parts =
         parts.filter(|(_, score)| !is_infinite(node.score) || is_infinite(*score) || *score == 0);
     let parts: Vec<_> = parts.collect();
-    let score = score_words(node.score);
+    let score = format_score(node.score);
     if parts.is_empty() {
         return vec![score];
     }
@@ -218,14 +228,14 @@ fn because(node: &NodeScores) -> Vec<String> {
     }
     let parts = parts.iter().map(|(words, part)| match part {
         0 => line(words),
-        1.. => format!("+{}: {}", score_words(*part), line(words)),
-        _ => format!("{}: {}", score_words(*part), line(words)),
+        1.. => format!("+{}: {}", format_score(*part), line(words)),
+        _ => format!("{}: {}", format_score(*part), line(words)),
     });
     std::iter::once(score).chain(parts).collect()
 }
 
-/// The infinities by their name.
-fn score_words(score: i32) -> String {
+/// Formats a score, with `INFINITY` and `-INFINITY` by name.
+fn format_score(score: i32) -> String {
     match score {
         INFINITY.. => "INFINITY".to_owned(),
         ..=MINUS_INFINITY => "-INFINITY".to_owned(),
@@ -233,30 +243,30 @@ fn score_words(score: i32) -> String {
     }
 }
 
-/// Writes the table, with a line above the rows for services.
+/// Writes the table, with a heading above the rows for service failures.
 fn write(rows: &Rows, color: bool, width: usize, out: &mut dyn Write) -> io::Result<()> {
-    let all = rows.of_cluster.iter().chain(&rows.of_services);
-    let first = first_column(all, width);
-    write_rows(&rows.of_cluster, first, color, width, out)?;
-    if rows.of_services.is_empty() {
+    let all = rows.cluster_rows.iter().chain(&rows.service_rows);
+    let first = first_column_width(all, width);
+    write_rows(&rows.cluster_rows, first, color, width, out)?;
+    if rows.service_rows.is_empty() {
         return Ok(());
     }
-    if !rows.of_cluster.is_empty() {
+    if !rows.cluster_rows.is_empty() {
         writeln!(out)?;
     }
-    writeln!(out, "{FAILURES}\n")?;
-    write_rows(&rows.of_services, first, color, width, out)
+    writeln!(out, "{FAILURES_HEADING}\n")?;
+    write_rows(&rows.service_rows, first, color, width, out)
 }
 
-fn first_column<'r>(rows: impl Iterator<Item = &'r Row>, width: usize) -> usize {
-    let widths = rows.map(|row| row.what.chars().count());
+fn first_column_width<'r>(rows: impl Iterator<Item = &'r Row>, width: usize) -> usize {
+    let widths = rows.map(|row| row.label.chars().count());
     widths
         .filter(|it| *it <= width * 2 / 5)
         .max()
         .unwrap_or(GAP)
 }
 
-/// Writes rows in two columns. A first column that is too long stands above the second.
+/// Writes rows in two columns. A label that is too long for the first column gets its own line.
 fn write_rows(
     rows: &[Row],
     first: usize,
@@ -266,20 +276,20 @@ fn write_rows(
 ) -> io::Result<()> {
     let second = width.saturating_sub(first + GAP);
     for row in rows {
-        let mut what = &*row.what;
-        if what.chars().count() > first || row.follows.is_empty() {
-            for line in wrap(std::mem::take(&mut what), width) {
+        let mut label = &*row.label;
+        if label.chars().count() > first || row.outcome.is_empty() {
+            for line in wrap(std::mem::take(&mut label), width) {
                 writeln!(out, "{}", Style::Strong.paint(&line, color))?;
             }
         }
-        for (text, style) in &row.follows {
-            // The lines of an item of a list stand behind its dash.
+        for (text, style) in &row.outcome {
+            // Indent the continuation lines of a list item.
             let indent = if text.starts_with("- ") { GAP } else { 0 };
             for (at, line) in wrap(text, second - indent).iter().enumerate() {
-                let what = std::mem::take(&mut what);
-                let missing = first + GAP - what.chars().count() + if at > 0 { indent } else { 0 };
-                let (what, line) = (Style::Strong.paint(what, color), style.paint(line, color));
-                writeln!(out, "{what}{:missing$}{line}", "")?;
+                let label = std::mem::take(&mut label);
+                let missing = first + GAP - label.chars().count() + if at > 0 { indent } else { 0 };
+                let (label, line) = (Style::Strong.paint(label, color), style.paint(line, color));
+                writeln!(out, "{label}{:missing$}{line}", "")?;
             }
         }
     }

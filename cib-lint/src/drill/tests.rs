@@ -1,11 +1,12 @@
-//! The words of the table, on placements that are made by hand.
+//! Tests the wording of the table, using handwritten placements.
 
 use super::table::rows;
 use super::{
     DrillReport, EventKind, PlacedInstance, PlayedEvent, Reaction, RestartedInstance, Role, Service,
 };
 
-/// Services in short: `db*` is cloned and promotable, `dlm+` is cloned, `!fence` is a fence device, `web=ip,site` is a group.
+/// Parses shorthand for a service: `db*` is a promotable clone, `dlm+` a clone, `!fence` a fence device, and
+/// `web=ip,site` a group.
 fn service(text: &str) -> Service {
     let (text, is_fence_device) = match text.strip_prefix('!') {
         Some(text) => (text, true),
@@ -22,7 +23,8 @@ fn service(text: &str) -> Service {
     }
 }
 
-/// A placement in short: `web1: db* vip; web2: db-; -: shop`. `*` is promoted, `-` unpromoted, and what is on no node is stopped.
+/// Parses shorthand for a placement: `web1: db* vip; web2: db-; -: shop`. `*` is promoted, `-` is unpromoted, and the
+/// node `-` lists stopped resources.
 fn placement(text: &str) -> Vec<PlacedInstance> {
     let nodes = text.split(';').filter_map(|it| it.split_once(':'));
     let instances = nodes.flat_map(|(node, names)| {
@@ -46,7 +48,7 @@ fn placement(text: &str) -> Vec<PlacedInstance> {
     instances
 }
 
-/// A cluster, what runs there, and events as `node-fails web1`, each with what runs afterwards.
+/// Builds a report from shorthand. Each event, such as `fails web1`, comes with the placement after it.
 fn report(nodes: &str, services: &str, running: &str, events: &[(&str, &str)]) -> DrillReport {
     let running = placement(running);
     let start = PlayedEvent {
@@ -115,19 +117,19 @@ fn report(nodes: &str, services: &str, running: &str, events: &[(&str, &str)]) -
     }
 }
 
-/// The rows behind the start, as `what: what follows`.
-fn told(report: &DrillReport) -> Vec<String> {
+/// Returns all rows except the start, as `label: outcome`.
+fn row_texts(report: &DrillReport) -> Vec<String> {
     let rows = rows::all(report);
-    let rows = rows.of_cluster.into_iter().chain(rows.of_services);
-    let rows = rows.filter(|row| row.what != "start");
+    let rows = rows.cluster_rows.into_iter().chain(rows.service_rows);
+    let rows = rows.filter(|row| row.label != "start");
     let line = |row: rows::Row| {
-        let follows: Vec<_> = row.follows.into_iter().map(|(text, _)| text).collect();
-        format!("{}: {}", row.what, follows.join(" / "))
+        let outcome: Vec<_> = row.outcome.into_iter().map(|(text, _)| text).collect();
+        format!("{}: {}", row.label, outcome.join(" / "))
     };
     rows.map(line).collect()
 }
 
-/// What restarts, as a placement.
+/// Parses restarted instances from the shorthand for a placement.
 fn restarts(text: &str) -> Vec<RestartedInstance> {
     let restarts = placement(text).into_iter().map(|it| RestartedInstance {
         resource: it.resource,
@@ -141,7 +143,7 @@ fn restarts(text: &str) -> Vec<RestartedInstance> {
 const SHOP: &str = "!f1 !f2 db* vip shop";
 
 #[test]
-fn what_moves_and_what_is_promoted_is_told() {
+fn describes_moves_and_promotions() {
     let before = "web1: db* vip shop f2; web2: db- f1";
     let moved = "web2: db* vip shop f1; -: f2";
     let back = "web1: db- f2; web2: db* vip shop f1";
@@ -156,7 +158,7 @@ fn what_moves_and_what_is_promoted_is_told() {
     let mut report = report("web1 web2", SHOP, before, &events);
     report.events[1].fenced_by = vec!["f1".to_owned()];
     assert_eq!(
-        told(&report),
+        row_texts(&report),
         [
             "web1 fails: f1 fences it; db is promoted on web2; vip and shop move to web2",
             "web2 fails: nothing moves",
@@ -167,7 +169,7 @@ fn what_moves_and_what_is_promoted_is_told() {
 }
 
 #[test]
-fn what_restarts_is_told_and_what_could_be_promoted_elsewhere() {
+fn describes_restarts_and_alternative_promotions() {
     let before = "n1: db* site mail; n2: db-; n3: db-";
     let events = [
         ("failure mail n1", before),
@@ -176,14 +178,14 @@ fn what_restarts_is_told_and_what_could_be_promoted_elsewhere() {
     let mut report = report("n1 n2 n3", "db* web=site mail", before, &events);
     report.events[0].alternatives = vec![("db".to_owned(), vec!["n2".to_owned(), "n3".to_owned()])];
     report.events[1].restarts = restarts("n1: mail site");
-    let rows = rows::all(&report).of_cluster;
-    let start = rows[0].follows.last().map(|(words, _)| &**words);
+    let rows = rows::all(&report).cluster_rows;
+    let start = rows[0].outcome.last().map(|(words, _)| &**words);
     assert_eq!(
         start,
         Some("db may be promoted on n2 or n3 instead (its agent chooses)")
     );
     assert_eq!(
-        told(&report),
+        row_texts(&report),
         [
             "n1 fails: db is promoted on n2; web and mail move to n2",
             "mail fails: it STAYS DOWN: Pacemaker tries again and again, only there; web waits for it",
@@ -192,23 +194,23 @@ fn what_restarts_is_told_and_what_could_be_promoted_elsewhere() {
 }
 
 #[test]
-fn a_clone_restarts_on_nodes_that_are_named() {
+fn names_nodes_where_clone_restarts() {
     let running = "n1: lock web db*; n2: lock db-; n3: lock db-";
-    let follows = |nodes: &str, (event, after): (&str, &str), restarted: &str| {
+    let outcome = |nodes: &str, (event, after): (&str, &str), restarted: &str| {
         let mut report = report(nodes, "lock+ web db*", running, &[(event, after)]);
         report.events[1].restarts = restarts(restarted);
-        let row = told(&report).remove(0);
+        let row = row_texts(&report).remove(0);
         row.split_once(": ").unwrap().1.to_owned()
     };
     let back = ("returns n3", running);
     let three = "n1 n2 n3";
-    assert_eq!(follows(three, back, "n2: lock"), "lock restarts on n2");
+    assert_eq!(outcome(three, back, "n2: lock"), "lock restarts on n2");
     assert_eq!(
-        follows(three, back, "n1: lock; n2: lock"),
+        outcome(three, back, "n1: lock; n2: lock"),
         "lock restarts on the other nodes"
     );
     assert_eq!(
-        follows(
+        outcome(
             three,
             ("failure web n1", running),
             "n1: lock; n2: lock; n3: lock"
@@ -216,35 +218,35 @@ fn a_clone_restarts_on_nodes_that_are_named() {
         "lock restarts on all nodes"
     );
     assert_eq!(
-        follows(three, ("failure web n1", running), "n1: lock; n3: lock"),
+        outcome(three, ("failure web n1", running), "n1: lock; n3: lock"),
         "lock restarts on 2 nodes"
     );
     let lost = ("fails n1", "n2: lock web db*; n3: lock db-");
     assert_eq!(
-        follows(three, lost, "n2: db"),
+        outcome(three, lost, "n2: db"),
         "db restarts on n2 and is promoted there; web moves to n2"
     );
     let failure = ("failure db n1", "n1: lock web; n2: lock db*; n3: lock db-");
     assert_eq!(
-        follows(three, failure, "n2: db"),
+        outcome(three, failure, "n2: db"),
         "it stops there; it restarts on n2 and is promoted there"
     );
     let along = ("failure db n1", "n1: lock; n2: lock web db*; n3: lock db-");
     assert_eq!(
-        follows(three, along, "n2: db"),
+        outcome(three, along, "n2: db"),
         "it stops there; it restarts on n2 and is promoted there, and takes web along"
     );
     let two = "n1: lock web; n2: lock";
     let mut report = report("n1 n2", "lock+ web", two, &[("returns n2", two)]);
     report.events[1].restarts = restarts("n1: lock");
     assert_eq!(
-        told(&report),
+        row_texts(&report),
         ["n2 returns: lock restarts on the other node"]
     );
 }
 
 #[test]
-fn a_row_tells_who_takes_whom_along() {
+fn names_services_that_follow_a_failure() {
     let after = "web1: db- f2; web2: db* vip shop f1";
     let events = [
         ("failure vip web1", after),
@@ -260,7 +262,7 @@ fn a_row_tells_who_takes_whom_along() {
         &events,
     );
     assert_eq!(
-        told(&report),
+        row_texts(&report),
         [
             "vip fails: it moves to web2 and takes db (promoted) and shop along: a takeover",
             "shop fails: it moves to web2 and takes db (promoted) and vip along: a takeover",
@@ -271,7 +273,7 @@ fn a_row_tells_who_takes_whom_along() {
 }
 
 #[test]
-fn the_members_of_a_group_fail_as_one() {
+fn merges_failures_of_group_members() {
     let before = "n1: ip site log; n2: mail; n3: dlm; n1: dlm; n2: dlm";
     let moved = "n2: ip site log mail dlm; n1: dlm; n3: dlm";
     let events = [
@@ -291,7 +293,7 @@ fn the_members_of_a_group_fail_as_one() {
     ];
     let report = report("n1 n2 n3", "web=ip,site,log mail dlm+", before, &events);
     assert_eq!(
-        told(&report),
+        row_texts(&report),
         [
             "ip or site fails: web moves to n2",
             "log fails: it RUNS NOWHERE; the rest of the group stays on n1 (`--event` shows why)",
@@ -302,7 +304,7 @@ fn the_members_of_a_group_fail_as_one() {
 }
 
 #[test]
-fn what_does_not_come_back_is_told() {
+fn reports_services_that_do_not_recover() {
     let events = [
         ("fails n1", "n2: db-; -: app"),
         ("returns n1", "n2: db-; -: app"),
@@ -310,7 +312,7 @@ fn what_does_not_come_back_is_told() {
     ];
     let report = report("n1 n2", "db* app", "n1: db* app; n2: db-", &events);
     assert_eq!(
-        told(&report),
+        row_texts(&report),
         [
             "n1 fails: app RUNS NOWHERE; db is promoted NOWHERE",
             "n2 fails: not known, because the scores of `db` are set by its agent",
@@ -320,7 +322,7 @@ fn what_does_not_come_back_is_told() {
 }
 
 #[test]
-fn a_failure_that_moves_nothing_has_its_reason() {
+fn explains_failure_that_moves_nothing() {
     let running = "n1: a b c d; n2: web";
     let fails = ["a n1", "b n1", "c n1", "d n1"].map(|it| format!("failure {it}"));
     let events: Vec<_> = fails.iter().map(|it| (&**it, running)).collect();
@@ -329,7 +331,7 @@ fn a_failure_that_moves_nothing_has_its_reason() {
     report.events[2].reaction = Reaction::LeftAlone;
     report.events[3].reaction = Reaction::Nothing;
     assert_eq!(
-        told(&report),
+        row_texts(&report),
         [
             "a or c fails: NOT NOTICED: it has no monitor",
             "b fails: Pacemaker leaves it as it is (`on-fail`)",
@@ -339,7 +341,7 @@ fn a_failure_that_moves_nothing_has_its_reason() {
 }
 
 #[test]
-fn what_a_choice_of_an_agent_stops_is_told() {
+fn lists_services_affected_by_alternative_promotion() {
     let mut report = report(
         "n1 n2",
         "db* web=ip,site app",
@@ -348,9 +350,9 @@ fn what_a_choice_of_an_agent_stops_is_told() {
     );
     report.events[0].alternatives = vec![("db".to_owned(), vec!["n2".to_owned()])];
     let last = |report: &DrillReport| {
-        let start = rows::all(report).of_cluster.remove(0);
+        let start = rows::all(report).cluster_rows.remove(0);
         start
-            .follows
+            .outcome
             .last()
             .map(|(words, _)| words.clone())
             .unwrap()
@@ -379,18 +381,18 @@ fn what_a_choice_of_an_agent_stops_is_told() {
 }
 
 #[test]
-fn a_node_that_a_failure_takes_along_comes_first() {
+fn mentions_forced_standby_first() {
     let events = [("failure a n1", "n2: a b")];
     let mut report = report("n1 n2", "a b", "n1: a b", &events);
     report.events[1].reaction = Reaction::Standby;
     assert_eq!(
-        told(&report),
+        row_texts(&report),
         ["a fails: its node GOES INTO STANDBY; a moves to n2 and takes b along"]
     );
 }
 
 #[test]
-fn a_failure_that_is_enough_by_itself_comes_first() {
+fn mentions_skipped_restart_first() {
     let running = "n1: lock a f; n2: lock";
     let events = [
         ("failure lock n1", "n1: a f; -: lock"),
@@ -400,40 +402,40 @@ fn a_failure_that_is_enough_by_itself_comes_first() {
     report.events[1].is_at_once = true;
     report.events[2].unforced = vec!["a".to_owned()];
     assert_eq!(
-        told(&report),
+        row_texts(&report),
         [
             "lock fails on n1: one failure is enough, no restart is tried: it STOPS ON BOTH NODES and does not start again",
             "f fails: it moves to n2; a moves to n2 although it could stay (no stickiness)",
         ]
     );
-    // Alone, a fence device is not worth a row.
+    // A fence device that moves alone gets no row.
     report.events[2].placement = placement("n1: lock a; n2: lock f");
-    assert_eq!(told(&report).len(), 1);
+    assert_eq!(row_texts(&report).len(), 1);
 }
 
 #[test]
-fn what_runs_now_is_told_beside_what_will() {
+fn shows_current_and_pending_placement() {
     let mut report = report("n1 n2", "a", "n1: a", &[("fails n1", "n2: a")]);
-    assert_eq!(told(&report), ["n1 fails: a moves to n2"]);
+    assert_eq!(row_texts(&report), ["n1 fails: a moves to n2"]);
     report.found = placement("n2: a");
-    let rows = told(&report);
+    let rows = row_texts(&report);
     assert_eq!(
         rows[..2],
         ["now: n1: nothing / n2: a", "soon: n1: a / n2: nothing"]
     );
-    assert!(super::table::assumed(&report).contains("from the row `soon`"));
+    assert!(super::table::assumptions_note(&report).contains("from the row `soon`"));
 }
 
 #[test]
-fn a_start_tells_what_runs_where() {
+fn start_row_lists_services_by_node() {
     let report = report(
         "n1 n2 n3",
         "!f db* dlm+ web=ip,site app mail",
         "n1: db* dlm ip site f; n2: db- dlm; n3: db- dlm app; -: mail",
         &[],
     );
-    let rows = rows::all(&report).of_cluster;
-    let lines: Vec<_> = rows[0].follows.iter().map(|(text, _)| &**text).collect();
+    let rows = rows::all(&report).cluster_rows;
+    let lines: Vec<_> = rows[0].outcome.iter().map(|(text, _)| &**text).collect();
     assert_eq!(
         lines,
         [
@@ -447,7 +449,7 @@ fn a_start_tells_what_runs_where() {
 }
 
 #[test]
-fn what_moves_although_nothing_failed_there_is_counted_if_it_is_much() {
+fn counts_many_moves_from_unaffected_nodes() {
     let many = "a1 a2 a3 a4 a5 a6 a7";
     let events = [
         ("fails n1", format!("n2: {many} b1 b2 b3 b4 b5 b6")),
@@ -462,7 +464,7 @@ fn what_moves_although_nothing_failed_there_is_counted_if_it_is_much() {
     let running = format!("n1: {many}; n3: b1 b2 b3 b4 b5 b6");
     let report = report("n1 n2 n3", &services, &running, &events);
     assert_eq!(
-        told(&report),
+        row_texts(&report),
         [
             "n1 fails: all 7 services move to n2; 6 services on other nodes move too",
             "n3 fails: b1, b2, b3, b4, b5 and b6 move to n2",
@@ -476,22 +478,22 @@ fn what_moves_although_nothing_failed_there_is_counted_if_it_is_much() {
             .into();
     }
     assert_eq!(
-        told(&report)[..1],
+        row_texts(&report)[..1],
         [
             "n1 fails: all 7 services move to n2; 6 services on other nodes move too although they could stay (no stickiness)"
         ]
     );
     assert_eq!(
-        told(&report)[2..],
+        row_texts(&report)[2..],
         ["a1 fails: it moves to n2; b1 moves to n2 although it could stay (no stickiness)"]
     );
 }
 
 #[test]
-fn many_services_that_take_each_other_along_are_one_row() {
+fn merges_many_colocated_services_into_one_row() {
     let events = ["a", "b", "c", "d", "e", "f"].map(|it| format!("failure {it} n1"));
     let events: Vec<_> = events.iter().map(|it| (&**it, "n2: a b c d e f")).collect();
-    let rows = told(&report("n1 n2", "a b c d e f", "n1: a b c d e f", &events));
+    let rows = row_texts(&report("n1 n2", "a b c d e f", "n1: a b c d e f", &events));
     assert!(
         matches!(&rows[..], [row] if row.ends_with("all 6 move to n2")),
         "{rows:?}"

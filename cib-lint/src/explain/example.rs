@@ -1,4 +1,4 @@
-//! The texts of an example of a rule, with what the rule says about them.
+//! Renders the examples of a rule, annotated with its findings.
 
 use cib_model::text::Language;
 use cib_model::{SourceFile, facts};
@@ -7,16 +7,16 @@ use cib_rules::{Example, Rule};
 use crate::linter::{Config, Linter};
 use crate::report::{FileReport, Location, help};
 
-/// One text of an example.
-pub(super) struct Text {
-    /// Its name, where the example has several.
+/// One file of an example.
+pub(super) struct ExampleFile {
+    /// The file name, if the example has several files.
     pub(super) name: Option<&'static str>,
-    /// Every line with its line end.
+    /// The contents, ending with a newline.
     pub(super) text: String,
 }
 
-impl Text {
-    /// How Markdown calls the language.
+impl ExampleFile {
+    /// Returns the language tag for a Markdown code block.
     pub(super) fn language(&self) -> &'static str {
         if self.text.starts_with('<') {
             "xml"
@@ -26,11 +26,11 @@ impl Text {
     }
 }
 
-/// The lines of a bad example, and under each what the rule finds in it.
-pub(super) fn with_findings(rule: &'static Rule, example: &Example) -> Vec<Text> {
+/// Returns the files of a bad example, with each finding marked under its line.
+pub(super) fn with_findings(rule: &'static Rule, example: &Example) -> Vec<ExampleFile> {
     let sources = sources(example);
     let report = linter(rule, example, None).lint_cluster(&sources);
-    let marks: Vec<Mark<'_>> = report.files.iter().flat_map(Mark::all).collect();
+    let marks: Vec<Annotation<'_>> = report.files.iter().flat_map(Annotation::all).collect();
     let marked = |(source, name): (&SourceFile, _)| {
         let mut marks: Vec<_> = marks
             .iter()
@@ -38,19 +38,19 @@ pub(super) fn with_findings(rule: &'static Rule, example: &Example) -> Vec<Text>
             .collect();
         marks.sort_by_key(|mark| (mark.place.start, mark.sign));
         let mut text = String::new();
-        for (line, number) in lines(source.text()).lines().zip(1..) {
+        for (line, number) in with_final_newline(source.text()).lines().zip(1..) {
             text.push_str(line);
             text.push('\n');
             for mark in marks.iter().filter(|mark| mark.place.start.line == number) {
                 mark.draw(line, &mut text);
             }
         }
-        Text { name, text }
+        ExampleFile { name, text }
     };
     sources.iter().zip(names(example)).map(marked).collect()
 }
 
-/// The commands that mend a bad example, one for each tool that has one.
+/// Returns the commands that fix a bad example, one for each tool that has one.
 pub(super) fn commands(rule: &'static Rule, example: &Example) -> Vec<String> {
     let sources = sources(example);
     let command = |tool| {
@@ -62,7 +62,7 @@ pub(super) fn commands(rule: &'static Rule, example: &Example) -> Vec<String> {
         .into_iter()
         .filter_map(command)
         .collect();
-    // Some are Pacemaker's own.
+    // Pacemaker's own commands are the same for crm and pcs.
     commands.dedup();
     commands
 }
@@ -86,16 +86,16 @@ fn linter(rule: &'static Rule, example: &Example, commands: Option<Language>) ->
     })
 }
 
-/// The texts of a good example.
-pub(super) fn texts(example: &Example) -> Vec<Text> {
-    let text = |((_, text), name): ((&str, &str), _)| Text {
+/// Returns the files of a good example.
+pub(super) fn texts(example: &Example) -> Vec<ExampleFile> {
+    let text = |((_, text), name): ((&str, &str), _)| ExampleFile {
         name,
-        text: lines(text),
+        text: with_final_newline(text),
     };
     example.texts().zip(names(example)).map(text).collect()
 }
 
-/// What to call the texts: a configuration that stands alone needs no name.
+/// Returns the name to show for each file. A lone configuration needs none.
 fn names(example: &Example) -> impl Iterator<Item = Option<&'static str>> {
     let has_files = !example.files.is_empty();
     example
@@ -103,21 +103,21 @@ fn names(example: &Example) -> impl Iterator<Item = Option<&'static str>> {
         .map(move |(name, _)| has_files.then_some(name))
 }
 
-/// A text whose last line ends.
-fn lines(text: &str) -> String {
+/// Returns the text with exactly one trailing newline.
+fn with_final_newline(text: &str) -> String {
     format!("{}\n", text.trim_end())
 }
 
-/// A place to underline, and what to say of it.
-struct Mark<'r> {
+/// An underlined location and its message.
+struct Annotation<'r> {
     file: &'r str,
     place: &'r Location,
     sign: char,
     words: &'r str,
 }
 
-impl<'r> Mark<'r> {
-    /// The places of the findings in a file, some of them in others.
+impl<'r> Annotation<'r> {
+    /// Returns the marks for the findings of a file. Some may point into other files.
     fn all(report: &'r FileReport) -> impl Iterator<Item = Self> {
         let mark = |place: &'r Location, sign, words| Self {
             file: place.elsewhere.as_ref().unwrap_or(&report.name),

@@ -1,10 +1,10 @@
-//! The page of a rule in a report for a browser.
+//! The page of a rule as HTML.
 
 use cib_rules::Rule;
 use maud::{Markup, html};
 
 use super::{Part, Section, sections};
-use crate::text::html::words;
+use crate::text::html::inline_markup;
 
 /// Returns the page of a rule, with its examples folded.
 ///
@@ -19,28 +19,28 @@ pub(crate) fn html(rule: &'static Rule) -> Markup {
     html! {
         article.rule-page id={ "rule-" (rule.id) } {
             h3 { (rule.id) }
-            p { (words(rule.summary)) "." }
+            p { (inline_markup(rule.summary)) "." }
             @for section in sections(rule).filter(|section| !has_commands(section)) {
                 @if section.parts.iter().any(|part| matches!(part, Part::Example { .. })) {
                     details {
                         summary { (section.title) }
-                        @for part in section.parts { (shown(&part)) }
+                        @for part in section.parts { (render_part(&part)) }
                     }
                 } @else {
                     h4 { (section.title) }
-                    @for part in section.parts { (shown(&part)) }
+                    @for part in section.parts { (render_part(&part)) }
                 }
             }
         }
     }
 }
 
-fn shown(part: &Part) -> Markup {
+fn render_part(part: &Part) -> Markup {
     html! {
         @match part {
-            Part::Words(text) => p { (words(text)) },
+            Part::Prose(text) => p { (inline_markup(text)) },
             Part::Example { title, texts } => {
-                p { (words(title)) ":" }
+                p { (inline_markup(title)) ":" }
                 @for text in texts {
                     @if let Some(name) = text.name { p { code { (name) } } }
                     pre { (text.text) }

@@ -1,4 +1,4 @@
-//! The page of the profiles: which there are, and what each advises.
+//! The manual page that lists the profiles and their recommendations.
 
 use std::fmt::Write as _;
 
@@ -21,7 +21,7 @@ The values come from the checks of [Trento](https://github.com/trento-project/ch
 reported only if it is required and its default differs from the recommended value.
 ";
 
-/// The topics in the order of the page, each with its heading.
+/// The topics in page order, each with its heading.
 const TOPICS: [(Topic, &str); 9] = [
     (Topic::Option, "Cluster options"),
     (Topic::ResourceDefault, "Defaults for resources"),
@@ -34,7 +34,7 @@ const TOPICS: [(Topic, &str); 9] = [
     (Topic::Corosync, "corosync.conf"),
 ];
 
-/// The page of all profiles as Markdown.
+/// Returns the page of all profiles as Markdown.
 ///
 /// ```
 /// assert!(cib_lint::explain::profiles().contains("| `azure` | platform |"));
@@ -59,12 +59,12 @@ pub fn profiles() -> String {
             let _ = writeln!(
                 page,
                 "| {} | {} | {} | {} | {} | {} |",
-                asked(&advice.given),
-                code(advice.of, ", "),
-                what(advice),
-                right(advice),
+                format_conditions(&advice.given),
+                join_as_code(advice.of, ", "),
+                format_setting(advice),
+                format_recommended_value(advice),
                 if advice.required { "yes" } else { "" },
-                by(&advice.given)
+                source_links(&advice.given)
             );
         }
     }
@@ -75,12 +75,12 @@ pub fn profiles() -> String {
         let _ = writeln!(
             page,
             "| {} | {} | {} | {} | {} | {} |",
-            asked(&constraint.given),
+            format_conditions(&constraint.given),
             kind(constraint.kind),
-            code(constraint.rsc, ", "),
-            code(constraint.with, ", "),
-            right_constraint(constraint),
-            by(&constraint.given)
+            join_as_code(constraint.rsc, ", "),
+            join_as_code(constraint.with, ", "),
+            format_recommended_constraint(constraint),
+            source_links(&constraint.given)
         );
     }
     page.push_str(
@@ -90,21 +90,21 @@ pub fn profiles() -> String {
     page
 }
 
-/// The profiles, and what has to be so for the advice to hold.
-fn asked(given: &Given) -> String {
-    let mut words = code(given.profiles, ", ");
+/// Describes the profiles and conditions under which a recommendation applies.
+fn format_conditions(given: &Given) -> String {
+    let mut words = join_as_code(given.profiles, ", ");
     if let Some(other) = given.with {
         let _ = write!(words, " with `{other}`");
     }
     for (conditions, word) in [(given.when, "if"), (given.unless, "unless")] {
         if !conditions.is_empty() {
-            let _ = write!(words, ", {word} {}", code(conditions, " and "));
+            let _ = write!(words, ", {word} {}", join_as_code(conditions, " and "));
         }
     }
     words
 }
 
-fn what(advice: &Advice) -> String {
+fn format_setting(advice: &Advice) -> String {
     if advice.name.is_empty() {
         return String::new();
     }
@@ -114,24 +114,24 @@ fn what(advice: &Advice) -> String {
     }
 }
 
-fn right(advice: &Advice) -> String {
+fn format_recommended_value(advice: &Advice) -> String {
     if advice.unset {
         return "not set".to_owned();
     }
     match (advice.least, advice.most) {
         (Some(least), _) => format!("at least `{least}`"),
         (None, Some(most)) => format!("at most `{most}`"),
-        (None, None) if advice.is.is_empty() => code(advice.order, ", "),
-        (None, None) => code(advice.is, " or "),
+        (None, None) if advice.is.is_empty() => join_as_code(advice.order, ", "),
+        (None, None) => join_as_code(advice.is, " or "),
     }
 }
 
-fn right_constraint(constraint: &AdvisedConstraint) -> String {
+fn format_recommended_constraint(constraint: &AdvisedConstraint) -> String {
     if constraint.unset {
         return "must not exist".to_owned();
     }
     let role = constraint.with_role.map(|role| format!("`{role}`"));
-    let score = (!constraint.score.is_empty()).then(|| code(constraint.score, " or "));
+    let score = (!constraint.score.is_empty()).then(|| join_as_code(constraint.score, " or "));
     let words: Vec<_> = score.into_iter().chain(role).collect();
     match words.join(", ") {
         words if words.is_empty() => "must exist".to_owned(),
@@ -147,7 +147,7 @@ fn kind(kind: ConstraintKind) -> &'static str {
     }
 }
 
-fn by(given: &Given) -> String {
+fn source_links(given: &Given) -> String {
     let links = given
         .by
         .iter()
@@ -155,7 +155,7 @@ fn by(given: &Given) -> String {
     links.collect::<Vec<_>>().join(", ")
 }
 
-fn code(words: &[&str], between: &str) -> String {
+fn join_as_code(words: &[&str], between: &str) -> String {
     let words: Vec<_> = words.iter().map(|word| format!("`{word}`")).collect();
     words.join(between)
 }

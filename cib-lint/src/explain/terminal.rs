@@ -10,8 +10,8 @@ const INDENT: &str = "  ";
 
 const BOLD: Style = Style::new().bold();
 
-/// The page of a rule for a terminal of that many columns. Blank lines are only between its sections, so that it fits one
-/// screen where the rule allows.
+/// Returns the page of a rule for a terminal with `width` columns. Blank lines only separate sections, so that most
+/// pages fit on one screen.
 pub fn terminal(rule: &'static Rule, color: bool, width: usize) -> String {
     let width = width.clamp(40, 100);
     let mut page = format!(
@@ -34,7 +34,7 @@ pub fn terminal(rule: &'static Rule, color: bool, width: usize) -> String {
         page.push('\n');
         for part in section.parts {
             match part {
-                Part::Words(words) => wrap(words, width, &mut page),
+                Part::Prose(words) => wrap(words, width, &mut page),
                 Part::Example { title, texts } => {
                     wrap(&format!("{title}:"), width, &mut page);
                     for text in texts {
@@ -53,7 +53,7 @@ pub fn terminal(rule: &'static Rule, color: bool, width: usize) -> String {
     page
 }
 
-/// The name of a severity, as wide as the widest.
+/// Returns the coloured name of a severity, padded to the longest name.
 #[cfg(feature = "cli")]
 pub(crate) fn severity(severity: Severity, color: bool) -> String {
     paint(style(severity), &format!("{:7}", severity.name()), color)
@@ -75,7 +75,7 @@ fn paint(style: Style, text: &str, color: bool) -> String {
     }
 }
 
-/// Markdown, broken into lines and indented. Paragraphs and items stay apart, and code as it is.
+/// Wraps and indents Markdown. Keeps paragraphs and list items apart, and leaves code blocks unchanged.
 fn wrap(words: &str, width: usize, page: &mut String) {
     let mut is_code = false;
     let mut paragraph = Vec::new();
@@ -96,7 +96,7 @@ fn wrap(words: &str, width: usize, page: &mut String) {
     flush(&mut paragraph, width, page);
 }
 
-/// Moves the words of a paragraph to the page.
+/// Appends the pending paragraph to the page, wrapped to `width`.
 fn flush(paragraph: &mut Vec<&str>, width: usize, page: &mut String) {
     if paragraph.is_empty() {
         return;
@@ -137,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn words_are_broken_and_items_stay_apart() {
+    fn wraps_text_and_keeps_list_items_apart() {
         assert_eq!(wrapped("one two three four"), "  one two\n  three four\n");
         assert_eq!(
             wrapped("one\ntwo\n\nthree\n- four\n- five"),

@@ -1,4 +1,4 @@
-//! From the view of a cluster to the report.
+//! Builds the fencing report from a `Cluster`.
 
 mod findings;
 mod redact;
@@ -16,43 +16,47 @@ use cib_model::facts::Through;
 use cib_model::input::Companions;
 use cib_model::secrets::password_in_uri;
 use cib_model::value::Duration;
-use truncate::{Lists, counted_in_pictures};
+use truncate::{ListDetail, nodes_needing_full_lists};
 
-use super::labels::{CANNOT_CONNECT, CONDITION, FINDING, LEVEL_PRETENDS};
+use super::labels::{CANNOT_CONNECT, CONDITION, FINDING, LEVEL_STOPS_NOTHING};
 use super::{
     Coverage, Delay, Device, Endpoint, Fault, FencedNode, FencingReport, Half, IdleDevice, Kind,
     Outcome, Split, Tie, Way, Weakness,
 };
 
 impl FencingReport {
-    /// How every node of the cluster is fenced. None where the document does not say which nodes there are.
+    /// Reports how each node of the cluster is fenced. Returns `None` if the document does not list the nodes.
     ///
-    /// Of the files beside it `corosync.conf` counts: it says who keeps quorum in a split.
+    /// Of the related files, `corosync.conf` determines which partition keeps quorum in a split.
     pub fn new(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Option<Self> {
-        Self::with(cluster, companions, Lists::Whole)
+        Self::build(cluster, companions, ListDetail::Whole)
     }
 
     /// Builds the report for a table or picture. It shortens the lists of nodes that can run a device, which are
     /// quadratic in the size of the cluster.
     pub fn to_be_shown(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Option<Self> {
-        Self::with(cluster, companions, Lists::Short)
+        Self::build(cluster, companions, ListDetail::Short)
     }
 
-    fn with(cluster: &Cluster<'_>, companions: &Companions<'_>, lists: Lists) -> Option<Self> {
+    fn build(
+        cluster: &Cluster<'_>,
+        companions: &Companions<'_>,
+        lists: ListDetail,
+    ) -> Option<Self> {
         let name = cluster.option("cluster-name");
         let name = name.filter(|name| !name.conditional && !name.is_hidden());
         let findings = findings::by_device(cluster, companions);
         let fenced = |node, lists| {
             let fencing = cluster.fencing_with(node, companions);
-            fenced(&fencing, cluster, &findings, lists)
+            fenced_node(&fencing, cluster, &findings, lists)
         };
         let nodes = cluster.nodes()?.iter();
         let mut nodes: Vec<FencedNode> = nodes.map(|node| fenced(node, lists)).collect();
-        if lists == Lists::Short {
-            let counted = counted_in_pictures(&nodes);
+        if lists == ListDetail::Short {
+            let counted = nodes_needing_full_lists(&nodes);
             for (at, (filled, node)) in nodes.iter_mut().zip(cluster.nodes()?).enumerate() {
                 if counted.contains(&at) {
-                    *filled = fenced(node, Lists::Whole);
+                    *filled = fenced(node, ListDetail::Whole);
                 }
             }
         }
@@ -60,20 +64,20 @@ impl FencingReport {
             cluster: name.map(|name| name.value.as_str().to_owned()),
             pacemaker: cluster.version.to_string(),
             enabled: cluster.fencing_enabled(),
-            idle: idle(cluster, &nodes),
+            idle: unused_devices(cluster, &nodes),
             nodes,
-            split: split(cluster, tie(companions)),
+            split: split(cluster, quorum_in_even_split(companions)),
         };
-        report.hide(&cluster.secrets());
+        report.redact(&cluster.secrets());
         Some(report)
     }
 }
 
-fn fenced<'c>(
+fn fenced_node<'c>(
     fencing: &NodeFencing<'_, 'c>,
     cluster: &Cluster<'c>,
     findings: &BTreeMap<String, Vec<String>>,
-    lists: Lists,
+    lists: ListDetail,
 ) -> FencedNode {
     let node = &fencing.node;
     let devices = fencing.steps.iter().flat_map(|step| &step.devices);
@@ -102,28 +106,28 @@ fn fenced<'c>(
         ways: fencing
             .steps
             .iter()
-            .map(|step| way(step, node, cluster, lists))
+            .map(|step| build_way(step, node, cluster, lists))
             .collect(),
         weaknesses: fencing
             .weaknesses
             .iter()
             .map(|it| weakness(it, &fencing.steps))
             .chain(cluster.fencing_condition(fencing).map(condition))
-            .chain(findings.map(|text| Weakness::of(FINDING, text.clone())))
+            .chain(findings.map(|text| Weakness::new(FINDING, text.clone())))
             .collect(),
     }
 }
 
-fn way<'c>(
+fn build_way<'c>(
     step: &FencingStep<'_, 'c>,
     node: &ClusterNode<'_>,
     cluster: &Cluster<'c>,
-    lists: Lists,
+    lists: ListDetail,
 ) -> Way {
     let devices = step.devices.iter();
     Way {
         level: step.index,
-        // To report success and stop nothing is not to work.
+        // A level that reports success without stopping the node does not work.
         works: if step.only_pretends() {
             Some(false)
         } else {
@@ -137,11 +141,12 @@ fn device<'c>(
     device: &StepDevice<'_, 'c>,
     target: &ClusterNode<'_>,
     cluster: &Cluster<'c>,
-    lists: Lists,
+    lists: ListDetail,
 ) -> Device {
-    /// One other member has its name in the table, several are all others.
+    /// Two names are enough: the table names a single other node, and prints "all other nodes" for more.
     const SEVERAL: usize = 2;
-    let is_short = |device| lists == Lists::Short && cluster.may_all_others_use(device, target);
+    let is_short =
+        |device| lists == ListDetail::Short && cluster.may_all_others_use(device, target);
     let most = if device.device.is_some_and(is_short) {
         SEVERAL
     } else {
@@ -176,8 +181,8 @@ fn device<'c>(
     }
 }
 
-/// None also where the device is refused a connection: the released list of faults has no name for that
-/// ([`Device::problem`]).
+/// Returns why a device cannot fence its target. Also `None` for a refused connection, for which the released `Fault`
+/// has no variant (see [`Device::problem`]).
 fn fault(device: &StepDevice<'_, '_>) -> Option<Fault> {
     if device.is_usable() != Some(false) {
         return None;
@@ -206,16 +211,16 @@ fn delay((min, max): (Duration, Duration)) -> Delay {
 
 fn endpoint(device: &StepDevice<'_, '_>) -> Option<Endpoint> {
     if let Some(endpoint) = &device.endpoint {
-        return Some(shown(endpoint));
+        return Some(redacted_endpoint(endpoint));
     }
     let through = device.device?.known?.through?;
     Some(Endpoint {
-        kind: name_of(through),
+        kind: endpoint_kind(through),
         host: None,
     })
 }
 
-fn name_of(through: Through) -> &'static str {
+fn endpoint_kind(through: Through) -> &'static str {
     match through {
         Through::Hypervisor => "hypervisor",
         Through::Board => "board",
@@ -227,14 +232,14 @@ fn name_of(through: Through) -> &'static str {
     }
 }
 
-/// The endpoint without what might be a password in it.
-fn shown(endpoint: &cib_model::cluster::Endpoint<'_>) -> Endpoint {
+/// Converts an endpoint for the report, and masks any password in its URI.
+fn redacted_endpoint(endpoint: &cib_model::cluster::Endpoint<'_>) -> Endpoint {
     let mut host = endpoint.host.clone();
     if let Some(secret) = password_in_uri(&host) {
         host.replace_range(secret, "****");
     }
     Endpoint {
-        kind: name_of(endpoint.through),
+        kind: endpoint_kind(endpoint.through),
         host: Some(host),
     }
 }
@@ -243,58 +248,62 @@ fn weakness(
     weakness: &cib_model::cluster::Weakness<'_, '_>,
     steps: &[FencingStep<'_, '_>],
 ) -> Weakness {
-    use cib_model::cluster::Weakness as Found;
+    use cib_model::cluster::Weakness as ModelWeakness;
 
     let agent = |device: &FenceDevice<'_>| (device.id().to_owned(), device.agent().to_owned());
     match weakness {
-        Found::FencesNothing(device) => {
+        ModelWeakness::FencesNothing(device) => {
             let (id, agent) = agent(device);
             let mut devices = steps.iter().flat_map(|step| &step.devices);
             let used = devices.find(|it| it.name == id && !it.is_heuristic());
-            let why = used.map_or(agent, idle_because);
-            Weakness::of(
+            let why = used.map_or(agent, no_effect_reason);
+            Weakness::new(
                 "fences-nothing",
                 format!("{id} does not stop the node ({why})"),
             )
         }
-        Found::ForTestsOnly(device) => {
+        ModelWeakness::ForTestsOnly(device) => {
             let (id, agent) = agent(device);
             let text = format!(
                 "{id} is only for tests ({agent}): it depends on the node or on a person, or does nothing"
             );
-            Weakness::of("for-tests-only", text)
+            Weakness::new("for-tests-only", text)
         }
-        Found::EndpointIsTarget(endpoint) => {
-            Weakness::through("endpoint-is-target", endpoint, |host| {
+        ModelWeakness::EndpointIsTarget(endpoint) => {
+            Weakness::with_endpoint("endpoint-is-target", endpoint, |host| {
                 format!("{host} is the node itself, and fails with it")
             })
         }
-        Found::EndpointIsClusterResource(endpoint, holder) => {
-            Weakness::through("endpoint-is-cluster-resource", endpoint, |host| {
+        ModelWeakness::EndpointIsClusterResource(endpoint, holder) => {
+            Weakness::with_endpoint("endpoint-is-cluster-resource", endpoint, |host| {
                 format!(
                     "{host} is an address of the resource {}, and fails with it",
                     holder.id()
                 )
             })
         }
-        Found::StepFails(device) if device.is_usable() != Some(false) => {
-            Weakness::of(LEVEL_PRETENDS, pretending(device, steps))
+        ModelWeakness::StepFails(device) if device.is_usable() != Some(false) => {
+            Weakness::new(LEVEL_STOPS_NOTHING, describe_false_success(device, steps))
         }
-        Found::StepFails(device) => {
-            let fault = fault(device).map_or(CANNOT_CONNECT, Fault::words);
+        ModelWeakness::StepFails(device) => {
+            let fault = fault(device).map_or(CANNOT_CONNECT, Fault::describe);
             let text = format!("the level with {} always fails: {fault}", device.name);
-            Weakness::of("level-fails", text)
+            Weakness::new("level-fails", text)
         }
-        Found::OnlyOneNodeMayRun(node) => {
+        ModelWeakness::OnlyOneNodeMayRun(node) => {
             let text = format!("only {} can fence it", node.name);
-            Weakness::of("only-one-node-may-run", text)
+            Weakness::new("only-one-node-may-run", text)
         }
-        Found::OnlyOnboard(endpoint) => Weakness::through("only-onboard", endpoint, |_| {
-            "its management board fails with the power of the node".to_owned()
-        }),
-        Found::SharedEndpoint(endpoint) => Weakness::through("shared-endpoint", endpoint, |host| {
-            format!("all fencing depends on {host}")
-        }),
+        ModelWeakness::OnlyOnboard(endpoint) => {
+            Weakness::with_endpoint("only-onboard", endpoint, |_| {
+                "its management board fails with the power of the node".to_owned()
+            })
+        }
+        ModelWeakness::SharedEndpoint(endpoint) => {
+            Weakness::with_endpoint("shared-endpoint", endpoint, |host| {
+                format!("all fencing depends on {host}")
+            })
+        }
     }
 }
 
@@ -306,24 +315,24 @@ fn condition((device, condition): (&FenceDevice<'_>, TargetCondition)) -> Weakne
         TargetCondition::DiskKey => format!("if its key is registered on the disks of {id}"),
         _ => format!("if {id} finds an instance with its name; otherwise set pcmk_host_map"),
     };
-    Weakness::of(CONDITION, text)
+    Weakness::new(CONDITION, text)
 }
 
-/// What comes of the level with this device, which reports success and stops nothing.
-fn pretending(device: &StepDevice<'_, '_>, steps: &[FencingStep<'_, '_>]) -> String {
+/// Describes the consequence of a level whose device reports success without stopping the node.
+fn describe_false_success(device: &StepDevice<'_, '_>, steps: &[FencingStep<'_, '_>]) -> String {
     let has_it = |step: &FencingStep<'_, '_>| step.devices.iter().any(|it| it.span == device.span);
     let mut levels = steps.iter().skip_while(|step| !has_it(step));
     let name = |step: Option<&FencingStep<'_, '_>>| Some(format!("level {}", step?.index?));
     let level = name(levels.next()).unwrap_or_else(|| "a level".to_owned());
-    let says = format!("{level} reports success without stopping the node");
+    let text = format!("{level} reports success without stopping the node");
     match name(levels.next()) {
-        Some(next) => format!("{says}: {next} is never tried"),
-        None => says,
+        Some(next) => format!("{text}: {next} is never tried"),
+        None => text,
     }
 }
 
-/// Why a device stops nothing whose agent could.
-fn idle_because(device: &StepDevice<'_, '_>) -> String {
+/// Explains why a device does not stop the node although its agent could.
+fn no_effect_reason(device: &StepDevice<'_, '_>) -> String {
     match device.action.as_deref() {
         Some(action) if device.connection != Connection::Pretended => {
             format!("its action is {action}")
@@ -333,7 +342,7 @@ fn idle_because(device: &StepDevice<'_, '_>) -> String {
 }
 
 impl Weakness {
-    fn of(kind: &'static str, text: String) -> Self {
+    fn new(kind: &'static str, text: String) -> Self {
         Self {
             kind,
             text,
@@ -341,12 +350,12 @@ impl Weakness {
         }
     }
 
-    fn through(
+    fn with_endpoint(
         kind: &'static str,
         endpoint: &cib_model::cluster::Endpoint<'_>,
         text: impl Fn(&str) -> String,
     ) -> Self {
-        let endpoint = shown(endpoint);
+        let endpoint = redacted_endpoint(endpoint);
         Self {
             kind,
             text: text(endpoint.host.as_deref().unwrap_or_default()),
@@ -355,8 +364,8 @@ impl Weakness {
     }
 }
 
-/// The devices that no way of any node consists of.
-fn idle(cluster: &Cluster<'_>, nodes: &[FencedNode]) -> Vec<IdleDevice> {
+/// Returns the fence devices that no node uses.
+fn unused_devices(cluster: &Cluster<'_>, nodes: &[FencedNode]) -> Vec<IdleDevice> {
     let ways = nodes.iter().flat_map(|node| &node.ways);
     let used = ways.flat_map(|way| &way.devices);
     let used: BTreeSet<&str> = used.map(|device| device.name.as_str()).collect();
@@ -376,8 +385,8 @@ fn idle(cluster: &Cluster<'_>, nodes: &[FencedNode]) -> Vec<IdleDevice> {
     .collect()
 }
 
-/// Who keeps quorum in an even split, where all the `corosync.conf` say the same.
-fn tie(companions: &Companions<'_>) -> Option<Tie> {
+/// Returns which partition keeps quorum in an even split, if all `corosync.conf` files agree.
+fn quorum_in_even_split(companions: &Companions<'_>) -> Option<Tie> {
     let mut ties = companions.corosync.iter().map(|conf| conf.it.even_split());
     let first = ties.next()??;
     ties.all(|tie| tie == Some(first)).then_some(match first {
@@ -388,8 +397,8 @@ fn tie(companions: &Companions<'_>) -> Option<Tie> {
     })
 }
 
-/// The split of a cluster into two halves of the same size: one of them, and for two nodes the only one. Of an odd
-/// number of nodes the larger half has quorum, and there is nothing to say, unless quorum is ignored.
+/// Analyzes one split of the cluster into two halves; for two nodes, it is the only one. With an odd number of nodes,
+/// the larger half has quorum, so there is nothing to report unless quorum is ignored.
 fn split(cluster: &Cluster<'_>, tie: Option<Tie>) -> Option<Split> {
     let members = cluster.members()?;
     if cluster.fencing_enabled() == Some(false) {
@@ -398,7 +407,7 @@ fn split(cluster: &Cluster<'_>, tie: Option<Tie>) -> Option<Split> {
     let is_even = members.len().is_multiple_of(2);
     let policy = cluster.no_quorum_policy();
     let is_ignored = policy.is_some_and(|(policy, _)| policy == NoQuorumPolicy::Ignore);
-    // What corosync.conf says of halves is about those of the same size.
+    // The tie-breaking settings of corosync.conf apply only to halves of equal size.
     let tie = tie.filter(|_| is_even);
     let first = members.get(..members.len() / 2);
     let split = cluster.split(first.filter(|_| is_even || is_ignored)?)?;

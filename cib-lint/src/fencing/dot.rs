@@ -1,4 +1,4 @@
-//! The report for Graphviz.
+//! The fencing report as a Graphviz graph.
 
 use std::fmt::Write as _;
 
@@ -6,7 +6,7 @@ use super::FencingReport;
 use super::graph::Graph;
 use super::labels::{self, NOT_FENCED};
 
-/// The report as a graph in the language of Graphviz: `cib-lint fencing --format dot cib.xml | dot -Tsvg`.
+/// Returns the report in Graphviz's DOT language: `cib-lint fencing --format dot cib.xml | dot -Tsvg`.
 pub fn dot(report: &FencingReport) -> String {
     let graph = Graph::new(report);
     let mut text = format!(
@@ -20,13 +20,17 @@ pub fn dot(report: &FencingReport) -> String {
     for (at, node) in graph.nodes.iter().enumerate() {
         let name = labels::name(&node.name);
         let _ = if node.coverage.is_gap() {
-            let lines = label(&[&name, NOT_FENCED, node.why()]);
+            let lines = label(&[&name, NOT_FENCED, node.describe_coverage()]);
             writeln!(
                 text,
                 "  n{at} [label={lines}, shape=octagon, style=filled, fillcolor=\"#c4202b\", fontcolor=white, penwidth=3];"
             )
         } else {
-            writeln!(text, "  n{at} [label={}];", label(&[&name, node.why()]))
+            writeln!(
+                text,
+                "  n{at} [label={}];",
+                label(&[&name, node.describe_coverage()])
+            )
         };
     }
     for (at, device) in graph.devices.iter().enumerate() {
@@ -38,11 +42,11 @@ pub fn dot(report: &FencingReport) -> String {
         let _ = writeln!(
             text,
             "  d{at} [label={}{style}];",
-            label(&[&name, &device.facts()])
+            label(&[&name, &device.caption()])
         );
     }
     for (at, endpoint) in graph.endpoints.iter().enumerate() {
-        let lines = label(&[&endpoint.endpoint.words()]);
+        let lines = label(&[&endpoint.endpoint.describe()]);
         let _ = writeln!(text, "  e{at} [label={lines}, fillcolor=\"#eaf2fc\"];");
     }
     for edge in &graph.edges {
@@ -50,7 +54,7 @@ pub fn dot(report: &FencingReport) -> String {
             .nodes
             .get(edge.node)
             .and_then(|node| node.ways.get(edge.way));
-        let says = way.and_then(super::Way::label).unwrap_or_default();
+        let caption = way.and_then(super::Way::label).unwrap_or_default();
         let style = match (edge.usable, edge.way) {
             (Some(false), _) => "color=\"#c4202b\", style=dashed, arrowhead=tee",
             (None, _) => "style=dotted, color=gray",
@@ -58,10 +62,10 @@ pub fn dot(report: &FencingReport) -> String {
             (_, 1) => "style=dashed",
             _ => "style=dotted",
         };
-        let says = label(&[&says]);
+        let caption = label(&[&caption]);
         let _ = writeln!(
             text,
-            "  n{} -> d{} [label={says}, {style}];",
+            "  n{} -> d{} [label={caption}, {style}];",
             edge.node, edge.device
         );
     }
@@ -74,7 +78,7 @@ pub fn dot(report: &FencingReport) -> String {
     text
 }
 
-/// Lines of text in quotes. A backslash would begin an escape of Graphviz's own, and `&` an entity.
+/// Quotes lines of text as a DOT label. Escapes `\`, which starts a Graphviz escape, and `&`, which starts an entity.
 fn label(lines: &[&str]) -> String {
     let escaped = lines.iter().map(|line| {
         let line = line.replace('&', "&amp;").replace('\\', "\\\\");

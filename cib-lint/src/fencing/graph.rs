@@ -1,58 +1,57 @@
-//! The report as a graph: every node, device and endpoint once, and what leads from one to the next.
+//! The fencing report as a graph of nodes, devices and endpoints, for the picture formats.
 
 use std::collections::BTreeMap;
 
 use super::{Delay, Device, Endpoint, FencedNode, FencingReport, Kind, labels};
 
-/// Who is fenced by what, through what.
+/// A graph with edges from nodes to their fence devices, and from devices to their endpoints.
 #[derive(Debug)]
 pub(super) struct Graph<'r> {
-    /// All nodes, in the order of the report.
+    /// All nodes, in report order.
     pub(super) nodes: &'r [FencedNode],
-    /// The devices, in the order in which nodes name them.
+    /// The devices, in order of first use.
     pub(super) devices: Vec<DeviceBox<'r>>,
-    /// The endpoints that have a name, in the order in which devices name them.
+    /// The endpoints that have a host, in order of first use.
     pub(super) endpoints: Vec<EndpointBox<'r>>,
-    /// From nodes to devices.
+    /// The edges from nodes to devices.
     pub(super) edges: Vec<Edge>,
 }
 
-/// A device.
+/// A fence device in the graph.
 #[derive(Debug)]
 pub(super) struct DeviceBox<'r> {
-    /// What the first node says of it.
+    /// The device as seen from its first target.
     pub(super) device: &'r Device,
-    /// The nodes that it is there to fence, each once.
+    /// The indexes of its target nodes, without duplicates.
     pub(super) nodes: Vec<usize>,
-    /// What it fences through.
+    /// The index of its endpoint.
     pub(super) endpoint: Option<usize>,
-    /// How long it waits before it fences each.
+    /// The delay for each target.
     delays: Vec<Option<Delay>>,
-    /// What keeps it from fencing any of them.
+    /// The problem that keeps the device from fencing all of its targets.
     fault: Option<&'static str>,
-    /// The first of those nodes: what the device says of its runners is from its point of view.
+    /// The first target. The lists of nodes in `device` are relative to it.
     first: &'r FencedNode,
 }
 
-/// What devices fence through.
+/// An endpoint in the graph, such as a hypervisor.
 #[derive(Debug)]
 pub(super) struct EndpointBox<'r> {
-    /// The endpoint.
     pub(super) endpoint: &'r Endpoint,
-    /// The devices that fence through it.
+    /// The indexes of the devices that use this endpoint.
     pub(super) devices: Vec<usize>,
-    /// Whether its loss would stop all fencing.
+    /// Whether all fencing depends on this endpoint.
     pub(super) is_only_way: bool,
 }
 
-/// From a node to a device.
+/// An edge from a node to one of its fence devices.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Edge {
     pub(super) node: usize,
     pub(super) device: usize,
-    /// The number of the way, from 0.
+    /// The index of the node's [`Way`](super::Way) that has the device.
     pub(super) way: usize,
-    /// Whether the device can be used. None where the document does not tell.
+    /// Whether the device can be used. `None` if unknown.
     pub(super) usable: Option<bool>,
 }
 
@@ -71,8 +70,8 @@ impl<'r> Graph<'r> {
                 for device in devices_of_way {
                     let number = *devices
                         .entry(device.name.as_str())
-                        .or_insert_with(|| graph.add(device, fenced, &mut endpoints));
-                    graph.join(number, node, device);
+                        .or_insert_with(|| graph.add_device(device, fenced, &mut endpoints));
+                    graph.add_target(number, node, device);
                     graph.edges.push(Edge {
                         node,
                         device: number,
@@ -92,7 +91,7 @@ impl<'r> Graph<'r> {
         graph
     }
 
-    fn add(
+    fn add_device(
         &mut self,
         device: &'r Device,
         node: &'r FencedNode,
@@ -125,20 +124,20 @@ impl<'r> Graph<'r> {
         number
     }
 
-    /// Adds what a node says of a device.
-    fn join(&mut self, device: usize, node: usize, said: &Device) {
+    /// Records a target of a device, with the delay and problem that apply to that target.
+    fn add_target(&mut self, device: usize, node: usize, entry: &Device) {
         let Some(known) = self.devices.get_mut(device) else {
             return;
         };
         if known.nodes.last() != Some(&node) {
             known.nodes.push(node);
         }
-        known.delays.push(said.delay);
-        known.fault = known.fault.and(said.problem());
+        known.delays.push(entry.delay);
+        known.fault = known.fault.and(entry.problem());
     }
 
-    /// The nodes that are fenced through an endpoint.
-    pub(super) fn nodes_through(&self, endpoint: &EndpointBox<'_>) -> usize {
+    /// Counts the nodes that are fenced through an endpoint.
+    pub(super) fn count_nodes_using(&self, endpoint: &EndpointBox<'_>) -> usize {
         let devices = endpoint.devices.iter();
         let devices = devices.filter_map(|at| self.devices.get(*at));
         let mut nodes: Vec<usize> = devices.flat_map(|device| &device.nodes).copied().collect();
@@ -149,27 +148,27 @@ impl<'r> Graph<'r> {
 }
 
 impl DeviceBox<'_> {
-    /// What keeps it from fencing any of its nodes, if there is anything.
+    /// Returns the problem, if the device can fence none of its targets.
     pub(super) fn fault(&self) -> Option<&'static str> {
         self.fault
     }
 
-    /// Where it runs and how long it waits, in a few words.
-    pub(super) fn facts(&self) -> String {
+    /// Returns a short caption: where the device runs, and its delay.
+    pub(super) fn caption(&self) -> String {
         let runs = match self.nodes.len() {
             _ if self.device.is_watchdog => "the node resets itself".to_owned(),
-            0 | 1 => format!("runs on {}", self.device.runs_on_words()),
-            _ => format!("runs on {}", self.runners()),
+            0 | 1 => format!("runs on {}", self.device.describe_runs_on()),
+            _ => format!("runs on {}", self.describe_runners()),
         };
         let runs = self.fault().map_or(runs, str::to_owned);
-        match self.wait() {
+        match self.describe_delay() {
             Some(wait) => format!("{runs} · {wait}"),
             None => runs,
         }
     }
 
-    /// Where it runs, from nobody's point of view.
-    fn runners(&self) -> String {
+    /// Describes where a shared device can run, independently of any target.
+    fn describe_runners(&self) -> String {
         let mut runners = self.device.runs_on.clone();
         if self.device.runs_on_target == Some(true) {
             runners.insert(0, self.first.name.clone());
@@ -183,12 +182,12 @@ impl DeviceBox<'_> {
         }
     }
 
-    /// "delay 10s", where it waits as long for all its targets.
-    fn wait(&self) -> Option<String> {
+    /// Describes the delay, such as "delay 10s". Returns `None` if there is no delay.
+    fn describe_delay(&self) -> Option<String> {
         let first = *self.delays.first()?;
         if self.delays.iter().any(|delay| *delay != first) {
             return Some("delay depends on the node".to_owned());
         }
-        first?.words().map(|wait| format!("delay {wait}"))
+        first?.describe().map(|wait| format!("delay {wait}"))
     }
 }

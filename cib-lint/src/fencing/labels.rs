@@ -1,4 +1,4 @@
-//! Texts that all formats share.
+//! Texts that all formats of the fencing report share.
 
 use std::collections::BTreeSet;
 
@@ -8,12 +8,12 @@ use super::{
 };
 pub(super) use crate::text::phrases::{count, line, list, name, short_list};
 
-/// The most names in a list. Longer lists are counted.
-const MOST_NAMES: usize = 3;
-/// Of more unused devices only the names are listed.
-const MOST_IDLE: usize = 4;
+/// The maximum number of names in a list. Longer lists are counted.
+const MAX_NAMES: usize = 3;
+/// The maximum number of unused devices that are described individually.
+const MAX_UNUSED_DEVICES: usize = 4;
 
-/// The most important words of the report.
+/// The label for a node that cannot be fenced.
 pub(super) const NOT_FENCED: &str = "CANNOT BE FENCED";
 
 /// The kind of weakness that gives the condition on which a node can be fenced.
@@ -22,23 +22,24 @@ pub(super) const CONDITION: &str = "condition";
 /// The kind of weakness that repeats a finding of the lint.
 pub(super) const FINDING: &str = "finding";
 
-/// For a device with a parameter that is missing, or that the agent or libvirt rejects.
+/// The problem of a device with a parameter that is missing, or that the agent or libvirt rejects.
 pub(super) const CANNOT_CONNECT: &str = "cannot connect: see its parameters";
 
 /// The kind of weakness of a level that reports success but does not stop the node.
-pub(super) const LEVEL_PRETENDS: &str = "level-stops-nothing";
+pub(super) const LEVEL_STOPS_NOTHING: &str = "level-stops-nothing";
 
-/// The devices that fence no node, with their targets if there are few.
-pub(super) fn idle(devices: &[IdleDevice]) -> Vec<String> {
-    if devices.len() > MOST_IDLE {
+/// Describes the devices that fence no node, with their targets if there are few.
+pub(super) fn describe_unused(devices: &[IdleDevice]) -> Vec<String> {
+    if devices.len() > MAX_UNUSED_DEVICES {
         let names: Vec<String> = devices.iter().map(|device| device.name.clone()).collect();
         return vec![format!("{} fence no node.", short_list(&names, 8))];
     }
-    let says = |device: &IdleDevice| format!("{} {}.", name(&device.name), device.words());
-    devices.iter().map(says).collect()
+    let description =
+        |device: &IdleDevice| format!("{} {}.", name(&device.name), device.describe());
+    devices.iter().map(description).collect()
 }
 
-/// The title of the report.
+/// Returns the title of the report.
 pub(super) fn title(report: &FencingReport) -> String {
     match &report.cluster {
         Some(cluster) => format!("Fencing of the cluster {}", name(cluster)),
@@ -46,7 +47,7 @@ pub(super) fn title(report: &FencingReport) -> String {
     }
 }
 
-/// "3 of 4 nodes can be fenced, 1 CANNOT BE FENCED (node4)"
+/// Returns the summary line, such as "3 of 4 nodes can be fenced, 1 CANNOT BE FENCED (node4)".
 pub(crate) fn summary(report: &FencingReport) -> String {
     let tally = report.tally();
     let mut parts = vec![format!(
@@ -90,13 +91,13 @@ impl FencedNode {
         condition.map(|condition| condition.text.as_str())
     }
 
-    /// Whether the node has no devices at all, not even unusable ones.
+    /// Returns whether the node has no devices at all, not even unusable ones.
     pub(super) fn is_without_device(&self) -> bool {
         self.ways.iter().all(|way| way.devices.is_empty())
     }
 
-    /// Why the node cannot be fenced, or how it can be, if not by a device.
-    pub(super) fn why(&self) -> &str {
+    /// Describes the coverage: why the node cannot be fenced, or how it can be.
+    pub(super) fn describe_coverage(&self) -> &str {
         let weakness = |kind| self.weaknesses.iter().find(|it| it.kind == kind);
         match self.coverage {
             Coverage::Disabled => "fencing is disabled in the whole cluster",
@@ -107,8 +108,8 @@ impl FencedNode {
             Coverage::Uncovered if weakness("endpoint-is-target").is_some() => {
                 "its fence devices connect to the node itself"
             }
-            Coverage::Uncovered if weakness(LEVEL_PRETENDS).is_some() => {
-                weakness(LEVEL_PRETENDS).map_or("", |it| &it.text)
+            Coverage::Uncovered if weakness(LEVEL_STOPS_NOTHING).is_some() => {
+                weakness(LEVEL_STOPS_NOTHING).map_or("", |it| &it.text)
             }
             Coverage::Uncovered if self.ways.iter().any(|way| way.level.is_some()) => {
                 "every level of its fencing topology fails"
@@ -124,7 +125,7 @@ impl FencedNode {
 }
 
 impl Fault {
-    pub(super) fn words(self) -> &'static str {
+    pub(super) fn describe(self) -> &'static str {
         match self {
             Self::Missing => "does not exist",
             Self::Stopped => "disabled",
@@ -136,14 +137,14 @@ impl Fault {
 }
 
 impl Device {
-    /// Why it cannot fence the node.
+    /// Returns why the device cannot fence the node, if it cannot.
     pub(super) fn problem(&self) -> Option<&'static str> {
         let unnamed = (self.usable == Some(false)).then_some(CANNOT_CONNECT);
-        self.fault.map(Fault::words).or(unnamed)
+        self.fault.map(Fault::describe).or(unnamed)
     }
 
-    /// Where it runs, from the point of view of its target.
-    pub(super) fn runs_on_words(&self) -> String {
+    /// Describes which nodes other than its target can run the device.
+    pub(super) fn describe_runs_on(&self) -> String {
         if self.is_watchdog {
             return "its own watchdog".to_owned();
         }
@@ -154,7 +155,7 @@ impl Device {
         if may == self.others && may > 1 {
             return "all other nodes".to_owned();
         }
-        if may + maybe <= MOST_NAMES {
+        if may + maybe <= MAX_NAMES {
             let certain = self.runs_on.iter().map(|it| name(it));
             let doubtful = self.may_run_on.iter().map(|it| format!("{}?", name(it)));
             let names: Vec<String> = certain.chain(doubtful).collect();
@@ -169,8 +170,8 @@ impl Device {
 }
 
 impl IdleDevice {
-    /// Why the device fences no node; follows its name.
-    pub(super) fn words(&self) -> String {
+    /// Explains why the device fences no node, as a phrase to follow its name.
+    pub(super) fn describe(&self) -> String {
         match self.targets.as_deref() {
             Some([]) => "fences no node: it has no targets".to_owned(),
             Some([one]) => format!("fences no node: its target is {}", name(one)),
@@ -186,8 +187,8 @@ impl Delay {
         max_ms: 0,
     };
 
-    /// "10s", "0s to 5s"; nothing where there is none.
-    pub(super) fn words(self) -> Option<String> {
+    /// Formats the delay as "10s" or "0s to 5s". Returns `None` for a zero delay.
+    pub(super) fn describe(self) -> Option<String> {
         let time = |ms| cib_model::value::Duration::from_milliseconds(ms).to_string();
         match self {
             Self::NONE => None,
@@ -198,7 +199,7 @@ impl Delay {
 }
 
 impl Way {
-    /// The label of a way: its level, and how many of its devices must succeed.
+    /// Returns the label of a way: its level, and how many of its devices must succeed.
     pub(super) fn label(&self) -> Option<String> {
         match (self.level, self.devices.len()) {
             (Some(level), 0 | 1) => Some(format!("level {level}")),
@@ -210,8 +211,8 @@ impl Way {
 }
 
 impl Endpoint {
-    /// "hypervisor 10.0.0.1"
-    pub(super) fn words(&self) -> String {
+    /// Formats the endpoint, such as "hypervisor 10.0.0.1".
+    pub(super) fn describe(&self) -> String {
         match &self.host {
             Some(host) => format!("{} {}", self.kind, name(host)),
             None => self.kind.to_owned(),
@@ -228,13 +229,13 @@ impl Half {
         }
     }
 
-    /// Whether its delay is random (`pcmk_delay_max`).
-    fn waits_by_chance(&self) -> bool {
+    /// Returns whether the partition's delay is random (`pcmk_delay_max`).
+    fn has_random_delay(&self) -> bool {
         self.delay.is_some_and(|delay| delay.min_ms < delay.max_ms)
     }
 
-    fn wait(&self) -> String {
-        match self.delay.map(Delay::words) {
+    fn describe_delay(&self) -> String {
+        match self.delay.map(Delay::describe) {
             Some(Some(wait)) => format!("waits {wait}"),
             Some(None) => "does not wait".to_owned(),
             None => "waits for a time that a rule sets".to_owned(),
@@ -243,15 +244,15 @@ impl Half {
 }
 
 impl Split {
-    /// Which partition can fence in a split, which one wins, and with which delay.
-    pub(super) fn words(&self) -> String {
+    /// Describes which partition can fence in a split, which one wins, and with which delay.
+    pub(super) fn describe(&self) -> String {
         let [first, second] = &self.halves;
         let (one, two) = (first.name(), second.name());
         let is_pair = first.nodes.len() == 1 && second.nodes.len() == 1;
-        let says = match self.outcome {
-            Outcome::FirstWins => race(first, second),
-            Outcome::SecondWins => race(second, first),
-            Outcome::Either if first.waits_by_chance() || second.waits_by_chance() => {
+        let description = match self.outcome {
+            Outcome::FirstWins => describe_race(first, second),
+            Outcome::SecondWins => describe_race(second, first),
+            Outcome::Either if first.has_random_delay() || second.has_random_delay() => {
                 format!("{one} and {two} fence each other, and a random delay decides which one wins: one of them survives, or none")
             }
             Outcome::Either => {
@@ -281,21 +282,24 @@ impl Split {
             Outcome::Undecided => "the configuration does not tell which side survives".to_owned(),
         };
         if is_pair {
-            format!("In a split, {says}.")
+            format!("In a split, {description}.")
         } else {
             let sizes = (first.nodes.len(), second.nodes.len());
-            format!("In a split into {} and {}, {says}.", sizes.0, sizes.1)
+            format!(
+                "In a split into {} and {}, {description}.",
+                sizes.0, sizes.1
+            )
         }
     }
 }
 
-/// Both fence, and delays decide.
-fn race(winner: &Half, loser: &Half) -> String {
+/// Describes a fence race that the delays decide.
+fn describe_race(winner: &Half, loser: &Half) -> String {
     let (wins, dies) = (winner.name(), loser.name());
     format!(
         "{wins} and {dies} fence each other, and {wins} wins: {dies} {} first, {wins} {}",
-        loser.wait(),
-        winner.wait()
+        loser.describe_delay(),
+        winner.describe_delay()
     )
 }
 
@@ -321,42 +325,42 @@ mod tests {
             tie,
             outcome,
         }
-        .words()
+        .describe()
     }
 
     #[test]
-    fn a_split_of_two_says_who_wins_and_why() {
-        let says = |outcome| {
+    fn describes_winner_of_two_node_split() {
+        let description = |outcome| {
             let slow = half(&["n2"], Some((10_000, 12_500)));
             split(half(&["n1"], Some((0, 0))), slow, outcome)
         };
         assert_eq!(
-            says(Outcome::FirstWins),
+            description(Outcome::FirstWins),
             "In a split, n1 and n2 fence each other, and n1 wins: n2 waits 10s to 12500ms first, n1 does not wait."
         );
-        assert!(says(Outcome::Either).contains("a random delay decides which one wins"));
+        assert!(description(Outcome::Either).contains("a random delay decides which one wins"));
         let fixed = || half(&["n1"], Some((5_000, 5_000)));
         assert!(
             split(fixed(), fixed(), Outcome::Either).contains("no delay decides which one wins")
         );
         assert_eq!(
-            says(Outcome::OnlySecond),
+            description(Outcome::OnlySecond),
             "In a split, only n2 can fence: n1 is fenced."
         );
         assert_eq!(
-            says(Outcome::Nobody),
+            description(Outcome::Nobody),
             "In a split, neither n1 nor n2 can fence the other."
         );
     }
 
     #[test]
-    fn an_even_split_of_more_hangs_on_the_quorum() {
-        let says = split(
+    fn larger_even_split_depends_on_quorum() {
+        let description = split(
             half(&["a", "b"], None),
             half(&["c", "d"], None),
             Outcome::Undecided,
         );
-        assert!(says.starts_with(
+        assert!(description.starts_with(
             "In a split into 2 and 2, corosync.conf decides which partition survives"
         ));
     }

@@ -1,4 +1,4 @@
-//! The report for Mermaid, as code hosts show it in Markdown.
+//! The fencing report as a Mermaid diagram, which code hosts render in Markdown.
 
 use std::fmt::Write as _;
 
@@ -6,26 +6,30 @@ use super::FencingReport;
 use super::graph::Graph;
 use super::labels::{self, NOT_FENCED};
 
-/// The report as a flowchart of Mermaid.
+/// Returns the report as a Mermaid flowchart.
 pub fn mermaid(report: &FencingReport) -> String {
     let graph = Graph::new(report);
     let mut text = String::from("flowchart LR\n");
     for (at, node) in graph.nodes.iter().enumerate() {
         let name = labels::name(&node.name);
         let _ = if node.coverage.is_gap() {
-            let lines = label(&[&name, NOT_FENCED, node.why()]);
+            let lines = label(&[&name, NOT_FENCED, node.describe_coverage()]);
             writeln!(text, "  n{at}{{{{{lines}}}}}:::gap")
         } else {
-            writeln!(text, "  n{at}[{}]", label(&[&name, node.why()]))
+            writeln!(
+                text,
+                "  n{at}[{}]",
+                label(&[&name, node.describe_coverage()])
+            )
         };
     }
     for (at, device) in graph.devices.iter().enumerate() {
-        let lines = label(&[&labels::name(&device.device.name), &device.facts()]);
+        let lines = label(&[&labels::name(&device.device.name), &device.caption()]);
         let class = device.fault().map_or("", |_| ":::fault");
         let _ = writeln!(text, "  d{at}({lines}){class}");
     }
     for (at, endpoint) in graph.endpoints.iter().enumerate() {
-        let lines = label(&[&endpoint.endpoint.words()]);
+        let lines = label(&[&endpoint.endpoint.describe()]);
         let _ = writeln!(text, "  e{at}[({lines})]");
     }
     for edge in &graph.edges {
@@ -33,15 +37,16 @@ pub fn mermaid(report: &FencingReport) -> String {
             .nodes
             .get(edge.node)
             .and_then(|node| node.ways.get(edge.way));
-        let says = way.and_then(super::Way::label);
-        let says = says.map_or_else(String::new, |says| format!("|{}|", label(&[&says])));
+        let caption = way.and_then(super::Way::label);
+        let caption =
+            caption.map_or_else(String::new, |caption| format!("|{}|", label(&[&caption])));
         let line = match (edge.usable, edge.way) {
             (Some(false), _) => "--x",
             (None, _) => "-.-",
             (_, 0) => "---",
             _ => "-.-",
         };
-        let _ = writeln!(text, "  n{} {line}{says} d{}", edge.node, edge.device);
+        let _ = writeln!(text, "  n{} {line}{caption} d{}", edge.node, edge.device);
     }
     for (at, device) in graph.devices.iter().enumerate() {
         if let Some(endpoint) = device.endpoint {
@@ -53,8 +58,8 @@ pub fn mermaid(report: &FencingReport) -> String {
     text
 }
 
-/// Lines of text in quotes. Mermaid has no escapes but entities, written with `#`; and what is between the quotes may
-/// be read as Markdown or HTML.
+/// Quotes lines of text as a Mermaid label. Mermaid escapes only with `#` entities, and may read quoted text as
+/// Markdown or HTML.
 fn label(lines: &[&str]) -> String {
     let mut text = String::from("\"");
     for (at, line) in lines.iter().enumerate() {

@@ -1,49 +1,49 @@
-//! The report as a picture: nodes on the left, what fences them in the middle, and what that goes through on the
-//! right. It needs nothing but itself, and follows the reader's choice of light or dark.
+//! The fencing report as an SVG picture: nodes on the left, fence devices in the middle, and endpoints on the right.
+//! The file is self-contained, and follows the reader's light or dark theme.
 
 mod canvas;
 mod foot;
 mod layout;
 mod text;
 
-use canvas::{Canvas, Set};
-use foot::Foot;
+use canvas::{Canvas, TextStyle};
+use foot::Footer;
 use layout::{Layout, Span};
 
 use super::graph::{DeviceBox, Edge, EndpointBox, Graph};
 use super::labels::{self, NOT_FENCED};
 use super::{Coverage, FencedNode, FencingReport, Way};
 
-/// The styles that every picture brings.
+/// The style sheet embedded in every picture.
 pub(crate) const STYLE: &str = include_str!("svg/style.css");
 
 const WIDTH: i64 = 1100;
 const MARGIN: i64 = 36;
-/// Left edge and width of the columns.
+/// The left edge and width of each column.
 const NODES: (i64, i64) = (MARGIN, 200);
 const DEVICES: (i64, i64) = (440, 296);
 const ENDPOINTS: (i64, i64) = (832, WIDTH - MARGIN - 832);
-/// Where the rows begin.
+/// The y coordinate of the first row.
 const TOP: i64 = 140;
-/// What is free on both sides of the text in a box.
+/// The horizontal padding of the text in a box.
 const PADDING: i64 = 14;
 
-/// The most weak points in the tooltip of a node.
-const MOST_STOPS: usize = 5;
+/// The maximum number of weak points in the tooltip of a node.
+const MAX_WEAK_POINTS: usize = 5;
 
-/// The report as an SVG document.
+/// Returns the report as an SVG document.
 pub fn svg(report: &FencingReport) -> String {
     let graph = Graph::new(report);
     let layout = Layout::new(&graph, TOP);
-    let foot = Foot::new(report, &graph, WIDTH - 2 * MARGIN);
+    let foot = Footer::new(report, &graph, WIDTH - 2 * MARGIN);
     let height = layout.bottom + foot.height() + MARGIN;
     let label = format!("{}. {}", labels::title(report), labels::summary(report));
     let mut canvas = Canvas::new(WIDTH, height, &label, STYLE);
-    head(&mut canvas, report);
+    draw_header(&mut canvas, report);
     let picture = Picture {
         graph: &graph,
         layout: &layout,
-        fork: fork(&graph),
+        bend_x: bend_x(&graph),
     };
     picture.draw(&mut canvas);
     foot.draw(&mut canvas, MARGIN, layout.bottom);
@@ -52,49 +52,54 @@ pub fn svg(report: &FencingReport) -> String {
     text
 }
 
-fn number(count: usize) -> i64 {
+fn to_i64(count: usize) -> i64 {
     i64::try_from(count).unwrap_or(i64::MAX)
 }
 
-/// The title, and the verdict.
-fn head(canvas: &mut Canvas, report: &FencingReport) {
+/// Draws the title, the verdict and the column captions.
+fn draw_header(canvas: &mut Canvas, report: &FencingReport) {
     let tally = report.tally();
     let judged = format!("for Pacemaker {}", report.pacemaker);
-    let room = WIDTH - 2 * MARGIN;
-    canvas.text(Set::TITLE, [MARGIN, 52], room - 330, &labels::title(report));
-    canvas.text(Set::FAINT, [MARGIN, 76], room - 330, &judged);
+    let max_width = WIDTH - 2 * MARGIN;
+    canvas.text(
+        TextStyle::TITLE,
+        [MARGIN, 52],
+        max_width - 330,
+        &labels::title(report),
+    );
+    canvas.text(TextStyle::FAINT, [MARGIN, 76], max_width - 330, &judged);
     let nodes = labels::count(tally.nodes, "node");
     let [right, y] = [WIDTH - MARGIN, 30];
     if tally.not_fenced > 0 {
-        let says = format!("{} of {nodes} {NOT_FENCED}", tally.not_fenced);
-        let width = Set::GAP.width(&says) + 2 * PADDING + 20;
+        let text = format!("{} of {nodes} {NOT_FENCED}", tally.not_fenced);
+        let width = TextStyle::GAP.width(&text) + 2 * PADDING + 20;
         canvas.path("gap", octagon(right - width, y, width, 32));
         let middle = right - width / 2;
-        canvas.text(Set::GAP.centred(), [middle, y + 20], width, &says);
+        canvas.text(TextStyle::GAP.centred(), [middle, y + 20], width, &text);
     } else if tally.undecided > 0 {
-        let says = format!("{} of {nodes} unknown", tally.undecided);
-        canvas.text(Set::RISK.to_the_left(), [right, y + 20], 240, &says);
+        let text = format!("{} of {nodes} unknown", tally.undecided);
+        canvas.text(TextStyle::RISK.right_aligned(), [right, y + 20], 240, &text);
     } else {
         let weak = report.nodes.iter().filter(|it| !it.weaknesses.is_empty());
-        let (set, says) = match weak.count() {
-            0 => (Set::GOOD, format!("{nodes}, all can be fenced")),
+        let (style, text) = match weak.count() {
+            0 => (TextStyle::GOOD, format!("{nodes}, all can be fenced")),
             weak => (
-                Set::RISK,
+                TextStyle::RISK,
                 format!("{nodes} can be fenced, {weak} with weak points"),
             ),
         };
-        canvas.text(set.to_the_left(), [right, y + 20], 320, &says);
+        canvas.text(style.right_aligned(), [right, y + 20], 320, &text);
     }
     for ((x, width), caption) in [
         (NODES, "NODE"),
         (DEVICES, "FENCED BY"),
         (ENDPOINTS, "THROUGH"),
     ] {
-        canvas.text(Set::CAPTION, [x, TOP - 18], width, caption);
+        canvas.text(TextStyle::CAPTION, [x, TOP - 18], width, caption);
     }
 }
 
-/// A box without corners: the shape of what must not be overlooked.
+/// Returns the path of a box with cut corners, the shape that marks an alarm.
 fn octagon(x: i64, y: i64, width: i64, height: i64) -> String {
     let cut = 10;
     let (right, bottom) = (x + width, y + height);
@@ -111,7 +116,7 @@ fn octagon(x: i64, y: i64, width: i64, height: i64) -> String {
     )
 }
 
-/// From one box to the next, level at both ends.
+/// Returns the path of a curve between two points that is horizontal at both ends.
 fn curve([x1, y1]: [i64; 2], [x2, y2]: [i64; 2]) -> String {
     if y1 == y2 {
         return format!("M{x1} {y1}H{x2}");
@@ -124,32 +129,32 @@ fn cross(x: i64, y: i64) -> String {
     format!("M{} {}l10 10m0 -10l-10 10", x - 5, y - 5)
 }
 
-/// The left edge and the width of the label where a way begins.
-fn pill(label: &str) -> (i64, i64) {
-    (NODES.0 + NODES.1 + 10, Set::FAINT.width(label) + 14)
+/// Returns the left edge and the width of the rounded label at the start of a way.
+fn label_bounds(label: &str) -> (i64, i64) {
+    (NODES.0 + NODES.1 + 10, TextStyle::FAINT.width(label) + 14)
 }
 
-/// Where lines from nodes begin to bend: behind all labels, so that none lies under the label of another.
-fn fork(graph: &Graph<'_>) -> i64 {
+/// Returns the x coordinate where edges start to bend: right of all labels, so that no edge runs under another's label.
+fn bend_x(graph: &Graph<'_>) -> i64 {
     let ways = graph.nodes.iter().flat_map(|node| &node.ways);
     let labels = ways.filter_map(Way::label);
     let ends = labels.map(|label| {
-        let (x, width) = pill(&label);
+        let (x, width) = label_bounds(&label);
         x + width + 4
     });
     ends.max().unwrap_or(NODES.0 + NODES.1)
 }
 
-/// What is between head and foot.
+/// The graph area between header and footer.
 struct Picture<'p> {
     graph: &'p Graph<'p>,
     layout: &'p Layout,
-    fork: i64,
+    bend_x: i64,
 }
 
 impl Picture<'_> {
     fn draw(&self, canvas: &mut Canvas) {
-        // Lines lie beneath boxes, and good ones beneath bad ones.
+        // Draw edges below boxes, and usable edges below unusable ones.
         let mut edges: Vec<&Edge> = self.graph.edges.iter().collect();
         edges.sort_by_key(|edge| edge.usable == Some(false));
         for edge in edges {
@@ -185,15 +190,15 @@ impl Picture<'_> {
             _ => "line later",
         };
         let [from, y] = start;
-        let bend = curve([self.fork, y], end);
-        canvas.path(class, format_args!("M{from} {y}H{}{bend}", self.fork));
+        let bend = curve([self.bend_x, y], end);
+        canvas.path(class, format_args!("M{from} {y}H{}{bend}", self.bend_x));
         if edge.usable == Some(false) {
-            let x = i64::midpoint(self.fork, end[0]);
+            let x = i64::midpoint(self.bend_x, end[0]);
             canvas.path("mark wrong", cross(x, i64::midpoint(y, end[1])));
         }
     }
 
-    /// A box beside all devices that fence through it.
+    /// Draws an endpoint, and the edges from its devices.
     fn endpoint(&self, canvas: &mut Canvas, endpoint: &EndpointBox<'_>, span: Span) {
         let count = endpoint.devices.len();
         let start = DEVICES.0 + DEVICES.1;
@@ -204,7 +209,7 @@ impl Picture<'_> {
         spans.sort_by_key(|span| span.top);
         for (at, device) in spans.into_iter().enumerate() {
             let y = device.middle();
-            let end = if self.layout.is_beside {
+            let end = if self.layout.endpoints_span_devices {
                 y
             } else {
                 span.port(at, count)
@@ -213,21 +218,25 @@ impl Picture<'_> {
         }
         let (x, width) = ENDPOINTS;
         let host = endpoint.endpoint.host.as_deref().unwrap_or_default();
-        let nodes = self.graph.nodes_through(endpoint);
+        let nodes = self.graph.count_nodes_using(endpoint);
         let kind = endpoint.endpoint.kind;
         let nodes = labels::count(nodes, "node");
-        let (class, set, role) = if endpoint.is_only_way {
-            ("only", Set::RISK, "all fencing depends on it".to_owned())
+        let (class, style, role) = if endpoint.is_only_way {
+            (
+                "only",
+                TextStyle::RISK,
+                "all fencing depends on it".to_owned(),
+            )
         } else {
-            ("endpoint", Set::FAINT, format!("{kind} · {nodes}"))
+            ("endpoint", TextStyle::FAINT, format!("{kind} · {nodes}"))
         };
-        let title = format!("{}: {role}", endpoint.endpoint.words());
+        let title = format!("{}: {role}", endpoint.endpoint.describe());
         canvas.group(&title, |canvas| {
             canvas.rectangle(class, [x, span.top, width, span.height], 8);
-            let room = width - 2 * PADDING;
+            let max_width = width - 2 * PADDING;
             let [x, y] = [x + PADDING, span.middle()];
-            canvas.text(Set::NAME, [x, y - 4], room, &labels::name(host));
-            canvas.text(set, [x, y + 14], room, &role);
+            canvas.text(TextStyle::NAME, [x, y - 4], max_width, &labels::name(host));
+            canvas.text(style, [x, y + 14], max_width, &role);
         });
     }
 }
@@ -237,72 +246,81 @@ fn draw_device(canvas: &mut Canvas, device: &DeviceBox<'_>, span: Span) {
     let name = labels::name(&device.device.name);
     let agent = device.device.agent.as_deref().map(labels::name);
     let agent = agent.unwrap_or_default();
-    let facts = device.facts();
-    let (class, set) = match device.fault() {
-        Some(_) => ("faulty", Set::WRONG),
-        None => ("box", Set::FAINT),
+    let facts = device.caption();
+    let (class, style) = match device.fault() {
+        Some(_) => ("faulty", TextStyle::WRONG),
+        None => ("box", TextStyle::FAINT),
     };
     canvas.group(&format!("{name} {agent}: {facts}"), |canvas| {
         canvas.rectangle(class, [x, span.top, width, span.height], 8);
         let (left, right) = (x + PADDING, x + width - PADDING);
-        let room = width - 2 * PADDING;
+        let max_width = width - 2 * PADDING;
         let y = span.middle();
-        // The name comes first; the agent has what room it leaves.
-        let taken = Set::NAME.width(&name).min(room) + 12;
-        canvas.text(Set::NAME, [left, y - 4], room, &name);
-        if room - taken > 40 {
-            let agent_set = Set::FAINT.to_the_left();
-            canvas.text(agent_set, [right, y - 4], room - taken, &agent);
+        // The name has priority; the agent gets the remaining width.
+        let taken = TextStyle::NAME.width(&name).min(max_width) + 12;
+        canvas.text(TextStyle::NAME, [left, y - 4], max_width, &name);
+        if max_width - taken > 40 {
+            let agent_set = TextStyle::FAINT.right_aligned();
+            canvas.text(agent_set, [right, y - 4], max_width - taken, &agent);
         }
-        canvas.text(set, [left, y + 14], room, &facts);
+        canvas.text(style, [left, y + 14], max_width, &facts);
     });
 }
 
 fn draw_node(canvas: &mut Canvas, node: &FencedNode, span: Span) {
     let name = labels::name(&node.name);
-    let stops = node.weaknesses.iter().take(MOST_STOPS);
-    let stops: Vec<String> = stops.map(|it| labels::line(&it.text)).collect();
-    let title = match &stops[..] {
-        [] => format!("{name}: {}", node.why()),
-        stops => format!("{name}: {}; weak points: {}", node.why(), stops.join("; ")),
+    let weak_points = node.weaknesses.iter().take(MAX_WEAK_POINTS);
+    let weak_points: Vec<String> = weak_points.map(|it| labels::line(&it.text)).collect();
+    let title = match &weak_points[..] {
+        [] => format!("{name}: {}", node.describe_coverage()),
+        weak_points => format!(
+            "{name}: {}; weak points: {}",
+            node.describe_coverage(),
+            weak_points.join("; ")
+        ),
     };
     canvas.group(&title, |canvas| {
         if node.coverage.is_gap() {
-            return draw_gap(canvas, node, &name, span);
+            return draw_unfenceable_node(canvas, node, &name, span);
         }
         let (x, width) = NODES;
         canvas.rectangle("box", [x, span.top, width, span.height], 8);
-        let room = width - 2 * PADDING - 24;
+        let max_width = width - 2 * PADDING - 24;
         let y = span.middle();
-        canvas.text(Set::NAME, [x + PADDING, y - 4], room, &name);
-        let (set, says) = standing(node);
-        canvas.text(set, [x + PADDING, y + 14], room + 24, &says);
+        canvas.text(TextStyle::NAME, [x + PADDING, y - 4], max_width, &name);
+        let (style, text) = status_line(node);
+        canvas.text(style, [x + PADDING, y + 14], max_width + 24, &text);
         let mark = [x + width - PADDING - 12, y - 8];
-        draw_mark(canvas, node, mark);
+        draw_status_icon(canvas, node, mark);
     });
     for (at, way) in node.ways.iter().enumerate() {
         let Some(label) = way.label() else { continue };
         let y = span.port(at, node.ways.len());
-        let (x, width) = pill(&label);
+        let (x, width) = label_bounds(&label);
         canvas.rectangle("pill", [x, y - 9, width, 18], 9);
-        canvas.text(Set::FAINT.centred(), [x + width / 2, y + 4], width, &label);
+        canvas.text(
+            TextStyle::FAINT.centred(),
+            [x + width / 2, y + 4],
+            width,
+            &label,
+        );
     }
 }
 
-/// The text below the name of a node that is fenced, or may be.
-fn standing(node: &FencedNode) -> (Set, String) {
+/// Returns the status line below the name of a node that can be fenced, or may be.
+fn status_line(node: &FencedNode) -> (TextStyle, String) {
     match (node.coverage, node.weaknesses.len()) {
-        (Coverage::Undecided, _) => (Set::RISK, "unknown".to_owned()),
-        (Coverage::Covered, 0) => (Set::FAINT, fenced_as(node)),
-        (Coverage::ByWatchdog, 0) => (Set::FAINT, "by its watchdog".to_owned()),
-        (Coverage::WithItsHost, _) => (Set::FAINT, "with its resource".to_owned()),
-        (_, 1) if node.condition().is_some() => (Set::RISK, "on a condition".to_owned()),
-        (_, count) => (Set::RISK, labels::count(count, "weak point")),
+        (Coverage::Undecided, _) => (TextStyle::RISK, "unknown".to_owned()),
+        (Coverage::Covered, 0) => (TextStyle::FAINT, plug_caption(node)),
+        (Coverage::ByWatchdog, 0) => (TextStyle::FAINT, "by its watchdog".to_owned()),
+        (Coverage::WithItsHost, _) => (TextStyle::FAINT, "with its resource".to_owned()),
+        (_, 1) if node.condition().is_some() => (TextStyle::RISK, "on a condition".to_owned()),
+        (_, count) => (TextStyle::RISK, labels::count(count, "weak point")),
     }
 }
 
-/// The name that the agents have for the node, if they agree and it is not its own.
-fn fenced_as(node: &FencedNode) -> String {
+/// Returns "known as ..." if all agents know the node under the same other name, else "can be fenced".
+fn plug_caption(node: &FencedNode) -> String {
     let devices = node.ways.iter().flat_map(|way| &way.devices);
     let mut plugs = devices.map(|device| device.plug.as_deref());
     let first = plugs.next().flatten();
@@ -313,10 +331,10 @@ fn fenced_as(node: &FencedNode) -> String {
     }
 }
 
-/// A tick, or a warning.
-fn draw_mark(canvas: &mut Canvas, node: &FencedNode, [x, y]: [i64; 2]) {
+/// Draws the status icon of a node: a tick, a warning sign or a question mark.
+fn draw_status_icon(canvas: &mut Canvas, node: &FencedNode, [x, y]: [i64; 2]) {
     if node.coverage == Coverage::Undecided {
-        canvas.text(Set::RISK, [x + 3, y + 4], 20, "?");
+        canvas.text(TextStyle::RISK, [x + 3, y + 4], 20, "?");
     } else if node.weaknesses.is_empty() {
         canvas.path("mark good", format_args!("M{x} {y}l4 5l8 -10"));
     } else {
@@ -328,8 +346,8 @@ fn draw_mark(canvas: &mut Canvas, node: &FencedNode, [x, y]: [i64; 2]) {
     }
 }
 
-/// A node that is not fenced: another shape, another colour, in words, and a line that leads nowhere.
-fn draw_gap(canvas: &mut Canvas, node: &FencedNode, name: &str, span: Span) {
+/// Draws a node that cannot be fenced, marked by shape, colour and text. Without devices, it gets a dead-end edge.
+fn draw_unfenceable_node(canvas: &mut Canvas, node: &FencedNode, name: &str, span: Span) {
     let (x, width) = NODES;
     let (x, width) = (x - 8, width + 8);
     let y = span.middle();
@@ -337,10 +355,25 @@ fn draw_gap(canvas: &mut Canvas, node: &FencedNode, name: &str, span: Span) {
         let end = DEVICES.0 - 34;
         canvas.path("line dead second", format_args!("M{} {y}H{end}", x + width));
         canvas.path("mark wrong", cross(end + 12, y));
-        canvas.text(Set::WRONG, [DEVICES.0, y + 4], DEVICES.1, node.why());
+        canvas.text(
+            TextStyle::WRONG,
+            [DEVICES.0, y + 4],
+            DEVICES.1,
+            node.describe_coverage(),
+        );
     }
     canvas.path("gap", octagon(x, span.top, width, span.height));
-    let room = width - 2 * PADDING - 16;
-    canvas.text(Set::GAP_NAME, [x + 8 + PADDING, y - 4], room, name);
-    canvas.text(Set::GAP, [x + 8 + PADDING, y + 14], room, NOT_FENCED);
+    let max_width = width - 2 * PADDING - 16;
+    canvas.text(
+        TextStyle::GAP_NAME,
+        [x + 8 + PADDING, y - 4],
+        max_width,
+        name,
+    );
+    canvas.text(
+        TextStyle::GAP,
+        [x + 8 + PADDING, y + 14],
+        max_width,
+        NOT_FENCED,
+    );
 }

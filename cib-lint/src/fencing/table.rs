@@ -1,4 +1,4 @@
-//! The report for a terminal: a table with a block for each node, and a summary below.
+//! The fencing report as a terminal table, with a block for each node and a summary below.
 
 use std::io::{self, Write};
 
@@ -20,25 +20,25 @@ const CAPTIONS: [&str; 7] = [
     "DELAY",
     "WEAK POINTS",
 ];
-/// In fewer columns than this words would be torn apart.
-const NARROWEST: usize = 72;
-/// In more the eye loses the line.
-const WIDEST: usize = 160;
-/// The most findings of the lint below the table.
+/// The minimum table width. A narrower table would split words.
+const MIN_WIDTH: usize = 72;
+/// The maximum table width. Longer lines are hard to follow.
+const MAX_WIDTH: usize = 160;
+/// The maximum number of lint findings below the table.
 const MAX_FINDINGS: usize = 8;
-/// The column of the levels.
+/// The index of the `LEVEL` column.
 const LEVEL: usize = 1;
 
-/// Writes the report as a table for a terminal of that many columns.
+/// Writes the report as a table for a terminal with `width` columns.
 ///
-/// Colours only repeat what the text says.
+/// Colours only repeat information that is in the text.
 pub fn table(
     report: &FencingReport,
     color: bool,
     width: usize,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let width = width.clamp(NARROWEST, WIDEST);
+    let width = width.clamp(MIN_WIDTH, MAX_WIDTH);
     let blocks: Vec<Block> = report.nodes.iter().map(block).collect();
     let has_levels = report
         .nodes
@@ -67,8 +67,11 @@ pub fn table(
     }
     writeln!(out)?;
     write_findings(report, color, width, out)?;
-    let split = report.split.as_ref().map(Split::words);
-    for words in labels::idle(&report.idle).into_iter().chain(split) {
+    let split = report.split.as_ref().map(Split::describe);
+    for words in labels::describe_unused(&report.idle)
+        .into_iter()
+        .chain(split)
+    {
         for line in wrap_words(&words, width) {
             writeln!(out, "{line}")?;
         }
@@ -114,7 +117,7 @@ fn block(node: &FencedNode) -> Block {
     let rows = node.ways.iter().flat_map(rows).collect();
     let is_gap = node.coverage.is_gap();
     // Weak points matter only for nodes that can be fenced. Conditions and findings have their own lines.
-    let stops = node
+    let weak_points = node
         .weaknesses
         .iter()
         .filter(|weakness| !is_gap && ![CONDITION, FINDING].contains(&weakness.kind))
@@ -126,13 +129,13 @@ fn block(node: &FencedNode) -> Block {
         ),
         banner: banner(node),
         rows,
-        stops: stops.collect(),
+        weak_points: weak_points.collect(),
     }
 }
 
-/// The text before the devices of the node.
+/// Returns the status text that precedes the devices of a node.
 fn banner(node: &FencedNode) -> Vec<Cell> {
-    let why = node.why();
+    let why = node.describe_coverage();
     match node.coverage {
         coverage if coverage.is_gap() => vec![
             Cell::styled(NOT_FENCED, Style::Alarm),
@@ -149,7 +152,7 @@ fn banner(node: &FencedNode) -> Vec<Cell> {
     }
 }
 
-/// The rows of a way: level, device, where it runs, through what, after what delay.
+/// Returns one row for each device of a way: level, name, where it runs, endpoint and delay.
 fn rows(way: &Way) -> impl Iterator<Item = [Cell; 5]> {
     way.devices.iter().enumerate().map(move |(at, device)| {
         let level = match way.level {
@@ -163,10 +166,10 @@ fn rows(way: &Way) -> impl Iterator<Item = [Cell; 5]> {
             Some(_) => Style::Bad,
             None => Style::Normal,
         };
-        let through = device.endpoint.as_ref().map(super::Endpoint::words);
+        let through = device.endpoint.as_ref().map(super::Endpoint::describe);
         let delay = match device.delay {
             _ if device.agent.is_none() => String::new(),
-            Some(delay) => delay.words().unwrap_or_else(|| "none".to_owned()),
+            Some(delay) => delay.describe().unwrap_or_else(|| "none".to_owned()),
             None => "?".to_owned(),
         };
         [
@@ -179,10 +182,10 @@ fn rows(way: &Way) -> impl Iterator<Item = [Cell; 5]> {
     })
 }
 
-/// Where the device runs, or why it cannot be used.
+/// Returns the `RUNS ON` cell: where the device runs, or why it cannot be used.
 fn runs_on(device: &Device) -> Cell {
     match device.problem() {
         Some(problem) => Cell::styled(format!("✗ {problem}"), Style::Bad),
-        None => Cell::plain(device.runs_on_words()),
+        None => Cell::plain(device.describe_runs_on()),
     }
 }

@@ -1,5 +1,5 @@
-//! Archives that support tools make of clusters: `crm_report`, `crm report`, `hb_report`, sosreport, supportconfig. Of their
-//! files some describe a cluster; nothing is written to disk.
+//! Reads the archives of support tools (`crm_report`, `crm report`, `hb_report`, sosreport, supportconfig), and
+//! extracts the files that describe a cluster. Nothing is written to disk.
 
 mod candidate;
 mod choice;
@@ -11,28 +11,28 @@ mod texts;
 
 use std::io::{self, Cursor, Read as _};
 
-use choice::{Choice, choose};
+use choice::{ChosenCib, choose};
 use cib_model::input::{FileKind, Translation};
 use cib_model::text::limits;
 use cib_model::{Cib, SourceFile, parse};
-pub(crate) use contents::{Contents, Gap, Room};
+pub(crate) use contents::{Budget, Contents, Omission};
 pub(crate) use member::{Member, Role};
-use packed::unpacked;
-use texts::Texts;
+use packed::decompress;
+use texts::DecodedFiles;
 
 use super::Note;
 use crate::report::hints;
 use crate::text::sanitize::plain;
 
-/// How findings call the file at a path in an archive.
-type Name<'n> = &'n dyn Fn(&str) -> String;
+/// A function that maps a path inside an archive to the file name in findings.
+type NameFn<'n> = &'n dyn Fn(&str) -> String;
 
 /// The clusters of an archive.
 #[derive(Debug, Default)]
 pub(crate) struct Unpacked {
     pub(crate) clusters: Vec<Cluster>,
     pub(crate) notes: Vec<Note>,
-    /// Whether the archive was read completely and has no file of a cluster.
+    /// Whether the archive was read completely and contains no cluster file.
     #[cfg_attr(
         not(feature = "cli"),
         expect(dead_code, reason = "only the command looks for archives")
@@ -40,29 +40,29 @@ pub(crate) struct Unpacked {
     pub(crate) is_unrelated: bool,
 }
 
-/// The files of a cluster that are judged together.
+/// The files of one cluster, which are linted together.
 #[derive(Debug, Default)]
 pub(crate) struct Cluster {
-    pub(crate) files: Vec<Text>,
-    /// What is configured, if there are several nodes: the archives of all of them have the same.
+    pub(crate) files: Vec<DecodedFile>,
+    /// The configuration section as XML, if the cluster has several nodes. Used to match the archives of its nodes.
     pub(crate) configuration: Option<String>,
 }
 
-/// A text of an archive.
+/// A decoded file from an archive.
 #[derive(Debug)]
-pub(crate) struct Text {
+pub(crate) struct DecodedFile {
     pub(crate) path: String,
     role: Role,
-    /// Whether the file holds other texts besides.
+    /// Whether this is one section of a larger file, such as `ha.txt`.
     pub(crate) is_part: bool,
     pub(crate) source: SourceFile,
 }
 
-/// Reads an archive that is in memory, if it unpacks to so many GiB at most.
-pub(crate) fn read(form: Form, archive: &str, bytes: &[u8], most_gib: u64) -> Unpacked {
+/// Reads an archive from memory, unpacking at most `limit_gib` GiB.
+pub(crate) fn read(form: ArchiveKind, archive: &str, bytes: &[u8], limit_gib: u64) -> Unpacked {
     let name = |path: &str| name(archive, path);
-    match contents(form, Cursor::new(bytes), &mut Room::of_gib(most_gib)) {
-        Ok(contents) => clusters(contents, most_gib, &name),
+    match contents(form, Cursor::new(bytes), &mut Budget::from_gib(limit_gib)) {
+        Ok(contents) => clusters(contents, limit_gib, &name),
         Err(error) => unreadable(archive, &error),
     }
 }
@@ -70,12 +70,12 @@ pub(crate) fn read(form: Form, archive: &str, bytes: &[u8], most_gib: u64) -> Un
 pub(crate) fn unreadable(name: &str, error: &io::Error) -> Unpacked {
     let message = format!("cannot read {}: {error}", plain(name));
     Unpacked {
-        notes: vec![Note::unread(name, message)],
+        notes: vec![Note::unreadable(name, message)],
         ..Unpacked::default()
     }
 }
 
-/// What findings call the file at this path of a packed archive.
+/// Returns the name that findings use for a member of a packed archive: `archive!path`.
 pub(crate) fn name(archive: &str, path: &str) -> String {
     match path {
         "" => archive.to_owned(),
@@ -83,21 +83,24 @@ pub(crate) fn name(archive: &str, path: &str) -> String {
     }
 }
 
-/// The files that tell of the cluster.
+/// Extracts the files that describe the cluster.
 pub(crate) fn contents(
-    form: Form,
+    form: ArchiveKind,
     file: impl io::Read + io::Seek,
-    room: &mut Room,
+    budget: &mut Budget,
 ) -> io::Result<Contents> {
-    if form == Form::Packed {
-        return Ok(packed::read(file, room));
+    if form == ArchiveKind::Packed {
+        return Ok(packed::read(file, budget));
     }
     let mut contents = Contents::default();
-    let (most, mut bytes) = (limits::TEXT as u64, Vec::new());
-    match unpacked(file, most)?.take(most + 1).read_to_end(&mut bytes) {
-        Ok(size) if size as u64 > most => return Err(io::ErrorKind::FileTooLarge.into()),
+    let (limit, mut bytes) = (limits::TEXT as u64, Vec::new());
+    match decompress(file, limit)?
+        .take(limit + 1)
+        .read_to_end(&mut bytes)
+    {
+        Ok(size) if size as u64 > limit => return Err(io::ErrorKind::FileTooLarge.into()),
         Ok(_) => {}
-        Err(_) => contents.add_gap(Gap::Damaged(String::new())),
+        Err(_) => contents.add_omission(Omission::Damaged(String::new())),
     }
     contents.members.push(Member {
         path: String::new(),
@@ -107,12 +110,14 @@ pub(crate) fn contents(
     Ok(contents)
 }
 
-/// Groups the files of an archive by cluster. `name` tells how findings call them.
-pub(crate) fn clusters(contents: Contents, most_gib: u64, name: Name<'_>) -> Unpacked {
-    let (members, gaps) = contents.into_members();
-    let texts = Texts::decode(members, Room::of_gib(most_gib), name);
-    let gaps = gaps.iter().chain(&texts.gaps);
-    let mut notes: Vec<_> = gaps.map(|gap| told(gap, most_gib, name)).collect();
+/// Groups the files of an archive by cluster. `name` gives the file names for findings.
+pub(crate) fn clusters(contents: Contents, limit_gib: u64, name: NameFn<'_>) -> Unpacked {
+    let (members, omissions) = contents.into_members();
+    let texts = DecodedFiles::decode(members, Budget::from_gib(limit_gib), name);
+    let omissions = omissions.iter().chain(&texts.omissions);
+    let mut notes: Vec<_> = omissions
+        .map(|omission| omission_note(omission, limit_gib, name))
+        .collect();
     let is_whole = !notes.iter().any(Note::is_unread);
     notes.extend(texts.notes);
     let is_unrelated = notes.is_empty() && texts.all.is_empty();
@@ -123,45 +128,45 @@ pub(crate) fn clusters(contents: Contents, most_gib: u64, name: Name<'_>) -> Unp
     if choices.is_empty() && is_whole {
         let name = name("");
         let message = format!("found no CIB in {}{EXPECTED}", plain(&name));
-        notes.push(Note::unread(&name, message));
+        notes.push(Note::unreadable(&name, message));
     }
     Unpacked {
-        clusters: grouped(texts.all, &choices),
+        clusters: group_by_cluster(texts.all, &choices),
         notes,
         is_unrelated,
     }
 }
 
-/// Why something is missing, and what to do.
-fn told(gap: &Gap, most_gib: u64, name: Name<'_>) -> Note {
+/// Returns the note for an unread part of an archive: the reason, and what to do.
+fn omission_note(omission: &Omission, limit_gib: u64, name: NameFn<'_>) -> Note {
     let raise = format!("to read it, raise --{}", hints::UNPACK_LIMIT);
     let partly = "only its first part is read";
-    let (path, problem) = match gap {
-        Gap::Damaged(path) => (
+    let (path, problem) = match omission {
+        Omission::Damaged(path) => (
             &**path,
             format!("is truncated or damaged: {partly}; copy it again"),
         ),
-        Gap::Endless => (
+        Omission::UnpackLimit => (
             "",
-            format!("unpacks to more than {most_gib} GiB: {partly}; {raise}"),
+            format!("unpacks to more than {limit_gib} GiB: {partly}; {raise}"),
         ),
-        Gap::Dense => (
+        Omission::CompressionRatio => (
             "",
             format!("unpacks to more than 1000 times its size: {partly}; {raise}"),
         ),
-        Gap::Large(path) => (&**path, format!("is too large; {raise}")),
-        Gap::Outside(path) => (
+        Omission::TooLarge(path) => (&**path, format!("is too large; {raise}")),
+        Omission::Outside(path) => (
             &**path,
             "is not read: it leads out of the archive".to_owned(),
         ),
-        Gap::Unsupported(path) => (&**path, UNSUPPORTED.to_owned()),
-        Gap::Unreadable(path) => (&**path, "cannot be read".to_owned()),
+        Omission::Unsupported(path) => (&**path, UNSUPPORTED.to_owned()),
+        Omission::Unreadable(path) => (&**path, "cannot be read".to_owned()),
     };
     let name = name(path);
     let message = format!("{} {problem}", plain(&name));
-    match gap {
-        Gap::Outside(_) => Note::skipped(&name, message),
-        _ => Note::unread(&name, message),
+    match omission {
+        Omission::Outside(_) => Note::skipped(&name, message),
+        _ => Note::unreadable(&name, message),
     }
 }
 
@@ -172,7 +177,7 @@ const EXPECTED: &str =
 
 /// Returns each chosen CIB with the `corosync.conf` files that are closest to it, each once. Those that are equally close to
 /// several CIBs are checked without one.
-fn grouped(texts: Vec<Text>, choices: &[Choice]) -> Vec<Cluster> {
+fn group_by_cluster(texts: Vec<DecodedFile>, choices: &[ChosenCib]) -> Vec<Cluster> {
     let mut clusters: Vec<_> = (0..=choices.len()).map(|_| Cluster::default()).collect();
     for (at, text) in texts.into_iter().enumerate() {
         if let Some(index) = choices.iter().position(|choice| choice.cib == at) {
@@ -183,7 +188,7 @@ fn grouped(texts: Vec<Text>, choices: &[Choice]) -> Vec<Cluster> {
             let files = &mut clusters[index].files;
             if !files
                 .iter()
-                .any(|it| say_the_same(&it.source, &text.source))
+                .any(|it| has_same_settings(&it.source, &text.source))
             {
                 files.push(text);
             }
@@ -193,12 +198,12 @@ fn grouped(texts: Vec<Text>, choices: &[Choice]) -> Vec<Cluster> {
     clusters
 }
 
-/// Whether a text is read as a configuration.
+/// Returns whether a text is a CIB, or a configuration in crm or pcs syntax.
 pub(crate) fn is_cib(source: &SourceFile) -> bool {
     FileKind::of(source) == Some(FileKind::Cib) || Translation::reads(source)
 }
 
-/// What a CIB of several nodes configures, whatever its version and its status are.
+/// Returns the configuration section as XML, without version and status, if the CIB has several nodes.
 fn configuration(source: &SourceFile) -> Option<String> {
     let cib = parse(source).ok()?.cib;
     let has_several = cib.nodes().count() > 1;
@@ -206,8 +211,8 @@ fn configuration(source: &SourceFile) -> Option<String> {
     Some(configuration.to_xml("configuration"))
 }
 
-/// Whether two `corosync.conf` are the same but for comments and blanks.
-pub(crate) fn say_the_same(one: &SourceFile, other: &SourceFile) -> bool {
+/// Returns whether two `corosync.conf` files are equal, ignoring comments and whitespace.
+pub(crate) fn has_same_settings(one: &SourceFile, other: &SourceFile) -> bool {
     fn settings(source: &SourceFile) -> impl Iterator<Item = impl Iterator<Item = &str>> {
         let lines = source.text().lines().map(str::trim);
         let lines = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));
@@ -218,7 +223,7 @@ pub(crate) fn say_the_same(one: &SourceFile, other: &SourceFile) -> bool {
         .eq(settings(other).map(Vec::from_iter))
 }
 
-/// By what Pacemaker tells which of two is newer.
+/// Returns `admin_epoch`, `epoch` and `num_updates`, by which Pacemaker decides which CIB is newer.
 pub(crate) fn version(cib: &Cib<'_>) -> [u32; 3] {
     [&cib.admin_epoch, &cib.epoch, &cib.num_updates].map(|number| {
         let number = number.as_ref().and_then(|it| it.as_str().parse().ok());
@@ -226,29 +231,29 @@ pub(crate) fn version(cib: &Cib<'_>) -> [u32; 3] {
     })
 }
 
-/// What a file is that holds others.
+/// The kind of container file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Form {
+pub(crate) enum ArchiveKind {
     /// A tar or zip archive.
     Packed,
-    /// `ha.txt`.
+    /// The `ha.txt` of supportconfig.
     Supportconfig,
 }
 
-impl Form {
-    /// By its first bytes, unpacked.
-    pub(crate) fn of(file: impl io::Read) -> Option<Self> {
+impl ArchiveKind {
+    /// Detects the kind from the first bytes, after decompression.
+    pub(crate) fn detect(file: impl io::Read) -> Option<Self> {
         const START: u16 = 1 << 14;
-        const MOST_PACKED: u64 = 1 << 24;
+        const MAX_COMPRESSED_BYTES: u64 = 1 << 24;
         const TAR: (usize, &[u8]) = (257, b"ustar");
         let mut start = Vec::with_capacity(START.into());
-        // What was read before an error is kept.
-        let _ = unpacked(file, MOST_PACKED)
+        // Ignore errors: the bytes read so far are kept.
+        let _ = decompress(file, MAX_COMPRESSED_BYTES)
             .and_then(|file| file.take(START.into()).read_to_end(&mut start));
         let magic = start.get(TAR.0..);
         if magic.is_some_and(|magic| magic.starts_with(TAR.1)) || start.starts_with(packed::ZIP) {
             return Some(Self::Packed);
         }
-        supportconfig::recognises(&start).then_some(Self::Supportconfig)
+        supportconfig::has_headings(&start).then_some(Self::Supportconfig)
     }
 }

@@ -1,23 +1,24 @@
-//! Whether there is a configuration somewhere in a text that is none as it stands.
+//! Detects a configuration that is embedded in other text.
 
 use std::path::Path;
 
 use cib_model::SourceFile;
 use cib_model::input::FileKind;
 
-/// How a tag begins, in XML and in what quotes it: web pages, JSON.
+/// The spellings of `<` in XML, and in formats that quote XML: HTML and JSON.
 const OPENINGS: &[&str] = &[
     "<", "&lt;", "&#60;", "&#x3c;", "&#x3C;", "\\u003c", "\\u003C",
 ];
 
-/// Whether a text has a CIB behind a prompt or a warning, in a quotation, with numbers of lines and the like. A script that
-/// writes one and a log that names one are something else.
-pub(crate) fn holds_configuration(path: &Path, text: &str) -> bool {
+/// Returns whether a text contains a CIB, even after a prompt or a warning, in a quotation, or with line numbers.
+/// Scripts that write a CIB and logs that mention one do not count.
+pub(crate) fn contains_configuration(path: &Path, text: &str) -> bool {
     if text.starts_with("#!") {
         return false;
     }
-    let has_cib = text.contains("cib") && OPENINGS.iter().any(|opening| holds_cib(text, opening));
-    has_cib || is_section_below_words(path, text)
+    let has_cib =
+        text.contains("cib") && OPENINGS.iter().any(|opening| contains_cib(text, opening));
+    has_cib || has_section_after_text(path, text)
 }
 
 /// The number of bytes that [`starts_as_cib`] needs.
@@ -28,21 +29,21 @@ pub(crate) fn starts_as_cib(start: &[u8]) -> bool {
     // Without its zeros and its byte order mark, UTF-16 is ASCII.
     let ascii = start.iter().filter(|byte| (1..0x80).contains(*byte));
     let start = SourceFile::new("", ascii.map(|it| char::from(*it)).collect::<String>());
-    holds_cib(start.text(), "<") && FileKind::is_read_as_cib(&start)
+    contains_cib(start.text(), "<") && FileKind::is_read_as_cib(&start)
 }
 
-fn holds_cib(text: &str, opening: &str) -> bool {
-    /// How much around a tag is looked at: a text may be one long line.
+fn contains_cib(text: &str, opening: &str) -> bool {
+    /// The number of bytes to inspect around a tag, because the text may be one long line.
     const NEAR: usize = 500;
     let tag = format!("{opening}cib");
-    // Prose names the element; what is one has attributes, or a configuration in it.
+    // Prose only mentions the tag. A real element has attributes, or contains a configuration.
     let mut has_configuration = None;
     text.match_indices(&tag).any(|(at, _)| {
         let rest = &text[at + tag.len()..];
         let name_ends = rest.starts_with([' ', '\t', '\r', '\n', '>', '&', '\\']);
         let before = &text.as_bytes()[at.saturating_sub(NEAR)..at];
         let line = before.rsplit(|byte| *byte == b'\n').next();
-        if !name_ends || line.is_some_and(has_time) {
+        if !name_ends || line.is_some_and(has_timestamp) {
             return false;
         }
         let mut tag = rest.chars().take(NEAR).take_while(|c| !"<>".contains(*c));
@@ -52,8 +53,8 @@ fn holds_cib(text: &str, opening: &str) -> bool {
     })
 }
 
-/// Whether there is a time of day in the start of a line, as in all logs.
-fn has_time(line: &[u8]) -> bool {
+/// Returns whether the start of a line contains a time of day (`hh:mm:ss`), as log lines do.
+fn has_timestamp(line: &[u8]) -> bool {
     line.windows(8).any(|window| {
         let is_part = |(at, byte): (usize, &u8)| match at {
             2 | 5 => *byte == b':',
@@ -63,8 +64,8 @@ fn has_time(line: &[u8]) -> bool {
     })
 }
 
-/// Whether a file that is called XML starts with words, and one section of a CIB follows.
-fn is_section_below_words(path: &Path, text: &str) -> bool {
+/// Returns whether an `.xml` file starts with plain text, followed by a section of a CIB.
+fn has_section_after_text(path: &Path, text: &str) -> bool {
     let is_xml = path
         .extension()
         .is_some_and(|extension| extension.eq_ignore_ascii_case("xml"));
@@ -78,12 +79,12 @@ fn is_section_below_words(path: &Path, text: &str) -> bool {
 mod tests {
     use super::*;
 
-    fn holds(text: &str) -> bool {
-        holds_configuration(Path::new("notes"), text)
+    fn contains(text: &str) -> bool {
+        contains_configuration(Path::new("notes"), text)
     }
 
     #[test]
-    fn a_cib_is_seen_wherever_it_stands() {
+    fn detects_cib_embedded_in_other_text() {
         for text in [
             "Warning: no known hosts\n<cib epoch=\"3\">\n</cib>",
             "[root@a ~]# cat x; <cib>\n  <configuration>",
@@ -94,14 +95,14 @@ mod tests {
             r#"{"cib": "\u003ccib epoch=\"3\"\u003e"}"#,
             r#"{"cib": "<cib epoch=\"3\">"}"#,
         ] {
-            assert!(holds(text), "{text}");
+            assert!(contains(text), "{text}");
         }
         let section = "Warning: x\n<resources>\n</resources>\n";
-        assert!(holds_configuration(Path::new("saved.XML"), section));
+        assert!(contains_configuration(Path::new("saved.XML"), section));
     }
 
     #[test]
-    fn what_only_names_a_cib_is_something_else() {
+    fn ignores_text_that_only_mentions_cib() {
         for text in [
             "#!/bin/sh\ncat <<E\n<cib epoch=\"3\">",
             "The element `<cib>` is the outermost.",
@@ -110,7 +111,7 @@ mod tests {
             "[mysqld]\nport = 1\n",
             "Warning: x\n<resources>\n</resources>\n",
         ] {
-            assert!(!holds(text), "{text}");
+            assert!(!contains(text), "{text}");
         }
     }
 }

@@ -1,14 +1,14 @@
-//! What the name of a file tells of it, where its content does not.
+//! Classifies files by name, for cases that their content does not decide.
 
 use std::path::Path;
 
-/// Words in the names of copies: of people, of editors and packages, of Pacemaker, and of what packs files.
-const SPARE: &[&str] = &[
+/// Words in the names of backup copies, as made by users, editors, package managers, Pacemaker and compressors.
+const BACKUP_WORDS: &[&str] = &[
     "backup", "bak", "bz2", "copia", "copie", "copy", "dpkg", "gz", "kopie", "old", "orig", "raw",
     "rpmnew", "rpmsave", "save", "saved", "tar", "tgz", "xz", "zip", "zst",
 ];
 
-/// Words in the names of files that hold a CIB. `cib.txt` of a `crm report` is for people.
+/// Extensions of files that contain a CIB. `txt` is not one: `cib.txt` of `crm report` is crm output.
 const FORMATS: &[&str] = &["xml", "raw", "bz2", "gz", "xz", "zst", "tar", "tgz", "zip"];
 
 /// The last words in the names of files that belong to another file: Pacemaker's checksums and counters, other checksums and
@@ -34,16 +34,16 @@ const ARCHIVES: &[&str] = &["tar", "tgz", "tbz", "tbz2", "txz", "tzst", "zip"];
 const UNSUPPORTED_ARCHIVES: &[&str] = &["7z", "rar"];
 const COMPRESSIONS: &[&str] = &["bz2", "gz", "xz", "zst", "lz", "lz4"];
 
-/// Whether a file is called like a CIB or like `corosync.conf`, so that it must not be skipped in silence.
-pub(crate) fn promises_configuration(path: &Path) -> bool {
+/// Returns whether a file is named like a CIB or `corosync.conf`, so that it must not be skipped silently.
+pub(crate) fn is_named_like_configuration(path: &Path) -> bool {
     let name = name(path);
     let mut words = words(&name).into_iter().rev();
-    let is_conf = words.find(|word| !SPARE.contains(word)) == Some("conf");
-    is_called_cib(path) || name.starts_with("corosync") && is_conf && !is_leftover(path)
+    let is_conf = words.find(|word| !BACKUP_WORDS.contains(word)) == Some("conf");
+    is_named_like_cib(path) || name.starts_with("corosync") && is_conf && !is_sidecar(path)
 }
 
 /// Returns whether an editor, an operating system or a checksum tool has created the file for another one.
-pub(crate) fn is_leftover(path: &Path) -> bool {
+pub(crate) fn is_sidecar(path: &Path) -> bool {
     let name = name(path);
     // The resource forks of macOS, and the locks of Emacs and LibreOffice.
     ["._", ".#", ".~lock."]
@@ -59,7 +59,7 @@ pub(crate) fn is_archive(path: &Path) -> bool {
     let format = extensions.rfind(|it| !COMPRESSIONS.contains(it));
     let is_archive =
         format.is_some_and(|it| ARCHIVES.contains(&it)) || is_unsupported_archive(&name);
-    is_archive && !is_leftover(path)
+    is_archive && !is_sidecar(path)
 }
 
 /// Returns whether a file has the name of an archive in a format that cib-lint cannot read.
@@ -68,14 +68,14 @@ pub(crate) fn is_unsupported_archive(name: &str) -> bool {
     extension.is_some_and(|it| UNSUPPORTED_ARCHIVES.contains(&&*it))
 }
 
-/// Whether a file may be one of a cluster by its name, where its content cannot be seen.
+/// Returns whether the name suggests a cluster file. Use it when the content cannot be read.
 #[cfg(feature = "cli")]
 pub(crate) fn may_be_configuration(path: &Path) -> bool {
-    promises_configuration(path) || words(&name(path)).contains(&"xml") && !is_leftover(path)
+    is_named_like_configuration(path) || words(&name(path)).contains(&"xml") && !is_sidecar(path)
 }
 
-/// Whether a file is called like a CIB.
-fn is_called_cib(path: &Path) -> bool {
+/// Returns whether a file is named like a CIB.
+fn is_named_like_cib(path: &Path) -> bool {
     let name = name(path);
     let words = words(&name);
     let is_cib = |word: &&str| {
@@ -83,11 +83,12 @@ fn is_called_cib(path: &Path) -> bool {
         word.starts_with("cib") || word.ends_with("cib")
     };
     let is_named = words.iter().any(is_cib) && words.iter().any(|word| FORMATS.contains(word));
-    (is_named || is_scheduler_input(path)) && !is_leftover(path)
+    (is_named || is_scheduler_input(path)) && !is_sidecar(path)
 }
 
-/// Whether a file is called like a copy or an older version: `cib.xml.bak`, `cib (1).xml`, `cib-2024-01-31.xml`.
-pub(crate) fn is_spare(path: &Path) -> bool {
+/// Returns whether a file is named like a backup or an older version: `cib.xml.bak`, `cib (1).xml`,
+/// `cib-2024-01-31.xml`.
+pub(crate) fn is_backup(path: &Path) -> bool {
     let name = name(path);
     let is_digits = |word: &str| !word.is_empty() && word.bytes().all(|b| b.is_ascii_digit());
     let is_date = |word: &str| match word.len() {
@@ -101,14 +102,14 @@ pub(crate) fn is_spare(path: &Path) -> bool {
             .is_some_and(|(number, _)| is_digits(number))
     });
     let is_rotated = name.rsplit('.').next().is_some_and(is_digits);
-    words.any(|word| SPARE.contains(&word) || is_digits(word) && is_date(word))
+    words.any(|word| BACKUP_WORDS.contains(&word) || is_digits(word) && is_date(word))
         || name.ends_with(['~', '#'])
         || is_numbered
         || is_rotated
         || is_scheduler_input(path)
 }
 
-/// Whether a file is called like those that the scheduler keeps of each of its runs.
+/// Returns whether a file is named like a saved scheduler input, such as `pe-input-7.bz2`.
 pub(crate) fn is_scheduler_input(path: &Path) -> bool {
     let name = name(path);
     ["pe-input-", "pe-warn-", "pe-error-"]
@@ -116,7 +117,7 @@ pub(crate) fn is_scheduler_input(path: &Path) -> bool {
         .any(|start| name.starts_with(start))
 }
 
-/// Whether a file is called like the other one, with something behind it.
+/// Returns whether the name of `path` starts with the name of `other`.
 #[cfg(feature = "cli")]
 pub(crate) fn is_named_after(path: &Path, other: &Path) -> bool {
     name(path).starts_with(&name(other))
@@ -137,7 +138,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_file_is_known_by_its_name() {
+    fn recognizes_configuration_file_names() {
         for name in [
             "cib.xml",
             "CIB.XML",
@@ -156,7 +157,7 @@ mod tests {
             "corosync.conf.gz",
             "corosync.conf.bak",
         ] {
-            assert!(promises_configuration(Path::new(name)), "{name}");
+            assert!(is_named_like_configuration(Path::new(name)), "{name}");
         }
         for name in [
             "mysql.cnf",
@@ -175,12 +176,12 @@ mod tests {
             "network.xml",
             "picture.png",
         ] {
-            assert!(!promises_configuration(Path::new(name)), "{name}");
+            assert!(!is_named_like_configuration(Path::new(name)), "{name}");
         }
     }
 
     #[test]
-    fn a_copy_is_known_by_its_name() {
+    fn recognizes_backup_file_names() {
         for name in [
             "cib.xml~",
             "cib.xml.bak",
@@ -194,7 +195,7 @@ mod tests {
             "pe-input-0",
             "old_cib.xml",
         ] {
-            assert!(is_spare(Path::new(name)), "{name}");
+            assert!(is_backup(Path::new(name)), "{name}");
         }
         for name in [
             "cib.xml",
@@ -204,7 +205,7 @@ mod tests {
             "golden.xml",
             "cib (prod).xml",
         ] {
-            assert!(!is_spare(Path::new(name)), "{name}");
+            assert!(!is_backup(Path::new(name)), "{name}");
         }
     }
 }

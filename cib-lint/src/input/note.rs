@@ -7,7 +7,7 @@ use crate::report::not_checked::{Cause, NotChecked};
 /// A message about the input.
 #[derive(Debug, Clone)]
 pub(crate) enum Note {
-    /// Tells which of several files was checked.
+    /// A message about which of several files was checked.
     Choice(String),
     /// An entry for the record of what was not checked.
     NotChecked(NotChecked),
@@ -17,7 +17,7 @@ pub(crate) enum Note {
 
 impl Note {
     /// Creates a note about a file that could not be read.
-    pub(crate) fn unread(file: &str, message: impl fmt::Display) -> Self {
+    pub(crate) fn unreadable(file: &str, message: impl fmt::Display) -> Self {
         Self::NotChecked(NotChecked::new(Cause::Input, file, message))
     }
 

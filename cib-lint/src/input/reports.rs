@@ -4,7 +4,7 @@ use cib_model::SourceFile;
 
 use crate::text::sanitize::TOOL;
 
-/// The number of bytes that show whether a text is a report.
+/// The number of leading bytes that are inspected to recognize a report.
 const HEAD: usize = 2000;
 
 /// Returns whether a text is a report of cib-lint in any format, or an XML report for a build server.
@@ -31,7 +31,7 @@ fn is_markup(head: &str) -> bool {
         .any(|root| document.starts_with(root))
 }
 
-/// JSON and SARIF name the tool. The drill and GitLab's format have keys of their own.
+/// Recognizes JSON reports: JSON and SARIF name the tool, and the drill and GitLab formats have distinctive keys.
 fn is_json(head: &str) -> bool {
     let compact: String = head.split_whitespace().collect();
     compact.contains(&format!("{{\"name\":\"{}\",", TOOL.0))
@@ -39,7 +39,7 @@ fn is_json(head: &str) -> bool {
         || compact.starts_with("[{\"description\":") && compact.contains("\"check_name\":")
 }
 
-/// The formats `markdown`, `github`, `fancy` and `concise`, by their first line.
+/// Recognizes the formats `markdown`, `github`, `fancy` and `concise` by their first line.
 fn is_text(head: &str) -> bool {
     let line = head.lines().next().unwrap_or_default();
     let is_rule = |id: &str| cib_rules::find(id).is_some();

@@ -1,4 +1,4 @@
-//! Fixes of findings, applied to a text until none is left. Where the text comes from and goes to is for others.
+//! Applies the fixes of findings to a text until none is left. Does no I/O.
 
 mod overlap;
 mod verify;
@@ -8,26 +8,26 @@ use std::fmt;
 use cib_model::SourceFile;
 use cib_model::text::{Edit, apply_edits};
 use cib_rules::{Rule, Safety};
-use overlap::apart;
-use verify::Standing;
+use overlap::partition_disjoint;
+use verify::Snapshot;
 
 use crate::linter::{Config, Linter};
 use crate::report::{Report, ReportedFinding, ReportedFix};
 
-/// How often a text is linted again to see what can be fixed now.
-const ROUNDS: usize = 10;
+/// The maximum number of rounds of linting and fixing.
+const MAX_ROUNDS: usize = 10;
 
-/// A text after its fixes.
+/// The result of fixing a text.
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Fixed {
-    /// The new text, under the name of the old one. Nothing but what the fixes name has changed.
+    /// The fixed text, under the original name. Only the spans that the fixes name have changed.
     pub source: SourceFile,
-    /// What is wrong with the new text.
+    /// The findings that remain in the fixed text.
     pub report: Report,
-    /// The fixes that were applied, in that order.
+    /// The applied fixes, in order of application.
     pub applied: Vec<Attempt>,
-    /// The fixes that were left out, because they would do harm or have no effect, with the reason.
+    /// The fixes that were rejected as harmful or ineffective, each with the reason.
     pub refused: Vec<(Attempt, FixRejection)>,
 }
 
@@ -35,26 +35,27 @@ pub struct Fixed {
 #[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct Attempt {
-    /// The rule that offered it.
+    /// The rule that offered the fix.
     pub rule: &'static Rule,
-    /// What it does.
+    /// A short description of the fix.
     pub title: String,
     /// The line of its finding, in the text as it was when the fix was tried.
     pub line: u32,
 }
 
-/// Why a fix was not applied.
+/// The reason why a fix was not applied.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 #[doc(alias = "Refusal")]
 pub enum FixRejection {
-    /// Its edits overlap, or are not within the text.
+    /// The edits of the fix overlap, or lie outside the text.
     Misplaced,
-    /// The text is not well-formed afterwards.
+    /// The text would no longer be well-formed.
     Malformed,
-    /// It changes `epoch`, `num_updates` or `admin_epoch`, which are the cluster's own, or the kind of document.
+    /// The fix would change the kind of document, or `epoch`, `num_updates` or `admin_epoch`, which belong to the
+    /// cluster.
     OtherDocument,
-    /// The rule of this id finds more afterwards, and nothing milder than what was fixed.
+    /// The rule with this id would report more findings, at least as severe as the fixed one.
     MoreFindings(&'static str),
     /// The finding would remain.
     NoEffect,
@@ -63,12 +64,13 @@ pub enum FixRejection {
 }
 
 impl Linter {
-    /// The text after all fixes that are at least so safe. [`Safety::Manual`] fixes are never applied.
+    /// Applies all fixes with a safety of `least` or higher. [`Safety::Manual`] fixes are never applied.
     ///
-    /// The fixes of all findings that do not get into each other's way are applied at once; then the new text is
-    /// linted, and what can be fixed in it is fixed, up to ten times. A fix is only kept if the text is well-formed
-    /// afterwards, its finding is gone, and no rule of the catalogue, whether this linter runs it or not, finds more
-    /// than before, unless that is milder than what the fix cures. Never fails: a text that cannot be read stays as it is.
+    /// All fixes that do not overlap are applied at once. The result is then linted and fixed again, up to ten times.
+    ///
+    /// A fix is kept only if the text stays well-formed, its finding is gone, and no rule of the catalogue, enabled or
+    /// not, reports more than before, except for findings milder than the fixed one. Never fails: a text that cannot be
+    /// parsed is returned unchanged.
     ///
     /// ```
     /// use cib_lint::{Config, Linter, Safety};
@@ -101,8 +103,8 @@ impl Linter {
             applied: Vec::new(),
             refused: Vec::new(),
         };
-        for _ in 0..ROUNDS {
-            let Some(next) = fixed.round(&strict, least) else {
+        for _ in 0..MAX_ROUNDS {
+            let Some(next) = fixed.apply_round(&strict, least) else {
                 return fixed;
             };
             fixed.report = self.lint(&next);
@@ -114,7 +116,7 @@ impl Linter {
         fixed
     }
 
-    /// Whoever asks for some rules only does not want to break the others either.
+    /// Returns a linter with every rule enabled, because a fix must not violate the disabled rules either.
     fn with_all_rules(&self) -> Self {
         let mut config: Config = self.config().clone();
         let wanted = |rule: &&Rule| config.rules.iter().all(|own| own.id != rule.id);
@@ -125,22 +127,22 @@ impl Linter {
 }
 
 impl Fixed {
-    /// The text after the fixes that can be applied to it at once. None where there are none.
-    fn round(&mut self, strict: &Linter, least: Safety) -> Option<SourceFile> {
+    /// Applies one round of non-overlapping fixes. Returns the new text, or `None` if no fix could be applied.
+    fn apply_round(&mut self, strict: &Linter, least: Safety) -> Option<SourceFile> {
         self.refused.clear();
         let mut open: Vec<_> = candidates(&self.report, least).collect();
         if open.is_empty() {
             return None;
         }
-        let before = Standing::of(&self.source, strict)?;
+        let before = Snapshot::new(&self.source, strict)?;
         while !open.is_empty() {
-            let (taken, later) = apart(open);
-            let mut sieve = Sieve::new(&self.source, strict, &before);
-            sieve.sift(&taken);
-            self.refused.append(&mut sieve.refused);
-            if let Some(next) = sieve.result {
+            let (taken, later) = partition_disjoint(open);
+            let mut verifier = FixVerifier::new(&self.source, strict, &before);
+            verifier.bisect(&taken);
+            self.refused.append(&mut verifier.refused);
+            if let Some(next) = verifier.result {
                 self.applied
-                    .extend(sieve.good.iter().map(Candidate::attempt));
+                    .extend(verifier.accepted.iter().map(Candidate::attempt));
                 return Some(next);
             }
             open = later;
@@ -174,35 +176,35 @@ fn candidates(report: &Report, least: Safety) -> impl Iterator<Item = Candidate<
     offered.filter(move |it| it.fix.safety >= least && it.fix.safety != Safety::Manual)
 }
 
-/// Keeps what does good and no harm, and finds out which fixes are to blame for what does not.
-struct Sieve<'r> {
+/// Verifies fixes, and uses bisection to find those that must be rejected.
+struct FixVerifier<'r> {
     source: &'r SourceFile,
     strict: &'r Linter,
-    before: &'r Standing,
-    good: Vec<Candidate<'r>>,
-    /// The text after all good ones.
+    before: &'r Snapshot,
+    accepted: Vec<Candidate<'r>>,
+    /// The text after all accepted fixes.
     result: Option<SourceFile>,
     refused: Vec<(Attempt, FixRejection)>,
 }
 
-impl<'r> Sieve<'r> {
-    fn new(source: &'r SourceFile, strict: &'r Linter, before: &'r Standing) -> Self {
+impl<'r> FixVerifier<'r> {
+    fn new(source: &'r SourceFile, strict: &'r Linter, before: &'r Snapshot) -> Self {
         Self {
             source,
             strict,
             before,
-            good: Vec::new(),
+            accepted: Vec::new(),
             result: None,
             refused: Vec::new(),
         }
     }
 
-    /// All together if they are good together; else one half, and then the other.
-    fn sift(&mut self, fixes: &[Candidate<'r>]) {
-        let together = [&self.good, fixes].concat();
-        match self.applied(&together) {
+    /// Accepts the fixes if they pass together. Otherwise tries each half in turn.
+    fn bisect(&mut self, fixes: &[Candidate<'r>]) {
+        let together = [&self.accepted, fixes].concat();
+        match self.try_apply(&together) {
             Ok(result) => {
-                self.good = together;
+                self.accepted = together;
                 self.result = Some(result);
             }
             Err(refusal) => match fixes {
@@ -210,37 +212,37 @@ impl<'r> Sieve<'r> {
                 [one] => self.refused.push((one.attempt(), refusal)),
                 _ => {
                     let (first, second) = fixes.split_at(fixes.len() / 2);
-                    self.sift(first);
-                    self.sift(second);
+                    self.bisect(first);
+                    self.bisect(second);
                 }
             },
         }
     }
 
-    /// The text after these fixes, if they may be kept.
-    fn applied(&self, fixes: &[Candidate<'r>]) -> Result<SourceFile, FixRejection> {
+    /// Applies these fixes and verifies the result.
+    fn try_apply(&self, fixes: &[Candidate<'r>]) -> Result<SourceFile, FixRejection> {
         let text = self.source.text();
         let edits = fixes.iter().flat_map(|candidate| &candidate.fix.edits);
         let mut edits: Vec<Edit> = edits.cloned().collect();
         edits.sort_by_key(|edit| edit.span);
-        if !fits(&edits, text) {
+        if !are_valid_edits(&edits, text) {
             return Err(FixRejection::Misplaced);
         }
         let result = self.source.with_text(apply_edits(text, &edits));
-        let after = Standing::of(&result, self.strict).ok_or(FixRejection::Malformed)?;
+        let after = Snapshot::new(&result, self.strict).ok_or(FixRejection::Malformed)?;
         let findings: Vec<_> = fixes.iter().map(|candidate| candidate.finding).collect();
-        self.before.judge(&after, &findings).map(|()| result)
+        self.before.verify(&after, &findings).map(|()| result)
     }
 }
 
-/// Whether edits are in order, apart from each other, and within the text.
-fn fits(edits: &[Edit], text: &str) -> bool {
+/// Returns whether the edits are sorted, disjoint and within the text.
+fn are_valid_edits(edits: &[Edit], text: &str) -> bool {
     let mut done = 0;
     edits.iter().all(|edit| {
         let range = edit.span.range();
-        let fits = done <= range.start && text.get(range.clone()).is_some();
+        let is_valid = done <= range.start && text.get(range.clone()).is_some();
         done = range.end;
-        fits
+        is_valid
     })
 }
 

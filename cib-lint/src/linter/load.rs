@@ -1,13 +1,13 @@
-//! The cluster that a file configures, in whatever words.
+//! Loads the cluster from a file in XML, crm or pcs syntax.
 
 use cib_model::input::{FileKind, Translation};
 use cib_model::{Cluster, SourceFile, Version, parse};
 
-/// Works something out from the cluster. None for a file that is no CIB, and for one that cannot be read.
-pub(crate) fn of_file<T>(
+/// Parses a file and calls `compute` on its cluster. Returns `None` if the file is not a CIB, or cannot be parsed.
+pub(crate) fn with_cluster<T>(
     source: &SourceFile,
     pacemaker: Option<Version>,
-    ask: impl FnOnce(&Cluster<'_>) -> Option<T>,
+    compute: impl FnOnce(&Cluster<'_>) -> Option<T>,
 ) -> Option<T> {
     if !FileKind::is_read_as_cib(source) {
         return None;
@@ -17,5 +17,5 @@ pub(crate) fn of_file<T>(
         Some(translation) => translation.parse(),
         None => parse(source),
     };
-    ask(&Cluster::new(&parsed.ok()?, pacemaker))
+    compute(&Cluster::new(&parsed.ok()?, pacemaker))
 }

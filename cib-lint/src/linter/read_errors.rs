@@ -1,4 +1,4 @@
-//! Findings about texts that are not read as they stand: malformed, in the words of another tool, or something else.
+//! Findings about input that is not a well-formed CIB: malformed XML, crm or pcs text, or another format.
 
 use cib_model::input::{FileId, OtherFormat};
 use cib_model::text::SyntaxError;
@@ -7,12 +7,13 @@ use cib_model::{SourceFile, Span, XmlError};
 use cib_rules::finding::Finding;
 use cib_rules::{Label, Subject};
 
-/// A finding in a text that was made from another, at its place in that one. None if it has no place there.
-pub(super) fn moved(
+/// Maps the spans of a finding from a derived text back to the original. Returns `None` if its primary span has no
+/// counterpart.
+pub(super) fn map_to_original(
     mut finding: Finding,
     original: impl Fn(Span) -> Option<Span>,
 ) -> Option<Finding> {
-    // A fix would change a text that does not exist.
+    // A fix would edit the derived text, which exists only in memory.
     finding.fix = None;
     let place = |label: &Label| match label.file {
         FileId::Cib => original(label.span),
@@ -27,7 +28,7 @@ pub(super) fn moved(
     Some(finding)
 }
 
-pub(super) fn flawed(flaw: &SyntaxError) -> Finding {
+pub(super) fn syntax_finding(flaw: &SyntaxError) -> Finding {
     let subject = Subject::new("document", "");
     Finding::new(subject, flaw.span, flaw.message.as_str()).help(flaw.help.as_str())
 }
@@ -38,11 +39,11 @@ pub(super) fn malformed_companion(error: &XmlError) -> Finding {
         .help("correct the XML here: libvirt reads nothing of a malformed document")
 }
 
-/// What is said of a file that is something else. `tag` is its first, where it is well-formed.
+/// Returns the finding for a file that is not a CIB. `tag` is its root tag, if it is well-formed.
 pub(super) fn foreign_document(
     source: &SourceFile,
     tag: Option<Span>,
-    salvage: &XmlRecovery,
+    recovery: &XmlRecovery,
 ) -> Option<Finding> {
     let subject = Subject::new("document", "");
     if let Some(kind) = OtherFormat::of(source) {
@@ -50,7 +51,7 @@ pub(super) fn foreign_document(
         let message = format!("the file is not a CIB: {}", kind.message());
         return Some(Finding::new(subject, place, message).help(kind.help()));
     }
-    let tag = tag.filter(|_| salvage.rest().is_none() && salvage.flaws().is_empty())?;
+    let tag = tag.filter(|_| recovery.rest().is_none() && recovery.flaws().is_empty())?;
     let name = cib_model::text::quote_value(source.slice(tag));
     let message = format!("the file starts with {name}: expected `cib` or one of its sections");
     let help = "save the configuration with `cibadmin --query > cib.xml`";

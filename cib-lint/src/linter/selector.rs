@@ -1,4 +1,4 @@
-//! Names for one or several rules, as flags and settings have them.
+//! Selectors for one or several rules, as used in flags and settings.
 
 use std::fmt;
 use std::str::FromStr;
@@ -6,33 +6,33 @@ use std::str::FromStr;
 use cib_model::text::suggest;
 use cib_rules::{Area, Category, Rule};
 
-/// One rule, or all of a category or area.
+/// A single rule, or all rules of a category or area.
 #[derive(Debug, Clone, Copy)]
 #[doc(alias = "Choice")]
 pub enum RuleSelector {
-    /// `fence-race`, also by an earlier name.
+    /// A rule by its current or former id, such as `fence-race`.
     Rule(&'static Rule),
-    /// `safety`
+    /// A category, such as `safety`.
     Category(Category),
-    /// `area:fencing`; several areas have the name of a category.
+    /// An area, such as `area:fencing`. The prefix is needed because several areas share their name with a category.
     Area(Area),
 }
 
-/// There is nothing of that name.
+/// The error for a name that is not a rule, category or area.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("there is no rule, category or area `{name}`; {}", hint(.nearest.as_deref()))]
 pub struct UnknownChoice {
-    /// The name.
+    /// The unknown name.
     pub name: String,
-    /// The one that was probably meant.
+    /// The most similar valid name, if any.
     pub nearest: Option<String>,
 }
 
-/// What the name of an area begins with.
-const AREA: &str = "area:";
+/// The prefix that selects an area.
+const AREA_PREFIX: &str = "area:";
 
 impl RuleSelector {
-    /// Whether the rule belongs to it.
+    /// Returns whether the selector matches the rule.
     pub fn covers(self, rule: &Rule) -> bool {
         match self {
             Self::Rule(chosen) => chosen.id == rule.id,
@@ -41,9 +41,9 @@ impl RuleSelector {
         }
     }
 
-    /// Whether it names the rule, and not only a group that it belongs to.
+    /// Returns whether the selector names the rule itself, rather than its category or area.
     #[cfg(feature = "cli")]
-    pub(crate) fn names(self, rule: &Rule) -> bool {
+    pub(crate) fn names_directly(self, rule: &Rule) -> bool {
         matches!(self, Self::Rule(_)) && self.covers(rule)
     }
 }
@@ -54,7 +54,7 @@ impl FromStr for RuleSelector {
     fn from_str(name: &str) -> Result<Self, UnknownChoice> {
         let category = || Category::ALL.iter().find(|it| it.name() == name);
         let area = || {
-            let name = name.strip_prefix(AREA)?;
+            let name = name.strip_prefix(AREA_PREFIX)?;
             Area::ALL.iter().find(|it| it.name() == name)
         };
         cib_rules::find(name)
@@ -69,11 +69,11 @@ impl UnknownChoice {
     fn new(name: &str) -> Self {
         let rules = cib_rules::ALL.iter().map(|rule| rule.id.to_owned());
         let categories = Category::ALL.iter().map(|it| it.name().to_owned());
-        let areas = Area::ALL.iter().map(|it| format!("{AREA}{it}"));
+        let areas = Area::ALL.iter().map(|it| format!("{AREA_PREFIX}{it}"));
         let known: Vec<String> = rules.chain(categories).chain(areas).collect();
         let is_area = Area::ALL.iter().any(|it| it.name() == name);
         let nearest = if is_area {
-            Some(format!("{AREA}{name}"))
+            Some(format!("{AREA_PREFIX}{name}"))
         } else {
             suggest(name, known.iter().map(String::as_str)).map(str::to_owned)
         };
@@ -96,7 +96,7 @@ impl fmt::Display for RuleSelector {
         match self {
             Self::Rule(rule) => f.write_str(rule.id),
             Self::Category(category) => category.fmt(f),
-            Self::Area(area) => write!(f, "{AREA}{area}"),
+            Self::Area(area) => write!(f, "{AREA_PREFIX}{area}"),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! What is done with one configuration in several threads: where it is huge, or the only one.
+//! Multithreading within one configuration, used if it is huge or the only one.
 
 use std::sync::OnceLock;
 use std::thread;
@@ -8,7 +8,7 @@ use rayon::prelude::*;
 #[cfg(feature = "cli")]
 use rayon::{ThreadBuilder, ThreadPoolBuilder};
 
-/// The processors of this machine, and who else uses them.
+/// Decides how many threads to use for a text.
 #[derive(Debug, Default)]
 pub(crate) struct Processors {
     /// Whether nothing else is linted at the same time.
@@ -17,46 +17,50 @@ pub(crate) struct Processors {
 }
 
 impl Processors {
-    /// The size of a text from which on threads save more than it takes to start them and to wait for them.
-    const WORTH_THREADS: usize = 96 << 10;
-    /// The same where other threads may have work of their own.
-    const WORTH_MORE_THREADS: usize = 1 << 20;
+    /// The minimum text size at which threads save more time than they cost.
+    const MIN_PARALLEL_SIZE: usize = 96 << 10;
+    /// The minimum text size for threads if other files are linted at the same time.
+    const MIN_PARALLEL_SIZE_WHEN_BUSY: usize = 1 << 20;
 
-    /// How many threads a text of this size gets.
+    /// Returns the number of threads for a text of this size.
     pub(crate) fn threads(&self, size: usize) -> usize {
         let least = if self.are_idle {
-            Self::WORTH_THREADS
+            Self::MIN_PARALLEL_SIZE
         } else {
-            Self::WORTH_MORE_THREADS
+            Self::MIN_PARALLEL_SIZE_WHEN_BUSY
         };
         if size < least {
             return 1;
         }
-        // The system reads several files to answer this.
+        // Cached, because the standard library reads several files to find it.
         *self.number.get_or_init(available)
     }
 }
 
-/// How many threads run at the same time.
+/// Returns the number of threads that can run in parallel.
 pub(crate) fn available() -> usize {
     thread::available_parallelism().map_or(1, usize::from)
 }
 
-/// What `own` says. Where there are several threads, another one does `other` in the meantime.
-pub(crate) fn beside<T>(threads: usize, own: impl FnOnce() -> T, other: impl FnOnce() + Send) -> T {
+/// Returns the result of `main`. Meanwhile, `background` runs on a second thread if one is available.
+pub(crate) fn with_background<T>(
+    threads: usize,
+    main: impl FnOnce() -> T,
+    background: impl FnOnce() + Send,
+) -> T {
     thread::scope(|scope| {
         if threads > 1 {
-            // Where no thread can be had, nobody does it.
-            let _ = thread::Builder::new().spawn_scoped(scope, other);
+            // If no thread can be started, the background work is skipped.
+            let _ = thread::Builder::new().spawn_scoped(scope, background);
         }
-        own()
+        main()
     })
 }
 
 /// Maps the items in order. Each batch of items gets its own function from `worker`, which can therefore keep state.
 ///
 /// The work is sequential without the feature `cli`, within another thread pool, and if no thread can be started.
-pub(crate) fn each<T: Sync, R: Send, W: FnMut(&T) -> R>(
+pub(crate) fn map<T: Sync, R: Send, W: FnMut(&T) -> R>(
     #[cfg_attr(
         not(feature = "cli"),
         expect(unused_variables, reason = "there is no thread pool")
@@ -81,7 +85,7 @@ pub(crate) fn each<T: Sync, R: Send, W: FnMut(&T) -> R>(
 /// Runs `work` in a temporary thread pool. Returns `None` if the caller should work sequentially instead.
 #[cfg(feature = "cli")]
 fn in_pool<R: Send>(threads: usize, work: impl FnOnce() -> R + Send) -> Option<R> {
-    // A pool thread that waits for nested work starts on further clusters, and would keep them all in memory.
+    // A pool thread that waits for nested work would start on further clusters, and keep them all in memory.
     if threads < 2 || rayon::current_thread_index().is_some() {
         return None;
     }
@@ -95,20 +99,20 @@ fn in_pool<R: Send>(threads: usize, work: impl FnOnce() -> R + Send) -> Option<R
 mod tests {
     use std::thread;
 
-    use super::each;
+    use super::map;
 
     #[test]
     fn results_keep_their_order_with_any_number_of_threads() {
         let items: Vec<u32> = (0..100).collect();
         for threads in [1, 2, 7] {
-            assert_eq!(each(threads, &items, || |item: &u32| *item), items);
+            assert_eq!(map(threads, &items, || |item: &u32| *item), items);
         }
     }
 
     #[test]
     fn nested_work_stays_on_its_thread() {
-        let inner = || each(2, &[(); 4], || |(): &()| thread::current().id());
-        let stays = each(2, &[(); 4], || {
+        let inner = || map(2, &[(); 4], || |(): &()| thread::current().id());
+        let stays = map(2, &[(); 4], || {
             |(): &()| inner() == [thread::current().id(); 4]
         });
         assert_eq!(stays, [true; 4]);

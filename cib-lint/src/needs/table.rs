@@ -1,4 +1,4 @@
-//! The report for a terminal: one line for each need.
+//! The dependency report as a terminal table, with one line for each dependency.
 
 use std::io::{self, Write};
 
@@ -9,7 +9,7 @@ use crate::text::terminal::Style;
 /// The captions of the columns, in their order.
 const CAPTIONS: [&str; 5] = ["RESOURCE", "NEEDS", "FROM", "SAME NODE", "STARTS AFTER IT"];
 
-/// Writes the report as a table. Colours only repeat what the text says.
+/// Writes the report as a table. Colours only repeat information that is in the text.
 pub fn table(report: &NeedsReport, color: bool, out: &mut dyn Write) -> io::Result<()> {
     let paint = |style: Style, text: &str| style.paint(text, color);
     if report.needs.is_empty() {

@@ -10,12 +10,12 @@ use crate::report::Report;
 use crate::report::not_checked::NotChecked;
 use crate::text::xml;
 
-/// Writes the report as checkstyle does.
+/// Writes the report as Checkstyle XML.
 pub fn checkstyle(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     write(report, &[], out)
 }
 
-/// Writes what there is to do as [`checkstyle`] does, and an item for each part that was not checked.
+/// Writes the open findings like [`checkstyle`], and an item for each part that was not checked.
 pub fn checkstyle_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     write(&review.report, &review.unreported(), out)
 }
@@ -26,7 +26,7 @@ fn write(report: &Report, not_checked: &[&NotChecked], out: &mut dyn Write) -> i
     writer.write_attribute("version", "4.3");
     for file in &report.files {
         writer.start_element("file");
-        writer.write_attribute("name", &xml::shown(&file.name));
+        writer.write_attribute("name", &xml::sanitize(&file.name));
         for finding in &file.findings {
             let start = finding.primary.start;
             writer.start_element("error");
@@ -40,7 +40,7 @@ fn write(report: &Report, not_checked: &[&NotChecked], out: &mut dyn Write) -> i
                     Severity::Info => "info",
                 },
             );
-            writer.write_attribute("message", &xml::shown(&finding.message));
+            writer.write_attribute("message", &xml::sanitize(&finding.message));
             writer.write_attribute("source", &format!("cib-lint.{}", finding.rule.id));
             writer.end_element();
         }
@@ -48,7 +48,7 @@ fn write(report: &Report, not_checked: &[&NotChecked], out: &mut dyn Write) -> i
     }
     for entries in not_checked.chunk_by(|one, next| one.file == next.file) {
         writer.start_element("file");
-        writer.write_attribute("name", &xml::shown(&entries[0].file));
+        writer.write_attribute("name", &xml::sanitize(&entries[0].file));
         for entry in entries {
             let severity = if entry.cause.is_unread() {
                 "error"
@@ -58,7 +58,7 @@ fn write(report: &Report, not_checked: &[&NotChecked], out: &mut dyn Write) -> i
             writer.start_element("error");
             writer.write_attribute("line", &entry.position.map_or(1, |it| it.line));
             writer.write_attribute("severity", severity);
-            writer.write_attribute("message", &xml::shown(&entry.text()));
+            writer.write_attribute("message", &xml::sanitize(&entry.text()));
             writer.write_attribute("source", &format!("cib-lint.{NOT_CHECKED}"));
             writer.end_element();
         }

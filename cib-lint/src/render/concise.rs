@@ -1,4 +1,4 @@
-//! One line a finding, as compilers write them and editors read them.
+//! One line for each finding, in the format of compiler messages, which editors can parse.
 
 use std::io::{self, Write};
 

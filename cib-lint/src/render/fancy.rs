@@ -1,7 +1,7 @@
-//! The report for people: every finding with the lines that it is about.
+//! The terminal format: each finding with its source lines.
 //!
-//! The only file that knows miette, together with the excerpt beside it. miette sees nothing but short excerpts that
-//! were made for it: it hides a label at the end of a text, panics behind it, and prints a line however long it is.
+//! Only this file and `excerpt` use miette. It gets only short, prepared excerpts, because it hides a label at the end
+//! of a text, panics on one past the end, and never shortens a line.
 
 mod excerpt;
 #[cfg(feature = "cli")]
@@ -15,27 +15,27 @@ use cib_model::SourceFile;
 use cib_model::text::truncated_list;
 use cib_rules::Severity;
 use excerpt::{Excerpt, Sources};
-use group::{Alike, Found, alike};
+use group::{FileFinding, FindingGroup, group_similar};
 use miette::{Diagnostic, GraphicalReportHandler, GraphicalTheme, LabeledSpan};
 
-use super::common::priorities::first;
-use super::common::summary::{left_out, total, verdict};
+use super::common::priorities::most_urgent;
+use super::common::summary::{suppressed_note, total, verdict};
 use crate::linter::suppress::review::Review;
 use crate::report::not_checked::lines;
 use crate::report::{Location, Report, ReportedFinding, ReportedFix, help, hints};
 use crate::text::sanitize::plain;
 
-/// What the terminal can show.
+/// The capabilities of the terminal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[doc(alias = "Look")]
 pub struct TerminalOptions {
-    /// Whether there are colours.
+    /// Whether to use colours.
     pub color: bool,
-    /// How many columns a line has.
+    /// The line width in columns.
     pub width: usize,
 }
 
-/// Writes every finding with its lines, and a summary. `sources` are those of the report's files, in their order.
+/// Writes each finding with its source lines, and a summary. `sources` must be in the order of the report's files.
 pub fn fancy(
     report: &Report,
     sources: &[SourceFile],
@@ -46,7 +46,7 @@ pub fn fancy(
     summary(report, &total(report), None, out)
 }
 
-/// Writes what there is to do as [`fancy`] does, how much is accepted, and what was not checked.
+/// Writes the open findings like [`fancy`], the number of accepted ones, and what was not checked.
 pub fn fancy_review(
     review: &Review,
     sources: &[SourceFile],
@@ -55,9 +55,14 @@ pub fn fancy_review(
 ) -> io::Result<()> {
     findings(&review.report, sources, look, out)?;
     let mut lines = vec![verdict(review)];
-    lines.extend(lines::unread(review.unreported()));
-    lines.extend(lines::unjudged(&review.not_checked));
-    summary(&review.report, &lines.join("\n"), left_out(review), out)
+    lines.extend(lines::unread_lines(review.unreported()));
+    lines.extend(lines::unchecked_lines(&review.not_checked));
+    summary(
+        &review.report,
+        &lines.join("\n"),
+        suppressed_note(review),
+        out,
+    )
 }
 
 fn findings(
@@ -75,13 +80,19 @@ fn findings(
         .with_width(look.width.max(40))
         .with_urls(false);
     let sources = Sources::new(sources);
-    for group in alike(report) {
-        let Found { home, finding } = group.first;
+    for group in group_similar(report) {
+        let FileFinding {
+            file_index,
+            finding,
+        } = group.first;
         let mut text = String::new();
         // Writing to a string does not fail.
-        let _ = handler.render_report(&mut text, &Shown::new(finding, home, &sources));
+        let _ = handler.render_report(
+            &mut text,
+            &FindingDiagnostic::new(finding, file_index, &sources),
+        );
         write!(out, "{text}")?;
-        // miette would break it into lines, and nobody could copy it.
+        // Print the command directly: miette would wrap it, so that it could not be copied.
         let help = finding.help.as_deref().unwrap_or_default();
         if let Some(command) = help::split(help).1 {
             writeln!(out, "  run: {}", plain(command))?;
@@ -90,71 +101,71 @@ fn findings(
             writeln!(out, "  fix: {} ({safety})", plain(title))?;
         }
         if !group.others.is_empty() {
-            writeln!(out, "  also: {}", places_of(report, &group))?;
+            writeln!(out, "  also: {}", list_similar(report, &group))?;
         }
         writeln!(out)?;
     }
     Ok(())
 }
 
-/// "`db` (line 31), `app` (line 40) and 4 more"
-fn places_of(report: &Report, Alike { first, others }: &Alike<'_>) -> String {
-    const MOST: usize = 5;
-    let places = others.iter().map(|other| {
+/// Lists the other findings of a group: "`db` (line 31), `app` (line 40) and 4 more".
+fn list_similar(report: &Report, FindingGroup { first, others }: &FindingGroup<'_>) -> String {
+    const MAX_LISTED: usize = 5;
+    let locations = others.iter().map(|other| {
         let line = other.finding.primary.start.line;
-        let name = plain(other.name_beside(*first));
-        let file = report.files.get(other.home);
-        match file.filter(|_| other.home != first.home) {
+        let name = plain(other.distinguishing_name(*first));
+        let file = report.files.get(other.file_index);
+        match file.filter(|_| other.file_index != first.file_index) {
             Some(file) => format!("`{name}` ({}:{line})", plain(&file.name)),
             None => format!("`{name}` (line {line})"),
         }
     });
-    truncated_list(places, MOST)
+    truncated_list(locations, MAX_LISTED)
 }
 
 fn summary(
     report: &Report,
     verdict: &str,
-    left_out: Option<String>,
+    suppressed_note: Option<String>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     if report.files.is_empty() {
         return Ok(());
     }
     writeln!(out, "{verdict}")?;
-    let first = first(report);
+    let first = most_urgent(report);
     if !first.is_empty() {
         writeln!(out, "fix first:")?;
         for line in first {
             writeln!(out, "  {line}")?;
         }
     }
-    let hints = hints::fixable(report).into_iter().chain(left_out);
+    let hints = hints::fixable(report).into_iter().chain(suppressed_note);
     for hint in hints.chain(hints::explain(report)) {
         writeln!(out, "{hint}")?;
     }
     Ok(())
 }
 
-/// A finding as miette wants it.
-struct Shown<'a> {
+/// A finding as a miette [`Diagnostic`].
+struct FindingDiagnostic<'a> {
     finding: &'a ReportedFinding,
     excerpt: Excerpt,
 }
 
-impl<'a> Shown<'a> {
-    fn new(finding: &'a ReportedFinding, home: usize, sources: &Sources<'_>) -> Self {
-        let excerpt = sources.excerpt(home, places(finding));
+impl<'a> FindingDiagnostic<'a> {
+    fn new(finding: &'a ReportedFinding, file_index: usize, sources: &Sources<'_>) -> Self {
+        let excerpt = sources.excerpt(file_index, locations(finding));
         Self { finding, excerpt }
     }
 }
 
-/// The places of a finding, the primary one first.
-fn places(finding: &ReportedFinding) -> impl Iterator<Item = &Location> {
+/// Returns the locations of a finding, the primary one first.
+fn locations(finding: &ReportedFinding) -> impl Iterator<Item = &Location> {
     std::iter::once(&finding.primary).chain(&finding.related)
 }
 
-impl Diagnostic for Shown<'_> {
+impl Diagnostic for FindingDiagnostic<'_> {
     fn code<'s>(&'s self) -> Option<Box<dyn fmt::Display + 's>> {
         Some(Box::new(self.finding.rule.id))
     }
@@ -178,9 +189,9 @@ impl Diagnostic for Shown<'_> {
 
     fn labels(&self) -> Option<Box<dyn Iterator<Item = LabeledSpan> + '_>> {
         let mut labels: Vec<(Range<usize>, String)> = Vec::new();
-        for (place, range) in places(self.finding).zip(self.excerpt.labels()) {
+        for (place, range) in locations(self.finding).zip(self.excerpt.labels()) {
             let text = plain(&place.text);
-            // miette would draw one behind the other.
+            // Merge labels with the same range, which miette would draw separately.
             match labels.iter_mut().find(|(other, _)| *other == range) {
                 Some((_, words)) if words.is_empty() => words.push_str(&text),
                 Some((_, words)) => words.extend(["; ", &*text]),
@@ -198,15 +209,15 @@ impl Diagnostic for Shown<'_> {
     }
 }
 
-impl std::error::Error for Shown<'_> {}
+impl std::error::Error for FindingDiagnostic<'_> {}
 
-impl fmt::Display for Shown<'_> {
+impl fmt::Display for FindingDiagnostic<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&plain(&self.finding.message))
     }
 }
 
-impl fmt::Debug for Shown<'_> {
+impl fmt::Debug for FindingDiagnostic<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         fmt::Display::fmt(self, f)
     }

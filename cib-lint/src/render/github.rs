@@ -1,4 +1,4 @@
-//! Annotations for GitHub Actions: the workflow shows them beside the lines of a pull request.
+//! Annotations for GitHub Actions, which appear next to the lines of a pull request.
 //!
 //! <https://docs.github.com/en/actions/reference/workflows-and-actions/workflow-commands>
 
@@ -22,7 +22,8 @@ pub fn github(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-/// Writes what there is to do as [`github`] does, an error for what could not be read, and a notice for what could not be judged.
+/// Writes the open findings like [`github`], an error for input that could not be read, and a notice for anything else
+/// that was not checked.
 pub fn github_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     github(&review.report, out)?;
     for entry in review.unreported() {
@@ -31,9 +32,9 @@ pub fn github_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
         } else {
             "notice"
         };
-        let file = property(&plain(&entry.file));
+        let file = escape_property(&plain(&entry.file));
         let line = entry.position.map_or(1, |it| it.line);
-        let text = data(&entry.text());
+        let text = escape_data(&entry.text());
         writeln!(
             out,
             "::{level} file={file},line={line},title={NOT_CHECKED}::{text}"
@@ -50,7 +51,7 @@ fn command(file: &FileReport, finding: &ReportedFinding) -> String {
     };
     let (start, end) = (finding.primary.start, finding.primary.end);
     let mut place = format!("line={},endLine={}", start.line, end.line);
-    // GitHub ignores columns of several lines, and complains.
+    // GitHub ignores columns in a multi-line annotation, and warns about them.
     if start.line == end.line {
         let _ = write!(place, ",col={},endColumn={}", start.column, end.column);
     }
@@ -60,20 +61,20 @@ fn command(file: &FileReport, finding: &ReportedFinding) -> String {
     }
     format!(
         "::{level} file={},{place},title={}::{}",
-        property(&plain(&file.name)),
-        property(finding.rule.id),
-        data(&message),
+        escape_property(&plain(&file.name)),
+        escape_property(finding.rule.id),
+        escape_data(&message),
     )
 }
 
-/// A text behind the second `::`.
-fn data(text: &str) -> String {
+/// Escapes the message of a workflow command, which follows the second `::`.
+fn escape_data(text: &str) -> String {
     text.replace('%', "%25")
         .replace('\r', "%0D")
         .replace('\n', "%0A")
 }
 
-/// The value of a property.
-fn property(text: &str) -> String {
-    data(text).replace(':', "%3A").replace(',', "%2C")
+/// Escapes the value of a workflow command property.
+fn escape_property(text: &str) -> String {
+    escape_data(text).replace(':', "%3A").replace(',', "%2C")
 }

@@ -1,4 +1,4 @@
-//! A code quality report for GitLab: merge requests show what is new in it.
+//! A code quality report for GitLab, whose merge requests show the new issues.
 //!
 //! <https://docs.gitlab.com/ci/testing/code_quality/#code-quality-report-format>
 
@@ -9,7 +9,7 @@ use cib_rules::{Severity, Subject};
 use serde::Serialize;
 
 use super::NOT_CHECKED;
-use super::common::fingerprint::Subjects;
+use super::common::fingerprint::SubjectFingerprints;
 use crate::linter::suppress::review::Review;
 use crate::report::Report;
 use crate::report::not_checked::NotChecked;
@@ -34,23 +34,23 @@ struct Lines {
     begin: u32,
 }
 
-/// Writes the report as JSON that GitLab reads.
+/// Writes the report as GitLab's code quality JSON.
 pub fn gitlab(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     write(report, &[], out)
 }
 
-/// Writes what there is to do as [`gitlab`] does, and an issue for each part that was not checked.
+/// Writes the open findings like [`gitlab`], and an issue for each part that was not checked.
 pub fn gitlab_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     write(&review.report, &review.unreported(), out)
 }
 
 fn write(report: &Report, not_checked: &[&NotChecked], out: &mut dyn Write) -> io::Result<()> {
     let mut issues = Vec::new();
-    let mut subjects: BTreeMap<&str, Subjects> = BTreeMap::new();
+    let mut subjects: BTreeMap<&str, SubjectFingerprints> = BTreeMap::new();
     for file in &report.files {
         let subjects = subjects
             .entry(&file.name)
-            .or_insert_with(|| Subjects::of_file(&file.name));
+            .or_insert_with(|| SubjectFingerprints::for_file(&file.name));
         for finding in &file.findings {
             let help = finding.help.iter().map(|help| format!(" ({help})"));
             issues.push(Issue {
@@ -75,7 +75,7 @@ fn write(report: &Report, not_checked: &[&NotChecked], out: &mut dyn Write) -> i
     for entry in not_checked {
         let subjects = subjects
             .entry(&entry.file)
-            .or_insert_with(|| Subjects::of_file(&entry.file));
+            .or_insert_with(|| SubjectFingerprints::for_file(&entry.file));
         issues.push(Issue {
             description: entry.text(),
             check_name: NOT_CHECKED,

@@ -1,6 +1,6 @@
-//! The report for a browser: one file, which needs no connection and allows none.
+//! The report as a self-contained HTML file, which needs and allows no network access.
 //!
-//! Without its script it shows everything; the script filters.
+//! The page works without JavaScript; the script only adds filters.
 
 mod card;
 mod file;
@@ -14,12 +14,12 @@ use cib_rules::Severity;
 use file::Files;
 use maud::{DOCTYPE, Markup, PreEscaped, html as markup};
 
-use super::common::summary::{left_out, verdict};
+use super::common::summary::{suppressed_note, verdict};
 use crate::explain;
 use crate::fencing::FencingReport;
 use crate::linter::suppress::review::Review;
 use crate::report::{Report, ReportedFinding, hints};
-pub(crate) use crate::text::html::words;
+pub(crate) use crate::text::html::inline_markup;
 use crate::text::sanitize::{TOOL, plain};
 
 const STYLE: &str = include_str!("html/report.css");
@@ -27,8 +27,8 @@ const SCRIPT: &str = include_str!("html/report.js");
 
 /// Writes a page with the sources and the findings at their lines, filters, and the pages of the rules.
 ///
-/// `sources` are those of the report's files, in their order. So are `fencing`, which [`of_files`](crate::fencing::of_files)
-/// tells; a file without one has no picture.
+/// `sources` and `fencing` must be in the order of the report's files. Use [`of_files`](crate::fencing::of_files) to
+/// compute `fencing`; a file without a fencing report gets no picture.
 pub fn html(
     review: &Review,
     sources: &[SourceFile],
@@ -58,7 +58,7 @@ pub fn html(
     out.write_all(b"\n")
 }
 
-/// Writes what such a page shows, for one that has the styles and the script already.
+/// Writes only the body of the report, for a page that already has the styles and the script.
 pub fn html_body(
     review: &Review,
     sources: &[SourceFile],
@@ -75,7 +75,7 @@ fn body(review: &Review, sources: &[SourceFile], fencing: &[Option<FencingReport
     markup! {
         (head(review))
         div.columns {
-            (side::side(report, fencing))
+            (side::sidebar(report, fencing))
             main #files {
                 @for file in files.all() { (file) }
                 (rules(report))
@@ -86,7 +86,9 @@ fn body(review: &Review, sources: &[SourceFile], fencing: &[Option<FencingReport
 
 fn head(review: &Review) -> Markup {
     let report = &review.report;
-    let notes = hints::fixable(report).into_iter().chain(left_out(review));
+    let notes = hints::fixable(report)
+        .into_iter()
+        .chain(suppressed_note(review));
     markup! {
         header.head {
             h1 {
@@ -101,13 +103,13 @@ fn head(review: &Review) -> Markup {
                 }
             }
             @for note in notes { p { (note) } }
-            @for entry in review.unreported() { p { (words(&entry.to_string())) } }
+            @for entry in review.unreported() { p { (inline_markup(&entry.to_string())) } }
             p { (TOOL.0) " " (TOOL.1) }
         }
     }
 }
 
-/// "2 errors, 1 warning", each in its colour.
+/// Renders the counts, such as "2 errors, 1 warning", each in its colour.
 fn counts<'r>(findings: impl Iterator<Item = &'r ReportedFinding>) -> Markup {
     let findings: Vec<_> = findings.collect();
     let counted = by_severity(&findings);
@@ -122,7 +124,7 @@ fn counts<'r>(findings: impl Iterator<Item = &'r ReportedFinding>) -> Markup {
     }
 }
 
-/// How many findings there are of each severity that occurs, the worst first.
+/// Counts the findings for each severity that occurs, worst first.
 fn by_severity(findings: &[&ReportedFinding]) -> Vec<(Severity, usize)> {
     let counted = [Severity::Error, Severity::Warning, Severity::Info].map(|severity| {
         let findings = findings.iter();
@@ -135,7 +137,7 @@ fn by_severity(findings: &[&ReportedFinding]) -> Vec<(Severity, usize)> {
         .collect()
 }
 
-/// The pages of the rules that found something.
+/// Renders the pages of the rules that have findings.
 fn rules(report: &Report) -> Markup {
     let mut rules: Vec<_> = report.findings().map(|finding| finding.rule).collect();
     rules.sort_by_key(|rule| rule.id);

@@ -1,7 +1,7 @@
-//! The report for programs, version 1. Its schema is `docs/report-v1.schema.json`.
+//! The lint report as JSON, version 1. Its schema is `docs/report-v1.schema.json`.
 //!
-//! These types are a promise to whoever reads the report; they change only by additions. So they are apart from those
-//! that hold a report in memory.
+//! The types here define a stable format that changes only by additions, so they are separate from the in-memory report
+//! types.
 
 use std::collections::BTreeMap;
 use std::io::{self, BufWriter, Write};
@@ -16,12 +16,12 @@ use crate::report::not_checked::NotChecked;
 use crate::report::{Counts, FileReport, Location, Report, ReportedFinding, ReportedFix};
 use crate::text::sanitize::TOOL;
 
-/// Writes the report as JSON, in the shape in which it serialises.
+/// Writes the report as indented JSON.
 pub fn json(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     write_pretty(report, out)
 }
 
-/// Writes what there is to do as [`json`] does, with `allowed`, `not_checked`, and the clusters and fingerprints that a
+/// Writes the open findings like [`json`], with `allowed`, `not_checked`, and the clusters and fingerprints that a
 /// baseline needs.
 pub fn json_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     write_pretty(review, out)
@@ -37,7 +37,7 @@ fn write_pretty(value: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
 }
 
 impl Serialize for Review {
-    /// Version 1 of the report, with `allowed`, `not_checked` and `clusters`.
+    /// Serializes version 1 of the report, with `allowed`, `not_checked` and `clusters`.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let allowed = self.allowed.iter().filter_map(|allowed| {
             let file = self.report.files.get(allowed.file)?;
@@ -54,7 +54,7 @@ impl Serialize for Review {
 }
 
 impl Serialize for Report {
-    /// Version 1 of the report, as `docs/report-v1.schema.json` describes it.
+    /// Serializes version 1 of the report, as `docs/report-v1.schema.json` describes it.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         JsonReport::new(self, &[]).serialize(serializer)
     }
@@ -165,7 +165,7 @@ struct JsonCounts {
     infos: usize,
 }
 
-/// One after the other: a copy of all would take as much memory as the report.
+/// Serializes the findings one by one: converting all at once would take as much memory as the report.
 fn findings<S: Serializer>(
     (report, origins): &(&Report, &[Origin]),
     serializer: S,
@@ -182,10 +182,10 @@ fn findings<S: Serializer>(
 fn clusters<'a>(report: &'a Report, origins: &'a [Origin]) -> Vec<JsonCluster<'a>> {
     let mut files: BTreeMap<usize, Vec<&str>> = BTreeMap::new();
     for (file, origin) in report.files.iter().zip(origins) {
-        files.entry(origin.lead).or_default().push(&file.name);
+        files.entry(origin.main_file).or_default().push(&file.name);
     }
-    let clusters = files.into_iter().filter_map(|(lead, files)| {
-        let identity = &origins.get(lead)?.identity;
+    let clusters = files.into_iter().filter_map(|(main_file, files)| {
+        let identity = &origins.get(main_file)?.identity;
         Some(JsonCluster { identity, files })
     });
     clusters.collect()

@@ -1,6 +1,6 @@
 //! JUnit's XML, which build servers show as tests: a suite for each file, a test for each rule that ran.
 //!
-//! Advice does not fail a test; it is in its output.
+//! Findings of severity `info` do not fail a test; they appear in its output.
 
 use std::collections::BTreeMap;
 use std::io::{self, Write};
@@ -14,13 +14,13 @@ use crate::report::not_checked::NotChecked;
 use crate::report::{FileReport, Report, ReportedFinding};
 use crate::text::xml;
 
-/// Writes the report as JUnit does.
+/// Writes the report as JUnit XML.
 pub fn junit(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     write(report, &[], out)
 }
 
-/// Writes what there is to do as [`junit`] does, and a suite for what was not checked: a test with an error for what could not
-/// be read, and a skipped test for what could not be judged.
+/// Writes the open findings like [`junit`], and a suite for what was not checked: a test with an error for input that
+/// could not be read, and a skipped test for anything else.
 pub fn junit_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     write(&review.report, &review.unreported(), out)
 }
@@ -48,14 +48,14 @@ fn not_checked_suite(writer: &mut XmlWriter, entries: &[&NotChecked]) {
     writer.write_attribute("skipped", &(entries.len() - errors));
     for entry in entries {
         writer.start_element("testcase");
-        writer.write_attribute("classname", &xml::shown(&entry.file));
+        writer.write_attribute("classname", &xml::sanitize(&entry.file));
         writer.write_attribute("name", &format!("{NOT_CHECKED}.{}", entry.cause.name()));
         writer.start_element(if entry.cause.is_unread() {
             "error"
         } else {
             "skipped"
         });
-        writer.write_attribute("message", &xml::shown(&entry.to_string()));
+        writer.write_attribute("message", &xml::sanitize(&entry.to_string()));
         writer.end_element();
         writer.end_element();
     }
@@ -67,7 +67,7 @@ fn suite(writer: &mut XmlWriter, file: &FileReport, rules: &[&'static Rule]) {
     for finding in &file.findings {
         found.entry(finding.rule.id).or_default().push(finding);
     }
-    // Whoever puts a report together may have left out the rules.
+    // A report that the caller built by hand may not list its rules.
     let mut ids: Vec<&str> = rules.iter().map(|rule| rule.id).collect();
     ids.extend(
         found
@@ -78,14 +78,14 @@ fn suite(writer: &mut XmlWriter, file: &FileReport, rules: &[&'static Rule]) {
         .values()
         .filter(|findings| findings.iter().any(|it| fails(it)));
     writer.start_element("testsuite");
-    writer.write_attribute("name", &xml::shown(&file.name));
+    writer.write_attribute("name", &xml::sanitize(&file.name));
     writer.write_attribute("tests", &ids.len());
     writer.write_attribute("failures", &failures.count());
     writer.write_attribute("errors", "0");
     writer.write_attribute("skipped", "0");
     for id in ids {
         writer.start_element("testcase");
-        writer.write_attribute("classname", &xml::shown(&file.name));
+        writer.write_attribute("classname", &xml::sanitize(&file.name));
         writer.write_attribute("name", id);
         let findings = found.get(id).map(Vec::as_slice).unwrap_or_default();
         let (failures, advice): (Vec<&ReportedFinding>, Vec<&ReportedFinding>) =
@@ -93,7 +93,7 @@ fn suite(writer: &mut XmlWriter, file: &FileReport, rules: &[&'static Rule]) {
         if let Some(first) = failures.first() {
             writer.start_element("failure");
             writer.write_attribute("type", first.severity.name());
-            writer.write_attribute("message", &xml::shown(&first.message));
+            writer.write_attribute("message", &xml::sanitize(&first.message));
             text(writer, file, &failures);
             writer.end_element();
         }
@@ -111,7 +111,7 @@ fn fails(finding: &ReportedFinding) -> bool {
     finding.severity > Severity::Info
 }
 
-/// One line a finding, and one for what to do.
+/// Writes one line for each finding, and one for its help.
 fn text(writer: &mut XmlWriter, file: &FileReport, findings: &[&ReportedFinding]) {
     let mut lines = Vec::new();
     for finding in findings {
@@ -122,7 +122,7 @@ fn text(writer: &mut XmlWriter, file: &FileReport, findings: &[&ReportedFinding]
         ));
         lines.extend(finding.help.iter().map(|help| format!("  help: {help}")));
     }
-    let lines: Vec<_> = lines.iter().map(|line| xml::shown(line)).collect();
+    let lines: Vec<_> = lines.iter().map(|line| xml::sanitize(line)).collect();
     writer.set_preserve_whitespaces(true);
     writer.write_text(&lines.join("\n"));
     writer.set_preserve_whitespaces(false);

@@ -13,7 +13,7 @@ pub fn markdown(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     write(report, &total(report), out)
 }
 
-/// Writes what there is to do as [`markdown`] does, and a list of what was not checked.
+/// Writes the open findings like [`markdown`], and a list of what was not checked.
 pub fn markdown_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     write(&review.report, &verdict(review), out)?;
     let entries = review.unreported();
@@ -32,7 +32,7 @@ fn write(report: &Report, heading: &str, out: &mut dyn Write) -> io::Result<()> 
         let name = file.name.as_str();
         rows.extend(file.findings.iter().map(|finding| (name, finding)));
     }
-    // Within a severity the order of the report stays.
+    // The sort is stable, so the report order is kept within a severity.
     rows.sort_by_key(|(_, finding)| std::cmp::Reverse(finding.severity));
     writeln!(out, "### cib-lint: {}", escaped(heading))?;
     if rows.is_empty() {
@@ -57,7 +57,7 @@ fn write(report: &Report, heading: &str, out: &mut dyn Write) -> io::Result<()> 
     Ok(())
 }
 
-/// What is between backticks becomes code.
+/// Escapes a text for a table cell, and turns text in backticks into `<code>`.
 fn cell(text: &str) -> String {
     let mut cell = String::new();
     for (at, part) in text.split('`').enumerate() {
@@ -70,7 +70,7 @@ fn cell(text: &str) -> String {
     cell
 }
 
-/// A text that nothing can leave: whatever Markdown or HTML would read becomes a character reference.
+/// Replaces every character that is special in Markdown or HTML with a character reference.
 fn escaped(text: &str) -> String {
     let mut escaped = String::new();
     for c in plain(text).chars() {
@@ -82,6 +82,6 @@ fn escaped(text: &str) -> String {
             c => escaped.push(c),
         }
     }
-    // Code hosts make links of URIs.
+    // Keep code hosts from turning URIs into links.
     escaped.replace("://", "&#58;//")
 }

@@ -24,13 +24,13 @@ use crate::text::sanitize::TOOL;
 
 const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
 
-/// Writes the report as SARIF 2.1.0, without the fingerprints that take the sources: see [`sarif_with_sources`].
+/// Writes the report as SARIF 2.1.0, without the fingerprints that need the sources: see [`sarif_with_sources`].
 pub fn sarif(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     sarif_with_sources(report, &[], out)
 }
 
-/// Writes the report as SARIF 2.1.0. `sources` are those of the report's files, in their order; of them, each result has the
-/// fingerprint by which GitHub knows it again.
+/// Writes the report as SARIF 2.1.0, with the line fingerprints by which GitHub recognizes results. `sources` must be
+/// in the order of the report's files.
 pub fn sarif_with_sources(
     report: &Report,
     sources: &[SourceFile],
@@ -39,8 +39,8 @@ pub fn sarif_with_sources(
     write_log(Run::new(report, &[], sources), out)
 }
 
-/// Writes what there is to do as [`sarif_with_sources`] does, what is accepted as suppressed results, and what was not checked
-/// as notifications.
+/// Writes the open findings like [`sarif_with_sources`], the accepted ones as suppressed results, and what was not
+/// checked as notifications.
 pub fn sarif_review(
     review: &Review,
     sources: &[SourceFile],
@@ -291,7 +291,7 @@ impl<'a> SarifResult<'a> {
             locations: [location],
             related_locations: related.collect(),
             partial_fingerprints,
-            fixes: SarifFix::all(file, finding),
+            fixes: SarifFix::from_finding(file, finding),
             suppressions: Vec::new(),
             properties: help.map(|help| ResultProperties { help }),
         }
@@ -299,9 +299,9 @@ impl<'a> SarifResult<'a> {
 }
 
 impl ArtifactLocation {
-    fn of(name: &str) -> Self {
+    fn new(name: &str) -> Self {
         Self {
-            uri: uri::of_path(name),
+            uri: uri::from_path(name),
         }
     }
 }
@@ -324,7 +324,7 @@ impl SarifLocation<'_> {
         Self {
             id: None,
             physical_location: PhysicalLocation {
-                artifact_location: ArtifactLocation::of(
+                artifact_location: ArtifactLocation::new(
                     location.elsewhere.as_ref().unwrap_or(&file.name),
                 ),
                 region: Region::new(location),
@@ -351,7 +351,7 @@ fn message(text: &str) -> Message {
     }
 }
 
-/// Braces stand for arguments in SARIF's messages (3.11.5), unless they are doubled.
+/// Doubles braces, which would otherwise be placeholders in a SARIF message (3.11.5).
 fn escaped(text: &str) -> String {
     text.replace('{', "{{").replace('}', "}}")
 }

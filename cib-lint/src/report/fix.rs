@@ -1,4 +1,4 @@
-//! A fix as a report has it: with its places worked out, and what may be shown of it.
+//! Fixes in a report, with resolved positions and a check for secrets.
 
 use cib_model::secrets::{Secrets, masked_text};
 use cib_model::text::{Edit, apply_edits};
@@ -7,16 +7,16 @@ use cib_rules::{Fix, Safety};
 
 use super::Location;
 
-/// What would mend a finding.
+/// A fix for a finding.
 #[derive(Debug)]
 pub struct ReportedFix {
-    /// What it does.
+    /// A short description of the fix.
     pub title: String,
-    /// What it changes for the cluster.
+    /// Whether the fix can change the behaviour of the cluster.
     pub safety: Safety,
-    /// What it changes in the text, in order and without overlap.
+    /// The text edits, sorted and without overlap.
     pub edits: Vec<Edit>,
-    /// The place of each edit.
+    /// The location of each edit.
     pub places: Vec<Location>,
     /// Whether an edit writes a secret, so that no report may show the edits.
     pub has_secret: bool,
@@ -27,22 +27,23 @@ impl ReportedFix {
         let place = |edit: &Edit| Location::new(edit.span, String::new(), source);
         Self {
             places: fix.edits.iter().map(place).collect(),
-            has_secret: writes_secret(&fix.edits, source.text()) || copies(&fix.edits, secrets),
+            has_secret: writes_secret(&fix.edits, source.text())
+                || copies_secret(&fix.edits, secrets),
             title: fix.title,
             safety: fix.safety,
             edits: fix.edits,
         }
     }
 
-    /// The edits that a report may show: where something gives way, and to what.
+    /// Returns the location and new text of each edit, or nothing if the fix contains a secret.
     pub(crate) fn shown_edits(&self) -> impl Iterator<Item = (&Location, &str)> {
         let texts = self.edits.iter().map(|edit| &*edit.text);
         self.places.iter().zip(texts).filter(|_| !self.has_secret)
     }
 }
 
-/// Whether the new text has a secret of the old one, which may be under another name now.
-fn copies(edits: &[Edit], secrets: &Secrets<'_>) -> bool {
+/// Returns whether an edit copies a known secret, possibly under another name.
+fn copies_secret(edits: &[Edit], secrets: &Secrets<'_>) -> bool {
     edits.iter().any(|edit| {
         let mut text = edit.text.clone();
         secrets.hide_in_value(&mut text);
@@ -50,8 +51,8 @@ fn copies(edits: &[Edit], secrets: &Secrets<'_>) -> bool {
     })
 }
 
-/// Whether something in the new text is masked. Only a whole tag tells what in it is secret, so all is looked at from
-/// the `<` before the first edit up to the one behind the last.
+/// Returns whether any text that the edits insert would be masked as a secret. That depends on the whole tag, so this
+/// inspects everything from the `<` before the first edit to the one after the last.
 fn writes_secret(edits: &[Edit], text: &str) -> bool {
     let (Some(first), Some(last)) = (edits.first(), edits.last()) else {
         return false;
@@ -94,7 +95,7 @@ mod tests {
     }
 
     #[test]
-    fn a_secret_is_told_by_the_tag_that_it_will_be_in() {
+    fn detects_secret_from_the_edited_tag() {
         for (secret, edits) in [
             (true, vec![edit("hunter2", "other")]),
             (

@@ -1,12 +1,12 @@
-//! What to do about a finding, in the words of the tool that the user has.
+//! Adds commands to the help of findings, in the syntax of the user's tool.
 //!
-//! The command stands on the last line of the help, between backticks, so that every format has it, and people can copy it.
+//! The command is on the last line of the help, in backticks, so that every format shows it and users can copy it.
 
 use cib_model::change::{Change, Commands};
 use cib_model::text::Language;
 use cib_rules::finding::Finding;
 
-/// Adds the command that makes the changes of a finding, or of its fix, to its help.
+/// Appends the command that makes the suggested changes of a finding, or of its fix, to its help.
 pub(crate) fn with_command(mut finding: Finding, commands: &Commands<'_, '_>) -> Finding {
     let changes = changes(&mut finding, commands);
     let (Some(help), Some(command)) = (&mut finding.help, commands.of(&changes)) else {
@@ -14,7 +14,7 @@ pub(crate) fn with_command(mut finding: Finding, commands: &Commands<'_, '_>) ->
     };
     let colon = if help.ends_with('?') { "" } else { ":" };
     let before = match commands.language() {
-        // What is added to XML is a part of the sentence.
+        // An XML snippet is part of the sentence.
         Language::Xml => " ",
         Language::Crm | Language::Pcs => "\n",
     };
@@ -22,8 +22,8 @@ pub(crate) fn with_command(mut finding: Finding, commands: &Commands<'_, '_>) ->
     finding
 }
 
-/// A finding without its help, its fix and its other places.
-pub(crate) fn left_out(mut finding: Finding) -> Finding {
+/// Removes the help, the fix and the related locations from a finding.
+pub(crate) fn strip_details(mut finding: Finding) -> Finding {
     (finding.help, finding.fix, finding.related) = (None, None, Vec::new());
     finding
 }
@@ -37,7 +37,7 @@ fn changes(finding: &mut Finding, commands: &Commands<'_, '_>) -> Vec<Change> {
     }
 }
 
-/// The words of a help, and its command.
+/// Splits a help text into its prose and its command.
 pub(crate) fn split(help: &str) -> (&str, Option<&str>) {
     match help.split_once('\n') {
         Some((words, command)) => (

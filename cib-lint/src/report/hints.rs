@@ -1,25 +1,25 @@
-//! The flags of the command that others than its help speak of, and the words that point to them: all texts take them from here.
+//! The names of flags that messages mention, and the hints that point to them. All texts take the names from here.
 
 use cib_rules::Safety;
 
 use crate::report::{Report, ReportedFix};
 
-/// Applies safe fixes to files.
+/// The flag that applies safe fixes to files.
 pub(crate) const FIX: &str = "fix";
-/// Lets unsafe fixes be applied too.
+/// The flag that also allows unsafe fixes.
 pub(crate) const UNSAFE_FIXES: &str = "unsafe-fixes";
-/// Shows what would change.
+/// The flag that shows the fixes as a diff.
 #[cfg(feature = "cli")]
 pub(crate) const DIFF: &str = "diff";
-/// Asks installed agents what they are.
+/// The flag that queries installed agents for their metadata.
 #[cfg(feature = "cli")]
 pub(crate) const INSTALLED_AGENTS: &str = "installed-agents";
 
-/// How much an archive may unpack to.
+/// The flag that limits the unpacked size of an archive.
 #[cfg(feature = "input")]
 pub(crate) const UNPACK_LIMIT: &str = "unpack-limit";
 
-/// How many findings can be fixed, and how. None where none can.
+/// Returns a hint on how many findings can be fixed, and with which flags. `None` if no finding can.
 pub(crate) fn fixable(report: &Report) -> Option<String> {
     let fixes = || report.findings().filter_map(|finding| finding.fix.as_ref());
     let count = |safety| {
@@ -37,7 +37,7 @@ pub(crate) fn fixable(report: &Report) -> Option<String> {
     }
 }
 
-/// Where there is more to read about a finding. None where there is none.
+/// Returns a hint to run `cib-lint explain` for the worst finding. `None` if there are no findings.
 #[cfg(feature = "cli")]
 pub(crate) fn explain(report: &Report) -> Option<String> {
     let worst = report.findings().max_by_key(|finding| finding.severity)?;

@@ -1,4 +1,4 @@
-//! What identifies a cluster across files and over time.
+//! Identifies a cluster across files and over time.
 
 use std::collections::BTreeSet;
 
@@ -15,7 +15,7 @@ pub(crate) struct Identity {
 }
 
 impl Identity {
-    pub(crate) fn of(cib: &Cib<'_>) -> Self {
+    pub(crate) fn from_cib(cib: &Cib<'_>) -> Self {
         let mut options = cib.property_sets().flat_map(|set| &set.pairs);
         let name = options.find(|it| it.name.as_ref().map(Attr::as_str) == Some("cluster-name"));
         let name = name.and_then(|option| option.value.as_ref());

@@ -18,7 +18,7 @@ use crate::text::sanitize::plain;
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct NotChecked {
-    /// Why it was not checked.
+    /// The reason why the part was not checked.
     pub cause: Cause,
     /// The name of the file.
     pub file: String,
@@ -26,7 +26,7 @@ pub struct NotChecked {
     pub position: Option<Position>,
     /// The description, without secrets.
     pub message: String,
-    /// The step that gets it checked, unless the message names it.
+    /// Advice on how to get the part checked, unless the message includes it.
     pub help: Option<String>,
 }
 
@@ -36,7 +36,7 @@ pub struct NotChecked {
 pub enum Cause {
     /// A file or an archive could not be opened, unpacked or decoded.
     Input,
-    /// A text could not be parsed, or has a command that cib-lint does not follow.
+    /// A text could not be parsed, or has a command that cib-lint does not support.
     Syntax,
     /// A file was left out on purpose, such as a copy of the CIB.
     Skipped,

@@ -1,4 +1,4 @@
-//! The configuration of the running cluster, through `cibadmin`.
+//! Reads the configuration of the running cluster with `cibadmin`.
 
 use std::io;
 use std::time::Duration;
@@ -7,19 +7,19 @@ use crate::system::process;
 use crate::text::sanitize::plain;
 
 /// Timeout for the cluster, which normally answers within a second.
-const LIMIT: Duration = Duration::from_secs(20);
+const TIMEOUT: Duration = Duration::from_secs(20);
 
-/// Why the configuration of the cluster could not be read.
+/// The reason why the configuration of the running cluster could not be read.
 #[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum LiveError {
     /// cibadmin is not installed or cannot be run.
     #[error("cannot run cibadmin, which --live needs: {0}")]
     NotRun(io::Error),
-    /// It did not answer in time.
-    #[error("the cluster did not answer within {} seconds", LIMIT.as_secs())]
+    /// cibadmin did not answer in time.
+    #[error("the cluster did not answer within {} seconds", TIMEOUT.as_secs())]
     TimedOut,
-    /// It failed, with this message.
+    /// cibadmin failed with this message.
     #[error(
         "cannot read the configuration of the cluster; check that Pacemaker runs on this machine, and that you are root or in the \
          group `haclient`. cibadmin reports: {0}"
@@ -27,18 +27,18 @@ pub enum LiveError {
     Refused(String),
 }
 
-/// The output of `cibadmin --query`.
+/// Returns the output of `cibadmin --query`.
 ///
 /// # Errors
 ///
 /// [`LiveError`] if no cluster answers on this machine.
 pub fn query() -> Result<Vec<u8>, LiveError> {
-    let answer = process::run("cibadmin", ["--query"], LIMIT).map_err(LiveError::NotRun)?;
+    let answer = process::run("cibadmin", ["--query"], TIMEOUT).map_err(LiveError::NotRun)?;
     let answer = answer.ok_or(LiveError::TimedOut)?;
     if answer.status.success() {
         Ok(answer.stdout)
     } else {
-        let said = String::from_utf8_lossy(&answer.stderr);
-        Err(LiveError::Refused(plain(said.trim()).into_owned()))
+        let stderr = String::from_utf8_lossy(&answer.stderr);
+        Err(LiveError::Refused(plain(stderr.trim()).into_owned()))
     }
 }

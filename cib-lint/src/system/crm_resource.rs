@@ -1,4 +1,4 @@
-//! The agents that are installed on this machine, through `crm_resource --show-metadata`.
+//! Reads the metadata of installed agents with `crm_resource --show-metadata`.
 
 use std::panic::resume_unwind;
 use std::time::Duration;
@@ -11,51 +11,54 @@ use cib_model::{SourceFile, XmlError};
 use crate::system::process;
 
 /// Timeout for an agent, which normally answers within a tenth of a second.
-const LIMIT: Duration = Duration::from_secs(10);
-/// How many are asked at once: most of the time of each goes into the start of an interpreter.
-const AT_ONCE: usize = 4;
+const TIMEOUT: Duration = Duration::from_secs(10);
+/// The number of agents queried in parallel. Each spends most of its time starting an interpreter.
+const MAX_PARALLEL: usize = 4;
 
-/// Why no agent could be asked.
+/// The error if `crm_resource` cannot be run at all.
 #[derive(Debug, thiserror::Error)]
 #[error("cannot run crm_resource, which asks installed agents for their metadata: {0}")]
 pub struct NotAsked(io::Error);
 
-/// Why an installed agent has no usable metadata.
+/// The reason why an installed agent has no usable metadata.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum NoMetadata {
-    /// The name cannot be that of an agent, so `crm_resource` does not run.
+    /// The name is not a valid agent name, so `crm_resource` was not run.
     #[error("does not have a valid name")]
     Name,
     /// The agent does not exist, or it fails.
     #[error("is not installed here or has no metadata")]
     Refused,
-    /// It did not answer in time.
-    #[error("did not print its metadata within {} seconds", LIMIT.as_secs())]
+    /// The agent did not answer in time.
+    #[error("did not print its metadata within {} seconds", TIMEOUT.as_secs())]
     TimedOut,
-    /// Its output is not text.
+    /// The output of the agent is not text.
     #[error("does not print metadata: its output {0}")]
     NoText(#[from] SourceError),
-    /// Its output is something else.
+    /// The output of the agent is not metadata.
     #[error("does not print metadata: {0}")]
     Foreign(#[from] XmlError),
 }
 
-/// The name of an agent, and its answer.
+/// The name of an agent, and the result of querying it.
 pub type Asked = (String, Result<Agent, NoMetadata>);
 
-/// Asks agents, by their names, for their metadata. Only classes whose agents describe themselves are asked, `ocf` and
-/// `stonith`; the answers are in the order of the names.
+/// Queries the named agents for their metadata, and returns the results in the same order. Only `ocf` and `stonith`
+/// agents are queried, because other classes do not describe themselves.
 ///
-/// An agent is a program, and is run by this, as the cluster does when it needs to know what an agent can do.
+/// This runs each agent, as the cluster does when it needs the metadata.
 ///
 /// # Errors
 ///
-/// [`NotAsked`] where Pacemaker is not installed.
+/// [`NotAsked`] if Pacemaker is not installed.
 pub fn ask(names: &[String]) -> Result<Vec<Asked>, NotAsked> {
-    let asked: Vec<_> = names.iter().filter(|name| describes_itself(name)).collect();
+    let asked: Vec<_> = names
+        .iter()
+        .filter(|name| provides_metadata(name))
+        .collect();
     let mut answers = Vec::new();
-    for names in asked.chunks(AT_ONCE) {
+    for names in asked.chunks(MAX_PARALLEL) {
         let metadata: Vec<_> = thread::scope(|scope| {
             let threads: Vec<_> = names
                 .iter()
@@ -74,11 +77,12 @@ pub fn ask(names: &[String]) -> Result<Vec<Asked>, NotAsked> {
 }
 
 fn metadata(name: &str) -> Result<Result<Agent, NoMetadata>, NotAsked> {
-    if !is_plain(name) {
+    if !is_safe_agent_name(name) {
         return Ok(Err(NoMetadata::Name));
     }
     let arguments = ["--show-metadata", name];
-    let answer = process::run_as_daemon("crm_resource", arguments, b"", LIMIT).map_err(NotAsked)?;
+    let answer =
+        process::run_as_daemon("crm_resource", arguments, b"", TIMEOUT).map_err(NotAsked)?;
     Ok(match answer {
         None => Err(NoMetadata::TimedOut),
         Some(answer) if !answer.status.success() => Err(NoMetadata::Refused),
@@ -89,30 +93,29 @@ fn metadata(name: &str) -> Result<Result<Agent, NoMetadata>, NotAsked> {
 fn read(name: &str, printed: Vec<u8>) -> Result<Agent, NoMetadata> {
     let printed = SourceFile::from_bytes(name, printed)?;
     let agent = Agent::from_metadata(name, &printed)?;
-    // Pacemaker makes up metadata for plugins of cluster-glue that are not there, without parameters (tried with 2.1.5).
+    // For a missing cluster-glue plugin, Pacemaker invents metadata without parameters (tested with 2.1.5).
     if name.starts_with("stonith:external/") && agent.parameters.is_empty() {
         return Err(NoMetadata::Refused);
     }
     Ok(agent)
 }
 
-fn describes_itself(name: &str) -> bool {
+fn provides_metadata(name: &str) -> bool {
     name.starts_with("ocf:") || name.starts_with("stonith:")
 }
 
-/// Whether a name is that of a file in Pacemaker's directories of agents: of no other directory, and no option of a
-/// program.
-fn is_plain(name: &str) -> bool {
+/// Returns whether a name can only refer to a file in Pacemaker's agent directories, and cannot be taken for an option.
+fn is_safe_agent_name(name: &str) -> bool {
     let parts: Vec<_> = name.split(':').collect();
     match parts[..] {
-        ["ocf", provider, kind] => is_word(provider) && is_word(kind),
-        ["stonith", kind] => is_word(kind.strip_prefix("external/").unwrap_or(kind)),
+        ["ocf", provider, kind] => is_safe_component(provider) && is_safe_component(kind),
+        ["stonith", kind] => is_safe_component(kind.strip_prefix("external/").unwrap_or(kind)),
         _ => false,
     }
 }
 
-fn is_word(text: &str) -> bool {
-    /// As long as the name of a file may be.
+fn is_safe_component(text: &str) -> bool {
+    /// The maximum length of a file name.
     const LONGEST: usize = 255;
     let fit = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-' | '.' | '+' | '@');
     let starts_well = text.starts_with(|c: char| c.is_ascii_alphanumeric() || c == '_');
@@ -124,7 +127,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_plain_names_are_asked_for() {
+    fn accepts_only_safe_agent_names() {
         for name in [
             "ocf:heartbeat:IPaddr2",
             "ocf:heartbeat:Pure-FTPd",
@@ -132,7 +135,7 @@ mod tests {
             "stonith:fence_virsh",
             "stonith:external/libvirt",
         ] {
-            assert!(is_plain(name), "{name}");
+            assert!(is_safe_agent_name(name), "{name}");
         }
         for name in [
             "ocf:heartbeat:../../../../bin/sh",
@@ -153,7 +156,7 @@ mod tests {
             "stonith:--help",
             &format!("ocf:heartbeat:{}", "x".repeat(256)),
         ] {
-            assert!(!is_plain(name), "{name:?}");
+            assert!(!is_safe_agent_name(name), "{name:?}");
         }
     }
 }

@@ -1,4 +1,4 @@
-//! What changes, as a unified diff that shows no secret.
+//! Unified diffs with secrets masked.
 
 mod sides;
 
@@ -9,8 +9,9 @@ use similar::{Change, TextDiff};
 
 use crate::text::sanitize::plain;
 
-/// The lines that change, each with three around it; nothing where none does. Secrets are stars: where only a secret
-/// gives way to another, a line with stars gives way to one that may look the same.
+/// Returns a unified diff with three lines of context, or an empty string if the texts are equal.
+///
+/// Secrets are masked with stars, so if only a secret changes, the old and the new line may look the same.
 ///
 /// ```
 /// use cib_lint::system::diff::unified;
@@ -27,11 +28,11 @@ pub fn unified(before: &SourceFile, after: &SourceFile, color: bool) -> String {
     }
     text.split_inclusive('\n')
         .enumerate()
-        .map(|(at, line)| painted(at, line))
+        .map(|(at, line)| colorize(at, line))
         .collect()
 }
 
-/// Compared is what is there, and shown what is masked, which has the same lines.
+/// Diffs the real texts, but prints the masked ones, which have the same lines.
 fn without_color(before: &SourceFile, after: &SourceFile) -> String {
     if before.text() == after.text() {
         return String::new();
@@ -63,7 +64,7 @@ fn without_color(before: &SourceFile, after: &SourceFile) -> String {
     format!("--- {from}\n+++ {to}\n{hunks}")
 }
 
-fn painted(at: usize, line: &str) -> String {
+fn colorize(at: usize, line: &str) -> String {
     let paint = match line.bytes().next() {
         _ if at < 2 => Style::new().bold(),
         Some(b'+') => AnsiColor::Green.on_default(),
@@ -88,12 +89,12 @@ mod tests {
     }
 
     #[test]
-    fn only_what_changes_is_shown() {
+    fn shows_only_changes() {
         assert_eq!(unified("a\nb\n", "a\nb\n", true), "");
         let plain = unified("a\nb\n", "a\nc\n", false);
         assert_eq!(plain, "--- f\n+++ f\n@@ -1,2 +1,2 @@\n a\n-b\n+c\n");
-        let painted = unified("a\nb\n", "a\nc\n", true);
-        assert!(painted.contains("\u{1b}[31m-b\u{1b}[0m\n"), "{painted:?}");
+        let colored = unified("a\nb\n", "a\nc\n", true);
+        assert!(colored.contains("\u{1b}[31m-b\u{1b}[0m\n"), "{colored:?}");
     }
 
     #[test]
@@ -105,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn a_secret_that_gives_way_to_another_is_a_change() {
+    fn shows_changed_secret_as_change() {
         let secret = "<nvpair name=\"passwd\" value=\"hunter2\"/>\n";
         let diff = unified(secret, &secret.replace("hunter2", "hunter3"), false);
         let hidden = secret.replace("hunter2", "*******");
@@ -114,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn a_secret_under_another_name_is_hidden_on_both_sides() {
+    fn masks_renamed_secret_on_both_sides() {
         let was = "<nvpair name=\"pin\" value=\"hunter2\"/>\n";
         let is = was.replace("pin", "pid");
         let both = format!("-{was}+{is}").replace("hunter2", "*******");
@@ -124,7 +125,7 @@ mod tests {
         );
         let back = unified(&is, was, false);
         assert!(!back.contains("hunter2"), "{back}");
-        // Where the value is in a line that stays, and where it is too short to be told by itself.
+        // The value is on an unchanged line, or is too short to be recognized without its context.
         for was in [
             "<nvpair name=\"pin\"\n value=\"hunter2\"/>\n",
             "<nvpair name=\"pin\" value=\"77\"/>\n<a id=\"77\"/>\n",
@@ -136,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn a_last_line_without_its_end_is_told() {
+    fn marks_missing_final_newline() {
         let diff = unified("a\nb", "a\nb\n", false);
         let expected = "--- f\n+++ f\n@@ -1,2 +1,2 @@\n a\n-b\n\\ No newline at end of file\n+b\n";
         assert_eq!(diff, expected);

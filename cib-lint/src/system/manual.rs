@@ -1,6 +1,6 @@
-//! The manual page and the completions of a command, from the definition of its arguments; for both commands.
+//! Generates the manual page and the shell completions of cib-lint and cib-gen from their clap definitions.
 //!
-//! All of a command is on one page, its subcommands too, so that a search finds every option.
+//! A command and its subcommands share one page, so that a search finds every option.
 
 use std::io;
 
@@ -9,11 +9,11 @@ use clap_complete::Shell;
 use clap_mangen::Man;
 use clap_mangen::roff::{Inline, Roff, bold, roman};
 
-/// Sections as `man` shows them, and sections within these.
+/// The roff macros for section and subsection headings.
 const SECTION: &str = "SH";
 const SUBSECTION: &str = "SS";
 
-/// What a shell needs to complete the arguments of a command.
+/// Returns the completion script of a command for a shell.
 pub fn completions(shell: Shell, mut command: Command) -> String {
     let name = command.get_name().to_owned();
     let mut script = Vec::new();
@@ -23,7 +23,7 @@ pub fn completions(shell: Shell, mut command: Command) -> String {
     String::from_utf8_lossy(&script).replace(&wrong, &right)
 }
 
-/// The page of a command, in the language of `man`. `see_also` names other pages, such as `cib-gen(1)`.
+/// Returns the manual page of a command in roff. `see_also` names other pages, such as `cib-gen(1)`.
 pub fn page(command: &Command, see_also: &str) -> io::Result<Vec<u8>> {
     let mut command = command.clone().disable_help_subcommand(true);
     command.build();
@@ -54,7 +54,7 @@ fn section(heading: &str, write: impl FnOnce(&mut Roff)) -> Roff {
     roff
 }
 
-/// The section of a subcommand. Options that the command itself describes alike are only named.
+/// Writes the section of a subcommand. Options that the main command describes identically are only listed by name.
 fn subcommand(command: &Command, whole: &Command, page: &mut Vec<u8>) -> io::Result<()> {
     let described = |arg: &Arg| {
         let mut others = whole.get_arguments();
@@ -89,27 +89,28 @@ fn subcommand(command: &Command, whole: &Command, page: &mut Vec<u8>) -> io::Res
     notes(&command, SUBSECTION).to_writer(page)
 }
 
-/// The ways to call a command, each on its line.
+/// Writes the usage lines of a command.
 fn usage(command: &mut Command, roff: &mut Roff) {
     let name = command.get_bin_name().unwrap_or(command.get_name());
     let name = name.to_owned();
     let usage = command.render_usage().to_string();
     roff.control("nf", []);
     for line in usage.trim_start_matches("Usage:").lines() {
-        roff.text(called(line.trim(), &name));
+        roff.text(bold_command_name(line.trim(), &name));
     }
     roff.control("fi", []);
 }
 
-/// A call with the command in bold.
-fn called(line: &str, name: &str) -> Vec<Inline> {
+/// Formats a usage line with the command name in bold.
+fn bold_command_name(line: &str, name: &str) -> Vec<Inline> {
     match line.strip_prefix(name) {
         Some(arguments) => vec![bold(name), roman(arguments)],
         None => vec![roman(line)],
     }
 }
 
-/// The options. What clap makes has a section for each of their headings; only the first stays one.
+/// Writes the options. clap makes a section for each heading: the first gets the macro `first`, and the others become
+/// subsections.
 fn options(command: &Command, first: &str, page: &mut Vec<u8>) -> io::Result<()> {
     let mut options = Vec::new();
     Man::new(command.clone()).render_options_section(&mut options)?;
@@ -120,7 +121,7 @@ fn options(command: &Command, first: &str, page: &mut Vec<u8>) -> io::Result<()>
     Ok(())
 }
 
-/// What stands below the options in the help: paragraphs, some of which begin with their heading, as in `Exit status: 0`.
+/// Converts the help text after the options. A paragraph may start with its heading, as in `Exit status: 0`.
 fn notes(command: &Command, heading: &str) -> Roff {
     let mut roff = Roff::new();
     let notes = command.get_after_long_help().or(command.get_after_help());
@@ -145,7 +146,7 @@ fn notes(command: &Command, heading: &str) -> Roff {
     roff
 }
 
-/// Text, whose indented lines stay as they are.
+/// Writes text, keeping indented lines verbatim.
 fn lines(text: &str, roff: &mut Roff) {
     let mut is_verbatim = false;
     for line in text.lines() {

@@ -1,4 +1,4 @@
-//! Other programs: run without a terminal, for a limited time, and ended with all their children.
+//! Runs other programs without a terminal and with a timeout, and kills them together with their children.
 
 use std::collections::BTreeSet;
 use std::ffi::OsStr;
@@ -14,47 +14,46 @@ use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 use process_wrap::std::{ChildWrapper, CommandWrap, ProcessSession, ResetSigmask};
 
-/// How long what was written may take to arrive after the end of its writer.
-const DRAIN: Duration = Duration::from_secs(5);
-/// How much of what a program prints is read: more than any answer has. What prints more has no end, or none that anybody
-/// would wait for; its next write fails.
-const MOST: u64 = 128 << 20;
-/// Where else the programs of a cluster are: not every user has `sbin` in the search path.
-const ALSO: &str = "/usr/sbin";
+/// The time to wait for remaining output after a program has exited.
+const DRAIN_TIMEOUT: Duration = Duration::from_secs(5);
+/// The maximum number of bytes read from a pipe, far more than any valid output. After that, the program's next write
+/// fails.
+const MAX_OUTPUT_BYTES: u64 = 128 << 20;
+/// The fallback directory for cluster tools: not every user has `sbin` in `PATH`.
+const FALLBACK_DIR: &str = "/usr/sbin";
 
-/// What a program did.
+/// The exit status and output of a program.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Answer {
-    /// How it ended.
+    /// The exit status.
     pub status: ExitStatus,
-    /// What it printed.
+    /// The standard output.
     pub stdout: Vec<u8>,
-    /// What it complained of.
+    /// The standard error output.
     pub stderr: Vec<u8>,
 }
 
-/// Runs a program, by its name, to its end. None where that did not come within the limit; the program is ended then, with
-/// its children.
+/// Runs a program by name and waits for it. After the timeout `limit`, kills it with its children and returns `None`.
 ///
-/// Nothing is on its stdin, and it has no terminal: what asks for a password, as ssh does, gets none, and does not wait.
+/// The program has an empty stdin and no terminal, so a password prompt, as of ssh, fails instead of waiting.
 ///
 /// # Errors
 ///
-/// Where there is no such program, or it may not be run.
+/// Fails if the program does not exist or cannot be executed.
 pub fn run<A: AsRef<OsStr>>(
     program: &str,
     args: impl IntoIterator<Item = A>,
     limit: Duration,
 ) -> io::Result<Option<Answer>> {
-    ended(program, args, limit, |command| {
+    run_with(program, args, limit, |command| {
         spawn(command, Stdio::null())
     })
 }
 
-/// The same as a daemon would run it: fed with `stdin`, and with nothing of the person's who runs this: no agent of ssh
-/// with keys that the daemon would not have, nothing that opens a window to ask, and no language but the programs' own.
+/// Like [`run`], but with `stdin` as input and in the environment of a daemon: no ssh agent, no graphical prompts, and
+/// the C locale.
 ///
-/// Stdin is also the way for secrets, which every user of the machine could see among the arguments.
+/// Pass secrets through `stdin`, because every user of the machine can see the arguments.
 ///
 /// # Errors
 ///
@@ -65,12 +64,12 @@ pub fn run_as_daemon<A: AsRef<OsStr>>(
     stdin: &[u8],
     limit: Duration,
 ) -> io::Result<Option<Answer>> {
-    ended(program, args, limit, |command| {
+    run_with(program, args, limit, |command| {
         spawn_as_daemon(command, stdin)
     })
 }
 
-fn ended<A: AsRef<OsStr>>(
+fn run_with<A: AsRef<OsStr>>(
     program: &str,
     args: impl IntoIterator<Item = A>,
     limit: Duration,
@@ -85,45 +84,47 @@ fn ended<A: AsRef<OsStr>>(
     let mut running = running();
     let mut child = spawn(command(program.as_ref()));
     if matches!(&child, Err(error) if error.kind() == io::ErrorKind::NotFound) {
-        child = spawn(command(&Path::new(ALSO).join(program)));
+        child = spawn(command(&Path::new(FALLBACK_DIR).join(program)));
     }
     let mut child = child?;
     let leader = child.id();
     running.insert(leader);
     drop(running);
-    let stdout = child.stdout().take().map(collect);
-    let stderr = child.stderr().take().map(collect);
+    let stdout = child.stdout().take().map(read_in_background);
+    let stderr = child.stderr().take().map(read_in_background);
     let status = wait(&mut *child, limit);
     super::process::running().remove(&leader);
     Ok(status?.map(|status| Answer {
         status,
-        stdout: received(stdout),
-        stderr: received(stderr),
+        stdout: receive_output(stdout),
+        stderr: receive_output(stderr),
     }))
 }
 
-/// The leaders of the sessions in which programs run.
+/// The process ids of the session leaders of all running programs.
 static RUNNING: Mutex<BTreeSet<u32>> = Mutex::new(BTreeSet::new());
 
 fn running() -> MutexGuard<'static, BTreeSet<u32>> {
     RUNNING.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Ends all programs that run, with their children, and lets nobody start another one or go on with its answer.
+/// Kills all running programs and their children. While the guard lives, no thread can start another program or process
+/// its output.
 #[cfg(feature = "write")]
-pub(crate) fn end_all() -> MutexGuard<'static, BTreeSet<u32>> {
+pub(crate) fn kill_all() -> MutexGuard<'static, BTreeSet<u32>> {
     let running = running();
     for leader in &*running {
-        end_session(*leader);
+        kill_session(*leader);
     }
     running
 }
 
-/// What belongs to the person at the terminal.
-const PERSONAL: [&str; 4] = ["SSH_AUTH_SOCK", "SSH_ASKPASS", "DISPLAY", "WAYLAND_DISPLAY"];
+/// The environment variables of the interactive user, which a daemon would not have.
+const INTERACTIVE_VARIABLES: [&str; 4] =
+    ["SSH_AUTH_SOCK", "SSH_ASKPASS", "DISPLAY", "WAYLAND_DISPLAY"];
 
 fn spawn_as_daemon(mut command: Command, stdin: &[u8]) -> io::Result<Box<dyn ChildWrapper>> {
-    for name in PERSONAL {
+    for name in INTERACTIVE_VARIABLES {
         command.env_remove(name);
     }
     command.env("LC_ALL", "C");
@@ -132,46 +133,46 @@ fn spawn_as_daemon(mut command: Command, stdin: &[u8]) -> io::Result<Box<dyn Chi
     }
     let mut child = spawn(command, Stdio::piped())?;
     if let Some(pipe) = child.stdin().take() {
-        feed(pipe, stdin.to_vec());
+        write_in_background(pipe, stdin.to_vec());
     }
     Ok(child)
 }
 
-/// In a session of its own: without a terminal, and a group of processes that can be ended as a whole.
+/// Starts a program in its own session, so that it has no terminal and can be killed together with its children.
 fn spawn(mut command: Command, stdin: Stdio) -> io::Result<Box<dyn ChildWrapper>> {
     command.stdin(stdin);
     command.stdout(Stdio::piped()).stderr(Stdio::piped());
-    // A command that is prepared for signals has some of them blocked, and its children would have, too.
+    // `signals::prepare` blocks some signals, and children would inherit that mask.
     let mut command = CommandWrap::from(command);
     command.wrap(ProcessSession).wrap(ResetSigmask).spawn()
 }
 
-/// Writes while others read: a pipe that is full would stop both.
-fn feed(mut pipe: impl Write + Send + 'static, bytes: Vec<u8>) {
+/// Writes to the pipe on another thread, because a full pipe would otherwise deadlock.
+fn write_in_background(mut pipe: impl Write + Send + 'static, bytes: Vec<u8>) {
     thread::spawn(move || {
-        // A program that does not want to read all of it says so itself.
+        // A program that stops reading reports that itself.
         let _ = pipe.write_all(&bytes);
     });
 }
 
-/// Reads a pipe while the program still runs: one that is full would stop it.
-fn collect(pipe: impl Read + Send + 'static) -> Receiver<Vec<u8>> {
+/// Reads a pipe on another thread while the program runs, because a full pipe would block it.
+fn read_in_background(pipe: impl Read + Send + 'static) -> Receiver<Vec<u8>> {
     let (sender, receiver) = mpsc::channel();
     thread::spawn(move || {
         let mut bytes = Vec::new();
-        // What was read until then is still the best there is; and who asked may be gone.
-        let _ = pipe.take(MOST).read_to_end(&mut bytes);
+        // Ignore errors: partial output is better than none, and the receiver may be gone.
+        let _ = pipe.take(MAX_OUTPUT_BYTES).read_to_end(&mut bytes);
         let _ = sender.send(bytes);
     });
     receiver
 }
 
-fn received(pipe: Option<Receiver<Vec<u8>>>) -> Vec<u8> {
-    let bytes = pipe.and_then(|pipe| pipe.recv_timeout(DRAIN).ok());
+fn receive_output(pipe: Option<Receiver<Vec<u8>>>) -> Vec<u8> {
+    let bytes = pipe.and_then(|pipe| pipe.recv_timeout(DRAIN_TIMEOUT).ok());
     bytes.unwrap_or_default()
 }
 
-/// The program's end; none if it had to be ended.
+/// Waits for the exit status. After the timeout, kills the program and returns `None`.
 fn wait(child: &mut dyn ChildWrapper, limit: Duration) -> io::Result<Option<ExitStatus>> {
     let deadline = Instant::now() + limit;
     loop {
@@ -179,8 +180,9 @@ fn wait(child: &mut dyn ChildWrapper, limit: Duration) -> io::Result<Option<Exit
             return Ok(Some(status));
         }
         if Instant::now() >= deadline {
-            // What is in its group ends with it; its session is known as such only while it is there.
-            end_session(child.id());
+            // Kill the session first: it can be identified only while its leader exists. `kill` covers the process
+            // group.
+            kill_session(child.id());
             child.kill()?;
             return Ok(None);
         }
@@ -188,29 +190,29 @@ fn wait(child: &mut dyn ChildWrapper, limit: Duration) -> io::Result<Option<Exit
     }
 }
 
-/// Ends all processes of the session that a program leads, in whatever group they are: `crm_resource` gives each agent that
-/// it asks a group of its own, and would leave it behind.
-fn end_session(leader: u32) {
-    /// What is started between looking and ending is seen the next time.
+/// Kills all processes in a session, whatever their process group: `crm_resource` starts each agent in its own group,
+/// which would survive.
+fn kill_session(leader: u32) {
+    /// A process that starts between listing and killing is caught in the next round.
     const ROUNDS: usize = 3;
     for _ in 0..ROUNDS {
-        for process in processes_of(leader) {
-            // Who has ended in the meantime need not be.
+        for process in session_processes(leader) {
+            // The process may already have exited.
             let _ = kill(process, Signal::SIGKILL);
         }
     }
 }
 
-/// The processes of a session. None where the system does not have Linux's `/proc`.
-fn processes_of(session: u32) -> Vec<Pid> {
+/// Returns the processes of a session. Empty on systems without Linux's `/proc`.
+fn session_processes(session: u32) -> Vec<Pid> {
     let entries = fs::read_dir("/proc").into_iter().flatten().flatten();
     let numbers = entries.filter_map(|entry| entry.file_name().to_str()?.parse().ok());
     let is_in_session = |number: &i32| {
         let stat = fs::read_to_string(format!("/proc/{number}/stat")).unwrap_or_default();
-        // Behind the name, which may hold anything, stand the state, the parent, the group and the session: proc(5).
+        // The name can contain any character. After it come the state, parent, group and session: see proc(5).
         let behind = stat.rsplit_once(')').map_or("", |(_, behind)| behind);
-        let of = behind.split_whitespace().nth(3);
-        of.is_some_and(|of| of.parse() == Ok(session))
+        let field = behind.split_whitespace().nth(3);
+        field.is_some_and(|field| field.parse() == Ok(session))
     };
     let numbers = numbers.filter(is_in_session);
     numbers.map(Pid::from_raw).collect()
@@ -227,7 +229,7 @@ mod tests {
     const LONG: Duration = Duration::from_secs(600);
 
     #[test]
-    fn a_program_reads_what_it_is_fed() {
+    fn passes_stdin_to_program() {
         let answer = shell("cat; echo why >&2; exit 3", b"secret", LONG).unwrap();
         assert_eq!(answer.status.code(), Some(3));
         assert_eq!(
@@ -240,31 +242,31 @@ mod tests {
     }
 
     #[test]
-    fn a_program_has_no_terminal_to_ask() {
+    fn program_has_no_terminal() {
         let answer = shell("exec </dev/tty", b"", LONG).unwrap();
         assert!(!answer.status.success());
     }
 
     #[test]
-    fn the_children_of_a_program_that_took_too_long_end_with_it() {
-        ends_with_its_child("");
+    fn timeout_kills_children() {
+        assert_timeout_kills_child("");
     }
 
-    /// As `crm_resource` starts agents.
+    /// `crm_resource` starts agents in their own process group.
     #[test]
-    fn children_in_a_group_of_their_own_end_as_well() {
-        ends_with_its_child("set -m;");
+    fn timeout_kills_children_in_other_process_groups() {
+        assert_timeout_kills_child("set -m;");
     }
 
     #[track_caller]
-    fn ends_with_its_child(before: &str) {
+    fn assert_timeout_kills_child(before: &str) {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("pid");
         let script = format!("{before} sleep 10000 & echo $! >{}; wait", file.display());
         assert_eq!(shell(&script, b"", Duration::from_secs(2)), None);
         let pid = fs::read_to_string(&file).unwrap();
         let process = Path::new("/proc").join(pid.trim());
-        // What is ended is there until somebody has asked for its end.
+        // A killed process remains as a zombie until it is reaped.
         let ended = || {
             let text = fs::read_to_string(process.join("stat")).unwrap_or_default();
             !text.contains("(sleep)") || text.contains("(sleep) Z")
@@ -277,20 +279,23 @@ mod tests {
     }
 
     #[test]
-    fn a_program_that_prints_without_end_is_not_read_without_end() {
+    fn limits_endless_output() {
         let answer = shell("exec yes", b"", LONG).unwrap();
         assert!(!answer.status.success());
-        assert_eq!(u64::try_from(answer.stdout.len()).unwrap(), MOST);
+        assert_eq!(
+            u64::try_from(answer.stdout.len()).unwrap(),
+            MAX_OUTPUT_BYTES
+        );
     }
 
     #[test]
-    fn a_daemon_speaks_no_language_but_its_own() {
+    fn daemon_has_c_locale_and_no_ssh_agent() {
         let answer = shell("echo $LC_ALL-$SSH_AUTH_SOCK", b"", LONG).unwrap();
         assert_eq!(answer.stdout, b"C-\n");
     }
 
     #[test]
-    fn a_program_that_is_not_there_is_an_error() {
+    fn fails_for_missing_program() {
         let error = run("no-such-program", [""; 0], LONG).unwrap_err();
         assert_eq!(error.kind(), io::ErrorKind::NotFound);
     }

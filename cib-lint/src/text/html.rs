@@ -1,11 +1,11 @@
-//! Texts of reports and rules in a browser.
+//! Renders messages and rule texts as HTML.
 
 use maud::{Markup, html};
 
 use crate::text::sanitize::plain;
 
-/// A text on one line; what is between backticks becomes code.
-pub(crate) fn words(text: &str) -> Markup {
+/// Renders a text as one line of HTML, with text in backticks as `<code>`.
+pub(crate) fn inline_markup(text: &str) -> Markup {
     let text = plain(text);
     html! {
         @for (at, part) in text.split('`').enumerate() {

@@ -1,55 +1,55 @@
-//! Names, lists and numbers as sentences for people show them.
+//! Formats names, lists and counts for human-readable output.
 
 use cib_model::text::{comma_list, prose_list, truncated_list};
 
 use crate::text::sanitize::plain;
 
-/// Names in a document can have any length.
-const LONGEST_NAME: usize = 60;
-const LONGEST_LINE: usize = 500;
+/// The maximum displayed length of a name, which can have any length in a document.
+const MAX_NAME_CHARS: usize = 60;
+const MAX_LINE_CHARS: usize = 500;
 
-/// A name on one line, harmless to terminals, and not longer than a name should be.
+/// Sanitizes a name for a terminal, and truncates it to [`MAX_NAME_CHARS`] characters.
 pub(crate) fn name(text: &str) -> String {
-    cut(&plain(text), LONGEST_NAME)
+    truncate(&plain(text), MAX_NAME_CHARS)
 }
 
-/// A sentence on one line, harmless to terminals, and not longer than anybody reads.
+/// Sanitizes a sentence for a terminal, and truncates it to [`MAX_LINE_CHARS`] characters.
 pub(crate) fn line(text: &str) -> String {
-    cut(&plain(text), LONGEST_LINE)
+    truncate(&plain(text), MAX_LINE_CHARS)
 }
 
-/// The first characters of a text, with an ellipsis where some are left out.
-fn cut(text: &str, most: usize) -> String {
-    if text.chars().count() <= most {
+/// Truncates a text to `max` characters, ending with an ellipsis if it was cut.
+fn truncate(text: &str, max: usize) -> String {
+    if text.chars().count() <= max {
         return text.to_owned();
     }
-    let kept = text.chars().take(most.saturating_sub(1));
+    let kept = text.chars().take(max.saturating_sub(1));
     kept.chain(std::iter::once('…')).collect()
 }
 
-/// "a, b and c"
+/// Formats names as "a, b and c".
 pub(crate) fn list(names: &[String]) -> String {
     prose_list(names.iter().map(|it| name(it)), "and")
 }
 
-/// "a, b and 29 more"
-pub(crate) fn short_list(names: &[String], most: usize) -> String {
-    // Never "1 more": the name is not longer.
-    if names.len() <= most + 1 {
+/// Formats names as "a, b and c", or as "a, b and 29 more" if there are many.
+pub(crate) fn short_list(names: &[String], max: usize) -> String {
+    // Never print "1 more": the name itself is no longer.
+    if names.len() <= max + 1 {
         return list(names);
     }
-    truncated_list(names.iter().map(|it| name(it)), most)
+    truncated_list(names.iter().map(|it| name(it)), max)
 }
 
-/// "a, b, c", or "a, b and 29 more"
-pub(crate) fn row(names: &[String], most: usize) -> String {
-    if names.len() > most + 1 {
-        return short_list(names, most);
+/// Formats names as "a, b, c", or as "a, b and 29 more" if there are many.
+pub(crate) fn short_comma_list(names: &[String], max: usize) -> String {
+    if names.len() > max + 1 {
+        return short_list(names, max);
     }
     comma_list(names.iter().map(|it| name(it)))
 }
 
-/// "1 node", "2 nodes"
+/// Formats a count with its noun: "1 node", "2 nodes".
 pub(crate) fn count(number: usize, thing: &str) -> String {
     format!("{number} {thing}{}", if number == 1 { "" } else { "s" })
 }
@@ -67,8 +67,8 @@ mod tests {
     }
 
     #[test]
-    fn a_name_is_short_and_harmless() {
+    fn sanitizes_and_truncates_names() {
         assert_eq!(name("a\u{1b}[31m"), "a\u{241b}[31m");
-        assert_eq!(name(&"x".repeat(99)).chars().count(), LONGEST_NAME);
+        assert_eq!(name(&"x".repeat(99)).chars().count(), MAX_NAME_CHARS);
     }
 }

@@ -1,11 +1,11 @@
-//! Makes the text of users safe to print.
+//! Makes untrusted text safe to print.
 
 use std::borrow::Cow;
 
 /// The name and version that every report carries.
 pub(crate) const TOOL: (&str, &str) = (env!("CARGO_PKG_NAME"), env!("CARGO_PKG_VERSION"));
 
-/// A text on one line, with nothing in it that a terminal would obey.
+/// Returns the text on one line, with all control characters replaced.
 pub(crate) fn plain(text: &str) -> Cow<'_, str> {
     if cib_model::text::is_all_printable(text) {
         return Cow::Borrowed(text);
@@ -13,11 +13,11 @@ pub(crate) fn plain(text: &str) -> Cow<'_, str> {
     Cow::Owned(text.chars().map(visible).collect())
 }
 
-/// The character that stands for `c` on a terminal.
+/// Returns a printable replacement for `c`, or `c` itself.
 pub(crate) fn visible(c: char) -> char {
     match c {
         '\n' | '\t' => ' ',
-        // Unicode has pictures of these.
+        // Use the Unicode block "Control Pictures".
         '\0'..='\u{1f}' => {
             char::from_u32(0x2400 + u32::from(c)).unwrap_or(char::REPLACEMENT_CHARACTER)
         }

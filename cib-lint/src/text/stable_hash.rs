@@ -11,7 +11,7 @@ const OFFSET_BASIS: u64 = 0xcbf2_9ce4_8422_2325;
 
 const PRIME: u64 = 0x0100_0000_01b3;
 
-/// FNV-1a: the hasher of the standard library does not promise to be the same tomorrow.
+/// Continues an FNV-1a hash. The standard library's hasher is not stable across releases.
 pub(crate) fn fnv1a(start: u64, bytes: &[u8]) -> u64 {
     bytes.iter().fold(start, |hash, byte| {
         (hash ^ u64::from(*byte)).wrapping_mul(PRIME)

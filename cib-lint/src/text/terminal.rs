@@ -1,10 +1,10 @@
-//! What tables for a terminal have in common: colours, and lines of a width.
+//! Colours and line wrapping for terminal tables.
 
 use anstyle::AnsiColor;
 use textwrap::core::Fragment;
 use textwrap::wrap_algorithms::wrap_first_fit;
 
-/// How a text looks where there are colours.
+/// The colour and emphasis of a text in a terminal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[cfg_attr(
     not(feature = "fencing"),
@@ -80,19 +80,19 @@ fn fill(words: &[Word<'_>], width: usize) -> Vec<String> {
     lines.into_iter().map(join).collect()
 }
 
-/// Joins words into lines of that width. A longer word is never broken: it sticks out.
+/// Joins words into lines of at most `width` characters. A longer word overflows instead of being broken.
 pub(crate) fn wrap_unbroken<'t>(words: impl Iterator<Item = &'t str>, width: usize) -> Vec<String> {
     fill(&words.map(Word::new).collect::<Vec<_>>(), width)
 }
 
-/// Breaks a text into lines of that width: between words, and within words that are longer than a line.
+/// Wraps a text to `width` characters, breaking words only if they are longer than a line.
 pub(crate) fn wrap(text: &str, width: usize) -> Vec<String> {
     let mut words = Vec::new();
     for mut word in text.trim_start_matches(' ').split(' ') {
         while let (text, rest) = word.split_at(breaking_point(word, width))
             && !rest.is_empty()
         {
-            // With the full width, the part gets a line of its own.
+            // Giving the fragment the full width puts it on its own line.
             words.push(Word { text, width });
             word = rest;
         }
@@ -109,7 +109,8 @@ pub(crate) fn wrap(text: &str, width: usize) -> Vec<String> {
     lines
 }
 
-/// Where a word is broken that is longer than a line: behind a sign, if there is one in the second half of the line.
+/// Returns where to break a word that is longer than a line: after punctuation, if there is any in the second half of
+/// the line.
 fn breaking_point(word: &str, width: usize) -> usize {
     let Some((end, _)) = word.char_indices().nth(width) else {
         return word.len();
@@ -124,7 +125,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_text_is_broken_between_words_and_a_long_word_anywhere() {
+    fn wraps_between_words_and_breaks_long_words() {
         assert_eq!(wrap("", 5), [""]);
         assert_eq!(wrap("one two three", 7), ["one two", "three"]);
         assert_eq!(wrap("one abcdefghij k", 5), ["one", "abcde", "fghij", "k"]);

@@ -1,4 +1,4 @@
-//! What the formats in XML have in common.
+//! Helpers for the XML output formats.
 
 #[cfg(feature = "cli")]
 use xmlwriter::{Indent, Options, XmlWriter};
@@ -16,13 +16,14 @@ pub(crate) fn writer() -> XmlWriter {
     writer
 }
 
-/// A text of a user as an attribute or an element can have it: two characters are nowhere in XML.
+/// Sanitizes and escapes untrusted text for XML. Also replaces U+FFFE and U+FFFF, which XML forbids.
 #[cfg(feature = "cli")]
-pub(crate) fn shown(text: &str) -> String {
+pub(crate) fn sanitize(text: &str) -> String {
     escaped(&plain(text).replace(['\u{fffe}', '\u{ffff}'], "\u{fffd}"))
 }
 
-/// xmlwriter escapes quotes in attributes and `<` in texts, and no more: not even `]]>`, which is allowed nowhere.
+/// Escapes `&`, `<` and `>`. xmlwriter only escapes quotes in attributes and `<` in text, and would let the forbidden
+/// `]]>` through.
 pub(crate) fn escaped(text: &str) -> String {
     text.replace('&', "&amp;")
         .replace('<', "&lt;")

@@ -1,4 +1,4 @@
-//! The commands besides the check itself, and their arguments.
+//! The subcommands and their arguments.
 
 use std::path::PathBuf;
 

@@ -1,4 +1,4 @@
-//! The values that arguments take, and how they are read.
+//! Types and parsers for argument values.
 
 use std::path::PathBuf;
 
@@ -12,14 +12,14 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 
 use crate::linter::selector::{RuleSelector, UnknownChoice};
 
-/// What a cluster is upgraded to.
+/// The target of an upgrade (`--target`).
 #[derive(Debug, Clone, Copy)]
 pub(in crate::cli) enum Target {
     Release(Version),
     Platform(&'static Platform),
 }
 
-/// A release of Pacemaker, or a platform by its name.
+/// Parses a Pacemaker release or a platform name.
 pub(super) fn target(text: &str) -> Result<Target, String> {
     if let Some(platform) = facts::platform(text) {
         return Ok(Target::Platform(platform));
@@ -34,8 +34,8 @@ pub(super) fn target(text: &str) -> Result<Target, String> {
     })
 }
 
-/// A severity for some rules.
-pub(super) fn changed_severity(text: &str) -> Result<(RuleSelector, Severity), String> {
+/// Parses `RULES=SEVERITY`.
+pub(super) fn parse_severity_override(text: &str) -> Result<(RuleSelector, Severity), String> {
     let (rules, severity) = text
         .split_once('=')
         .ok_or("write RULES=SEVERITY, such as `fence-race=error`")?;
@@ -45,7 +45,7 @@ pub(super) fn changed_severity(text: &str) -> Result<(RuleSelector, Severity), S
     Ok((rules, crate::cli::settings::severity(severity)?))
 }
 
-/// A format, and the file that gets it.
+/// Parses `FORMAT:FILE`.
 pub(super) fn output(text: &str) -> Result<(Format, PathBuf), String> {
     let (format, path) = text
         .split_once(':')
@@ -61,7 +61,7 @@ pub(super) fn output(text: &str) -> Result<(Format, PathBuf), String> {
     Ok((format, path.into()))
 }
 
-/// A schema by its number or its whole name.
+/// Looks up a schema by version (`3.9`) or full name (`pacemaker-3.9`).
 pub(in crate::cli) fn schema(text: &str) -> Result<&'static Schema, String> {
     let named = facts::schema(text).or_else(|| facts::schema(&format!("pacemaker-{text}")));
     named.ok_or_else(|| {
@@ -73,7 +73,7 @@ pub(in crate::cli) fn schema(text: &str) -> Result<&'static Schema, String> {
     })
 }
 
-/// A second of time, in the forms that Pacemaker reads.
+/// Parses a date and time in any format that Pacemaker accepts.
 pub(super) fn now(text: &str) -> Result<DateTime, String> {
     let date = Date::read(text).map_err(|error| error.to_string())?;
     if date.has_day() {
@@ -83,7 +83,7 @@ pub(super) fn now(text: &str) -> Result<DateTime, String> {
     }
 }
 
-/// A category by its name.
+/// Returns a parser for category names.
 pub(super) fn category() -> impl TypedValueParser<Value = Category> {
     let names = Category::ALL.iter().map(|category| category.name());
     PossibleValuesParser::new(names).try_map(|name| {
@@ -93,7 +93,7 @@ pub(super) fn category() -> impl TypedValueParser<Value = Category> {
     })
 }
 
-/// A profile by its name.
+/// Returns a parser for profile names.
 pub(super) fn profile() -> impl TypedValueParser<Value = &'static Profile> {
     let names = facts::profiles().iter().map(|profile| profile.name);
     PossibleValuesParser::new(names).try_map(|name| facts::profile(&name).ok_or("unknown profile"))

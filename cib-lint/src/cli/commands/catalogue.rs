@@ -7,53 +7,53 @@ use serde::Serialize;
 
 use crate::cli::args::{Color, ListFormat};
 use crate::cli::output::{self, OutputError, Stream};
-use crate::cli::{CLEAN, TROUBLE};
+use crate::cli::{EXIT_CLEAN, EXIT_ERROR};
 use crate::explain;
 use crate::text::sanitize::plain;
 
-/// How alike two names must be for one to be meant by the other (Jaro-Winkler).
-const ALIKE: f64 = 0.8;
+/// The minimum Jaro-Winkler similarity for a "did you mean" suggestion.
+const MIN_SIMILARITY: f64 = 0.8;
 
 /// Prints the page of a rule.
 pub(in crate::cli) fn explain(id: &str, color: Color) -> u8 {
     let Some(rule) = cib_rules::find(id) else {
-        output::complain(&unknown(id));
-        return TROUBLE;
+        output::print_message(&unknown_rule_message(id));
+        return EXIT_ERROR;
     };
-    let look = output::look(Stream::Stdout, color);
+    let look = output::terminal_options(Stream::Stdout, color);
     let page = explain::terminal(rule, look.color, look.width);
-    done(output::print(Stream::Stdout, |out| {
+    exit_status(output::print(Stream::Stdout, |out| {
         out.write_all(page.as_bytes())
     }))
 }
 
 /// Prints the list of all rules.
 pub(in crate::cli) fn rules(format: ListFormat, color: Color) -> u8 {
-    done(output::print(Stream::Stdout, |out| match format {
+    exit_status(output::print(Stream::Stdout, |out| match format {
         ListFormat::Text => table(
             cib_rules::ALL,
-            output::look(Stream::Stdout, color).color,
+            output::terminal_options(Stream::Stdout, color).color,
             out,
         ),
         ListFormat::Json => json(cib_rules::ALL, out),
     }))
 }
 
-fn done(printed: Result<(), OutputError>) -> u8 {
+fn exit_status(printed: Result<(), OutputError>) -> u8 {
     match printed {
-        Ok(()) => CLEAN,
+        Ok(()) => EXIT_CLEAN,
         Err(error) => {
-            output::complain(&error);
-            TROUBLE
+            output::print_message(&error);
+            EXIT_ERROR
         }
     }
 }
 
-fn unknown(id: &str) -> String {
+fn unknown_rule_message(id: &str) -> String {
     let ids = cib_rules::ALL.iter().map(|rule| rule.id);
     let closest = ids
         .map(|known| (strsim::jaro_winkler(id, known), known))
-        .filter(|(likeness, _)| *likeness >= ALIKE)
+        .filter(|(similarity, _)| *similarity >= MIN_SIMILARITY)
         .max_by(|(a, _), (b, _)| a.total_cmp(b));
     let hint = match closest {
         Some((_, known)) => format!("did you mean `{known}`?"),
@@ -123,7 +123,7 @@ struct JsonRule {
     category: &'static str,
     area: &'static str,
     since: &'static str,
-    /// Whether it finds something only with `--profile`.
+    /// Whether the rule runs only with `--profile`.
     of_profiles: bool,
     summary: &'static str,
     why: &'static str,

@@ -4,20 +4,20 @@ use std::error::Error;
 
 use cib_model::SourceFile;
 
-use super::fix::{self, KeepError};
+use super::fix::{self, WriteBackError};
 use crate::cli::args::{Color, FailOn, Format, LintArgs};
-use crate::cli::input::{self, Input, InputError, Read};
-use crate::cli::output::{self, Reported, Stream};
-use crate::cli::settings::scope::{self, Job, Scope};
-use crate::cli::{CLEAN, FINDINGS, TROUBLE, baseline, parallel};
-use crate::fencing::of_files_to_be_shown as fencing_of_files;
-use crate::input::apart;
+use crate::cli::input::{self, Input, InputError, InputFile};
+use crate::cli::output::{self, ReportData, Stream};
+use crate::cli::settings::scope::{self, ClusterJob, SettingsScope};
+use crate::cli::{EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS, baseline, parallel};
+use crate::fencing::display_reports as fencing_of_files;
+use crate::input::multiple_cibs_note;
 use crate::linter::suppress::review::Review;
 use crate::report::not_checked::{Cause, NotChecked, lines};
 
 /// The findings of all clusters.
 #[derive(Default)]
-pub(in crate::cli) struct Checked {
+pub(in crate::cli) struct LintResults {
     pub(in crate::cli) review: Review,
     /// The source of each file of the report.
     pub(in crate::cli) sources: Vec<SourceFile>,
@@ -27,7 +27,7 @@ pub(in crate::cli) struct Checked {
 
 pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> Result<u8, Box<dyn Error>> {
     let inputs = input::read(&args.paths, args.live, args.archive.unpack_limit);
-    inputs.tell();
+    inputs.print_notes();
     if inputs.clusters.is_empty() && inputs.is_complete() {
         return Err(InputError::Nothing.into());
     }
@@ -37,7 +37,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> Result<u8, Box<dyn
         let is_complete = !not_checked.iter().any(|it| it.cause.is_unread());
         return Ok(fix::diff(&scopes, &jobs, is_complete, color)?);
     }
-    // Where stdout has the fixed text, the report would be in the way.
+    // If stdout carries the fixed text, the report goes to stderr.
     let mut files = jobs.iter().flat_map(|job| &job.files);
     let stream = if args.fixes.fix && files.any(|read| read.input == Input::Stdin) {
         Stream::Stderr
@@ -46,10 +46,10 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> Result<u8, Box<dyn
     };
     let jobs = jobs.into_iter();
     let jobs: Vec<_> = jobs
-        .map(|job| texts(job, &scopes, stream, &mut not_checked))
+        .map(|job| prepare_sources(job, &scopes, stream, &mut not_checked))
         .collect();
-    for note in jobs.iter().filter_map(|job| apart(&job.files)) {
-        output::complain(&note);
+    for note in jobs.iter().filter_map(|job| multiple_cibs_note(&job.files)) {
+        output::print_message(&note);
     }
     let mut fencing = Vec::new();
     if args.formats(stream).any(|format| format == Format::Html) {
@@ -60,74 +60,78 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> Result<u8, Box<dyn
             ));
         }
     }
-    let mut checked = review(&scopes, jobs);
+    let mut checked = lint_all(&scopes, jobs);
     checked.review.not_checked.splice(..0, not_checked);
     baseline::apply_all(&scopes, &mut checked)?;
-    let status = status(&scopes, &checked, args.exit_zero);
-    let reported = Reported {
+    let status = exit_status(&scopes, &checked, args.exit_zero);
+    let reported = ReportData {
         review: checked.review,
         sources: checked.sources,
         fencing,
     };
-    let is_written = write(&reported, args, stream, color);
-    tell_record(&reported.review, args.shown_format(stream), status);
-    // The program ends, and the system frees all of it at once.
+    let is_written = write_reports(&reported, args, stream, color);
+    print_not_checked(&reported.review, args.stream_format(stream), status);
+    // Skip the destructors: the process is about to exit.
     std::mem::forget((reported, scopes));
-    Ok(if is_written { status } else { TROUBLE })
+    Ok(if is_written { status } else { EXIT_ERROR })
 }
 
-/// Returns the texts of a cluster, after fixing them where that is asked for.
-fn texts(
-    job: Job<Read>,
-    scopes: &[Scope],
+/// Returns the source files of a cluster, with fixes applied if `--fix` is given.
+fn prepare_sources(
+    job: ClusterJob<InputFile>,
+    scopes: &[SettingsScope],
     stream: Stream,
     not_checked: &mut Vec<NotChecked>,
-) -> Job<SourceFile> {
+) -> ClusterJob<SourceFile> {
     let scope = &scopes[job.scope];
     let files = job.files.into_iter().filter_map(|read| {
         if !scope.args.fixes.fix {
             return Some(read.source);
         }
-        let fixed = fixed(&read, scope, stream).inspect_err(|error| {
-            output::complain(error);
+        let fixed = fix_file(&read, scope, stream).inspect_err(|error| {
+            output::print_message(error);
             not_checked.push(NotChecked::new(Cause::Input, read.source.name(), error));
         });
         fixed.ok()
     });
-    Job {
+    ClusterJob {
         scope: job.scope,
         files: files.collect(),
     }
 }
 
-fn fixed(read: &Read, scope: &Scope, stream: Stream) -> Result<SourceFile, KeepError> {
-    fix::check(read)?;
+fn fix_file(
+    read: &InputFile,
+    scope: &SettingsScope,
+    stream: Stream,
+) -> Result<SourceFile, WriteBackError> {
+    fix::ensure_fixable(read)?;
     let fixed = scope
         .linter
-        .fix(&read.source, scope.args.fixes.least_safety());
-    fix::keep(read, &fixed)?;
-    // A report for programs stands alone.
+        .fix(&read.source, scope.args.fixes.min_safety());
+    fix::write_back(read, &fixed)?;
+    // Do not mix messages into a report on stderr, which a program may parse.
     if stream == Stream::Stdout {
-        fix::tell_applied(&fixed);
+        fix::print_applied(&fixed);
     }
-    fix::tell_refused(&fixed);
+    fix::print_rejected(&fixed);
     Ok(fixed.source)
 }
 
-/// Checks all clusters. Settings that accept nothing in any of their clusters are among the findings.
-fn review(scopes: &[Scope], mut jobs: Vec<Job<SourceFile>>) -> Checked {
+/// Lints all clusters. An `[[allow]]` entry that matches nothing in any of its clusters becomes a finding.
+fn lint_all(scopes: &[SettingsScope], mut jobs: Vec<ClusterJob<SourceFile>>) -> LintResults {
     if jobs.is_empty() {
-        jobs.push(Job {
+        jobs.push(ClusterJob {
             scope: 0,
             files: Vec::new(),
         });
     }
-    let review = |job: &Job<SourceFile>| scopes[job.scope].linter.review(&job.files);
+    let review = |job: &ClusterJob<SourceFile>| scopes[job.scope].linter.review(&job.files);
     let reviews = match &jobs[..] {
         [job] => vec![review(job)],
-        jobs => parallel::each(jobs, "clusters checked", review),
+        jobs => parallel::map(jobs, "clusters checked", review),
     };
-    let mut checked = Checked::default();
+    let mut checked = LintResults::default();
     let mut unused: Vec<Option<Vec<usize>>> = vec![None; scopes.len()];
     for (job, mut review) in jobs.into_iter().zip(reviews) {
         let own = std::mem::take(&mut review.unused);
@@ -153,8 +157,9 @@ fn review(scopes: &[Scope], mut jobs: Vec<Job<SourceFile>>) -> Checked {
     checked
 }
 
-/// Input that could not be read never passes. A syntax error is a finding too, so it gives 1 unless that finding is silenced.
-fn status(scopes: &[Scope], checked: &Checked, exit_zero: bool) -> u8 {
+/// Computes the exit status. Input that could not be read never passes. A syntax error is also a finding, so it gives 1
+/// unless that finding is suppressed.
+fn exit_status(scopes: &[SettingsScope], checked: &LintResults, exit_zero: bool) -> u8 {
     let review = &checked.review;
     let mut files = review.report.files.iter().zip(&checked.scopes);
     let has_failed = files.any(|(file, scope)| {
@@ -162,46 +167,46 @@ fn status(scopes: &[Scope], checked: &Checked, exit_zero: bool) -> u8 {
         file.findings.iter().any(|it| it.severity >= fail_on.into())
     });
     if review.not_checked.iter().any(|it| it.cause == Cause::Input) {
-        TROUBLE
+        EXIT_ERROR
     } else if has_failed && !exit_zero {
-        FINDINGS
+        EXIT_FINDINGS
     } else if review.is_complete() {
-        CLEAN
+        EXIT_CLEAN
     } else {
-        TROUBLE
+        EXIT_ERROR
     }
 }
 
 /// Writes all reports, and returns whether that succeeded.
-fn write(reported: &Reported, args: &LintArgs, stream: Stream, color: Color) -> bool {
+fn write_reports(reported: &ReportData, args: &LintArgs, stream: Stream, color: Color) -> bool {
     let files = args.output.iter();
     let mut results: Vec<_> = files
-        .map(|(format, path)| output::file(path, reported, *format))
+        .map(|(format, path)| output::write_file(path, reported, *format))
         .collect();
-    results.push(output::report(
+    results.push(output::write_report(
         stream,
         reported,
-        args.shown_format(stream),
+        args.stream_format(stream),
         color,
     ));
     let errors: Vec<_> = results.into_iter().filter_map(Result::err).collect();
-    output::complain_each(&errors);
+    output::print_messages(&errors);
     errors.is_empty()
 }
 
-/// Prints on stderr what the reader of a terminal or a build log would not see otherwise.
-fn tell_record(review: &Review, format: Format, status: u8) {
-    // With exit status 2, the log has to show the reason even if a finding does too.
+/// Prints on stderr what was not checked, unless the report already shows it.
+fn print_not_checked(review: &Review, format: Format, status: u8) {
+    // With exit status 2, the log must show the reason even if a finding also reports it.
     let entries = match (status, format) {
         (_, Format::Fancy) => Vec::new(),
-        (TROUBLE, _) if review.not_checked.iter().all(|it| it.cause != Cause::Input) => {
+        (EXIT_ERROR, _) if review.not_checked.iter().all(|it| it.cause != Cause::Input) => {
             review.not_checked.iter().collect()
         }
         _ => review.unreported(),
     };
-    let mut lines = lines::unread(entries.into_iter().filter(|it| it.cause == Cause::Syntax));
+    let mut lines = lines::unread_lines(entries.into_iter().filter(|it| it.cause == Cause::Syntax));
     if format == Format::Concise {
-        lines.extend(lines::unjudged(&review.not_checked));
+        lines.extend(lines::unchecked_lines(&review.not_checked));
     }
-    output::complain_each(&lines);
+    output::print_messages(&lines);
 }

@@ -4,22 +4,22 @@ use cib_model::Cluster;
 use cib_model::cluster::NodeStatus;
 
 use crate::cli::args::{Color, DrillArgs, DrillFormat};
-use crate::cli::input::one_cib::{self, Answer};
+use crate::cli::input::one_cib::{self, CommandResult};
 use crate::cli::output::{self, Stream};
-use crate::cli::{CLEAN, FINDINGS, TROUBLE};
+use crate::cli::{EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS};
 use crate::drill::{self, DrillReport};
 use crate::text::phrases::list;
 use crate::text::sanitize::plain;
 
-/// Why there is nothing to show.
+/// The error for a CIB that may lack nodes, resources or constraints.
 #[derive(Debug, thiserror::Error)]
 #[error("{name} may not have all {missing}; use the complete CIB: cibadmin --query >cib.xml")]
-struct Incomplete {
+struct IncompleteCib {
     name: String,
     missing: String,
 }
 
-impl Incomplete {
+impl IncompleteCib {
     fn new(name: &str, cluster: &Cluster<'_>) -> Self {
         let missing = [
             ("nodes", cluster.members().is_none()),
@@ -35,7 +35,8 @@ impl Incomplete {
     }
 }
 
-/// Returns the event that `--why` alone is about: the present if the status section has a running cluster, else a cold start.
+/// Returns the event for `--why` without `--event`: the current state if the status section shows a running cluster,
+/// else a cold start.
 fn default_event(cluster: &Cluster<'_>) -> &'static str {
     if !cluster.node_statuses().iter().any(NodeStatus::is_member) {
         "start"
@@ -48,7 +49,7 @@ fn default_event(cluster: &Cluster<'_>) -> &'static str {
 }
 
 /// Returns the heading that names the scenario of the [default event](default_event).
-fn scenario(report: &DrillReport) -> &'static str {
+fn scenario_heading(report: &DrillReport) -> &'static str {
     if report.start().is_some() {
         "After a cold start of the cluster (the CIB has no status of a running cluster):"
     } else if report.found.is_empty() {
@@ -58,9 +59,9 @@ fn scenario(report: &DrillReport) -> &'static str {
     }
 }
 
-/// Shows what follows each event. A service that runs nowhere is like a finding.
-pub(in crate::cli) fn show(args: &DrillArgs, color: Color) -> u8 {
-    let answer = one_cib::with(&args.cluster, |parsed, _, _| {
+/// Runs `cib-lint drill`. A service that cannot run anywhere gives exit status 1.
+pub(in crate::cli) fn run(args: &DrillArgs, color: Color) -> u8 {
+    let answer = one_cib::build_report(&args.cluster, |parsed, _, _| {
         let cluster = Cluster::new(parsed, args.cluster.pacemaker);
         let report = match (&args.event, &args.why) {
             (None, None) => DrillReport::new(&cluster),
@@ -69,20 +70,20 @@ pub(in crate::cli) fn show(args: &DrillArgs, color: Color) -> u8 {
                 DrillReport::asked(&cluster, event, why.as_deref())?
             }
         };
-        Ok(report.ok_or_else(|| Incomplete::new(parsed.source.name(), &cluster))?)
+        Ok(report.ok_or_else(|| IncompleteCib::new(parsed.source.name(), &cluster))?)
     });
-    let Answer {
+    let CommandResult {
         report,
         not_checked,
     } = match answer {
         Ok(Some(answer)) => answer,
-        Ok(None) => return TROUBLE,
+        Ok(None) => return EXIT_ERROR,
         Err(error) => {
-            output::complain(&error);
-            return TROUBLE;
+            output::print_message(&error);
+            return EXIT_ERROR;
         }
     };
-    let look = output::look(Stream::Stdout, color);
+    let look = output::terminal_options(Stream::Stdout, color);
     let printed = output::print(Stream::Stdout, |out| match args.format {
         DrillFormat::Json => drill::json_with_record(&report, &not_checked, out),
         DrillFormat::Table if args.event.is_none() && args.why.is_none() => {
@@ -93,17 +94,17 @@ pub(in crate::cli) fn show(args: &DrillArgs, color: Color) -> u8 {
                 drill::event_table(&report, look.color, look.width, out)?;
                 writeln!(out)?;
             } else {
-                writeln!(out, "{}\n", scenario(&report))?;
+                writeln!(out, "{}\n", scenario_heading(&report))?;
             }
             drill::scores_table(&report, look.color, look.width, out)
         }
     });
     if let Err(error) = printed {
-        output::complain(&error);
-        return TROUBLE;
+        output::print_message(&error);
+        return EXIT_ERROR;
     }
     let is_clean = report.gaps().next().is_none();
-    // The program ends, and the system frees all of it at once.
+    // Skip the destructors: the process is about to exit.
     std::mem::forget(report);
-    if is_clean { CLEAN } else { FINDINGS }
+    if is_clean { EXIT_CLEAN } else { EXIT_FINDINGS }
 }

@@ -3,26 +3,30 @@
 use cib_model::Cluster;
 
 use crate::cli::args::{Color, FencingArgs, FencingFormat};
-use crate::cli::input::one_cib::{self, Answer};
+use crate::cli::input::one_cib::{self, CommandResult};
 use crate::cli::output::{self, Stream};
-use crate::cli::{CLEAN, FINDINGS, TROUBLE};
+use crate::cli::{EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS};
 use crate::fencing::{self, FencingReport};
 use crate::report::not_checked::unjudged;
 use crate::text::sanitize::plain;
 
-/// Why there is nothing to show.
+/// The error for a CIB without nodes.
 #[derive(Debug, thiserror::Error)]
 #[error("{name} lists no nodes; use the complete CIB of a running cluster")]
 struct NoNodes {
     name: String,
 }
 
-/// Shows how every node is fenced. A node that is not is like a finding.
-pub(in crate::cli) fn show(args: &FencingArgs, color: Color) -> u8 {
-    let answer = one_cib::with(&args.cluster, |parsed, companions, not_checked| {
+/// Runs `cib-lint fencing`. A node that cannot be fenced gives exit status 1.
+pub(in crate::cli) fn run(args: &FencingArgs, color: Color) -> u8 {
+    let answer = one_cib::build_report(&args.cluster, |parsed, companions, not_checked| {
         let cluster = Cluster::new(parsed, args.cluster.pacemaker);
         let file = parsed.source.name();
-        not_checked.extend(unjudged::status(file, &cluster, Some(crate::cli::clock())));
+        not_checked.extend(unjudged::status(
+            file,
+            &cluster,
+            Some(crate::cli::system_time()),
+        ));
         not_checked.extend(unjudged::agents(file, &cluster, &["stonith"]));
         let name = || plain(parsed.source.name()).into_owned();
         let report = match args.format {
@@ -33,35 +37,35 @@ pub(in crate::cli) fn show(args: &FencingArgs, color: Color) -> u8 {
     });
     let answer = match answer {
         Ok(Some(answer)) => answer,
-        Ok(None) => return TROUBLE,
+        Ok(None) => return EXIT_ERROR,
         Err(error) => {
-            output::complain(&error);
-            return TROUBLE;
+            output::print_message(&error);
+            return EXIT_ERROR;
         }
     };
     if let Err(error) = print(&answer, args.format, color) {
-        output::complain(&error);
-        return TROUBLE;
+        output::print_message(&error);
+        return EXIT_ERROR;
     }
     if !matches!(args.format, FencingFormat::Json) {
-        answer.tell();
+        answer.print_not_checked();
     }
     if answer.report.gaps().next().is_none() {
-        CLEAN
+        EXIT_CLEAN
     } else {
-        FINDINGS
+        EXIT_FINDINGS
     }
 }
 
 fn print(
-    Answer {
+    CommandResult {
         report,
         not_checked,
-    }: &Answer<FencingReport>,
+    }: &CommandResult<FencingReport>,
     format: FencingFormat,
     color: Color,
 ) -> Result<(), output::OutputError> {
-    let look = output::look(Stream::Stdout, color);
+    let look = output::terminal_options(Stream::Stdout, color);
     output::print(Stream::Stdout, |out| match format {
         FencingFormat::Table => fencing::table(report, look.color, look.width, out),
         FencingFormat::Json => fencing::json_with_record(report, not_checked, out),

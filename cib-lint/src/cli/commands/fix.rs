@@ -1,4 +1,4 @@
-//! `--fix` and `--diff`: what becomes of texts that were fixed.
+//! `--fix` and `--diff`: writes the fixed text, or prints the difference.
 
 use std::borrow::Cow;
 
@@ -7,10 +7,10 @@ use cib_model::input::{EncodingError, FileKind, OtherFormat, Translation};
 use cib_rules::Safety;
 
 use crate::cli::args::Color;
-use crate::cli::input::{Input, Read};
+use crate::cli::input::{Input, InputFile};
 use crate::cli::output::{self, OutputError, Stream};
-use crate::cli::settings::scope::{Job, Scope};
-use crate::cli::{CLEAN, FINDINGS, TROUBLE};
+use crate::cli::settings::scope::{ClusterJob, SettingsScope};
+use crate::cli::{EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS};
 use crate::linter::fix::{Attempt, Fixed};
 use crate::report::hints::{DIFF, FIX, UNSAFE_FIXES};
 use crate::report::not_checked::lines;
@@ -18,9 +18,9 @@ use crate::system::atomic_write::{self, WriteError};
 use crate::system::diff;
 use crate::text::sanitize::plain;
 
-/// The fixed text could not be left where it belongs.
+/// The reason why fixed text cannot be written back.
 #[derive(Debug, thiserror::Error)]
-pub(in crate::cli) enum KeepError {
+pub(in crate::cli) enum WriteBackError {
     #[error("cannot write {name}: {reason}; nothing was written")]
     File { name: String, reason: WriteError },
     #[error("cannot fix {name}: {reason}")]
@@ -41,13 +41,13 @@ pub(in crate::cli) enum KeepError {
     Stdout(#[from] OutputError),
 }
 
-/// Refuses what could not be left where it came from, before anything is fixed.
-pub(in crate::cli) fn check(read: &Read) -> Result<(), KeepError> {
+/// Rejects input that cannot be written back: archive members, crm or pcs text, and compressed files.
+pub(in crate::cli) fn ensure_fixable(read: &InputFile) -> Result<(), WriteBackError> {
     if let Input::Part(_) = read.input {
         let name = plain(read.source.name()).into_owned();
-        return Err(KeepError::Part { name });
+        return Err(WriteBackError::Part { name });
     }
-    is_xml(&read.source)?;
+    ensure_xml(&read.source)?;
     let Some(compression) = read.source.compression() else {
         return Ok(());
     };
@@ -56,24 +56,24 @@ pub(in crate::cli) fn check(read: &Read) -> Result<(), KeepError> {
     let command = match &read.input {
         Input::Stdin | Input::Live | Input::Part(_) => format!("{unpacker} | cib-lint --{FIX} -"),
         Input::File(_) | Input::Found(_) => {
-            let file = quoted(name);
+            let file = shell_quote(name);
             format!("{unpacker} < {file} | cib-lint --{FIX} - > fixed.xml")
         }
     };
-    Err(KeepError::Compressed {
+    Err(WriteBackError::Compressed {
         name: plain(name).into_owned(),
         command: plain(&command).into_owned(),
     })
 }
 
-/// Refuses a configuration in the words of another tool: a fix would change a text that does not exist.
-fn is_xml(source: &SourceFile) -> Result<(), KeepError> {
+/// Rejects crm and pcs text: fixes edit the translated XML, which exists only in memory.
+fn ensure_xml(source: &SourceFile) -> Result<(), WriteBackError> {
     if Translation::reads(source) {
         let (change, export) = match OtherFormat::of(source) {
             Some(OtherFormat::Pcs | OtherFormat::PcsCommands) => ("pcs", "pcs cluster cib"),
             _ => ("crm configure edit", "crm configure show xml"),
         };
-        return Err(KeepError::Translated {
+        return Err(WriteBackError::Translated {
             name: plain(source.name()).into_owned(),
             change,
             export,
@@ -82,8 +82,8 @@ fn is_xml(source: &SourceFile) -> Result<(), KeepError> {
     Ok(())
 }
 
-/// The name of a file as a shell has to read it.
-fn quoted(name: &str) -> String {
+/// Quotes a file name for the shell, if necessary.
+fn shell_quote(name: &str) -> String {
     let is_plain = |c: char| c.is_alphanumeric() || "_@%+=:,./-".contains(c);
     if name.chars().all(is_plain) {
         name.to_owned()
@@ -92,11 +92,11 @@ fn quoted(name: &str) -> String {
     }
 }
 
-/// Leaves the fixed text where the input came from. What was standard input goes on to stdout, changed or not.
-pub(in crate::cli) fn keep(read: &Read, fixed: &Fixed) -> Result<(), KeepError> {
+/// Writes the fixed text back to its file. Standard input is always copied to stdout, even if unchanged.
+pub(in crate::cli) fn write_back(read: &InputFile, fixed: &Fixed) -> Result<(), WriteBackError> {
     let bytes = |source: &SourceFile| {
         let bytes = source.to_bytes().map(Cow::into_owned);
-        bytes.map_err(|reason| KeepError::Encoding {
+        bytes.map_err(|reason| WriteBackError::Encoding {
             name: plain(source.name()).into_owned(),
             reason,
         })
@@ -105,7 +105,7 @@ pub(in crate::cli) fn keep(read: &Read, fixed: &Fixed) -> Result<(), KeepError> 
     match &read.input {
         Input::File(path) | Input::Found(path) if !is_same => {
             let (old, new) = (bytes(&read.source)?, bytes(&fixed.source)?);
-            atomic_write::replace_bytes(path, &old, &new).map_err(|reason| KeepError::File {
+            atomic_write::replace_bytes(path, &old, &new).map_err(|reason| WriteBackError::File {
                 name: plain(read.source.name()).into_owned(),
                 reason,
             })
@@ -118,53 +118,53 @@ pub(in crate::cli) fn keep(read: &Read, fixed: &Fixed) -> Result<(), KeepError> 
     }
 }
 
-/// Says on stderr what was fixed.
-pub(in crate::cli) fn tell_applied(fixed: &Fixed) {
+/// Lists the applied fixes on stderr.
+pub(in crate::cli) fn print_applied(fixed: &Fixed) {
     for attempt in &fixed.applied {
-        output::complain(&format_args!("fixed {}", named(fixed, attempt)));
+        output::print_message(&format_args!("fixed {}", describe_attempt(fixed, attempt)));
     }
 }
 
-/// Says on stderr which fixes were left out, and why.
-pub(in crate::cli) fn tell_refused(fixed: &Fixed) {
+/// Lists the rejected fixes on stderr, each with its reason.
+pub(in crate::cli) fn print_rejected(fixed: &Fixed) {
     for (attempt, refusal) in &fixed.refused {
-        let attempt = named(fixed, attempt);
-        output::complain(&format_args!("not fixed: {attempt}: {refusal}"));
+        let attempt = describe_attempt(fixed, attempt);
+        output::print_message(&format_args!("not fixed: {attempt}: {refusal}"));
     }
 }
 
-fn named(fixed: &Fixed, attempt: &Attempt) -> String {
+fn describe_attempt(fixed: &Fixed, attempt: &Attempt) -> String {
     let Attempt { rule, title, line } = attempt;
     let name = plain(fixed.source.name());
     format!("{name}:{line}: {} ({})", plain(title), rule.id)
 }
 
-/// Prints what fixing would change. Something to change counts as a finding.
+/// Prints the diff of all fixes, and returns the exit status. A non-empty diff gives 1.
 pub(in crate::cli) fn diff(
-    scopes: &[Scope],
-    jobs: &[Job<Read>],
+    scopes: &[SettingsScope],
+    jobs: &[ClusterJob<InputFile>],
     mut is_complete: bool,
     color: Color,
 ) -> Result<u8, OutputError> {
-    let color = output::look(Stream::Stdout, color).color;
+    let color = output::terminal_options(Stream::Stdout, color).color;
     let mut differences = String::new();
     let (mut is_same, mut has_unsafe, mut cibs) = (true, false, 0);
     for job in jobs {
-        let Scope { linter, args, .. } = &scopes[job.scope];
-        for Read { source: before, .. } in &job.files {
-            if let Err(error) = is_xml(before) {
-                output::complain(&error);
+        let SettingsScope { linter, args, .. } = &scopes[job.scope];
+        for InputFile { source: before, .. } in &job.files {
+            if let Err(error) = ensure_xml(before) {
+                output::print_message(&error);
                 is_complete = false;
                 continue;
             }
-            let fixed = linter.fix(before, args.fixes.least_safety());
-            tell_refused(&fixed);
+            let fixed = linter.fix(before, args.fixes.min_safety());
+            print_rejected(&fixed);
             let review = linter.review(std::slice::from_ref(&fixed.source));
-            output::complain_each(&lines::unread(&review.not_checked));
+            output::print_messages(&lines::unread_lines(&review.not_checked));
             is_complete &= review.is_complete();
             is_same &= before.text() == fixed.source.text();
             let mut left = fixed.report.findings().filter_map(|it| it.fix.as_ref());
-            has_unsafe |= args.fixes.least_safety() == Safety::Safe
+            has_unsafe |= args.fixes.min_safety() == Safety::Safe
                 && left.any(|it| it.safety == Safety::Unsafe);
             cibs += usize::from(FileKind::is_read_as_cib(before));
             differences.push_str(&diff::unified(before, &fixed.source, color));
@@ -172,28 +172,28 @@ pub(in crate::cli) fn diff(
     }
     output::print(Stream::Stdout, |out| out.write_all(differences.as_bytes()))?;
     if is_complete && is_same {
-        tell_nothing_to_fix(has_unsafe, cibs > 1);
+        print_nothing_to_fix(has_unsafe, cibs > 1);
     }
     Ok(match (is_complete, is_same) {
-        (false, _) => TROUBLE,
-        (true, false) => FINDINGS,
-        (true, true) => CLEAN,
+        (false, _) => EXIT_ERROR,
+        (true, false) => EXIT_FINDINGS,
+        (true, true) => EXIT_CLEAN,
     })
 }
 
 /// Explains an empty diff, which otherwise reads as "the files do not differ" or "there are no problems".
-fn tell_nothing_to_fix(has_unsafe: bool, has_several: bool) {
+fn print_nothing_to_fix(has_unsafe: bool, has_several: bool) {
     if has_unsafe {
-        output::complain(&format_args!(
+        output::print_message(&format_args!(
             "no safe fixes; add --{UNSAFE_FIXES} to see the others"
         ));
     } else {
-        output::complain(&format_args!(
+        output::print_message(&format_args!(
             "nothing to fix automatically; run without --{DIFF} to see the findings"
         ));
     }
     if has_several {
-        output::complain(&format_args!(
+        output::print_message(&format_args!(
             "--{DIFF} does not compare files; `cib-lint --baseline OLD NEW` shows the findings that a change adds"
         ));
     }

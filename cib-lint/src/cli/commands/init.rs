@@ -1,4 +1,4 @@
-//! `cib-lint init`: a settings file that allows what is found now.
+//! `cib-lint init`: writes a settings file that allows all current findings.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -9,22 +9,22 @@ use cib_rules::reading;
 use foldhash::HashSet;
 
 use crate::cli::args::{InitArgs, LintArgs};
-use crate::cli::input::{self, InputError, Read};
+use crate::cli::input::{self, InputError, InputFile};
 use crate::cli::settings::NAME;
-use crate::cli::{CLEAN, TROUBLE, output, select};
+use crate::cli::{EXIT_CLEAN, EXIT_ERROR, output, select};
 use crate::linter::suppress::review::Review;
 use crate::linter::{Config, Linter};
 use crate::report::ReportedFinding;
 use crate::system::atomic_write::{self, WriteError};
 use crate::text::sanitize::plain;
 
-/// The file could not be written.
+/// The reason why `cib-lint init` failed.
 #[derive(Debug, thiserror::Error)]
 enum InitError {
     #[error(
         "cannot accept `{rule}` in {name}: correct the file first; `cib-lint {name}` shows where"
     )]
-    Illegible { name: String, rule: &'static str },
+    Unparsable { name: String, rule: &'static str },
     #[error("{0} already exists; edit it, or delete it first")]
     Exists(String),
     #[error("cannot write {name}: {reason}")]
@@ -33,7 +33,7 @@ enum InitError {
     Input(#[from] InputError),
 }
 
-const HEAD: &str = "\
+const HEADER: &str = "\
 # Settings of cib-lint for the configurations in this folder and below.
 #
 # select = [\"safety\", \"area:fencing\"]   # run only these rules, categories or areas
@@ -48,30 +48,30 @@ const HEAD: &str = "\
 
 pub(in crate::cli) fn init(args: &InitArgs) -> u8 {
     let inputs = input::read(&args.paths, false, args.archive.unpack_limit);
-    inputs.tell();
+    inputs.print_notes();
     if !inputs.is_complete() {
-        return TROUBLE;
+        return EXIT_ERROR;
     }
     match findings(inputs.clusters).and_then(|findings| write_all(&findings)) {
-        Ok(()) => CLEAN,
+        Ok(()) => EXIT_CLEAN,
         Err(error) => {
-            output::complain(&error);
-            TROUBLE
+            output::print_message(&error);
+            EXIT_ERROR
         }
     }
 }
 
-/// Returns the findings for each file of settings. Each cluster gets a file in its own folder, so that what is accepted for one
-/// cluster is not accepted for the others.
+/// Returns the findings by path of the settings file. Each cluster gets a file in its own folder, so that a finding
+/// accepted for one cluster is not accepted for the others.
 fn findings(
-    clusters: Vec<Vec<Read>>,
+    clusters: Vec<Vec<InputFile>>,
 ) -> Result<BTreeMap<PathBuf, Vec<ReportedFinding>>, InitError> {
     if clusters.is_empty() {
         return Err(InputError::Nothing.into());
     }
     let linter = Linter::new(Config {
         rules: select::rules(&LintArgs::default()),
-        now: Some(crate::cli::clock()),
+        now: Some(crate::cli::system_time()),
         ..Config::default()
     });
     let mut findings: BTreeMap<_, Vec<_>> = BTreeMap::new();
@@ -79,7 +79,7 @@ fn findings(
         let paths = settings_paths(&cluster);
         let sources: Vec<_> = cluster.into_iter().map(|read| read.source).collect();
         let review = linter.review(&sources);
-        is_legible(&review)?;
+        ensure_parsed(&review)?;
         for (path, file) in paths.into_iter().zip(review.report.files) {
             findings.entry(path).or_default().extend(file.findings);
         }
@@ -87,9 +87,9 @@ fn findings(
     Ok(findings)
 }
 
-/// Returns the path at which a later run looks first for the settings of each file.
-fn settings_paths(files: &[Read]) -> Vec<PathBuf> {
-    let path = |read: &Read| match read.origin.parent() {
+/// Returns, for each file, the path where a later run first looks for its settings.
+fn settings_paths(files: &[InputFile]) -> Vec<PathBuf> {
+    let path = |read: &InputFile| match read.origin.parent() {
         _ if read.origin == Path::new(".") => PathBuf::from(NAME),
         Some(folder) if !read.origin.is_dir() => folder.join(NAME),
         _ => read.origin.join(NAME),
@@ -97,18 +97,18 @@ fn settings_paths(files: &[Read]) -> Vec<PathBuf> {
     let mut cibs = files
         .iter()
         .filter(|it| FileKind::is_read_as_cib(&it.source));
-    let lead = match (cibs.next(), cibs.next()) {
+    let main_file = match (cibs.next(), cibs.next()) {
         (cib, None) => cib.or(files.first()),
         _ => None,
     };
     files
         .iter()
-        .map(|file| path(lead.unwrap_or(file)))
+        .map(|file| path(main_file.unwrap_or(file)))
         .collect()
 }
 
-/// Nobody knows what else is wrong with a file that cannot be read.
-fn is_legible(review: &Review) -> Result<(), InitError> {
+/// Fails if a file could not be parsed, because its other findings are then unknown.
+fn ensure_parsed(review: &Review) -> Result<(), InitError> {
     let Some(entry) = review.not_checked.iter().find(|it| it.cause.is_unread()) else {
         return Ok(());
     };
@@ -119,13 +119,13 @@ fn is_legible(review: &Review) -> Result<(), InitError> {
         .filter(|it| it.name == entry.file);
     let mut findings = files.flat_map(|file| &file.findings);
     let finding = findings.find(|it| Some(it.primary.start) == entry.position);
-    Err(InitError::Illegible {
+    Err(InitError::Unparsable {
         name: plain(&entry.file).into_owned(),
         rule: finding.map_or(reading::LINE_UNREADABLE.id, |it| it.rule.id),
     })
 }
 
-/// Writes each file completely or not at all. An existing file is somebody's work: then none is written.
+/// Writes each settings file atomically. If one of them already exists, nothing is written.
 fn write_all(findings: &BTreeMap<PathBuf, Vec<ReportedFinding>>) -> Result<(), InitError> {
     let name = |path: &Path| plain(&path.to_string_lossy()).into_owned();
     if let Some(path) = findings.keys().find(|it| it.symlink_metadata().is_ok()) {
@@ -138,7 +138,7 @@ fn write_all(findings: &BTreeMap<PathBuf, Vec<ReportedFinding>>) -> Result<(), I
             name: name(path),
             reason,
         })?;
-        output::complain(&format_args!(
+        output::print_message(&format_args!(
             "wrote {}; for each `[[allow]]` ({}), add the reason, or fix the problem and delete the entry",
             name(path),
             entries.len()
@@ -147,7 +147,7 @@ fn write_all(findings: &BTreeMap<PathBuf, Vec<ReportedFinding>>) -> Result<(), I
     Ok(())
 }
 
-/// Returns the first finding of each rule about each subject.
+/// Returns the first finding for each pair of rule and subject.
 fn entries(findings: &[ReportedFinding]) -> Vec<&ReportedFinding> {
     let mut seen = HashSet::default();
     let is_first = |it: &&ReportedFinding| seen.insert((it.rule.id, it.subject.id.clone()));
@@ -155,7 +155,7 @@ fn entries(findings: &[ReportedFinding]) -> Vec<&ReportedFinding> {
 }
 
 fn text(entries: &[&ReportedFinding]) -> String {
-    let mut text = HEAD.to_owned();
+    let mut text = HEADER.to_owned();
     for finding in entries {
         let (rule, subject, message) = (finding.rule.id, &finding.subject.id, &finding.message);
         let subject = if subject.is_empty() {

@@ -1,52 +1,56 @@
-//! `cib-lint needs`: what resources need of each other.
+//! `cib-lint needs`: dependencies between resources.
 
 use cib_model::Cluster;
 
 use crate::cli::args::{Color, NeedsArgs, NeedsFormat};
 use crate::cli::input::one_cib;
 use crate::cli::output::{self, Stream};
-use crate::cli::{CLEAN, FINDINGS, TROUBLE};
+use crate::cli::{EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS};
 use crate::needs::{self, NeedsReport};
 use crate::report::not_checked::unjudged;
 
-/// Why there is nothing to show.
+/// The error for a CIB that may lack resources or constraints.
 #[derive(Debug, thiserror::Error)]
 #[error("the file does not have all resources and constraints; use the complete CIB")]
-struct Incomplete;
+struct IncompleteCib;
 
-/// Shows what resources need of each other. A need that no constraint ensures is like a finding.
-pub(in crate::cli) fn show(args: &NeedsArgs, color: Color) -> u8 {
-    let answer = one_cib::with(&args.cluster, |parsed, _, not_checked| {
+/// Runs `cib-lint needs`. A dependency that no constraint ensures gives exit status 1.
+pub(in crate::cli) fn run(args: &NeedsArgs, color: Color) -> u8 {
+    let answer = one_cib::build_report(&args.cluster, |parsed, _, not_checked| {
         let cluster = Cluster::new(parsed, args.cluster.pacemaker);
         let file = parsed.source.name();
-        not_checked.extend(unjudged::status(file, &cluster, Some(crate::cli::clock())));
+        not_checked.extend(unjudged::status(
+            file,
+            &cluster,
+            Some(crate::cli::system_time()),
+        ));
         not_checked.extend(unjudged::agents(file, &cluster, &["ocf"]));
-        Ok(NeedsReport::new(&cluster).ok_or(Incomplete)?)
+        Ok(NeedsReport::new(&cluster).ok_or(IncompleteCib)?)
     });
     let answer = match answer {
         Ok(Some(answer)) => answer,
-        Ok(None) => return TROUBLE,
+        Ok(None) => return EXIT_ERROR,
         Err(error) => {
-            output::complain(&error);
-            return TROUBLE;
+            output::print_message(&error);
+            return EXIT_ERROR;
         }
     };
     let report = &answer.report;
-    let look = output::look(Stream::Stdout, color);
+    let look = output::terminal_options(Stream::Stdout, color);
     let printed = output::print(Stream::Stdout, |out| match args.format {
         NeedsFormat::Table => needs::table(report, look.color, out),
         NeedsFormat::Json => needs::json_with_record(report, &answer.not_checked, out),
     });
     if let Err(error) = printed {
-        output::complain(&error);
-        return TROUBLE;
+        output::print_message(&error);
+        return EXIT_ERROR;
     }
     if !matches!(args.format, NeedsFormat::Json) {
-        answer.tell();
+        answer.print_not_checked();
     }
     if report.gaps().next().is_some() {
-        FINDINGS
+        EXIT_FINDINGS
     } else {
-        CLEAN
+        EXIT_CLEAN
     }
 }

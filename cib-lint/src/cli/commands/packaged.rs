@@ -1,4 +1,4 @@
-//! What packages have beside the program: completions for shells, and the manual page.
+//! Files that packages ship with the program: shell completions and the manual page.
 
 use std::io;
 
@@ -8,14 +8,16 @@ use clap_complete::Shell;
 
 use crate::cli::args::Args;
 use crate::cli::output::{self, OutputError, Stream};
-use crate::cli::{CLEAN, TROUBLE};
+use crate::cli::{EXIT_CLEAN, EXIT_ERROR};
 use crate::system::manual;
 
-/// Prints what a shell needs to complete the arguments.
+/// Prints the completion script for a shell.
 pub(in crate::cli) fn completions(shell: Shell) -> u8 {
-    print(Ok(
-        manual::completions(shell, with_rules(Args::command())).into()
-    ))
+    print(Ok(manual::completions(
+        shell,
+        with_rule_completions(Args::command()),
+    )
+    .into()))
 }
 
 /// Prints the manual page.
@@ -24,8 +26,9 @@ pub(in crate::cli) fn manual() -> u8 {
     print(manual::page(&Args::command(), see_also))
 }
 
-/// Shells complete the ids of rules. The program itself takes them as text, so that it can tell which one was meant.
-fn with_rules(command: Command) -> Command {
+/// Adds the rule ids as completions for `explain`. The real parser accepts any text, so that it can suggest a similar
+/// id.
+fn with_rule_completions(command: Command) -> Command {
     let ids = cib_rules::ALL
         .iter()
         .map(|rule| PossibleValue::new(rule.id).help(rule.summary));
@@ -39,10 +42,10 @@ fn print(text: io::Result<Vec<u8>>) -> u8 {
     let text = text.map_err(OutputError::Stream);
     let printed = text.and_then(|text| output::print(Stream::Stdout, |out| out.write_all(&text)));
     match printed {
-        Ok(()) => CLEAN,
+        Ok(()) => EXIT_CLEAN,
         Err(error) => {
-            output::complain(&error);
-            TROUBLE
+            output::print_message(&error);
+            EXIT_ERROR
         }
     }
 }

@@ -1,7 +1,6 @@
-//! Archives that support tools make of clusters: `crm_report`, `crm report`, `hb_report`, sosreport, supportconfig. Also what
-//! they unpack to.
+//! Archives from support tools (`crm_report`, `crm report`, `hb_report`, sosreport, supportconfig), packed or unpacked.
 //!
-//! Each is a cluster of its own, unless it has the same configuration as another: then they are of its nodes. Nothing is
+//! Each archive is a separate cluster. Archives with the same configuration count as nodes of one cluster. Nothing is
 //! written to disk.
 
 mod folder;
@@ -10,61 +9,61 @@ use std::fs::File;
 use std::io::{self, Cursor};
 use std::path::{Path, PathBuf};
 
-use super::{Input, Read};
-use crate::input::archive::{self, Contents, Form, Room, Text, Unpacked};
+use super::{Input, InputFile};
+use crate::input::archive::{self, ArchiveKind, Budget, Contents, DecodedFile, Unpacked};
 
-/// An archive that was named.
+/// A support archive to read.
 #[derive(Debug)]
 pub(super) enum Archive {
     File(PathBuf),
-    /// What came from standard input or another pipe.
+    /// An archive read from standard input or another pipe.
     Bytes {
         name: String,
         bytes: Vec<u8>,
     },
-    /// An unpacked one.
+    /// An unpacked archive.
     Folder(PathBuf),
 }
 
 impl Archive {
-    /// None for a file that is no archive.
-    pub(super) fn of_file(path: &Path) -> Option<Self> {
+    /// Returns `None` if the file is not an archive.
+    pub(super) fn from_file(path: &Path) -> Option<Self> {
         // A pipe can be read only once.
         let is_file = path.is_file();
-        let is_archive = || File::open(path).is_ok_and(|file| Form::of(file).is_some());
+        let is_archive = || File::open(path).is_ok_and(|file| ArchiveKind::detect(file).is_some());
         (is_file && is_archive()).then(|| Self::File(path.to_owned()))
     }
 
-    /// Gives bytes back that are no archive.
-    pub(super) fn of_bytes(name: String, bytes: Vec<u8>) -> Result<Self, Vec<u8>> {
-        if Form::of(&*bytes).is_some() {
+    /// Returns the bytes as the error if they are not an archive.
+    pub(super) fn from_bytes(name: String, bytes: Vec<u8>) -> Result<Self, Vec<u8>> {
+        if ArchiveKind::detect(&*bytes).is_some() {
             Ok(Self::Bytes { name, bytes })
         } else {
             Err(bytes)
         }
     }
 
-    /// None for a folder of other files.
-    pub(super) fn of_folder(path: &Path) -> Option<Self> {
+    /// Returns `None` if the folder is not an unpacked archive.
+    pub(super) fn from_folder(path: &Path) -> Option<Self> {
         folder::is_unpacked(path).then(|| Self::Folder(path.to_owned()))
     }
 
-    /// Returns the archive for a folder that has the folders of nodes in it.
-    pub(super) fn of_nodes(path: &Path) -> Option<Self> {
-        folder::has_nodes(path).then(|| Self::Folder(path.to_owned()))
+    /// Returns the folder as an archive if it contains per-node folders.
+    pub(super) fn from_node_folders(path: &Path) -> Option<Self> {
+        folder::has_node_folders(path).then(|| Self::Folder(path.to_owned()))
     }
 
-    /// Reads its clusters, if it unpacks to so many GiB at most.
-    pub(super) fn read(&self, most_gib: u64) -> Unpacked {
-        match self.contents(&mut Room::of_gib(most_gib)) {
-            Ok(contents) => archive::clusters(contents, most_gib, &|path| self.name(path)),
+    /// Reads the clusters in the archive, unpacking at most `limit_gib` GiB.
+    pub(super) fn read(&self, limit_gib: u64) -> Unpacked {
+        match self.contents(&mut Budget::from_gib(limit_gib)) {
+            Ok(contents) => archive::clusters(contents, limit_gib, &|path| self.name(path)),
             Err(error) => archive::unreadable(&self.name(""), &error),
         }
     }
 
-    /// The files of its cluster with where they come from.
-    pub(super) fn inputs(&self, files: Vec<Text>) -> Vec<Read> {
-        let files = files.into_iter().map(|file| Read {
+    /// Converts files of this archive to inputs that record their origin.
+    pub(super) fn inputs(&self, files: Vec<DecodedFile>) -> Vec<InputFile> {
+        let files = files.into_iter().map(|file| InputFile {
             input: self.input(&file.path, file.is_part),
             source: file.source,
             origin: match self {
@@ -75,21 +74,21 @@ impl Archive {
         files.collect()
     }
 
-    fn contents(&self, room: &mut Room) -> io::Result<Contents> {
+    fn contents(&self, budget: &mut Budget) -> io::Result<Contents> {
         match self {
-            Self::Folder(path) => folder::read(path, room),
+            Self::Folder(path) => folder::read(path, budget),
             Self::File(path) => {
-                let form = Form::of(File::open(path)?).unwrap_or(Form::Packed);
-                archive::contents(form, File::open(path)?, room)
+                let form = ArchiveKind::detect(File::open(path)?).unwrap_or(ArchiveKind::Packed);
+                archive::contents(form, File::open(path)?, budget)
             }
             Self::Bytes { bytes, .. } => {
-                let form = Form::of(&**bytes).unwrap_or(Form::Packed);
-                archive::contents(form, Cursor::new(&**bytes), room)
+                let form = ArchiveKind::detect(&**bytes).unwrap_or(ArchiveKind::Packed);
+                archive::contents(form, Cursor::new(&**bytes), budget)
             }
         }
     }
 
-    /// What findings call the file at this path.
+    /// Returns the name that findings use for the member at `path`.
     fn name(&self, path: &str) -> String {
         match self {
             Self::Folder(folder) if !path.is_empty() => {
@@ -100,7 +99,7 @@ impl Archive {
         }
     }
 
-    /// Where the file at this path comes from.
+    /// Returns the origin of the member at `path`.
     fn input(&self, path: &str, is_part: bool) -> Input {
         match self {
             Self::Folder(folder) if !is_part && !path.contains('!') => {

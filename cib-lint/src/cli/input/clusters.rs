@@ -1,4 +1,4 @@
-//! Which of the files that the arguments name are of one cluster.
+//! Groups the input files into clusters.
 
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
@@ -6,110 +6,128 @@ use std::path::{Path, PathBuf};
 use cib_model::input::FileKind;
 
 use super::archive::Archive;
-use super::folder::{self, Depth, Folder};
-use super::{Input, InputError, Read, search};
+use super::folder::{self, Discovery, Folder};
+use super::{Input, InputError, InputFile, search};
 use crate::cli::{output, parallel};
 use crate::input::Note;
-use crate::input::archive::{Cluster, is_cib, say_the_same};
+use crate::input::archive::{Cluster, has_same_settings, is_cib};
 use crate::report::not_checked::NotChecked;
 use crate::text::sanitize::plain;
 
-/// What the arguments name.
+/// The files that the path arguments resolve to, grouped by cluster.
 #[derive(Debug, Default)]
 pub(in crate::cli) struct Inputs {
-    /// The files of each cluster. Those that are named one by one are of one cluster, and each archive has its own.
-    pub(in crate::cli) clusters: Vec<Vec<Read>>,
-    /// What could not be read, what was skipped, and what was chosen.
+    /// The files of each cluster. Files named individually form one cluster, and each archive forms its own.
+    pub(in crate::cli) clusters: Vec<Vec<InputFile>>,
+    /// Notes about files that were unreadable, skipped, or chosen among alternatives.
     pub(in crate::cli) notes: Vec<Note>,
 }
 
-/// An argument, or something that was found in one.
-enum Part {
-    File(Read),
-    /// The files of a folder that was named.
-    Folder(Vec<Read>),
-    /// The files of a folder below one that was named.
-    Subfolder(Vec<Read>),
-    Archive(Archive, Depth),
+/// A path argument, or an item found below one.
+enum InputItem {
+    File(InputFile),
+    /// The files of a folder that the user named.
+    Folder(Vec<InputFile>),
+    /// The files of a subfolder found by the search.
+    Subfolder(Vec<InputFile>),
+    Archive(Archive, Discovery),
     Note(Note),
 }
 
-/// Reads what the arguments name, in their order. An archive unpacks to so many GiB at most.
-pub(in crate::cli) fn read(paths: &[PathBuf], live: bool, most_gib: u64) -> Inputs {
+/// Reads the path arguments in order. At most `limit_gib` GiB of each archive are unpacked.
+pub(in crate::cli) fn read(paths: &[PathBuf], live: bool, limit_gib: u64) -> Inputs {
     let mut parts = Vec::new();
     for path in paths {
         if !path.is_dir() {
-            parts.push(Part::of_file(path));
-        } else if let Some(archive) = Archive::of_folder(path) {
-            parts.push(Part::Archive(archive, Depth::Named));
+            parts.push(InputItem::from_file(path));
+        } else if let Some(archive) = Archive::from_folder(path) {
+            parts.push(InputItem::Archive(archive, Discovery::Named));
         } else {
             add_folder(path, &mut parts);
         }
     }
-    parts.extend(live.then(|| Part::of(&Input::Live.name(), Input::Live.named())));
-    gather(parts, most_gib)
+    parts.extend(
+        live.then(|| InputItem::from_result(&Input::Live.name(), Input::Live.read_named())),
+    );
+    group_into_clusters(parts, limit_gib)
 }
 
 /// Reads one file or archive whose bytes are in memory already.
-pub(in crate::cli) fn read_bytes(path: &Path, bytes: Vec<u8>, most_gib: u64) -> Inputs {
-    gather(vec![Part::of_bytes(Input::of(path), bytes)], most_gib)
+pub(in crate::cli) fn read_bytes(path: &Path, bytes: Vec<u8>, limit_gib: u64) -> Inputs {
+    group_into_clusters(
+        vec![InputItem::from_bytes(Input::from_path(path), bytes)],
+        limit_gib,
+    )
 }
 
 /// Adds the cluster in a folder. A folder without a CIB is searched downward.
-fn add_folder(path: &Path, parts: &mut Vec<Part>) {
+fn add_folder(path: &Path, parts: &mut Vec<InputItem>) {
     let folder = match folder::files_in(path) {
-        Ok(files) => folder::read(files, Depth::Named),
-        Err(error) => return parts.push(Part::of(&path.to_string_lossy(), Err(error))),
+        Ok(files) => folder::read(files, Discovery::Named),
+        Err(error) => {
+            return parts.push(InputItem::from_result(&path.to_string_lossy(), Err(error)));
+        }
     };
     if folder.has_cib() {
-        add_contents(folder, Part::Folder, parts);
-        parts.extend(search::unsearched(path).into_iter().map(Part::Note));
+        add_contents(folder, InputItem::Folder, parts);
+        parts.extend(
+            search::notes_for_unsearched(path)
+                .into_iter()
+                .map(InputItem::Note),
+        );
         return;
     }
-    if let Some(archive) = Archive::of_nodes(path) {
-        return parts.push(Part::Archive(archive, Depth::Named));
+    if let Some(archive) = Archive::from_node_folders(path) {
+        return parts.push(InputItem::Archive(archive, Discovery::Named));
     }
-    add_contents(folder, Part::Folder, parts);
-    let found = search::below(path);
+    add_contents(folder, InputItem::Folder, parts);
+    let found = search::subfolders(path);
     for (path, files) in found.folders {
         match files {
-            Some(files) => add_contents(folder::read(files, Depth::Below), Part::Subfolder, parts),
-            None => parts.push(Part::Archive(Archive::Folder(path), Depth::Below)),
+            Some(files) => add_contents(
+                folder::read(files, Discovery::Searched),
+                InputItem::Subfolder,
+                parts,
+            ),
+            None => parts.push(InputItem::Archive(
+                Archive::Folder(path),
+                Discovery::Searched,
+            )),
         }
     }
-    parts.extend(found.errors.into_iter().map(Part::Note));
+    parts.extend(found.errors.into_iter().map(InputItem::Note));
 }
 
-fn add_contents(folder: Folder, part: fn(Vec<Read>) -> Part, parts: &mut Vec<Part>) {
-    parts.extend(folder.notes.into_iter().map(Part::Note));
+fn add_contents(folder: Folder, part: fn(Vec<InputFile>) -> InputItem, parts: &mut Vec<InputItem>) {
+    parts.extend(folder.notes.into_iter().map(InputItem::Note));
     parts.push(part(folder.files));
     let archives = folder.archives.into_iter();
-    parts.extend(archives.map(|archive| Part::Archive(archive, Depth::Below)));
+    parts.extend(archives.map(|archive| InputItem::Archive(archive, Discovery::Searched)));
 }
 
-/// Reads the archives, all at once, and puts together what belongs together.
-fn gather(parts: Vec<Part>, most_gib: u64) -> Inputs {
+/// Reads the archives in parallel, and groups all parts into clusters.
+fn group_into_clusters(parts: Vec<InputItem>, limit_gib: u64) -> Inputs {
     let archives = parts.iter().filter_map(|part| match part {
-        Part::Archive(archive, _) => Some(archive),
+        InputItem::Archive(archive, _) => Some(archive),
         _ => None,
     });
     let archives: Vec<_> = archives.collect();
-    let read = |archive: &&Archive| archive.read(most_gib);
-    let mut unpacked = parallel::each(&archives, "archives read", read).into_iter();
+    let read = |archive: &&Archive| archive.read(limit_gib);
+    let mut unpacked = parallel::map(&archives, "archives read", read).into_iter();
     let mut inputs = Inputs::default();
     let has_several = parts.iter().filter(|part| part.has_cib()).count() > 1;
     let (mut of_files, mut of_archives) = (None, HashMap::new());
     for part in parts {
         let is_apart = has_several && part.has_cib();
         match part {
-            Part::Note(note) => inputs.notes.push(note),
-            Part::File(file) => inputs.add(&mut of_files, vec![file]),
-            Part::Folder(files) if !is_apart => inputs.add(&mut of_files, files),
-            // Of several folders with a CIB each is a cluster.
-            Part::Folder(files) | Part::Subfolder(files) => inputs.add(&mut None, files),
-            Part::Archive(archive, depth) => {
+            InputItem::Note(note) => inputs.notes.push(note),
+            InputItem::File(file) => inputs.add(&mut of_files, vec![file]),
+            InputItem::Folder(files) if !is_apart => inputs.add(&mut of_files, files),
+            // If several folders have a CIB, each is a separate cluster.
+            InputItem::Folder(files) | InputItem::Subfolder(files) => inputs.add(&mut None, files),
+            InputItem::Archive(archive, depth) => {
                 let unpacked = unpacked.next().unwrap_or_default();
-                if unpacked.is_unrelated && depth == Depth::Below {
+                if unpacked.is_unrelated && depth == Discovery::Searched {
                     continue;
                 }
                 inputs.notes.extend(unpacked.notes);
@@ -134,38 +152,39 @@ impl Inputs {
     }
 
     /// Prints the notes on stderr. A repository can have many skipped files: only the first ones get a line.
-    pub(in crate::cli) fn tell(&self) {
-        const MOST_SKIPPED: usize = 3;
+    pub(in crate::cli) fn print_notes(&self) {
+        const MAX_SKIPPED: usize = 3;
         let all = self.notes.iter().filter(|it| it.is_skipped()).count();
         let mut skipped = 0;
         for note in &self.notes {
             skipped += usize::from(note.is_skipped());
-            if !note.is_skipped() || skipped < MOST_SKIPPED || all == MOST_SKIPPED {
-                output::complain(note);
-            } else if skipped == MOST_SKIPPED {
-                let more = all - MOST_SKIPPED;
-                output::complain(&format_args!(
+            if !note.is_skipped() || skipped < MAX_SKIPPED || all == MAX_SKIPPED {
+                output::print_message(note);
+            } else if skipped == MAX_SKIPPED {
+                let more = all - MAX_SKIPPED;
+                output::print_message(&format_args!(
                     "{note} ({more} more skipped: see `not_checked` in --format json)"
                 ));
             }
         }
     }
 
-    /// Adds the cluster of an archive, or what it has besides the same configuration. `known` has the places of the others.
+    /// Adds the cluster of an archive, or merges it into an earlier one with the same configuration. `known` maps each
+    /// configuration to the index of its cluster.
     fn add_archive(
         &mut self,
         archive: &Archive,
         cluster: Cluster,
         known: &mut HashMap<String, usize>,
     ) {
-        let place = self.clusters.len();
+        let index = self.clusters.len();
         let configuration = cluster.configuration;
-        let same = configuration.map_or(place, |it| *known.entry(it).or_insert(place));
+        let same = configuration.map_or(index, |it| *known.entry(it).or_insert(index));
         let new = archive.inputs(cluster.files);
         let Some(files) = self.clusters.get_mut(same) else {
             return self.clusters.push(new);
         };
-        let name = |files: &[Read]| {
+        let name = |files: &[InputFile]| {
             let name = files.first().map_or("", |file| file.source.name());
             plain(name).into_owned()
         };
@@ -174,15 +193,15 @@ impl Inputs {
             name(&new),
             name(files),
         )));
-        join(files, new);
+        merge_node_files(files, new);
     }
 
-    /// Adds files to the cluster at this place, or to a new one, whose place it is then.
-    fn add(&mut self, place: &mut Option<usize>, files: Vec<Read>) {
+    /// Adds files to the cluster with this index. Without an index, starts a new cluster and stores its index.
+    fn add(&mut self, index: &mut Option<usize>, files: Vec<InputFile>) {
         if files.is_empty() {
             return;
         }
-        let at = *place.get_or_insert(self.clusters.len());
+        let at = *index.get_or_insert(self.clusters.len());
         match self.clusters.get_mut(at) {
             Some(cluster) => cluster.extend(files),
             None => self.clusters.push(files),
@@ -190,22 +209,22 @@ impl Inputs {
     }
 }
 
-/// Adds what the archive of another node has besides the same CIB.
-fn join(files: &mut Vec<Read>, new: Vec<Read>) {
+/// Adds the files from another node's archive, except for its CIB and for duplicates.
+fn merge_node_files(files: &mut Vec<InputFile>, new: Vec<InputFile>) {
     for file in new {
         let is_new = !is_cib(&file.source)
             && !files
                 .iter()
-                .any(|known| say_the_same(&known.source, &file.source));
+                .any(|known| has_same_settings(&known.source, &file.source));
         if is_new {
             files.push(file);
         }
     }
 }
 
-impl Part {
+impl InputItem {
     fn has_cib(&self) -> bool {
-        let is_cib = |read: &Read| FileKind::is_read_as_cib(&read.source);
+        let is_cib = |read: &InputFile| FileKind::is_read_as_cib(&read.source);
         match self {
             Self::File(file) => is_cib(file),
             Self::Folder(files) => files.iter().any(is_cib),
@@ -213,28 +232,31 @@ impl Part {
         }
     }
 
-    fn of(name: &str, read: Result<Read, InputError>) -> Self {
-        read.map_or_else(|error| Self::Note(Note::unread(name, error)), Self::File)
+    fn from_result(name: &str, read: Result<InputFile, InputError>) -> Self {
+        read.map_or_else(
+            |error| Self::Note(Note::unreadable(name, error)),
+            Self::File,
+        )
     }
 
-    fn of_file(path: &Path) -> Self {
-        let input = Input::of(path);
+    fn from_file(path: &Path) -> Self {
+        let input = Input::from_path(path);
         if input != Input::Stdin
-            && let Some(archive) = Archive::of_file(path)
+            && let Some(archive) = Archive::from_file(path)
         {
-            return Self::Archive(archive, Depth::Named);
+            return Self::Archive(archive, Discovery::Named);
         }
-        // What is no file can be read only once.
+        // A pipe can be read only once, so detect archives from the bytes.
         match input.bytes() {
-            Ok(bytes) => Self::of_bytes(input, bytes),
-            Err(error) => Self::of(&input.name(), Err(error)),
+            Ok(bytes) => Self::from_bytes(input, bytes),
+            Err(error) => Self::from_result(&input.name(), Err(error)),
         }
     }
 
-    fn of_bytes(input: Input, bytes: Vec<u8>) -> Self {
-        match Archive::of_bytes(input.name(), bytes) {
-            Ok(archive) => Self::Archive(archive, Depth::Named),
-            Err(bytes) => Self::of(&input.name(), input.named_with(bytes)),
+    fn from_bytes(input: Input, bytes: Vec<u8>) -> Self {
+        match Archive::from_bytes(input.name(), bytes) {
+            Ok(archive) => Self::Archive(archive, Discovery::Named),
+            Err(bytes) => Self::from_result(&input.name(), input.decode_named(bytes)),
         }
     }
 }

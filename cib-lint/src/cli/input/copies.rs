@@ -1,5 +1,5 @@
-//! Copies of a configuration in the same folder. Two CIBs would be two clusters, and then nobody knows to which of them
-//! `corosync.conf` belongs: a mere copy must not have that effect.
+//! Detects copies of a configuration in the same folder. Two CIBs would count as two clusters, and `corosync.conf`
+//! could not be assigned to either. A mere backup must not have that effect.
 
 use std::fmt;
 use std::path::{Path, PathBuf};
@@ -12,23 +12,23 @@ use crate::input::names;
 use crate::report::identity::Identity;
 use crate::text::sanitize::plain;
 
-/// Files that are not linted, because they are copies or other versions of one that is.
+/// Files that are skipped as copies or other versions of a linted file.
 #[derive(Debug)]
 pub(super) struct Copies {
-    pub(super) of: String,
+    pub(super) original_name: String,
     pub(super) names: Vec<String>,
 }
 
-/// The files of a folder that stand for others: by their places, each with the place of what it is a copy of. What cannot
-/// be read is not among them, because nobody knows of what it is a copy.
+/// Finds the copies among the files of a folder, as pairs of indexes: (copy, original). An unreadable file never counts
+/// as a copy, because its original is unknown.
 pub(super) fn find(files: &[(PathBuf, SourceFile)]) -> Vec<(usize, usize)> {
     let mut candidates: Vec<_> = files
         .iter()
         .enumerate()
         .map(|(at, (path, source))| Candidate::new(at, path, source))
         .collect();
-    // What is called like a copy is one only where there is something else; of several, the newest stays.
-    candidates.sort_by_key(|it| (it.is_spare, std::cmp::Reverse(it.version())));
+    // Prefer files without a backup name as originals, and among those the newest version.
+    candidates.sort_by_key(|it| (it.is_backup, std::cmp::Reverse(it.version())));
     let mut kept: Vec<Candidate<'_>> = Vec::new();
     let mut copies = Vec::new();
     for candidate in candidates {
@@ -49,9 +49,9 @@ struct Candidate<'f> {
     path: &'f Path,
     source: &'f SourceFile,
     kind: FileKind,
-    /// Of a CIB that is well-formed.
+    /// The parsed document, if the file is a well-formed CIB.
     parsed: Option<Parsed<'f>>,
-    is_spare: bool,
+    is_backup: bool,
 }
 
 impl<'f> Candidate<'f> {
@@ -64,7 +64,7 @@ impl<'f> Candidate<'f> {
             source,
             kind,
             parsed: cib.and_then(|source| parse(source).ok()),
-            is_spare: source.compression().is_some() || names::is_spare(path),
+            is_backup: source.compression().is_some() || names::is_backup(path),
         }
     }
 
@@ -81,16 +81,18 @@ impl<'f> Candidate<'f> {
             return false;
         }
         if self.kind != FileKind::Cib {
-            // Nodes have a corosync.conf each, and hypervisors many domains.
-            return self.is_spare && names::is_named_after(self.path, original.path);
+            // Each node has its own corosync.conf and a hypervisor has many domains, so only the name identifies a
+            // copy.
+            return self.is_backup && names::is_named_after(self.path, original.path);
         }
-        self.is_spare && !self.is_of_another_cluster(original) || self.says_the_same_as(original)
+        self.is_backup && !self.belongs_to_other_cluster(original)
+            || self.has_same_configuration(original)
     }
 
-    /// Whether the configuration is the same, whatever its version and its status are.
-    fn says_the_same_as(&self, other: &Self) -> bool {
+    /// Returns whether both files have the same configuration, ignoring version counters and status.
+    fn has_same_configuration(&self, other: &Self) -> bool {
         match (self.cib(), other.cib()) {
-            // What an XPath query finds may have no place in a configuration.
+            // The result of an XPath query may contain elements outside of any configuration section.
             (Some(cib), Some(other)) if cib.configuration.is_some() => {
                 cib.configuration == other.configuration
                     && cib.extra.elements == other.extra.elements
@@ -99,21 +101,21 @@ impl<'f> Candidate<'f> {
         }
     }
 
-    /// Whether two configurations cannot be versions of one: the name of the cluster differs, or they share no node.
-    fn is_of_another_cluster(&self, other: &Self) -> bool {
+    /// Returns whether two CIBs belong to different clusters: the cluster names differ, or they share no node.
+    fn belongs_to_other_cluster(&self, other: &Self) -> bool {
         let (Some(cib), Some(other)) = (self.cib(), other.cib()) else {
             return false;
         };
-        Identity::of(cib).differs_from(&Identity::of(other))
+        Identity::from_cib(cib).differs_from(&Identity::from_cib(other))
     }
 }
 
 impl fmt::Display for Copies {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        /// How many names a note has.
-        const SHOWN: usize = 5;
-        let of = plain(&self.of);
-        let shown = self.names.iter().take(SHOWN);
+        /// The maximum number of names in the note.
+        const MAX_NAMES: usize = 5;
+        let original_name = plain(&self.original_name);
+        let shown = self.names.iter().take(MAX_NAMES);
         let shown: Vec<_> = shown.map(|name| format!("`{}`", plain(name))).collect();
         write!(f, "not checked: {}", shown.join(", "))?;
         let more = self.names.len() - shown.len();
@@ -125,6 +127,6 @@ impl fmt::Display for Copies {
         } else {
             " are copies or other versions"
         })?;
-        write!(f, " of `{of}`; name a file to check it")
+        write!(f, " of `{original_name}`; name a file to check it")
     }
 }

@@ -1,4 +1,4 @@
-//! Which files of a folder are linted.
+//! Selects the files of a folder to lint.
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
@@ -10,26 +10,26 @@ use cib_model::text::limits;
 use super::archive::Archive;
 use super::copies::{self, Copies};
 use super::foreign::ForeignSyntax;
-use super::found::Found;
-use super::{Input, InputError, Read, unreadable};
+use super::found::FoundFile;
+use super::{Input, InputError, InputFile, unreadable};
 use crate::input::{Note, names};
 use crate::text::sanitize::plain;
 
-/// How many inputs of the scheduler are read to tell clusters apart. It keeps thousands.
-const FEW: usize = 20;
+/// The maximum number of scheduler inputs that are all read, to distinguish clusters. The scheduler keeps thousands.
+const MAX_SCHEDULER_INPUTS: usize = 20;
 
-/// Whether the user has named a folder or an archive, or cib-lint has found it.
+/// Whether the user named a folder or archive, or cib-lint found it by searching.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Depth {
+pub(super) enum Discovery {
     Named,
-    Below,
+    Searched,
 }
 
-/// What was found in a folder.
+/// The cluster files and archives found in a folder.
 #[derive(Default)]
 pub(super) struct Folder {
-    pub(super) files: Vec<Read>,
-    /// The archives that are to be read.
+    pub(super) files: Vec<InputFile>,
+    /// Archives that still have to be read.
     pub(super) archives: Vec<Archive>,
     pub(super) notes: Vec<Note>,
 }
@@ -50,23 +50,23 @@ impl Folder {
         self.notes.push(Note::skipped(&name, message));
     }
 
-    /// Adds an archive. One beside a CIB is left out, unless it has the name of a CIB.
+    /// Adds an archive. It is skipped if the folder has a CIB, unless its name suggests a CIB.
     fn add_archive(&mut self, path: &Path) {
-        if self.has_cib() && !names::promises_configuration(path) {
+        if self.has_cib() && !names::is_named_like_configuration(path) {
             return self.skip(path, "is an archive");
         }
-        match Archive::of_file(path) {
+        match Archive::from_file(path) {
             Some(archive) => self.archives.push(archive),
-            None => match Input::Found(path.to_owned()).named() {
+            None => match Input::Found(path.to_owned()).read_named() {
                 Ok(read) => self.files.push(read),
-                Err(error) => self.notes.push(Note::unread(&path_name(path), error)),
+                Err(error) => self.notes.push(Note::unreadable(&path_name(path), error)),
             },
         }
     }
 }
 
-/// Reads these files of one folder. What is plainly something else is skipped.
-pub(super) fn read(mut paths: Vec<PathBuf>, depth: Depth) -> Folder {
+/// Reads these files of one folder, and skips those that are clearly unrelated.
+pub(super) fn read(mut paths: Vec<PathBuf>, depth: Discovery) -> Folder {
     let older = take_older_inputs(&mut paths);
     let mut folder = Folder::default();
     let (mut texts, mut translated, mut archives) = (Vec::new(), Vec::new(), Vec::new());
@@ -76,25 +76,29 @@ pub(super) fn read(mut paths: Vec<PathBuf>, depth: Depth) -> Folder {
             continue;
         }
         let input = Input::Found(path.clone());
-        match input.bytes().and_then(|bytes| Found::new(&path, bytes)) {
-            Ok(Found::Ours(source)) if depth == Depth::Named || is_surely_ours(&path, &source) => {
+        match input.bytes().and_then(|bytes| FoundFile::new(&path, bytes)) {
+            Ok(FoundFile::Cluster(source))
+                if depth == Discovery::Named || is_certainly_cluster_file(&path, &source) =>
+            {
                 texts.push((path, source));
             }
-            Ok(Found::Ours(source)) if source.text().contains("<cib") => {
+            Ok(FoundFile::Cluster(source)) if source.text().contains("<cib") => {
                 folder.skip(&path, "quotes a CIB");
             }
-            Ok(Found::Other(source)) => match ForeignSyntax::of(&source) {
+            Ok(FoundFile::Other(source)) => match ForeignSyntax::detect(&source) {
                 Some(syntax) => translated.push((path, source, syntax)),
                 None if Translation::reads(&source) => {
                     folder.skip(&path, "has crm or pcs commands");
                 }
                 None => {}
             },
-            Ok(Found::Ours(_) | Found::Report | Found::Unknown) => {}
-            Err(error) => folder.notes.push(Note::unread(&path_name(&path), error)),
+            Ok(FoundFile::Cluster(_) | FoundFile::Report | FoundFile::Unknown) => {}
+            Err(error) => folder
+                .notes
+                .push(Note::unreadable(&path_name(&path), error)),
         }
     }
-    // Beside a CIB, a configuration in other words says the same again.
+    // If the folder has a CIB, crm or pcs text only repeats it.
     let has_cib = texts.iter().any(|(_, text)| FileKind::is_read_as_cib(text));
     for (path, source, syntax) in translated {
         if has_cib {
@@ -111,7 +115,10 @@ pub(super) fn read(mut paths: Vec<PathBuf>, depth: Depth) -> Folder {
             .find(|copies| copies.names.contains(&newest))
         {
             Some(copies) => copies.names.extend(names),
-            None => copies.push(Copies { of: newest, names }),
+            None => copies.push(Copies {
+                original_name: newest,
+                names,
+            }),
         }
     }
     let first = |copies: &Copies| copies.names.first().cloned().unwrap_or_default();
@@ -132,13 +139,13 @@ fn is_archive(path: &Path) -> bool {
     let is_zipped = path
         .extension()
         .is_some_and(|it| ZIPPED.iter().any(|zipped| it == *zipped));
-    names::is_archive(path) || !is_zipped && Archive::of_file(path).is_some()
+    names::is_archive(path) || !is_zipped && Archive::from_file(path).is_some()
 }
 
 /// Returns whether a file that a search has found belongs to a cluster. Repositories have source code that quotes a CIB, and other
 /// programs have XML that starts with `<configuration>` or `<resources>`.
-fn is_surely_ours(path: &Path, source: &SourceFile) -> bool {
-    const SIGNS: [&str; 7] = [
+fn is_certainly_cluster_file(path: &Path, source: &SourceFile) -> bool {
+    const CIB_MARKERS: [&str; 7] = [
         "<cib",
         "<crm_config",
         "<primitive ",
@@ -147,15 +154,15 @@ fn is_surely_ours(path: &Path, source: &SourceFile) -> bool {
         "<fencing-",
         " uname=",
     ];
-    names::promises_configuration(path)
+    names::is_named_like_configuration(path)
         || match FileKind::of(source) {
-            Some(FileKind::Cib) => SIGNS.iter().any(|sign| source.text().contains(sign)),
+            Some(FileKind::Cib) => CIB_MARKERS.iter().any(|sign| source.text().contains(sign)),
             Some(_) => true,
             None => path.extension().is_some_and(|it| it == "xml"),
         }
 }
 
-fn without_copies(files: Vec<(PathBuf, SourceFile)>) -> (Vec<Read>, Vec<Copies>) {
+fn without_copies(files: Vec<(PathBuf, SourceFile)>) -> (Vec<InputFile>, Vec<Copies>) {
     let found = copies::find(&files);
     let mut all: Vec<Copies> = Vec::new();
     for (copy, original) in &found {
@@ -165,11 +172,14 @@ fn without_copies(files: Vec<(PathBuf, SourceFile)>) -> (Vec<Read>, Vec<Copies>)
                 .map(|(path, _)| path_name(path))
                 .unwrap_or_default()
         };
-        let (copy, of) = (name(copy), name(original));
-        match all.iter_mut().find(|copies| copies.of == of) {
+        let (copy, original_name) = (name(copy), name(original));
+        match all
+            .iter_mut()
+            .find(|copies| copies.original_name == original_name)
+        {
             Some(copies) => copies.names.push(copy),
             None => all.push(Copies {
-                of,
+                original_name,
                 names: vec![copy],
             }),
         }
@@ -179,7 +189,7 @@ fn without_copies(files: Vec<(PathBuf, SourceFile)>) -> (Vec<Read>, Vec<Copies>)
         .into_iter()
         .enumerate()
         .filter(|(at, _)| !is_copy(*at));
-    let rest = rest.map(|(_, (path, source))| Read {
+    let rest = rest.map(|(_, (path, source))| InputFile {
         origin: path.parent().unwrap_or(&path).to_owned(),
         input: Input::Found(path),
         source,
@@ -187,12 +197,14 @@ fn without_copies(files: Vec<(PathBuf, SourceFile)>) -> (Vec<Read>, Vec<Copies>)
     (rest.collect(), all)
 }
 
-/// Of the many inputs that the scheduler keeps, takes out all but the newest: its name, and theirs.
+/// If there are many scheduler inputs, removes all but the newest from `paths`. Returns the name of the newest, and the
+/// removed names.
 fn take_older_inputs(paths: &mut Vec<PathBuf>) -> Option<(String, Vec<String>)> {
-    let is_input =
-        |path: &&PathBuf| names::is_scheduler_input(path) && names::promises_configuration(path);
+    let is_input = |path: &&PathBuf| {
+        names::is_scheduler_input(path) && names::is_named_like_configuration(path)
+    };
     let inputs = paths.iter().filter(is_input);
-    if inputs.clone().count() <= FEW {
+    if inputs.clone().count() <= MAX_SCHEDULER_INPUTS {
         return None;
     }
     let changed = |path: &&PathBuf| path.metadata().and_then(|it| it.modified()).ok();
@@ -217,12 +229,12 @@ pub(super) fn files_in(folder: &Path) -> Result<Vec<PathBuf>, InputError> {
     Ok(files)
 }
 
-/// Whether this is a file, or a link that leads nowhere and is called like one that would have to be read.
+/// Returns whether the path is a regular file, or a dangling link whose name suggests a configuration.
 pub(super) fn is_file(path: &Path) -> bool {
     match path.metadata() {
-        // A disk image beside the files of a cluster is none of them.
+        // Skip oversized files, such as disk images, unless they look like a configuration or an archive.
         Ok(it) if it.len() > limits::TEXT as u64 => {
-            it.is_file() && (names::promises_configuration(path) || is_archive(path))
+            it.is_file() && (names::is_named_like_configuration(path) || is_archive(path))
         }
         Ok(it) => it.is_file(),
         Err(_) => names::may_be_configuration(path),

@@ -1,4 +1,4 @@
-//! Configurations in a folder that are not XML. They are checked where there is no CIB beside them.
+//! Configurations in crm or pcs syntax found in a folder. They are checked only if the folder has no CIB.
 
 use std::fmt;
 
@@ -7,7 +7,7 @@ use cib_model::input::OtherFormat;
 
 use crate::text::sanitize::plain;
 
-/// A configuration that only crm or pcs read.
+/// A configuration file in crm or pcs syntax.
 #[derive(Debug)]
 pub(super) struct ForeignSyntax {
     name: String,
@@ -15,8 +15,9 @@ pub(super) struct ForeignSyntax {
 }
 
 impl ForeignSyntax {
-    /// None for all other texts, and for a script: that tells how a cluster was made, not how it is.
-    pub(super) fn of(source: &SourceFile) -> Option<Self> {
+    /// Returns `None` for other text, and for scripts, which show how a cluster was built rather than its current
+    /// state.
+    pub(super) fn detect(source: &SourceFile) -> Option<Self> {
         if source.text().starts_with("#!") {
             return None;
         }

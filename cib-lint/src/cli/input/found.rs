@@ -1,4 +1,4 @@
-//! What a file of a folder is, which nobody has named.
+//! Classifies files that were found in a folder rather than named by the user.
 
 use std::path::Path;
 
@@ -7,28 +7,28 @@ use cib_model::input::{FileKind, SourceError};
 use cib_model::text::Compression;
 
 use super::InputError;
-use crate::input::{self, Unfit, content, names, reports};
+use crate::input::{self, InputRejection, content, names, reports};
 
-/// What a file turns out to be.
-pub(super) enum Found {
-    /// It can be one of the files of a cluster.
-    Ours(SourceFile),
-    /// A text of another kind.
+/// The classification of a file found in a folder.
+pub(super) enum FoundFile {
+    /// A possible cluster file.
+    Cluster(SourceFile),
+    /// A text file of another kind.
     Other(SourceFile),
-    /// A report of cib-lint, or another one for a build server.
+    /// A report of cib-lint, or another report for a build server.
     Report,
-    /// It is no text.
+    /// A file that is not text.
     Unknown,
 }
 
-impl Found {
+impl FoundFile {
     pub(super) fn new(path: &Path, bytes: Vec<u8>) -> Result<Self, InputError> {
-        let may_be_skipped = !names::promises_configuration(path) && !names::is_archive(path);
-        let start = may_be_skipped.then(|| legible(&bytes));
-        let source = match input::text(&path.to_string_lossy(), bytes) {
+        let may_be_skipped = !names::is_named_like_configuration(path) && !names::is_archive(path);
+        let start = may_be_skipped.then(|| ascii_prefix(&bytes));
+        let source = match input::decode(&path.to_string_lossy(), bytes) {
             Ok(source) => source,
-            Err(Unfit::NoText { reason, .. })
-                if start.is_some_and(|start| !is_of_cluster(path, start, reason)) =>
+            Err(InputRejection::NotText { reason, .. })
+                if start.is_some_and(|start| !belongs_to_cluster(path, start, reason)) =>
             {
                 return Ok(Self::Unknown);
             }
@@ -37,15 +37,15 @@ impl Found {
         if reports::is_report(&source) {
             return Ok(Self::Report);
         }
-        if may_be_skipped && !input::is_ours(&source) {
+        if may_be_skipped && !input::is_cluster_file(&source) {
             return Ok(Self::Other(source));
         }
-        Ok(Self::Ours(input::fit(source)?))
+        Ok(Self::Cluster(input::validate(source)?))
     }
 }
 
-/// The start of a file as far as it is ASCII, whatever its encoding is. Of compressed data it is what unpacks.
-fn legible(bytes: &[u8]) -> String {
+/// Returns the ASCII text at the start of a file, whatever its encoding. Compressed data is unpacked first.
+fn ascii_prefix(bytes: &[u8]) -> String {
     const START: usize = 1 << 16;
     let unpacked = Compression::of(bytes).map(|it| it.unpack_start(START, bytes));
     let bytes = unpacked.as_deref().unwrap_or(bytes);
@@ -54,8 +54,8 @@ fn legible(bytes: &[u8]) -> String {
     String::from_utf8_lossy(&start).into_owned()
 }
 
-/// Whether it is only the encoding of a text that is wrong.
-fn is_text(reason: SourceError) -> bool {
+/// Returns whether the error concerns only the text encoding.
+fn is_encoding_error(reason: SourceError) -> bool {
     matches!(
         reason,
         SourceError::Misencoded { .. }
@@ -65,15 +65,15 @@ fn is_text(reason: SourceError) -> bool {
     )
 }
 
-/// Whether a file that cannot be read is one of the files of a cluster: one that is skipped for an accent in a comment, or for
-/// a missing end, would leave the others to be judged without it.
-fn is_of_cluster(path: &Path, start: String, reason: SourceError) -> bool {
+/// Returns whether an undecodable file belongs to a cluster. Silently skipping it, for an accent in a comment or a
+/// truncated end, would check the other files without it.
+fn belongs_to_cluster(path: &Path, start: String, reason: SourceError) -> bool {
     let is_damaged = matches!(reason, SourceError::Damaged(_));
     let is_unread = matches!(reason, SourceError::UnreadCompression { .. });
     if is_unread || is_damaged && start.is_empty() {
         return names::may_be_configuration(path);
     }
-    (is_damaged || is_text(reason))
-        && (content::holds_configuration(path, &start)
+    (is_damaged || is_encoding_error(reason))
+        && (content::contains_configuration(path, &start)
             || FileKind::of(&SourceFile::new("", start)).is_some())
 }

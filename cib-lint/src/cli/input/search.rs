@@ -1,4 +1,4 @@
-//! Searches the folders below one that has no cluster itself, such as the root of a repository.
+//! Searches the subfolders of a folder that has no cluster itself, such as the root of a repository.
 
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -15,17 +15,17 @@ use crate::text::sanitize::plain;
 
 const VERSION_CONTROL: [&str; 4] = [".git", ".hg", ".jj", ".svn"];
 
-/// The folders below a folder.
+/// The subfolders and errors found by a search.
 #[derive(Default)]
-pub(super) struct Found {
-    /// The files of each folder. None for an unpacked archive.
+pub(super) struct SearchResult {
+    /// The files of each folder. `None` for an unpacked archive.
     pub(super) folders: BTreeMap<PathBuf, Option<Vec<PathBuf>>>,
     pub(super) errors: Vec<Note>,
 }
 
-/// Lists the folders below `top`, without what `.gitignore` excludes. Links to folders are not followed.
-pub(super) fn below(top: &Path) -> Found {
-    let mut found = Found::default();
+/// Lists the folders below `top`, except for paths that `.gitignore` excludes. Links to folders are not followed.
+pub(super) fn subfolders(top: &Path) -> SearchResult {
+    let mut found = SearchResult::default();
     let mut archive: Option<PathBuf> = None;
     for entry in walker(top).build() {
         let entry = match entry {
@@ -33,7 +33,7 @@ pub(super) fn below(top: &Path) -> Found {
             Err(error) => {
                 let name = top.to_string_lossy();
                 let message = format!("cannot search all of {name}: {error}");
-                found.errors.push(Note::unread(&name, plain(&message)));
+                found.errors.push(Note::unreadable(&name, plain(&message)));
                 continue;
             }
         };
@@ -42,8 +42,8 @@ pub(super) fn below(top: &Path) -> Found {
             continue;
         }
         if is_folder(&entry) {
-            if Archive::of_folder(path)
-                .or_else(|| Archive::of_nodes(path))
+            if Archive::from_folder(path)
+                .or_else(|| Archive::from_node_folders(path))
                 .is_some()
             {
                 found.folders.insert(path.to_owned(), None);
@@ -61,10 +61,10 @@ pub(super) fn below(top: &Path) -> Found {
 }
 
 /// Returns a note for each subfolder with a configuration or an archive, in a folder that is not searched because it has a CIB.
-pub(super) fn unsearched(top: &Path) -> Vec<Note> {
-    // The folder can be a home folder, and the user has not asked for a search.
-    const MOST_ENTRIES: usize = 10_000;
-    let entries = walker(top).build().take(MOST_ENTRIES).flatten();
+pub(super) fn notes_for_unsearched(top: &Path) -> Vec<Note> {
+    // Limit the walk: this may be a home folder, and the user has not asked for a search.
+    const MAX_ENTRIES: usize = 10_000;
+    let entries = walker(top).build().take(MAX_ENTRIES).flatten();
     let cibs = entries.filter(|entry| entry.depth() > 1 && may_have_cib(entry.path()));
     let folders = cibs.filter_map(|entry| {
         entry
@@ -93,7 +93,7 @@ fn may_have_cib(path: &Path) -> bool {
             File::open(path).and_then(|file| file.take(content::START).read_to_end(&mut start));
         read.is_ok() && content::starts_as_cib(&start)
     };
-    match Role::of(&path.to_string_lossy()) {
+    match Role::from_path(&path.to_string_lossy()) {
         None | Some(Role::Corosync | Role::Running | Role::Stopped | Role::Controller) => false,
         Some(role) => path.is_file() && (role != Role::Xml || starts_as_cib()),
     }

@@ -7,11 +7,11 @@ use crate::cli::args::LintArgs;
 use crate::cli::input;
 use crate::text::sanitize::plain;
 
-/// Refuses reports that would replace an input of a run with these arguments and this file of settings.
+/// Fails if an `--output` path would overwrite an input, the baseline or the settings file.
 pub(in crate::cli) fn check(args: &LintArgs, settings: Option<&Path>) -> Result<(), OutputError> {
     let mut reports = args.output.iter().map(|(_, path)| path);
     match reports.find(|report| is_input(report, args, settings)) {
-        Some(path) => Err(OutputError::Needed(
+        Some(path) => Err(OutputError::OverwritesInput(
             plain(&path.to_string_lossy()).into_owned(),
         )),
         None => Ok(()),
@@ -22,7 +22,7 @@ fn is_input(report: &Path, args: &LintArgs, settings: Option<&Path>) -> bool {
     let Ok(file) = report.canonicalize() else {
         return false;
     };
-    // A link in an input folder is an input, wherever it leads.
+    // A link in an input folder is an input, wherever it points.
     let folder = std::path::absolute(report).ok();
     let folder = folder.and_then(|it| it.parent()?.canonicalize().ok());
     let is_below =

@@ -1,4 +1,4 @@
-//! Settings of a file where no flag says otherwise.
+//! Merges the settings file into the command-line arguments.
 
 use cib_model::value::Scalar as _;
 use cib_model::{Version, facts};
@@ -8,8 +8,8 @@ use crate::cli::args::{LintArgs, schema};
 use crate::linter::selector::{RuleSelector, UnknownChoice};
 use crate::text::sanitize::plain;
 
-/// Adds the settings to the arguments. A flag takes the place of the setting of its name; severities of flags come behind
-/// those of the file, so that they count.
+/// Adds the settings to the arguments. A flag overrides the setting of the same name. Severities from flags are
+/// appended to those from the file, so that they win.
 pub(in crate::cli) fn apply(settings: &Settings, args: &mut LintArgs) -> Result<(), SettingsError> {
     let file = &settings.file;
     let choice = |name: &str| {
@@ -21,7 +21,7 @@ pub(in crate::cli) fn apply(settings: &Settings, args: &mut LintArgs) -> Result<
         choices.collect::<Result<Vec<RuleSelector>, _>>()
     };
     let (select, ignore) = (choices(&file.select)?, choices(&file.ignore)?);
-    // --category and --target choose rules, too.
+    // --category and --target also select rules.
     if args.select.is_empty() && args.category.is_empty() && args.target.is_none() {
         args.never.clone_from(&args.ignore);
         args.select = select;
@@ -36,7 +36,7 @@ pub(in crate::cli) fn apply(settings: &Settings, args: &mut LintArgs) -> Result<
         ))
     });
     let mut severities = severities.collect::<Result<Vec<_>, SettingsError>>()?;
-    // Those of single rules count whatever their names.
+    // Severities of single rules go last, so that they win regardless of the alphabetical order of the keys.
     severities.sort_by_key(|(choice, _)| matches!(choice, RuleSelector::Rule(_)));
     severities.append(&mut args.severity);
     args.severity = severities;

@@ -10,14 +10,14 @@ use cib_model::input::FileKind;
 
 use super::Settings;
 use crate::cli::args::{Format, LintArgs, Target};
-use crate::cli::input::Read;
+use crate::cli::input::InputFile;
 use crate::cli::output::{Stream, overwrite};
-use crate::cli::{agents, clock, select, settings};
+use crate::cli::{agents, select, settings, system_time};
 use crate::linter::suppress::allow::Allow;
 use crate::linter::{Config, Linter};
 
-/// The options for the clusters that share a file of settings.
-pub(in crate::cli) struct Scope {
+/// The options for the clusters that share a settings file.
+pub(in crate::cli) struct SettingsScope {
     /// The arguments, with the settings added.
     pub(in crate::cli) args: LintArgs,
     pub(in crate::cli) settings: Option<SourceFile>,
@@ -25,26 +25,29 @@ pub(in crate::cli) struct Scope {
 }
 
 /// The files of a cluster, and the index of its scope.
-pub(in crate::cli) struct Job<F> {
+pub(in crate::cli) struct ClusterJob<F> {
     pub(in crate::cli) scope: usize,
     pub(in crate::cli) files: Vec<F>,
 }
 
 /// The scopes, at least one, and the clusters in their order.
-type Assigned = (Vec<Scope>, Vec<Job<Read>>);
+type ScopesAndJobs = (Vec<SettingsScope>, Vec<ClusterJob<InputFile>>);
 
 /// Reads the settings of each cluster.
 pub(in crate::cli) fn assign(
     args: &LintArgs,
-    clusters: Vec<Vec<Read>>,
-) -> Result<Assigned, Box<dyn Error>> {
+    clusters: Vec<Vec<InputFile>>,
+) -> Result<ScopesAndJobs, Box<dyn Error>> {
     let (mut paths, mut jobs) = (Vec::new(), Vec::new());
-    for (path, files) in clusters.into_iter().flat_map(|it| by_settings(args, it)) {
+    for (path, files) in clusters
+        .into_iter()
+        .flat_map(|it| group_by_settings(args, it))
+    {
         let scope = paths.iter().position(|it| *it == path).unwrap_or_else(|| {
             paths.push(path);
             paths.len() - 1
         });
-        jobs.push(Job { scope, files });
+        jobs.push(ClusterJob { scope, files });
     }
     if paths.is_empty() {
         let first = args.paths.first();
@@ -58,14 +61,17 @@ pub(in crate::cli) fn assign(
             .iter()
             .filter(|job| job.scope == at)
             .flat_map(|job| &job.files);
-        Scope::new(args.clone(), path.as_deref(), files, jobs.len() == 1)
+        SettingsScope::new(args.clone(), path.as_deref(), files, jobs.len() == 1)
     });
     Ok((scopes.collect::<Result<_, _>>()?, jobs))
 }
 
 /// Finds the settings for files that were named together. If several of them are CIBs, each file has its own.
-fn by_settings(args: &LintArgs, files: Vec<Read>) -> Vec<(Option<PathBuf>, Vec<Read>)> {
-    let find = |read: &Read| settings::find(args, &read.origin);
+fn group_by_settings(
+    args: &LintArgs,
+    files: Vec<InputFile>,
+) -> Vec<(Option<PathBuf>, Vec<InputFile>)> {
+    let find = |read: &InputFile| settings::find(args, &read.origin);
     let mut cibs = files
         .iter()
         .filter(|it| FileKind::is_read_as_cib(&it.source));
@@ -73,7 +79,7 @@ fn by_settings(args: &LintArgs, files: Vec<Read>) -> Vec<(Option<PathBuf>, Vec<R
         let path = cib.and_then(find).or_else(|| find(files.first()?));
         return vec![(path, files)];
     }
-    let mut groups: Vec<(Option<PathBuf>, Vec<Read>)> = Vec::new();
+    let mut groups: Vec<(Option<PathBuf>, Vec<InputFile>)> = Vec::new();
     for file in files {
         let path = find(&file);
         match groups.iter_mut().find(|(known, _)| *known == path) {
@@ -84,11 +90,11 @@ fn by_settings(args: &LintArgs, files: Vec<Read>) -> Vec<(Option<PathBuf>, Vec<R
     groups
 }
 
-impl Scope {
+impl SettingsScope {
     fn new<'r>(
         mut args: LintArgs,
         path: Option<&Path>,
-        files: impl Iterator<Item = &'r Read>,
+        files: impl Iterator<Item = &'r InputFile>,
         is_alone: bool,
     ) -> Result<Self, Box<dyn Error>> {
         let mut settings = path.map(Settings::read).transpose()?;
@@ -115,7 +121,7 @@ impl Scope {
 fn config<'r>(
     args: &LintArgs,
     allows: Vec<Allow>,
-    files: impl Iterator<Item = &'r Read>,
+    files: impl Iterator<Item = &'r InputFile>,
 ) -> Result<Config, Box<dyn Error>> {
     let (target, platform) = match args.target {
         None => (None, None),
@@ -127,10 +133,10 @@ fn config<'r>(
         schema: args.schema,
         target,
         platform,
-        now: Some(args.now.unwrap_or_else(clock)),
+        now: Some(args.now.unwrap_or_else(system_time)),
         profiles: args.profile.clone(),
         commands: args.commands.map(Into::into),
-        agents: agents::agents(&args.agents, files.map(|read| &read.source))?,
+        agents: agents::load(&args.agents, files.map(|read| &read.source))?,
         drill: args.drill,
         rules: select::rules(args),
         severities: args.severity.clone(),
@@ -138,29 +144,29 @@ fn config<'r>(
     })
 }
 
-/// A linter that leaves out the work that this run does not need.
+/// Builds a linter that skips the work that this run does not need.
 fn linter(config: Config, args: &LintArgs, is_alone: bool) -> Linter {
     let mut linter = Linter::new(config);
     if is_alone {
-        linter = linter.alone();
+        linter = linter.with_all_processors();
     }
-    // To fix a file is to lint it again and again.
+    // Fixing lints the file repeatedly.
     if args.fixes.fix || args.fixes.diff {
         return linter;
     }
-    // A brief linter computes no fingerprints.
+    // A linter without details computes no fingerprints.
     if args.baseline.is_none() && args.formats(Stream::Stdout).all(|it| it == Format::Concise) {
-        linter = linter.brief();
+        linter = linter.without_details();
     }
     linter
 }
 
-/// Returns the message for two profiles of which a cluster can have only one.
+/// Returns an error message if two of the profiles exclude each other.
 pub(in crate::cli) fn conflicting_profiles(profiles: &[&'static Profile]) -> Option<String> {
-    let mut of_layers: HashMap<&str, &'static Profile> = HashMap::new();
+    let mut by_layer: HashMap<&str, &'static Profile> = HashMap::new();
     profiles.iter().find_map(|profile| {
         let layer = profile.layer.name();
-        let first = *of_layers.entry(layer).or_insert(profile);
+        let first = *by_layer.entry(layer).or_insert(profile);
         (first.name != profile.name).then(|| {
             format!(
                 "the profiles `{}` and `{}` exclude each other: a cluster has one {layer}; run cib-lint once for each",

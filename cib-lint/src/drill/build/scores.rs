@@ -6,55 +6,57 @@ use std::collections::BTreeSet;
 use cib_model::Cluster;
 use cib_model::drill::{Drill, Event, NodeScore};
 
-use super::Hidden;
+use super::Redactor;
 use crate::drill::{DrillReport, EventKind, PlacedInstance, PlayedEvent, Role, Service};
 
-/// Each explanation costs as much as an event.
-const MOST_UNSTARTED: usize = 3;
+/// The maximum number of unstarted services to explain. Each explanation costs as much as an event.
+const MAX_UNSTARTED: usize = 3;
 
-/// How much a primitive or group is drawn to each node after an event.
+/// The node scores of a primitive or group after an event.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Scores {
     /// The id of the primitive or group.
     pub resource: String,
-    /// The nodes, the best first.
+    /// The scores per node, best node first.
     pub nodes: Vec<NodeScores>,
-    /// Whether it has failed, and Pacemaker starts it only on the same node again.
+    /// Whether the resource has failed, and Pacemaker restarts it only on the same node.
     pub is_down: bool,
-    /// Why they are not known: words behind `because`.
+    /// The reason why the scores are unknown: a clause to follow "because".
     pub reason: Option<String>,
 }
 
-/// How much it is drawn to a node.
+/// The score of a resource on one node.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct NodeScores {
-    /// The node.
+    /// The name of the node.
     pub node: String,
-    /// Its role there after the event. None if it does not run there.
+    /// The role of the resource on this node after the event. `None` if it does not run here.
     pub role: Option<Role>,
-    /// The score. `-1000000` and `1000000` are the infinities.
+    /// The total score. `-1000000` and `1000000` mean `-INFINITY` and `INFINITY`.
     pub score: i32,
-    /// What it is made of, with the share of each, the largest first. What adds nothing tells why another node is taken.
+    /// The components of the score, each with its description, largest first. A component of 0 explains why another
+    /// node is chosen.
     pub parts: Vec<(String, i32)>,
 }
 
 impl DrillReport {
-    /// The scores of some services or primitives after an event, and of those that they follow: at most so many.
-    pub(in crate::drill) fn scores_of<'v>(
+    /// Returns the scores of these resources after an event, and of the resources that they are placed with, up to
+    /// `limit` entries.
+    pub(in crate::drill) fn explain_placements<'v>(
         &self,
         mut resources: Vec<String>,
-        most: usize,
+        limit: usize,
         cluster: &Cluster<'_>,
         drill: &Drill<'v, '_>,
         (event, played): (&Event<'v>, &PlayedEvent),
     ) -> Vec<Scores> {
-        let hidden = Hidden::new(cluster);
+        let redactor = Redactor::new(cluster);
         let others = played.is_default.then(|| drill.play(event).otherwise);
         let result = others.iter().flatten().find(|it| it.is_default);
         let mut all = Vec::new();
-        while let Some(resource) = resources.iter().take(most).nth(all.len()).cloned() {
+        while let Some(resource) = resources.iter().take(limit).nth(all.len()).cloned() {
             let scores = match drill.why_in(result, event, &resource) {
                 Ok(scores) => scores,
                 Err(reason) => {
@@ -62,15 +64,15 @@ impl DrillReport {
                         resource,
                         nodes: Vec::new(),
                         is_down: false,
-                        reason: Some(hidden.reason(&reason)),
+                        reason: Some(redactor.reason(&reason)),
                     });
                     continue;
                 }
             };
             let parts = scores.iter().flat_map(|node| &node.parts);
             for name in parts.filter_map(|part| part.follows) {
-                let name = hidden.name(name);
-                // A member of a group that is asked about has told what the group does.
+                let name = redactor.name(name);
+                // Explain each resource only once.
                 let is_known = |known: &String| *known == name;
                 if !resources.iter().any(is_known) {
                     resources.push(name);
@@ -78,7 +80,7 @@ impl DrillReport {
             }
             let nodes = scores
                 .iter()
-                .map(|it| self.node_scores(&hidden, &resource, it, played));
+                .map(|it| self.node_scores(&redactor, &resource, it, played));
             let mut nodes: Vec<_> = nodes.collect();
             nodes.sort_by_key(|it| (Reverse(it.role), Reverse(it.score)));
             all.push(Scores {
@@ -91,8 +93,8 @@ impl DrillReport {
         all
     }
 
-    /// The scores of the first services that run nowhere after the start, unless one option stops them all.
-    pub(in crate::drill) fn scores_of_unstarted(
+    /// Returns the scores of the first few services that do not start, unless a cluster option stops them all.
+    pub(in crate::drill) fn explain_unstarted(
         &self,
         cluster: &Cluster<'_>,
         drill: &Drill<'_, '_>,
@@ -105,13 +107,13 @@ impl DrillReport {
         };
         let gaps: BTreeSet<_> = self.gaps().collect();
         let services = self.services.iter();
-        let names = services.filter_map(|service| service.first_that(|it| gaps.contains(it)));
-        let names: Vec<_> = names.take(MOST_UNSTARTED).collect();
+        let names = services.filter_map(|service| service.first_matching(|it| gaps.contains(it)));
+        let names: Vec<_> = names.take(MAX_UNSTARTED).collect();
         let count = names.len();
-        self.scores_of(names, count, cluster, drill, (&Event::Start, start))
+        self.explain_placements(names, count, cluster, drill, (&Event::Start, start))
     }
 
-    /// Whether the resource fails with its service, and can only be started again where it failed.
+    /// Returns whether the resource belongs to the failing service, and can only restart on the node where it failed.
     fn is_down(&self, resource: &str, played: &PlayedEvent) -> bool {
         let failing = played.subject.as_deref().and_then(|it| self.service(it));
         let failing = failing.filter(|it| played.event == EventKind::ResourceFails && !it.is_clone);
@@ -120,7 +122,7 @@ impl DrillReport {
             && played.restarted.iter().any(|it| it == primitive)
     }
 
-    /// The primitive by which a group is told to be somewhere, else the resource itself.
+    /// Returns the first primitive of a group, which represents its location. Any other resource represents itself.
     fn first_primitive<'r>(&'r self, resource: &'r str) -> &'r str {
         let group = self.service(resource).filter(|it| it.name == resource);
         let first = group.and_then(|it| it.resources.first());
@@ -129,12 +131,12 @@ impl DrillReport {
 
     fn node_scores(
         &self,
-        hidden: &Hidden<'_>,
+        redactor: &Redactor<'_>,
         resource: &str,
         score: &NodeScore<'_>,
         played: &PlayedEvent,
     ) -> NodeScores {
-        let node = hidden.name(score.node);
+        let node = redactor.name(score.node);
         let primitive = self.first_primitive(resource);
         let placement = played.placement.iter();
         let there =
@@ -145,15 +147,15 @@ impl DrillReport {
             node,
             score: score.score,
             parts: parts
-                .map(|it| (hidden.words(&it.words), it.score))
+                .map(|it| (redactor.message(&it.words), it.score))
                 .collect(),
         }
     }
 
-    /// Each service that the first event moves, starts, stops, restarts or cannot start, or the first of its primitives that it does; fence
-    /// devices are of no interest.
-    pub(in crate::drill) fn changed(&self) -> Vec<String> {
-        let Some(event) = self.events.first().map(PlayedEvent::likely) else {
+    /// Returns the services that the first event moves, starts, stops, restarts or fails to start, except for fence
+    /// devices. A partly affected service is named by its first affected primitive.
+    pub(in crate::drill) fn affected_services(&self) -> Vec<String> {
+        let Some(event) = self.events.first().map(PlayedEvent::likely_outcome) else {
             return Vec::new();
         };
         let unstarted: BTreeSet<_> = self
@@ -162,7 +164,7 @@ impl DrillReport {
             .collect();
         let services = self.services.iter().filter(|it| !it.is_fence_device);
         let changed = services.filter_map(|service| {
-            // Of a clone it matters where it is promoted, and where it fails.
+            // For a clone, only the promoted instances and the failing one matter.
             let counts = |role| !service.is_clone || role == Role::Promoted;
             let places = |all: &[PlacedInstance], resource: &str| {
                 let there = all.iter().filter(|it| it.resource == resource);
@@ -170,7 +172,7 @@ impl DrillReport {
                 let there = there.map(|it| (it.node.clone(), it.role));
                 there.collect::<BTreeSet<_>>()
             };
-            service.first_that(|it| {
+            service.first_matching(|it| {
                 event.subject.as_deref() == Some(it)
                     || unstarted.contains(it)
                     || !event.restarted_nodes(it).is_empty()
@@ -182,8 +184,8 @@ impl DrillReport {
 }
 
 impl Service {
-    /// The first primitive of which something is true. If that is its first one, the name of the service.
-    fn first_that(&self, is: impl Fn(&str) -> bool) -> Option<String> {
+    /// Returns the first primitive that matches, or the name of the service if that is its first primitive.
+    fn first_matching(&self, is: impl Fn(&str) -> bool) -> Option<String> {
         match self.resources.iter().position(|it| is(it))? {
             0 => Some(self.name.clone()),
             at => Some(self.resources[at].clone()),

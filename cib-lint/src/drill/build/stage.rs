@@ -1,4 +1,4 @@
-//! Where the events of a report are played.
+//! Simulates single events and converts the outcomes to report data.
 
 use cib_model::Cluster;
 use cib_model::cib::{Operation, Setting};
@@ -7,26 +7,26 @@ use cib_model::drill::{Drill, Event, InstanceRole, Outcome, Placement, Restart};
 use cib_model::value::{Boolean, Role as ModelRole, Scalar as _};
 use foldhash::HashMap;
 
-use super::Hidden;
+use super::Redactor;
 use crate::drill::{
     EventKind, NotFenced, PlacedInstance, PlayedEvent, Reaction, RestartedInstance, Role,
 };
 
-/// The cluster, and what is known of it from earlier events.
-pub(in crate::drill) struct Stage<'s, 'v, 'c> {
+/// Simulates events on one cluster, with a cache that is shared between them.
+pub(in crate::drill) struct EventSimulator<'s, 'v, 'c> {
     cluster: &'v Cluster<'c>,
     drill: &'s Drill<'v, 'c>,
-    hidden: Hidden<'c>,
-    /// The same names come again with every event: each is looked at once.
+    redactor: Redactor<'c>,
+    /// A cache of redacted names, because every event repeats the same names.
     names: HashMap<&'v str, String>,
 }
 
-impl<'s, 'v, 'c> Stage<'s, 'v, 'c> {
+impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
     pub(in crate::drill) fn new(cluster: &'v Cluster<'c>, drill: &'s Drill<'v, 'c>) -> Self {
         Self {
             cluster,
             drill,
-            hidden: Hidden::new(cluster),
+            redactor: Redactor::new(cluster),
             names: HashMap::default(),
         }
     }
@@ -48,68 +48,71 @@ impl<'s, 'v, 'c> Stage<'s, 'v, 'c> {
             return played;
         }
         match (&outcome.after, &outcome.doubt) {
-            (Err(why), _) => played.reason = Some(self.hidden.reason(why)),
+            (Err(why), _) => played.reason = Some(self.redactor.reason(why)),
             (Ok(after), None) => {
-                played = self.ended(played, after, &outcome.restarts, &outcome.unforced);
+                played = self.with_outcome(played, after, &outcome.restarts, &outcome.unforced);
             }
             (Ok(after), Some(why)) => {
                 let assumed =
-                    self.ended(played.clone(), after, &outcome.restarts, &outcome.unforced);
+                    self.with_outcome(played.clone(), after, &outcome.restarts, &outcome.unforced);
                 let others = outcome.otherwise.iter().map(|it| PlayedEvent {
                     before: self.placement(&it.before),
                     is_default: it.is_default,
-                    condition: it.scores.as_ref().map(|it| self.hidden.words(it)),
-                    ..self.ended(reaction.clone(), &it.after, &it.restarts, &it.unforced)
+                    condition: it.scores.as_ref().map(|it| self.redactor.message(it)),
+                    ..self.with_outcome(reaction.clone(), &it.after, &it.restarts, &it.unforced)
                 });
                 played.possible = std::iter::once(assumed).chain(others).collect();
-                played.reason = Some(self.hidden.reason(why));
+                played.reason = Some(self.redactor.reason(why));
             }
         }
         for it in &outcome.alternatives {
-            let told = [
+            let targets = [
                 (&mut played.alternatives, &it.others),
                 (&mut played.stranded, &it.stranded),
                 (&mut played.rescued, &it.rescued),
             ];
-            for (all, of_this) in told {
-                all.push((self.hidden.name(it.resource), self.hidden.names(of_this)));
+            for (all, of_this) in targets {
+                all.push((
+                    self.redactor.name(it.resource),
+                    self.redactor.names(of_this),
+                ));
             }
         }
         played
     }
 
-    /// The event with what the cluster does before it places anything.
+    /// Returns the event with the cluster's immediate reaction, before any resource is placed.
     fn reaction(&self, event: &Event<'v>, outcome: &Outcome<'v>) -> PlayedEvent {
-        let mut played = subject(event, &self.hidden);
+        let mut played = new_event(event, &self.redactor);
         played.is_at_once = outcome.is_at_once;
         if let Event::ResourceFails { resource, node, .. } = event {
             let mut instances = outcome.before.instances.iter();
             let failing = instances.find(|it| it.resource == *resource && it.node == Some(node));
             let is_promoted = failing.is_some_and(|it| it.role == InstanceRole::Promoted);
-            let hands_off = hands_off(self.cluster, resource);
-            if hands_off == Some(Reaction::NothingInMaintenance) {
+            let unmanaged = unmanaged_reaction(self.cluster, resource);
+            if unmanaged == Some(Reaction::NothingInMaintenance) {
                 played.reaction = Reaction::NothingInMaintenance;
                 played.is_unnoticed = true;
                 played.is_at_once = false;
                 return played;
             }
-            let unnoticed = unnoticed(self.cluster, resource, is_promoted);
+            let unnoticed = unmonitored_reaction(self.cluster, resource, is_promoted);
             played.reaction = match (unnoticed, outcome.is_left_alone, outcome.is_standby_forced) {
                 (Some(nothing), ..) => nothing,
                 (None, true, _) => Reaction::LeftAlone,
                 (None, false, true) => Reaction::Standby,
-                (None, false, false) => hands_off.unwrap_or(Reaction::Recovery),
+                (None, false, false) => unmanaged.unwrap_or(Reaction::Recovery),
             };
             played.is_unnoticed = unnoticed.is_some();
             played.is_left_alone = outcome.is_left_alone;
         }
         played.not_fenced = outcome.to_fence.and_then(|it| not_fenced(self.cluster, it));
-        played.fenced_by = self.hidden.names(&outcome.fenced_by);
+        played.fenced_by = self.redactor.names(&outcome.fenced_by);
         played
     }
 
-    /// The event with one result.
-    fn ended(
+    /// Completes an event with one outcome.
+    fn with_outcome(
         &mut self,
         mut played: PlayedEvent,
         after: &Placement<'v>,
@@ -118,33 +121,36 @@ impl<'s, 'v, 'c> Stage<'s, 'v, 'c> {
     ) -> PlayedEvent {
         played.known = true;
         played.placement = self.placement(after);
-        let hidden = &self.hidden;
-        // Pacemaker does not restart an unmanaged resource, so that nothing restarts with it.
+        let redactor = &self.redactor;
+        // Pacemaker does not restart an unmanaged resource, so its dependents do not restart either.
         let restarts = if played.reaction == Reaction::Unmanaged {
             &[]
         } else {
             restarts
         };
-        played.restarted = restarts.iter().map(|it| hidden.name(it.resource)).collect();
+        played.restarted = restarts
+            .iter()
+            .map(|it| redactor.name(it.resource))
+            .collect();
         played.restarted.dedup();
         let restarts = restarts.iter().map(|it| RestartedInstance {
-            resource: hidden.name(it.resource),
-            node: hidden.name(it.node),
-            via: it.via.map(|it| hidden.name(it)),
-            reason: it.reason.as_ref().map(|it| hidden.words(it)),
+            resource: redactor.name(it.resource),
+            node: redactor.name(it.node),
+            via: it.via.map(|it| redactor.name(it)),
+            reason: it.reason.as_ref().map(|it| redactor.message(it)),
         });
         played.restarts = restarts.collect();
-        played.unforced = hidden.names(unforced);
+        played.unforced = redactor.names(unforced);
         played
     }
 
     fn placement(&mut self, of: &Placement<'v>) -> Vec<PlacedInstance> {
-        placement(of, &self.hidden, &mut self.names)
+        placement(of, &self.redactor, &mut self.names)
     }
 }
 
-/// An event of which nothing is known yet.
-pub(in crate::drill) fn subject(event: &Event<'_>, hidden: &Hidden<'_>) -> PlayedEvent {
+/// Converts an event of the model to a report entry without an outcome.
+pub(in crate::drill) fn new_event(event: &Event<'_>, redactor: &Redactor<'_>) -> PlayedEvent {
     let (kind, subject, instance, node) = match event {
         Event::NodeFails(node) => (EventKind::NodeFails, Some(*node), None, None),
         Event::NodeReturns(node) => (EventKind::NodeReturns, Some(*node), None, None),
@@ -164,9 +170,9 @@ pub(in crate::drill) fn subject(event: &Event<'_>, hidden: &Hidden<'_>) -> Playe
     };
     PlayedEvent {
         event: kind,
-        subject: subject.map(|it| hidden.name(it)),
+        subject: subject.map(|it| redactor.name(it)),
         instance,
-        node: node.map(|it| hidden.name(it)),
+        node: node.map(|it| redactor.name(it)),
         known: false,
         reason: None,
         placement: Vec::new(),
@@ -189,8 +195,9 @@ pub(in crate::drill) fn subject(event: &Event<'_>, hidden: &Hidden<'_>) -> Playe
     }
 }
 
-/// Returns the reaction to the failure of a resource that Pacemaker neither starts nor stops. None for a managed resource.
-fn hands_off(cluster: &Cluster<'_>, resource: &str) -> Option<Reaction> {
+/// Returns the reaction to the failure of a resource that is unmanaged or in maintenance. `None` for a managed
+/// resource.
+fn unmanaged_reaction(cluster: &Cluster<'_>, resource: &str) -> Option<Reaction> {
     let resource = cluster.resolved(cluster.resource(resource)?)?;
     let flag = |setting: Option<Setting<'_>>| Boolean::read(setting?.value.as_str()).ok();
     let settings = [
@@ -203,8 +210,13 @@ fn hands_off(cluster: &Cluster<'_>, resource: &str) -> Option<Reaction> {
     (flag(cluster.meta(resource, "is-managed")) == Some(false)).then_some(Reaction::Unmanaged)
 }
 
-/// Whether Pacemaker notices that a resource fails: a monitor is for promoted instances, or for all others.
-fn unnoticed(cluster: &Cluster<'_>, resource: &str, is_promoted: bool) -> Option<Reaction> {
+/// Returns the reaction if no monitor detects the failure. A monitor covers either the promoted instances or all
+/// others.
+fn unmonitored_reaction(
+    cluster: &Cluster<'_>,
+    resource: &str,
+    is_promoted: bool,
+) -> Option<Reaction> {
     let resource = cluster.resource(resource)?;
     let operations = cluster.operations(cluster.resolved(resource)?);
     let monitors = operations.iter().filter(|it| it.is_recurring_monitor());
@@ -213,7 +225,7 @@ fn unnoticed(cluster: &Cluster<'_>, resource: &str, is_promoted: bool) -> Option
         return Some(Reaction::Nothing);
     }
     let is_for_it = |it: &Operation<'_>| {
-        // One with an invalid role may be meant.
+        // A monitor with an invalid role may be intended for this one.
         let is_unclear = it.role.is_some() && it.for_role().is_none();
         is_unclear || is_promoted == (it.for_role() == Some(ModelRole::Promoted))
     };
@@ -231,10 +243,10 @@ fn not_fenced(cluster: &Cluster<'_>, node: &str) -> Option<NotFenced> {
 
 pub(in crate::drill) fn placement<'v>(
     of: &Placement<'v>,
-    hidden: &Hidden<'_>,
+    redactor: &Redactor<'_>,
     names: &mut HashMap<&'v str, String>,
 ) -> Vec<PlacedInstance> {
-    let mut name = |of: &'v str| names.entry(of).or_insert_with(|| hidden.name(of)).clone();
+    let mut name = |of: &'v str| names.entry(of).or_insert_with(|| redactor.name(of)).clone();
     let instances = of.instances.iter().map(|it| PlacedInstance {
         resource: name(it.resource),
         instance: it.instance,

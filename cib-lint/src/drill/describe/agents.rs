@@ -1,28 +1,32 @@
-//! What agents may decide otherwise at the start, in words.
+//! Describes where an agent may promote its resource instead at the start.
 
-use super::label::any_of;
-use super::node_event::MOST_NAMES;
+use super::label::join_with_or;
+use super::node_event::MAX_NAMES;
 use crate::drill::{DrillReport, PlayedEvent};
 use crate::text::phrases::{name, short_list};
 
-/// What could be promoted elsewhere: where the configuration does not decide, the words do not either.
-pub(in crate::drill) fn choices(report: &DrillReport, event: &PlayedEvent) -> Vec<String> {
-    let mut told: Vec<&str> = Vec::new();
+/// Returns a sentence for each service that could be promoted on another node, because the configuration does not
+/// decide.
+pub(in crate::drill) fn alternative_promotions(
+    report: &DrillReport,
+    event: &PlayedEvent,
+) -> Vec<String> {
+    let mut seen: Vec<&str> = Vec::new();
     let mut words = Vec::new();
     for (resource, nodes) in &event.alternatives {
         let mut services = report.services.iter();
         let service = services.find(|it| it.resources.contains(resource));
         let service = service.map_or(&**resource, |it| &it.name);
-        if told.contains(&service) {
+        if seen.contains(&service) {
             continue;
         }
-        told.push(service);
+        seen.push(service);
         let then = |resources: &[String], runs: &str, run: &str| {
-            let services = told_as_services(report, resources);
+            let services = collapse_to_services(report, resources);
             match &services[..] {
                 [] => String::new(),
                 [one] => format!("; then {} {runs}", name(one)),
-                many => format!("; then {} {run}", short_list(many, MOST_NAMES)),
+                many => format!("; then {} {run}", short_list(many, MAX_NAMES)),
             }
         };
         let rescued = then(event.rescued_by(resource), "runs", "run");
@@ -31,14 +35,14 @@ pub(in crate::drill) fn choices(report: &DrillReport, event: &PlayedEvent) -> Ve
         words.push(format!(
             "{} may be promoted on {} instead (its agent chooses){rescued}{stranded}",
             name(service),
-            any_of(&nodes)
+            join_with_or(&nodes)
         ));
     }
     words
 }
 
-/// The services of which these are all resources, and the rest of these by themselves.
-fn told_as_services(report: &DrillReport, resources: &[String]) -> Vec<String> {
+/// Replaces these resources by the name of their service wherever the list has all its members.
+fn collapse_to_services(report: &DrillReport, resources: &[String]) -> Vec<String> {
     let services = report.services.iter();
     let named = services.flat_map(|service| {
         let own = service.resources.iter();

@@ -1,12 +1,12 @@
-//! What becomes of one service when something happens.
+//! Computes and describes the effect of an event on one service.
 
-use super::places::{Part, Place, Places};
-use super::restart_nodes::Spot;
+use super::places::{Location, Locations, ServicePart};
+use super::restart_nodes::RestartNodes;
 use crate::drill::{EventKind, PlayedEvent, Reaction, Role};
 use crate::text::phrases::name;
 
-/// Why something moves that could stay.
-pub(in crate::drill) fn not_kept(are_many: bool) -> &'static str {
+/// Returns the phrase for services that move only for lack of stickiness.
+pub(in crate::drill) fn no_stickiness_note(are_many: bool) -> &'static str {
     if are_many {
         " although they could stay (no stickiness)"
     } else {
@@ -14,50 +14,50 @@ pub(in crate::drill) fn not_kept(are_many: bool) -> &'static str {
     }
 }
 
-/// How a service comes to another node.
+/// The move of a service to another node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::drill) struct Way<'r> {
+pub(in crate::drill) struct Move<'r> {
     pub(in crate::drill) to: &'r str,
-    /// The other node, where that is a surprise.
+    /// The source node, if the reader would not expect it.
     from: Option<&'r str>,
     is_back: bool,
-    /// Whether it could stay.
-    pub(in crate::drill) is_free: bool,
+    /// Whether the service could have stayed.
+    pub(in crate::drill) is_avoidable: bool,
 }
 
-impl<'r> Way<'r> {
-    pub(in crate::drill) fn to(node: &'r str) -> Self {
+impl<'r> Move<'r> {
+    pub(in crate::drill) fn new(node: &'r str) -> Self {
         Self {
             to: node,
             from: None,
             is_back: false,
-            is_free: false,
+            is_avoidable: false,
         }
     }
 }
 
-/// What becomes of a service. The order is that of the sentence: first what is stopped for good, then why others move.
+/// The effect of an event on a service. Variants are in sentence order: permanent stops first, then moves.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::drill) enum Change<'r> {
     Nowhere,
-    /// All instances of a clone stop, although one has failed; whether there are two.
+    /// All instances of a clone stop after one fails. The flag is set if there are exactly two.
     StopsEverywhere(bool),
     StillNowhere,
     StaysDown,
-    NobodyPromoted,
+    NonePromoted,
     Unmonitored,
     Stops(&'r str),
     Promoted(&'r str),
-    /// It is stopped before it is promoted.
+    /// The instance on this node is restarted, then promoted.
     RestartsPromoted(&'r str),
-    Moves(Way<'r>),
+    Moves(Move<'r>),
     Starts(&'r str),
     AlsoStarts(&'r str),
-    /// It runs on this node for a moment.
+    /// The service moves to this node and back again.
     Detours(&'r str),
-    Restarts(Spot<'r>),
+    Restarts(RestartNodes<'r>),
     Waits,
-    OthersRestart(Spot<'r>),
+    OthersRestart(RestartNodes<'r>),
     NotThereAgain,
 }
 
@@ -69,12 +69,12 @@ impl Change<'_> {
                 | Self::StopsEverywhere(_)
                 | Self::StillNowhere
                 | Self::StaysDown
-                | Self::NobodyPromoted
+                | Self::NonePromoted
         )
     }
 
-    /// What happens to one service, or to several. An event at the node `here` is told from there.
-    pub(in crate::drill) fn words(self, names: &str, are_many: bool, here: &str) -> String {
+    /// Describes this change for the services in `names`. The node `here`, where the event happens, is called "there".
+    pub(in crate::drill) fn describe(self, names: &str, are_many: bool, here: &str) -> String {
         let at = |node: &str| match node {
             node if node == here => "there".to_owned(),
             node => format!("on {}", name(node)),
@@ -98,7 +98,7 @@ impl Change<'_> {
                     s.to_uppercase()
                 )
             }
-            Self::NobodyPromoted => format!("{names} {is} promoted NOWHERE"),
+            Self::NonePromoted => format!("{names} {is} promoted NOWHERE"),
             Self::Unmonitored => {
                 format!("{names} stay{s} stopped, but Pacemaker still tries to fence with {them}")
             }
@@ -112,19 +112,25 @@ impl Change<'_> {
             Self::Moves(way) => {
                 let back = if way.is_back { " back" } else { "" };
                 let from = way.from.map(|node| format!(" from {}", name(node)));
-                let why = if way.is_free { not_kept(are_many) } else { "" };
+                let why = if way.is_avoidable {
+                    no_stickiness_note(are_many)
+                } else {
+                    ""
+                };
                 let from = from.unwrap_or_default();
                 format!("{names} move{s}{back}{from} to {}{why}", name(way.to))
             }
             Self::Starts(node) => format!("{names} start{s} {}", at(node)),
             Self::AlsoStarts(node) => format!("{names} start{s} {} too", at(node)),
-            Self::Restarts(spot) => format!("{names} restart{s}{}", spot.words()),
+            Self::Restarts(restart_nodes) => {
+                format!("{names} restart{s}{}", restart_nodes.describe())
+            }
             Self::Detours(node) => format!("{names} move{s} to {} and back again", name(node)),
             Self::Waits => format!("{names} wait{s} for it"),
             Self::Stops(node) => format!("{names} stop{s} {}", at(node)),
-            Self::OthersRestart(spot) => {
-                let (who, s) = match spot {
-                    Spot::Node(_) | Spot::Other => ("instance", "s"),
+            Self::OthersRestart(restart_nodes) => {
+                let (who, s) = match restart_nodes {
+                    RestartNodes::Node(_) | RestartNodes::Other => ("instance", "s"),
                     _ => ("instances", ""),
                 };
                 let whose = match names {
@@ -138,27 +144,27 @@ impl Change<'_> {
     }
 }
 
-/// What the changes of one event are called by.
-pub(in crate::drill) struct Telling<'r> {
+/// The context for computing the changes that one event causes.
+pub(in crate::drill) struct EventContext<'r> {
     pub(in crate::drill) event: &'r PlayedEvent,
-    /// What ran before a node failed that returns now.
-    pub(in crate::drill) origin: Option<Places<'r>>,
+    /// For a returning node: the placement before it failed.
+    pub(in crate::drill) origin: Option<Locations<'r>>,
     pub(in crate::drill) nodes: usize,
 }
 
-impl<'r> Telling<'r> {
-    pub(in crate::drill) fn changes(&self, part: &Part<'r>) -> Vec<Change<'r>> {
+impl<'r> EventContext<'r> {
+    pub(in crate::drill) fn changes(&self, part: &ServicePart<'r>) -> Vec<Change<'r>> {
         let origin = self.origin.as_ref();
         let ran = |node: &str| {
             let mut resources = part.resources.iter();
-            origin.is_some_and(|origin| resources.any(|it| origin.has(it, node)))
+            origin.is_some_and(|origin| resources.any(|it| origin.runs_on(it, node)))
         };
         let ran_somewhere = || {
             let mut resources = part.resources.iter();
-            origin.is_some_and(|origin| resources.any(|it| !origin.of(it).is_empty()))
+            origin.is_some_and(|origin| resources.any(|it| !origin.get(it).is_empty()))
         };
         if part.service.is_fence_device {
-            return self.of_device(part);
+            return self.device_changes(part);
         }
         match (part.before, part.after) {
             ([], []) if ran_somewhere() => vec![Change::StillNowhere],
@@ -171,11 +177,11 @@ impl<'r> Telling<'r> {
                 let starts = after.iter().map(|(node, _)| Change::Starts(node));
                 starts.collect()
             }
-            // A clone with a single instance moves as others do.
+            // A clone with a single instance moves like a primitive.
             ([(from, _)], [(to, _)]) if part.service.is_clone && from != to => {
-                vec![Change::Moves(Way::to(to))]
+                vec![Change::Moves(Move::new(to))]
             }
-            _ if part.service.is_clone => self.of_clone(part, ran),
+            _ if part.service.is_clone => self.clone_changes(part, ran),
             ([(from, _)], [(to, _)]) if from == to => Vec::new(),
             (_, after) => {
                 let mut resources = part.resources.iter();
@@ -185,11 +191,11 @@ impl<'r> Telling<'r> {
                 let from = part.before.first().map(|(node, _)| *node);
                 let from = from.filter(|_| is_back && self.nodes > 2);
                 let moves = after.iter().map(|(node, _)| {
-                    Change::Moves(Way {
+                    Change::Moves(Move {
                         to: node,
                         from: from.filter(|_| !ran(node)),
                         is_back: ran(node),
-                        is_free: could_stay,
+                        is_avoidable: could_stay,
                     })
                 });
                 moves.collect()
@@ -197,35 +203,36 @@ impl<'r> Telling<'r> {
         }
     }
 
-    /// A fence device fences wherever it runs. Only one that nobody monitors is worth a word, while there are nodes left to
-    /// fence, and one that fails: others may move with it.
-    fn of_device(&self, part: &Part<'r>) -> Vec<Change<'r>> {
+    /// Returns the changes of a fence device. It can fence wherever it runs, so only two cases are reported: it stops
+    /// while there are still nodes to fence, or it fails and moves, which can move others too.
+    fn device_changes(&self, part: &ServicePart<'r>) -> Vec<Change<'r>> {
         let is_alone = self.event.event != EventKind::ResourceFails && self.nodes <= 2;
         match (part.before, part.after) {
             ([_, ..], []) if !is_alone => vec![Change::Unmonitored],
             ([(from, _)], [(to, _)]) if from != to && self.has_failed(part) => {
-                vec![Change::Moves(Way::to(to))]
+                vec![Change::Moves(Move::new(to))]
             }
             _ => Vec::new(),
         }
     }
 
-    fn has_failed(&self, part: &Part<'_>) -> bool {
+    fn has_failed(&self, part: &ServicePart<'_>) -> bool {
         let subject = self.event.subject.as_deref();
         self.event.event == EventKind::ResourceFails
             && subject.is_some_and(|it| part.resources.contains(&it))
     }
 
-    /// An instance that goes and comes with its node is not worth a word.
-    fn of_clone(&self, part: &Part<'r>, ran: impl Fn(&str) -> bool) -> Vec<Change<'r>> {
+    /// Returns the changes of a clone. An instance that stops and starts with its node is not reported.
+    fn clone_changes(&self, part: &ServicePart<'r>, ran: impl Fn(&str) -> bool) -> Vec<Change<'r>> {
         let (before, after) = (part.before, part.after);
-        let is_there = |places: &[Place<'_>], node: &str| places.iter().any(|(at, _)| *at == node);
-        let is_promoted = |place: &&Place<'_>| place.1 == Role::Promoted;
+        let is_there =
+            |places: &[Location<'_>], node: &str| places.iter().any(|(at, _)| *at == node);
+        let is_promoted = |place: &&Location<'_>| place.1 == Role::Promoted;
         let mut changes = Vec::new();
         let new = after.iter().filter(is_promoted);
         let new = new.filter(|place| !before.contains(place));
-        // Where all are promoted, one more is as it was.
-        let count = |places: &[Place<'_>]| places.iter().filter(is_promoted).count();
+        // If several instances are promoted, the returning one only restores the earlier state.
+        let count = |places: &[Location<'_>]| places.iter().filter(is_promoted).count();
         let is_restored = self.event.event == EventKind::NodeReturns && count(before) > 0;
         let is_restored = is_restored && count(after) > count(before);
         let new = new.filter(|(node, _)| !(is_restored && ran(node)));
@@ -237,9 +244,9 @@ impl<'r> Telling<'r> {
             _ => Change::Promoted(node),
         }));
         if before.iter().any(|it| is_promoted(&it)) && !after.iter().any(|it| is_promoted(&it)) {
-            changes.push(Change::NobodyPromoted);
+            changes.push(Change::NonePromoted);
         }
-        let here = self.event.at();
+        let here = self.event.affected_node();
         let is_lost = match self.event.event {
             EventKind::NodeFails | EventKind::NodeStandby => true,
             _ => {

@@ -1,15 +1,15 @@
-//! What becomes of all services, as one sentence.
+//! Combines the changes of all services into one sentence.
 
 use std::collections::BTreeMap;
 
-use super::change::{Change, Telling, Way, not_kept};
-use super::node_event::{Course, MOST_NAMES, NOTHING};
-use super::places::Part;
-use super::restart_nodes::Spot;
+use super::change::{Change, EventContext, Move, no_stickiness_note};
+use super::node_event::{Description, MAX_NAMES, NOTHING_MOVES};
+use super::places::ServicePart;
+use super::restart_nodes::RestartNodes;
 use crate::drill::{EventKind, PlayedEvent, Role};
 use crate::text::phrases::short_list;
 
-/// What fails, where all of it shares one fate.
+/// The pronouns that replace the names of the failing services.
 const IT: &str = "it";
 const BOTH: &str = "both";
 const ALL: &str = "all ";
@@ -18,10 +18,10 @@ fn is_several(pronoun: &str) -> bool {
     pronoun == BOTH || pronoun.starts_with(ALL)
 }
 
-/// What stands behind the name of a service whose promoted instance is meant.
+/// The suffix that marks the promoted instance of a service.
 pub(in crate::drill) const PROMOTED: &str = " (promoted)";
 
-/// What happens to which services: first to those where something fails, then to those that move although nothing failed there.
+/// Service names, grouped by change. The flag in the key is set for moves away from unaffected nodes, which sort last.
 #[derive(Debug, Default)]
 pub(in crate::drill) struct Changes<'r> {
     pub(in crate::drill) by_kind: BTreeMap<(bool, Change<'r>), Vec<String>>,
@@ -31,11 +31,11 @@ impl<'r> Changes<'r> {
     pub(in crate::drill) fn add(
         &mut self,
         event: &PlayedEvent,
-        part: &Part<'r>,
+        part: &ServicePart<'r>,
         changes: &[Change<'r>],
     ) {
         let ran_here = part.before.iter().any(|(node, role)| {
-            *node == event.at() && (!part.service.is_clone || *role == Role::Promoted)
+            *node == event.affected_node() && (!part.service.is_clone || *role == Role::Promoted)
         });
         for change in changes {
             let is_elsewhere = !ran_here
@@ -46,7 +46,7 @@ impl<'r> Changes<'r> {
                 );
             let known = self.by_kind.entry((is_elsewhere, *change)).or_default();
             for name in &part.names {
-                // Several instances of a clone may do the same on a node.
+                // Several instances of a clone may have the same change on one node.
                 if !known.iter().any(|it| it == name) {
                     known.push((*name).to_owned());
                 }
@@ -54,27 +54,27 @@ impl<'r> Changes<'r> {
         }
     }
 
-    /// What runs as before, and was stopped in between.
+    /// Adds the resources that restart on the same node.
     pub(in crate::drill) fn add_restarts(
         &mut self,
-        telling: &Telling<'r>,
-        part: &Part<'r>,
-        change: fn(Spot<'r>) -> Change<'r>,
+        context: &EventContext<'r>,
+        part: &ServicePart<'r>,
+        change: fn(RestartNodes<'r>) -> Change<'r>,
     ) {
-        // Of a clone, other instances may come and go at the same time.
+        // For a clone, other instances may start or stop at the same time.
         let has_moved = !part.service.is_clone && part.before != part.after;
         if part.service.is_fence_device || has_moved {
             return;
         }
         let mut alike: BTreeMap<Vec<&str>, Vec<&str>> = BTreeMap::new();
         for resource in &part.resources {
-            let nodes = telling.event.restarted_nodes(resource);
+            let nodes = context.event.restarted_nodes(resource);
             let is_promoted = |node: &str| {
                 let is_there = |places: &[_]| places.contains(&(node, Role::Promoted));
                 is_there(part.after) && !is_there(part.before)
             };
-            let is_told = matches!(nodes[..], [node] if is_promoted(node));
-            if !nodes.is_empty() && !is_told {
+            let is_reported = matches!(nodes[..], [node] if is_promoted(node));
+            if !nodes.is_empty() && !is_reported {
                 alike.entry(nodes).or_default().push(resource);
             }
         }
@@ -84,22 +84,22 @@ impl<'r> Changes<'r> {
             } else {
                 &restarted
             };
-            let spot = Spot::new(telling.event, part, &nodes, telling.nodes);
+            let restart_nodes = RestartNodes::new(context.event, part, &nodes, context.nodes);
             let via = |resource: &&str| {
-                let mut restarts = telling.event.restarts.iter();
+                let mut restarts = context.event.restarts.iter();
                 restarts.find(|it| it.resource == *resource)?.via.as_deref()
             };
             let change = restarted
                 .iter()
                 .find_map(via)
-                .map_or(change(spot), Change::Detours);
+                .map_or(change(restart_nodes), Change::Detours);
             let known = self.by_kind.entry((false, change)).or_default();
             known.extend(names.iter().map(|&name| name.to_owned()));
         }
     }
 
-    /// Puts a pronoun for what the first column names already, where the same happens to all of it.
-    pub(in crate::drill) fn rename(&mut self, subjects: &[&str]) {
+    /// Replaces the names with a pronoun where a change affects exactly the subjects in the first column.
+    pub(in crate::drill) fn use_pronouns(&mut self, subjects: &[&str]) {
         let pronoun = match subjects {
             [_] => IT.to_owned(),
             [_, _] => BOTH.to_owned(),
@@ -112,17 +112,18 @@ impl<'r> Changes<'r> {
         }
     }
 
-    /// Takes out what goes to a node with what failed.
-    pub(in crate::drill) fn take_along(&mut self, node: &'r str) -> Vec<String> {
+    /// Removes and returns the services that follow the failed one to `node`.
+    pub(in crate::drill) fn take_followers(&mut self, node: &'r str) -> Vec<String> {
         let mut take = |change| self.by_kind.remove(&(false, change)).unwrap_or_default();
         let promoted = take(Change::Promoted(node)).into_iter();
         let mut along: Vec<_> = promoted.map(|name| name + PROMOTED).collect();
-        along.extend(take(Change::Moves(Way::to(node))));
+        along.extend(take(Change::Moves(Move::new(node))));
         along
     }
 
-    /// The sentence. Where all that ran on a node goes the same way, it is counted, and so are many that move from others.
-    pub(in crate::drill) fn course(&self, here: &str, there: usize) -> Course {
+    /// Builds the sentence. Long lists are replaced by a count: if all `there` services of the node move together, or
+    /// if many move from other nodes.
+    pub(in crate::drill) fn describe(&self, here: &str, there: usize) -> Description {
         let displaced = self.by_kind.iter().filter(|((is_elsewhere, change), _)| {
             *is_elsewhere && matches!(change, Change::Moves(_))
         });
@@ -132,29 +133,34 @@ impl<'r> Changes<'r> {
             .iter()
             .filter_map(|((is_elsewhere, change), names)| {
                 let is_move = matches!(change, Change::Moves(_));
-                if *is_elsewhere && is_move && displaced > MOST_NAMES {
+                if *is_elsewhere && is_move && displaced > MAX_NAMES {
                     return None;
                 }
-                let is_all = !is_elsewhere && names.len() == there && there > MOST_NAMES + 1;
+                let is_all = !is_elsewhere && names.len() == there && there > MAX_NAMES + 1;
                 let are_many = names.len() > 1 || names.iter().any(|it| is_several(it));
                 let names = if is_all && is_move {
                     format!("all {there} services")
                 } else {
-                    short_list(names, MOST_NAMES)
+                    short_list(names, MAX_NAMES)
                 };
-                Some(change.words(&names, are_many, here))
+                Some(change.describe(&names, are_many, here))
             });
         let mut words: Vec<_> = clauses.collect();
-        if displaced > MOST_NAMES {
+        if displaced > MAX_NAMES {
             let moves = self.by_kind.keys();
             let mut moves = moves.filter(|(is_elsewhere, _)| *is_elsewhere);
-            let are_free = moves.all(|(_, it)| matches!(it, Change::Moves(way) if way.is_free));
-            let why = if are_free { not_kept(true) } else { "" };
+            let are_free =
+                moves.all(|(_, it)| matches!(it, Change::Moves(way) if way.is_avoidable));
+            let why = if are_free {
+                no_stickiness_note(true)
+            } else {
+                ""
+            };
             words.push(format!("{displaced} services on other nodes move too{why}"));
         }
-        Course {
+        Description {
             words: match words[..] {
-                [] => NOTHING.to_owned(),
+                [] => NOTHING_MOVES.to_owned(),
                 _ => words.join("; "),
             },
             is_bad: self.by_kind.keys().any(|(_, change)| change.is_bad()),

@@ -1,19 +1,23 @@
-//! What happens, in words: the first column of the table.
+//! Labels for events: the first column of the table.
 
 use cib_model::text::{comma_list, prose_list};
 
 use crate::drill::EventKind;
 use crate::text::phrases::name;
 
-/// More names are counted.
-const MOST_NAMES: usize = 8;
+/// The maximum number of names to list. The rest is counted.
+const MAX_NAMES: usize = 8;
 
-/// "web1 or web2 fails". A node is any one if all are meant.
-pub(in crate::drill) fn of_nodes(event: EventKind, nodes: &[&str], members: usize) -> String {
+/// Returns a label such as "web1 or web2 fails", or "any node fails" if `nodes` has all members.
+pub(in crate::drill) fn node_event_label(
+    event: EventKind,
+    nodes: &[&str],
+    members: usize,
+) -> String {
     let who = match nodes.len() {
-        0 | 1 => any_of(nodes),
+        0 | 1 => join_with_or(nodes),
         all if all == members => "any node".to_owned(),
-        _ => any_of(nodes),
+        _ => join_with_or(nodes),
     };
     match event {
         EventKind::Start => "start".to_owned(),
@@ -24,19 +28,19 @@ pub(in crate::drill) fn of_nodes(event: EventKind, nodes: &[&str], members: usiz
     }
 }
 
-/// "vip or shop fails on web1". Only of a clone it matters where.
-pub(in crate::drill) fn of_services(names: &[&str], place: &str) -> String {
-    format!("{} fails{place}", any_of(names))
+/// Returns a label such as "vip or shop fails on web1". Only clones have a `place`.
+pub(in crate::drill) fn failure_label(names: &[&str], place: &str) -> String {
+    format!("{} fails{place}", join_with_or(names))
 }
 
-/// "a, b or c"
-pub(in crate::drill) fn any_of(names: &[&str]) -> String {
+/// Joins names as "a, b or c", and counts the rest of a long list.
+pub(in crate::drill) fn join_with_or(names: &[&str]) -> String {
     let shown = names.iter().map(|it| name(it));
-    if names.len() <= MOST_NAMES + 1 {
+    if names.len() <= MAX_NAMES + 1 {
         return prose_list(shown, "or");
     }
-    let first = comma_list(shown.take(MOST_NAMES));
-    format!("{first} or {} others", names.len() - MOST_NAMES)
+    let first = comma_list(shown.take(MAX_NAMES));
+    format!("{first} or {} others", names.len() - MAX_NAMES)
 }
 
 #[cfg(test)]
@@ -44,15 +48,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn all_nodes_are_any_node_and_many_are_counted() {
-        let label = |nodes: &[&str]| of_nodes(EventKind::NodeFails, nodes, 3);
+    fn abbreviates_all_nodes_and_long_lists() {
+        let label = |nodes: &[&str]| node_event_label(EventKind::NodeFails, nodes, 3);
         assert_eq!(label(&["a"]), "a fails");
         assert_eq!(label(&["a", "b"]), "a or b fails");
         assert_eq!(label(&["a", "b", "c"]), "any node fails");
         let names: Vec<_> = (0..12).map(|at| format!("r{at}")).collect();
         let names: Vec<_> = names.iter().map(|it| &**it).collect();
         assert_eq!(
-            of_services(&names, " on a"),
+            failure_label(&names, " on a"),
             "r0, r1, r2, r3, r4, r5, r6, r7 or 4 others fails on a"
         );
     }

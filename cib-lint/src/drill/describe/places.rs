@@ -1,32 +1,32 @@
-//! Where the primitives of a placement run.
+//! Indexes a placement by primitive.
 
 use foldhash::HashMap;
 
 use crate::drill::{PlacedInstance, PlayedEvent, Role, Service};
 
-/// A node, and the role of an instance there.
-pub(in crate::drill) type Place<'r> = (&'r str, Role);
+/// A node, and the role of the instance on it.
+pub(in crate::drill) type Location<'r> = (&'r str, Role);
 
-/// Where everything runs, by primitive.
+/// The nodes and roles of each running primitive.
 #[derive(Debug, Default)]
-pub(in crate::drill) struct Places<'r> {
-    by_resource: HashMap<&'r str, Vec<Place<'r>>>,
+pub(in crate::drill) struct Locations<'r> {
+    by_resource: HashMap<&'r str, Vec<Location<'r>>>,
 }
 
-/// Primitives of one service that are in the same places before an event, and afterwards.
+/// The primitives of one service that have the same locations both before and after an event.
 #[derive(Debug)]
-pub(in crate::drill) struct Part<'r> {
+pub(in crate::drill) struct ServicePart<'r> {
     pub(in crate::drill) service: &'r Service,
-    /// The name of the service, or those of its primitives if the others go another way.
+    /// The name of the service, or the names of these primitives if the service is split.
     pub(in crate::drill) names: Vec<&'r str>,
     pub(in crate::drill) resources: Vec<&'r str>,
-    pub(in crate::drill) before: &'r [Place<'r>],
-    pub(in crate::drill) after: &'r [Place<'r>],
+    pub(in crate::drill) before: &'r [Location<'r>],
+    pub(in crate::drill) after: &'r [Location<'r>],
 }
 
-impl<'r> Places<'r> {
+impl<'r> Locations<'r> {
     pub(in crate::drill) fn new(placement: &'r [PlacedInstance]) -> Self {
-        let mut by_resource: HashMap<&str, Vec<Place<'_>>> = HashMap::default();
+        let mut by_resource: HashMap<&str, Vec<Location<'_>>> = HashMap::default();
         for instance in placement {
             if let Some(node) = &instance.node {
                 let places = by_resource.entry(&instance.resource).or_default();
@@ -40,31 +40,31 @@ impl<'r> Places<'r> {
         Self { by_resource }
     }
 
-    /// Where a primitive runs, by the names of the nodes.
-    pub(in crate::drill) fn of(&self, resource: &str) -> &[Place<'r>] {
+    /// Returns the locations of a primitive, sorted by node name.
+    pub(in crate::drill) fn get(&self, resource: &str) -> &[Location<'r>] {
         self.by_resource.get(resource).map_or(&[], Vec::as_slice)
     }
 
-    /// Whether a primitive runs on a node.
-    pub(in crate::drill) fn has(&self, resource: &str, node: &str) -> bool {
-        self.of(resource).iter().any(|(at, _)| *at == node)
+    /// Returns whether a primitive runs on a node.
+    pub(in crate::drill) fn runs_on(&self, resource: &str, node: &str) -> bool {
+        self.get(resource).iter().any(|(at, _)| *at == node)
     }
 }
 
-/// What an event does to a service: usually the same to all of it.
-pub(in crate::drill) fn parts<'r>(
+/// Splits a service into parts that an event affects in the same way. Usually there is only one.
+pub(in crate::drill) fn split_service<'r>(
     service: &'r Service,
-    before: &'r Places<'r>,
-    after: &'r Places<'r>,
-) -> Vec<Part<'r>> {
-    let mut parts: Vec<Part<'r>> = Vec::new();
+    before: &'r Locations<'r>,
+    after: &'r Locations<'r>,
+) -> Vec<ServicePart<'r>> {
+    let mut parts: Vec<ServicePart<'r>> = Vec::new();
     for resource in &service.resources {
-        let (before, after) = (before.of(resource), after.of(resource));
+        let (before, after) = (before.get(resource), after.get(resource));
         let same = parts.iter_mut();
         let mut same = same.filter(|it| it.before == before && it.after == after);
         match same.next() {
             Some(part) => part.resources.push(resource),
-            None => parts.push(Part {
+            None => parts.push(ServicePart {
                 service,
                 names: Vec::new(),
                 resources: vec![resource],
@@ -84,13 +84,13 @@ pub(in crate::drill) fn parts<'r>(
     parts
 }
 
-fn names_of<'r>(all: &'r [(String, Vec<String>)], promoted: &str) -> &'r [String] {
+fn lookup_names<'r>(all: &'r [(String, Vec<String>)], promoted: &str) -> &'r [String] {
     let found = all.iter().find(|(resource, _)| resource == promoted);
     found.map_or(&[], |(_, names)| names)
 }
 
 impl PlayedEvent {
-    /// Whether a primitive was promoted on a node before the event.
+    /// Returns whether a primitive was promoted on a node before the event.
     pub(in crate::drill) fn was_promoted(&self, resource: &str, node: &str) -> bool {
         let mut before = self.before.iter();
         before.any(|it| {
@@ -98,25 +98,25 @@ impl PlayedEvent {
         })
     }
 
-    /// The primitives that run nowhere if a promoted one is promoted elsewhere.
+    /// Returns the primitives that could not run if `promoted` were promoted elsewhere.
     pub(in crate::drill) fn stranded_by(&self, promoted: &str) -> &[String] {
-        names_of(&self.stranded, promoted)
+        lookup_names(&self.stranded, promoted)
     }
 
-    /// The primitives that run nowhere, but somewhere if a promoted one is promoted elsewhere.
+    /// Returns the stopped primitives that could run if `promoted` were promoted elsewhere.
     pub(in crate::drill) fn rescued_by(&self, promoted: &str) -> &[String] {
-        names_of(&self.rescued, promoted)
+        lookup_names(&self.rescued, promoted)
     }
 
-    /// Where a primitive runs as before, and was stopped in between.
+    /// Returns the nodes on which a primitive restarts in place.
     pub(in crate::drill) fn restarted_nodes(&self, resource: &str) -> Vec<&str> {
         let restarts = self.restarts.iter();
         let restarts = restarts.filter(|it| it.resource == resource);
         restarts.map(|it| &*it.node).collect()
     }
 
-    /// The event is about this node.
-    pub(in crate::drill) fn at(&self) -> &str {
+    /// Returns the node where the event happens.
+    pub(in crate::drill) fn affected_node(&self) -> &str {
         self.node
             .as_deref()
             .or(self.subject.as_deref())

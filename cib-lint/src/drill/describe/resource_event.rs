@@ -1,33 +1,34 @@
-//! What follows when services fail, in words.
+//! Describes the effect of resource failures.
 
-use super::change::{Change, Telling};
+use super::change::{Change, EventContext};
 use super::changes::{Changes, PROMOTED};
-use super::node_event::{Course, MOST_NAMES, after_confirmation};
-use super::places::{Places, parts};
-use super::restart_nodes::Spot;
+use super::node_event::{Description, MAX_NAMES, describe_unfenceable};
+use super::places::{Locations, split_service};
+use super::restart_nodes::RestartNodes;
 use crate::drill::{DrillReport, PlayedEvent, Reaction, Service};
 use crate::text::phrases::{name, short_list};
 
-/// What follows when services fail on one node, each of which takes the others along. `names` are those in the first column.
-pub(in crate::drill) fn of_failure(
+/// Describes the failure of services on one node, each of which takes the others along. `names` are the names in the
+/// first column.
+pub(in crate::drill) fn describe_failure(
     report: &DrillReport,
     event: &PlayedEvent,
     failing: &[&Service],
     names: &[&str],
-) -> Course {
+) -> Description {
     let are_many = names.len() > 1;
     if event.reaction == Reaction::NothingInMaintenance {
-        return Course {
+        return Description {
             words: "NOT NOTICED: in maintenance, Pacemaker neither monitors nor restarts"
                 .to_owned(),
             is_bad: true,
         };
     }
-    // The scores that somebody asks for are those after a failure that is noticed.
+    // Requested scores assume that the failure is noticed, so describe the recovery too.
     let is_asked = !report.scores.is_empty();
-    let unnoticed = unnoticed(event, are_many);
+    let unnoticed = unnoticed_message(event, are_many);
     if let Some(words) = unnoticed.filter(|_| !is_asked) {
-        return Course {
+        return Description {
             words: words.to_owned(),
             is_bad: true,
         };
@@ -38,25 +39,25 @@ pub(in crate::drill) fn of_failure(
         } else {
             "it as it is"
         };
-        return Course {
+        return Description {
             words: format!("Pacemaker leaves {is} (`on-fail`)"),
             is_bad: false,
         };
     }
-    let mut course = recovery(report, event, failing, names);
+    let mut description = describe_recovery(report, event, failing, names);
     if let Some(unnoticed) = unnoticed {
-        course.words = format!("{unnoticed}. With one: {}", course.words);
+        description.words = format!("{unnoticed}. With one: {}", description.words);
     }
-    course
+    description
 }
 
-/// Why nobody notices the failure, if that is so.
-fn unnoticed(event: &PlayedEvent, are_many: bool) -> Option<&'static str> {
+/// Returns the explanation if Pacemaker does not notice the failure.
+fn unnoticed_message(event: &PlayedEvent, are_many: bool) -> Option<&'static str> {
     let subject = event.subject.as_deref().unwrap_or_default();
     match (event.reaction, are_many) {
         (Reaction::Nothing, false) => Some("NOT NOTICED: it has no monitor"),
         (Reaction::Nothing, true) => Some("NOT NOTICED: they have no monitor"),
-        (Reaction::NothingInRole, _) if event.was_promoted(subject, event.at()) => {
+        (Reaction::NothingInRole, _) if event.was_promoted(subject, event.affected_node()) => {
             Some("NOT NOTICED: its promoted instance has no monitor")
         }
         (Reaction::NothingInRole, _) => {
@@ -66,21 +67,24 @@ fn unnoticed(event: &PlayedEvent, are_many: bool) -> Option<&'static str> {
     }
 }
 
-/// What Pacemaker does when it notices the failure.
-fn recovery(
+/// Describes how Pacemaker recovers once it notices the failure.
+fn describe_recovery(
     report: &DrillReport,
     event: &PlayedEvent,
     failing: &[&Service],
     names: &[&str],
-) -> Course {
-    let (before, after) = (Places::new(&event.before), Places::new(&event.placement));
+) -> Description {
+    let (before, after) = (
+        Locations::new(&event.before),
+        Locations::new(&event.placement),
+    );
     let (mut own, mut others) = changes(report, event, failing, (&before, &after));
     let is_move = |(_, change): &(bool, Change<'_>)| matches!(change, Change::Moves(_));
     if failing.iter().all(|it| it.is_fence_device) && others.by_kind.is_empty() {
-        // It can fence from anywhere.
+        // A fence device can fence from any node, so its move does not matter.
         own.by_kind.retain(|key, _| !is_move(key));
     }
-    // What stops with it is told in one breath.
+    // List the services that stop with the failing one in the same clause.
     for (key, names) in &mut own.by_kind {
         let stops = matches!(
             key.1,
@@ -90,24 +94,24 @@ fn recovery(
             names.extend(others.by_kind.remove(key).into_iter().flatten());
         }
     }
-    let fate = fate(event);
-    // Behind the node, a pronoun would mean that.
-    if fate.is_empty() {
-        own.rename(names);
+    let reaction_prefix = reaction_prefix(event);
+    // After a clause about the node, "it" would refer to the node.
+    if reaction_prefix.is_empty() {
+        own.use_pronouns(names);
     }
-    // Only of a clone, the first column names the node.
+    // The first column names the node only for clones.
     let is_placed = failing.iter().any(|it| it.is_clone);
-    let here = if is_placed { event.at() } else { "" };
-    let own_course = of_failing(&mut own, &mut others, here, failing.len() > 1);
+    let here = if is_placed { event.affected_node() } else { "" };
+    let own_description = describe_failing_services(&mut own, &mut others, here, failing.len() > 1);
     let mut changes = own.by_kind.keys();
     let only_stops = changes.all(|(_, it)| matches!(it, Change::Stops(_)));
-    let others_course = others.course(here, 0);
+    let others_description = others.describe(here, 0);
     let words = match (own.by_kind.is_empty(), others.by_kind.is_empty()) {
-        (true, _) => others_course.words,
-        (false, true) if !only_stops => own_course.words,
-        (false, _) => format!("{}; {}", own_course.words, others_course.words),
+        (true, _) => others_description.words,
+        (false, true) if !only_stops => own_description.words,
+        (false, _) => format!("{}; {}", own_description.words, others_description.words),
     };
-    let words = match left_behind(event, failing, &after) {
+    let words = match node_of_remaining_group(event, failing, &after) {
         Some(node) => format!(
             "{words}; the rest of the group stays on {} (`--event` shows why)",
             name(node)
@@ -115,32 +119,32 @@ fn recovery(
         None => words,
     };
     let words = match event.not_fenced {
-        Some(_) => after_confirmation(&words),
+        Some(_) => describe_unfenceable(&words),
         None => words,
     };
-    Course {
-        words: format!("{}{fate}{words}", when(event)),
-        is_bad: own_course.is_bad
-            || others_course.is_bad
+    Description {
+        words: format!("{}{reaction_prefix}{words}", immediacy_prefix(event)),
+        is_bad: own_description.is_bad
+            || others_description.is_bad
             || event.not_fenced.is_some()
             || event.reaction == Reaction::Unmanaged,
     }
 }
 
-/// The node on which a group stays without its member that has failed.
-fn left_behind<'r>(
+/// Returns the node on which a group keeps running without its failed member.
+fn node_of_remaining_group<'r>(
     event: &'r PlayedEvent,
     failing: &[&Service],
-    after: &Places<'_>,
+    after: &Locations<'_>,
 ) -> Option<&'r str> {
     let [group] = failing else { return None };
-    let is_stopped = after.of(event.subject.as_deref()?).is_empty();
-    let stays = after.has(group.resources.first()?, event.at());
-    (!group.is_clone && is_stopped && stays).then(|| event.at())
+    let is_stopped = after.get(event.subject.as_deref()?).is_empty();
+    let stays = after.runs_on(group.resources.first()?, event.affected_node());
+    (!group.is_clone && is_stopped && stays).then(|| event.affected_node())
 }
 
-/// When that happens, if not after a start that fails too.
-fn when(event: &PlayedEvent) -> &'static str {
+/// Returns a prefix if Pacemaker reacts to the first failure, without trying a restart.
+fn immediacy_prefix(event: &PlayedEvent) -> &'static str {
     if event.is_at_once && event.reaction != Reaction::Unmanaged {
         "one failure is enough, no restart is tried: "
     } else {
@@ -148,8 +152,8 @@ fn when(event: &PlayedEvent) -> &'static str {
     }
 }
 
-/// What happens to the node: `on-fail` can ask for that.
-fn fate(event: &PlayedEvent) -> &'static str {
+/// Returns a prefix for the special reactions: fencing or standby of the node (`on-fail`), or no restart.
+fn reaction_prefix(event: &PlayedEvent) -> &'static str {
     match event.reaction {
         _ if event.not_fenced.is_some() => "its node has to be fenced, and ",
         _ if !event.fenced_by.is_empty() => "its node IS FENCED; ",
@@ -159,56 +163,56 @@ fn fate(event: &PlayedEvent) -> &'static str {
     }
 }
 
-/// What becomes of the services that fail, and of those that they take along.
-fn of_failing<'r>(
+/// Describes the changes of the failing services, and of those that they take along.
+fn describe_failing_services<'r>(
     own: &mut Changes<'r>,
     others: &mut Changes<'r>,
     here: &str,
     are_many: bool,
-) -> Course {
+) -> Description {
     let goal = own.by_kind.keys().find_map(|(_, change)| match change {
         Change::Moves(way) => Some(way.to),
         Change::Promoted(node) | Change::RestartsPromoted(node) => Some(*node),
         _ => None,
     });
-    let along = goal.map_or_else(Vec::new, |node| others.take_along(node));
-    // What goes along stands behind the verb that it belongs to.
+    let along = goal.map_or_else(Vec::new, |node| others.take_followers(node));
+    // Move the restart clause to the end, so that "and takes ... along" follows the right verb.
     let is_restart = |change: &Change<'_>| matches!(change, Change::OthersRestart(_));
     let restart = own.by_kind.keys().find(|(_, it)| is_restart(it)).copied();
     let restart = restart.filter(|_| !along.is_empty());
     let restart = restart.and_then(|key| Some((key.1, own.by_kind.remove(&key)?)));
-    let mut course = own.course(here, 0);
+    let mut description = own.describe(here, 0);
     if !along.is_empty() {
         let takes = if are_many { "take" } else { "takes" };
         let is_takeover = along.iter().any(|it| it.ends_with(PROMOTED));
         let takeover = if is_takeover { ": a takeover" } else { "" };
-        let along = short_list(&along, MOST_NAMES);
-        // Two verbs are there already.
-        let comma = if course.words.ends_with("promoted there") {
+        let along = short_list(&along, MAX_NAMES);
+        // The clause already has two verbs joined by "and".
+        let comma = if description.words.ends_with("promoted there") {
             ","
         } else {
             ""
         };
-        course.words = format!(
+        description.words = format!(
             "{}{comma} and {takes} {along} along{takeover}",
-            course.words
+            description.words
         );
     }
     if let Some((change, names)) = restart {
-        let words = change.words(&short_list(&names, MOST_NAMES), false, here);
-        course.words = format!("{}; {words}", course.words);
+        let words = change.describe(&short_list(&names, MAX_NAMES), false, here);
+        description.words = format!("{}; {words}", description.words);
     }
-    course
+    description
 }
 
-/// What becomes of the services that fail, and of the others.
+/// Returns the changes of the failing services, and those of all other services.
 fn changes<'r>(
     report: &'r DrillReport,
     event: &'r PlayedEvent,
     failing: &[&Service],
-    (before, after): (&'r Places<'r>, &'r Places<'r>),
+    (before, after): (&'r Locations<'r>, &'r Locations<'r>),
 ) -> (Changes<'r>, Changes<'r>) {
-    let telling = Telling {
+    let context = EventContext {
         event,
         origin: None,
         nodes: report.nodes.len(),
@@ -216,8 +220,8 @@ fn changes<'r>(
     let (mut own, mut others) = (Changes::default(), Changes::default());
     for service in &report.services {
         let fails = failing.iter().any(|it| std::ptr::eq(*it, service));
-        for part in parts(service, before, after) {
-            let changes = telling.changes(&part);
+        for part in split_service(service, before, after) {
+            let changes = context.changes(&part);
             let known = if fails { &mut own } else { &mut others };
             known.add(event, &part, &changes);
             let restarts: fn(_) -> _ = match (fails, service.is_clone) {
@@ -225,13 +229,13 @@ fn changes<'r>(
                 (true, false) => |_| Change::StaysDown,
                 (false, _) => Change::Restarts,
             };
-            known.add_restarts(&telling, &part, restarts);
+            known.add_restarts(&context, &part, restarts);
         }
     }
     if own.by_kind.keys().any(|(_, it)| *it == Change::StaysDown)
         && let Some(names) = others
             .by_kind
-            .remove(&(false, Change::Restarts(Spot::Alone)))
+            .remove(&(false, Change::Restarts(RestartNodes::Alone)))
     {
         others.by_kind.insert((false, Change::Waits), names);
     }

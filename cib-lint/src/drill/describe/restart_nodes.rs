@@ -1,39 +1,39 @@
-//! On which of its nodes a service restarts, in words.
+//! Describes on which nodes a service restarts.
 
-use super::places::Part;
+use super::places::ServicePart;
 use crate::drill::{EventKind, PlayedEvent};
 use crate::text::phrases::name;
 
-/// Where a service restarts. An event at a node is told from there.
+/// The nodes on which a service restarts, relative to the node of the event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::drill) enum Spot<'r> {
-    /// It has only one node.
+pub(in crate::drill) enum RestartNodes<'r> {
+    /// The service is not cloned, so no node is named.
     Alone,
     Node(&'r str),
     There,
     /// On the only other node.
     Other,
-    /// On all nodes but the one that the event is about.
+    /// On all nodes except the node of the event.
     Others,
     Both,
     All,
     Several(usize),
 }
 
-impl<'r> Spot<'r> {
-    /// The spot for some of the nodes on which a service runs after an event.
+impl<'r> RestartNodes<'r> {
+    /// Classifies `nodes`, a subset of the nodes on which the service runs after the event.
     pub(in crate::drill) fn new(
         event: &PlayedEvent,
-        part: &Part<'r>,
+        part: &ServicePart<'r>,
         nodes: &[&'r str],
         members: usize,
     ) -> Self {
         if !part.service.is_clone {
             return Self::Alone;
         }
-        let here = event.at();
+        let here = event.affected_node();
         let fails = event.subject.as_ref();
-        // Else the first column names no node.
+        // Otherwise the first column names no node that "there" could refer to.
         let is_placed = event.event != EventKind::ResourceFails
             || fails.is_some_and(|it| part.service.resources.contains(it));
         let others = part.after.iter().filter(|(node, _)| *node != here);
@@ -55,7 +55,7 @@ impl<'r> Spot<'r> {
         }
     }
 
-    pub(in crate::drill) fn words(self) -> String {
+    pub(in crate::drill) fn describe(self) -> String {
         match self {
             Self::Alone => String::new(),
             Self::Node(node) => format!(" on {}", name(node)),

@@ -1,26 +1,26 @@
-//! What runs where, as lines of the table: one for each node.
+//! Formats a placement as table lines, one for each node.
 
-use super::places::{Part, Places, parts};
+use super::places::{Locations, ServicePart, split_service};
 use crate::drill::{DrillReport, PlacedInstance, Role, Scores};
-use crate::text::phrases::{count, name, row};
+use crate::text::phrases::{count, name, short_comma_list};
 use crate::text::terminal::Style;
 
-/// Of more nodes or services only the number is shown.
-const MOST_NODES: usize = 16;
-const MOST_NAMES: usize = 20;
+/// The maximum numbers of nodes and services to list. The rest is counted.
+const MAX_NODES: usize = 16;
+const MAX_NAMES: usize = 20;
 
-/// The lines for a placement.
+/// Returns the table lines for a placement.
 pub(in crate::drill) fn lines(
     report: &DrillReport,
     placement: &[PlacedInstance],
 ) -> Vec<(String, Style)> {
-    let places = Places::new(placement);
-    let mut found = Found {
+    let places = Locations::new(placement);
+    let mut found = ServicesByNode {
         on_nodes: vec![(Vec::new(), Vec::new()); report.nodes.len()],
-        ..Found::default()
+        ..ServicesByNode::default()
     };
     for service in &report.services {
-        for part in parts(service, &places, &places) {
+        for part in split_service(service, &places, &places) {
             if part.after.is_empty() {
                 found.add_stopped(report, &part);
             } else if service.is_fence_device {
@@ -35,8 +35,8 @@ pub(in crate::drill) fn lines(
     found.lines(report)
 }
 
-/// Why a service runs nowhere after the start: the reason, if it is the same on all nodes.
-pub(in crate::drill) fn why_not(scores: &Scores) -> (String, Style) {
+/// Explains why a service does not start, if the reason is the same on all nodes. Otherwise refers to `--why`.
+pub(in crate::drill) fn explain_not_started(scores: &Scores) -> (String, Style) {
     let service = name(&scores.resource);
     let mut reasons = scores.nodes.iter().map(|node| {
         let decisive = node.parts.first().filter(|(_, score)| *score <= 0);
@@ -53,21 +53,21 @@ pub(in crate::drill) fn why_not(scores: &Scores) -> (String, Style) {
     (words, Style::Normal)
 }
 
-/// The names of services, by where they run.
+/// Service names, grouped by where they run.
 #[derive(Default)]
-struct Found {
+struct ServicesByNode {
     nowhere: Vec<String>,
     unmonitored: Vec<String>,
     disabled: Vec<String>,
     everywhere: Vec<String>,
     /// The nodes on which fence devices run.
     with_devices: Vec<String>,
-    /// Those that are promoted there, and the others.
+    /// For each node: the services promoted there, and the other services.
     on_nodes: Vec<(Vec<String>, Vec<String>)>,
 }
 
-impl Found {
-    fn add_stopped(&mut self, report: &DrillReport, part: &Part<'_>) {
+impl ServicesByNode {
+    fn add_stopped(&mut self, report: &DrillReport, part: &ServicePart<'_>) {
         let is_disabled = |it: &&str| report.disabled.iter().any(|known| known == it);
         let list = if part.resources.iter().all(is_disabled) {
             &mut self.disabled
@@ -79,8 +79,9 @@ impl Found {
         list.extend(part.names.iter().map(|&it| it.to_owned()));
     }
 
-    /// What runs on all nodes of a larger cluster is told once, and where it is promoted, if that is not everywhere too.
-    fn add_running(&mut self, report: &DrillReport, part: &Part<'_>) {
+    /// Adds a running service. A clone on all of three or more nodes is listed once, and again on each node where it is
+    /// promoted, unless it is promoted everywhere.
+    fn add_running(&mut self, report: &DrillReport, part: &ServicePart<'_>) {
         let promoted = |it: &str| format!("{it} (promoted)");
         let roles = report.nodes.iter().map(|node| {
             let there = part.after.iter().filter(|(at, _)| at == node);
@@ -109,7 +110,10 @@ impl Found {
         let mut lines = Vec::new();
         let mut line = |who: &str, names: &[String], style| {
             if !names.is_empty() {
-                lines.push((format!("{who}: {}", row(names, MOST_NAMES)), style));
+                lines.push((
+                    format!("{who}: {}", short_comma_list(names, MAX_NAMES)),
+                    style,
+                ));
             }
         };
         line("RUNS NOWHERE", &self.nowhere, Style::Bad);
@@ -127,7 +131,7 @@ impl Found {
         );
         line("disabled", &self.disabled, Style::Normal);
         line("every node", &self.everywhere, Style::Normal);
-        let nodes = report.nodes.iter().zip(self.on_nodes).take(MOST_NODES);
+        let nodes = report.nodes.iter().zip(self.on_nodes).take(MAX_NODES);
         for (node, (mut services, others)) in nodes {
             services.extend(others);
             if services.is_empty() && self.everywhere.is_empty() {
@@ -140,7 +144,7 @@ impl Found {
             }
             line(&name(node), &services, Style::Normal);
         }
-        let more = report.nodes.len().saturating_sub(MOST_NODES);
+        let more = report.nodes.len().saturating_sub(MAX_NODES);
         if more > 0 {
             lines.push((format!("and {}", count(more, "more node")), Style::Normal));
         }

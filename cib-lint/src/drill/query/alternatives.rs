@@ -1,15 +1,15 @@
-//! Words that name several things, as the first column of the table does: `web1 or web2 fails`.
+//! Expands queries with alternatives, as in the row label `web1 or web2 fails`.
 
-/// A row names what fails, and where.
-const MOST_CHOICES: usize = 2;
+/// A row label has at most two lists of alternatives: resources and nodes.
+const MAX_ALTERNATIVE_LISTS: usize = 2;
 
-/// The same words for each of the things that `a, b or c` and `any node` stand for.
-pub(in crate::drill) fn one_by_one(words: &[&str], nodes: &[String]) -> Vec<String> {
-    up_to(MOST_CHOICES, words, nodes)
+/// Expands `a, b or c` and `any node` into one query for each combination.
+pub(in crate::drill) fn expand(words: &[&str], nodes: &[String]) -> Vec<String> {
+    expand_up_to(MAX_ALTERNATIVE_LISTS, words, nodes)
 }
 
-fn up_to(most: usize, words: &[&str], nodes: &[String]) -> Vec<String> {
-    if most == 0 {
+fn expand_up_to(limit: usize, words: &[&str], nodes: &[String]) -> Vec<String> {
+    if limit == 0 {
         return vec![words.join(" ")];
     }
     let (choice, rest): (Vec<&str>, _) = match words {
@@ -26,7 +26,7 @@ fn up_to(most: usize, words: &[&str], nodes: &[String]) -> Vec<String> {
             }
         }
     };
-    let behind = up_to(most - usize::from(choice.len() > 1), rest, nodes);
+    let behind = expand_up_to(limit - usize::from(choice.len() > 1), rest, nodes);
     let all = choice.iter().flat_map(|name| {
         behind
             .iter()
@@ -40,11 +40,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_thing_has_words_of_its_own() {
+    fn expands_each_combination_of_alternatives() {
         let nodes = ["n1", "n2"].map(str::to_owned);
         let each = |text: &str| {
             let words: Vec<_> = text.split_whitespace().collect();
-            one_by_one(&words, &nodes)
+            expand(&words, &nodes)
         };
         assert_eq!(each("a fails"), ["a fails"]);
         assert_eq!(each("a, b or c fails"), ["a fails", "b fails", "c fails"]);

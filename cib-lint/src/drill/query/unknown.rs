@@ -1,42 +1,42 @@
-//! What is said of an event that nobody can understand.
+//! Errors for `--event` queries that match no event.
 
 use cib_model::text::{quote_value, suggest};
 
 use crate::drill::DrillReport;
 use crate::text::phrases::short_list;
 
-/// Why an event is not known.
+/// The reason why a query matches no event.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum UnknownEvent {
-    /// Nothing has the name.
+    /// No node or resource has this name.
     #[error("there is no node or resource {}{hint}", quote_value(.name))]
     Name {
-        /// The name.
+        /// The unknown name.
         name: String,
-        /// What was probably meant, or what there is.
+        /// A suggestion of a similar name, or the list of nodes.
         hint: String,
     },
-    /// Nothing of the kind can happen.
+    /// The query does not describe a possible event.
     #[error("cannot understand {}: write `{example}`", quote_value(.text))]
     Words {
-        /// The whole text.
+        /// The whole query.
         text: String,
-        /// An event of this cluster.
+        /// Examples of valid queries for this cluster.
         example: String,
     },
-    /// It is not known what runs now.
+    /// The current placement is unknown.
     #[error("not known, because {}", crate::text::phrases::line(reason))]
     Doubtful {
-        /// Why.
+        /// The reason: a clause to follow "because".
         reason: String,
     },
-    /// What does not run there cannot fail.
+    /// The resource does not run on that node, so it cannot fail there.
     #[error("{} cannot fail there: it runs {place}", quote_value(.name))]
     NotThere {
-        /// The resource.
+        /// The id of the resource.
         name: String,
-        /// Where it runs.
+        /// The nodes that run it, as a phrase: `on web1` or `nowhere`.
         place: String,
     },
 }

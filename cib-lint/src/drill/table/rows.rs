@@ -1,15 +1,15 @@
-//! The rows of the table: events that follow the same course are one row.
+//! Builds the rows of the table. Events with the same outcome share a row.
 
 mod failures;
 mod merged;
 
 use std::collections::BTreeSet;
 
-use failures::of_failures;
+use failures::failure_rows;
 use foldhash::HashMap;
-use merged::Merged;
+use merged::OrderedGroups;
 
-use crate::drill::describe::possible::{self, Lines, not_known};
+use crate::drill::describe::possible::{self, Lines, unknown_outcome_line};
 use crate::drill::describe::{agents, label, node_event, resource_event, start};
 use crate::drill::{
     DrillReport, EventKind, NotFenced, PlacedInstance, PlayedEvent, Reaction, Service,
@@ -17,39 +17,39 @@ use crate::drill::{
 use crate::text::phrases::list;
 use crate::text::terminal::Style;
 
-/// What helps where it is not known what runs now.
+/// The advice to show if the current placement is unknown.
 const WITHOUT_STATUS: &str = "for the drill of a cluster without failures, save only its configuration: cibadmin --query --scope configuration >cib.xml";
 
-/// The table: first what becomes of the whole cluster, then what the failure of each service does.
+/// The rows of the table: first the cluster and node events, then the service failures.
 #[derive(Debug, Default)]
 pub(in crate::drill) struct Rows {
-    pub(in crate::drill) of_cluster: Vec<Row>,
-    pub(in crate::drill) of_services: Vec<Row>,
+    pub(in crate::drill) cluster_rows: Vec<Row>,
+    pub(in crate::drill) service_rows: Vec<Row>,
 }
 
-/// What happens, and what follows.
+/// A table row: the label of the event, and its outcome.
 #[derive(Debug)]
 pub(in crate::drill) struct Row {
-    pub(in crate::drill) what: String,
-    pub(in crate::drill) follows: Lines,
+    pub(in crate::drill) label: String,
+    pub(in crate::drill) outcome: Lines,
 }
 
-/// What will run when the cluster is done with what it has to do now.
+/// The label of the row with the placement after the pending actions.
 pub(in crate::drill) const SOON: &str = "soon";
 
 impl Row {
-    fn new(what: String, follows: Lines) -> Self {
-        Self { what, follows }
+    fn new(label: String, outcome: Lines) -> Self {
+        Self { label, outcome }
     }
 }
 
-/// The report, and the services by their primitives.
-struct Roster<'r> {
+/// A report with an index from primitive id to service.
+struct ServiceIndex<'r> {
     report: &'r DrillReport,
     services: HashMap<&'r str, &'r Service>,
 }
 
-impl<'r> Roster<'r> {
+impl<'r> ServiceIndex<'r> {
     fn new(report: &'r DrillReport) -> Self {
         let services = report.services.iter().flat_map(|service| {
             let resources = service.resources.iter();
@@ -61,12 +61,12 @@ impl<'r> Roster<'r> {
         }
     }
 
-    /// The service of the primitive that fails.
+    /// Returns the service of the failing primitive.
     fn service_of(&self, event: &PlayedEvent) -> Option<&'r Service> {
         self.services.get(event.subject.as_deref()?).copied()
     }
 
-    /// What runs where, without fence devices.
+    /// Returns the instances of a placement, without fence devices.
     fn services_in<'p>(
         &self,
         placement: &'p [PlacedInstance],
@@ -80,66 +80,70 @@ impl<'r> Roster<'r> {
         self.services_in(one).eq(self.services_in(other))
     }
 
-    /// What runs where in each result of an event, without fence devices.
-    fn ends<'p>(&self, event: &'p PlayedEvent) -> BTreeSet<Vec<&'p PlacedInstance>> {
-        let ends = event.ends().iter();
+    /// Returns the placement of each possible outcome, without fence devices.
+    fn outcome_placements<'p>(&self, event: &'p PlayedEvent) -> BTreeSet<Vec<&'p PlacedInstance>> {
+        let ends = event.outcomes().iter();
         ends.map(|it| self.services_in(&it.placement).collect())
             .collect()
     }
 
-    /// Whether the failure of the node has told already what its standby does.
-    fn is_like_failure(&self, standby: &PlayedEvent) -> bool {
+    /// Returns whether the standby of a node has the same outcome as its failure.
+    fn standby_equals_failure(&self, standby: &PlayedEvent) -> bool {
         let mut events = self.report.events.iter();
         let failure =
             events.find(|it| it.event == EventKind::NodeFails && it.subject == standby.subject);
         failure.is_some_and(|failure| {
-            failure.reason == standby.reason && self.ends(failure) == self.ends(standby)
+            failure.reason == standby.reason
+                && self.outcome_placements(failure) == self.outcome_placements(standby)
         })
     }
 }
 
-/// Whether the same services run on the same nodes. Fence devices do not count.
-pub(in crate::drill) fn are_same(
+/// Returns whether two placements are equal, ignoring fence devices.
+pub(in crate::drill) fn is_same_placement(
     report: &DrillReport,
     one: &[PlacedInstance],
     other: &[PlacedInstance],
 ) -> bool {
-    Roster::new(report).is_same(one, other)
+    ServiceIndex::new(report).is_same(one, other)
 }
 
-/// The rows for all events. What says no more than another row is left out.
+/// Returns the rows for all events, without those that add no information.
 pub(in crate::drill) fn all(report: &DrillReport) -> Rows {
-    let roster = Roster::new(report);
+    let index = ServiceIndex::new(report);
     let events: Vec<_> = report.events.iter().collect();
     let mut first = Vec::new();
     let start = report.start().filter(|it| it.known && events.len() > 1);
     if let Some(doubt) = &report.doubt {
-        // Every other event would say the same.
+        // Every other event would repeat this reason.
         first.push(Row {
-            what: "now".to_owned(),
-            follows: vec![not_known(doubt), (WITHOUT_STATUS.to_owned(), Style::Normal)],
+            label: "now".to_owned(),
+            outcome: vec![
+                unknown_outcome_line(doubt),
+                (WITHOUT_STATUS.to_owned(), Style::Normal),
+            ],
         });
-        return of(report, &start.into_iter().collect::<Vec<_>>()).behind(first);
+        return for_events(report, &start.into_iter().collect::<Vec<_>>()).prepend(first);
     }
-    let now = |what: &str, placement| Row {
-        what: what.to_owned(),
-        follows: start::lines(report, placement),
+    let now = |label: &str, placement| Row {
+        label: label.to_owned(),
+        outcome: start::lines(report, placement),
     };
     if !report.found.is_empty() {
         first.push(now("now", &report.found));
         first.push(match &report.unsettled {
-            Some(reason) => Row::new(SOON.to_owned(), vec![not_known(reason)]),
+            Some(reason) => Row::new(SOON.to_owned(), vec![unknown_outcome_line(reason)]),
             None => now(SOON, &report.running),
         });
-    } else if start.is_some_and(|start| !roster.is_same(&report.running, &start.placement)) {
+    } else if start.is_some_and(|start| !index.is_same(&report.running, &start.placement)) {
         first.push(now("now", &report.running));
     }
     let is_worth_it = |event: &&&PlayedEvent| match event.event {
         EventKind::Start => true,
         _ if report.runs_nothing() => false,
-        EventKind::NodeStandby => !roster.is_like_failure(event),
+        EventKind::NodeStandby => !index.standby_equals_failure(event),
         EventKind::ResourceFails => {
-            let device = roster.service_of(event).filter(|it| it.is_fence_device);
+            let device = index.service_of(event).filter(|it| it.is_fence_device);
             device.is_none_or(|device| {
                 if matches!(
                     event.reaction,
@@ -147,42 +151,42 @@ pub(in crate::drill) fn all(report: &DrillReport) -> Rows {
                 ) {
                     return false;
                 }
-                let tell =
-                    |end| resource_event::of_failure(report, end, &[device], &[&device.name]);
+                let describe =
+                    |end| resource_event::describe_failure(report, end, &[device], &[&device.name]);
                 event
-                    .ends()
+                    .outcomes()
                     .iter()
-                    .any(|it| tell(it).words != node_event::NOTHING)
+                    .any(|it| describe(it).words != node_event::NOTHING_MOVES)
             })
         }
         _ => true,
     };
     let shown: Vec<_> = events.iter().filter(is_worth_it).copied().collect();
-    of(report, &shown).behind(first)
+    for_events(report, &shown).prepend(first)
 }
 
-/// The rows for some events.
-pub(in crate::drill) fn of(report: &DrillReport, events: &[&PlayedEvent]) -> Rows {
+/// Returns the rows for the given events.
+pub(in crate::drill) fn for_events(report: &DrillReport, events: &[&PlayedEvent]) -> Rows {
     let mut rows = Vec::new();
     let is_whole = |kind| matches!(kind, EventKind::Start | EventKind::Now);
     for event in events.iter().filter(|it| is_whole(it.event)) {
         if event.event == EventKind::Now && !report.found.is_empty() {
             rows.push(Row {
-                what: "now".to_owned(),
-                follows: start::lines(report, &report.found),
+                label: "now".to_owned(),
+                outcome: start::lines(report, &report.found),
             });
         }
         rows.push(Row {
-            what: match event.event {
+            label: match event.event {
                 EventKind::Now if !report.found.is_empty() => SOON.to_owned(),
-                kind => label::of_nodes(kind, &[], 0),
+                kind => label::node_event_label(kind, &[], 0),
             },
-            follows: if let Some(reason) = &event.reason {
-                vec![not_known(reason)]
+            outcome: if let Some(reason) = &event.reason {
+                vec![unknown_outcome_line(reason)]
             } else {
                 let mut lines = start::lines(report, &event.placement);
-                lines.extend(report.unstarted.iter().map(start::why_not));
-                let choices = agents::choices(report, event).into_iter();
+                lines.extend(report.unstarted.iter().map(start::explain_not_started));
+                let choices = agents::alternative_promotions(report, event).into_iter();
                 lines.extend(choices.map(|choice| (choice, Style::Normal)));
                 lines
             },
@@ -194,32 +198,35 @@ pub(in crate::drill) fn of(report: &DrillReport, events: &[&PlayedEvent]) -> Row
         EventKind::NodeStandby,
     ] {
         let events = events.iter().filter(|it| it.event == kind);
-        let mut merged = Merged::default();
+        let mut merged = OrderedGroups::default();
         for event in events {
-            merged.add(of_node(report, event), event.at());
+            merged.add(node_event_lines(report, event), event.affected_node());
         }
-        rows.extend(merged.rows.into_iter().map(|(course, nodes)| {
-            Row::new(label::of_nodes(kind, &nodes, report.nodes.len()), course)
+        rows.extend(merged.rows.into_iter().map(|(description, nodes)| {
+            Row::new(
+                label::node_event_label(kind, &nodes, report.nodes.len()),
+                description,
+            )
         }));
     }
     let failures = events
         .iter()
         .filter(|it| it.event == EventKind::ResourceFails);
     Rows {
-        of_cluster: rows,
-        of_services: of_failures(report, &failures.copied().collect::<Vec<_>>()),
+        cluster_rows: rows,
+        service_rows: failure_rows(report, &failures.copied().collect::<Vec<_>>()),
     }
 }
 
 impl Rows {
-    fn behind(mut self, first: Vec<Row>) -> Self {
-        self.of_cluster.splice(..0, first);
+    fn prepend(mut self, first: Vec<Row>) -> Self {
+        self.cluster_rows.splice(..0, first);
         self
     }
 }
 
-fn of_node(report: &DrillReport, event: &PlayedEvent) -> Lines {
-    let mut lines = possible::lines(event, |end| node_event::of_node(report, end));
+fn node_event_lines(report: &DrillReport, event: &PlayedEvent) -> Lines {
+    let mut lines = possible::lines(event, |end| node_event::describe(report, end));
     let Some((words, style)) = lines.first_mut() else {
         return lines;
     };
@@ -232,7 +239,7 @@ fn of_node(report: &DrillReport, event: &PlayedEvent) -> Lines {
         (Some(NotFenced::Disabled), _) => format!("it is NOT FENCED; {rest}"),
         (Some(NotFenced::Impossible), _) => {
             *style = Style::Bad;
-            node_event::after_confirmation(&rest)
+            node_event::describe_unfenceable(&rest)
         }
         (None, 0) => return lines,
         (None, 1) => format!("{} fences it; {rest}", list(&event.fenced_by)),

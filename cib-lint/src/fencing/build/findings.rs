@@ -7,10 +7,10 @@ use cib_model::input::Companions;
 use cib_model::schema::ValidationReport;
 use cib_rules::{Area, Category, Context, Rule, Severity};
 
-/// The most findings that are shown for one device. The lint reports all of them.
+/// The maximum number of findings shown for one device. The lint reports all of them.
 const MAX_PER_DEVICE: usize = 5;
 
-/// Rules of another area that find a device which cannot start.
+/// Rules outside the fencing area that find a device that cannot start.
 const PARAMETER_RULES: [&str; 2] = ["parameter-missing", "parameter-value-invalid"];
 
 /// Returns the messages about each fence device, by its id. Each ends with the id of its rule.
@@ -18,8 +18,8 @@ pub(in crate::fencing) fn by_device<'c>(
     cluster: &'c Cluster<'c>,
     companions: &'c Companions<'c>,
 ) -> BTreeMap<String, Vec<String>> {
-    let judgement = ValidationReport::new(cluster.parsed(), None, None);
-    let mut context = Context::new(cluster, &judgement, companions);
+    let validation = ValidationReport::new(cluster.parsed(), None, None);
+    let mut context = Context::new(cluster, &validation, companions);
     context.advises = false;
     let secrets = cluster.secrets();
     let mut messages: BTreeMap<String, Vec<String>> = BTreeMap::new();

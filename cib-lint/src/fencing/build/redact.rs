@@ -1,4 +1,5 @@
-//! The report without secrets: whoever mixes up two parameters has a URI with a password among the names.
+//! Redacts secrets from the fencing report. A user who mixes up two parameters can have a URI with a password as a
+//! name.
 
 use std::collections::HashMap;
 
@@ -7,11 +8,11 @@ use cib_model::secrets::Secrets;
 use crate::fencing::{Device, Endpoint, FencingReport, IdleDevice, Split};
 
 impl FencingReport {
-    pub(in crate::fencing) fn hide(&mut self, secrets: &Secrets<'_>) {
+    pub(in crate::fencing) fn redact(&mut self, secrets: &Secrets<'_>) {
         if secrets.is_empty() {
             return;
         }
-        // Every device names the same nodes: each text with what is shown in its place, if that is another.
+        // Every device repeats the same node names, so cache the redacted form of each text (`None` if unchanged).
         let mut known: HashMap<String, Option<String>> = HashMap::new();
         let mut hidden = Vec::new();
         self.for_each_text(&mut |text| {
@@ -28,9 +29,9 @@ impl FencingReport {
             }
             known.insert(written, is_hidden.then(|| text.clone()));
         });
-        // In the same order whatever the document is.
+        // Apply the replacements in an order that does not depend on the document.
         hidden.sort_unstable();
-        // These are sentences, in which only the names are from the document.
+        // Weaknesses are sentences, in which only the names come from the document.
         let weaknesses = self.nodes.iter_mut().flat_map(|node| &mut node.weaknesses);
         for weakness in weaknesses {
             for (written, shown) in &hidden {
@@ -39,39 +40,45 @@ impl FencingReport {
         }
     }
 
-    /// Shows all that is from the document.
-    fn for_each_text(&mut self, see: &mut impl FnMut(&mut String)) {
-        self.cluster.iter_mut().for_each(&mut *see);
+    /// Calls `visit` on every string that comes from the document.
+    fn for_each_text(&mut self, visit: &mut impl FnMut(&mut String)) {
+        self.cluster.iter_mut().for_each(&mut *visit);
         for node in &mut self.nodes {
-            see(&mut node.name);
+            visit(&mut node.name);
             let devices = node.ways.iter_mut().flat_map(|way| &mut way.devices);
-            devices.flat_map(of_device).for_each(&mut *see);
+            devices.flat_map(device_strings).for_each(&mut *visit);
             let endpoints = node.weaknesses.iter_mut();
             let endpoints = endpoints.filter_map(|weakness| weakness.endpoint.as_mut());
-            endpoints.filter_map(of_endpoint).for_each(&mut *see);
+            endpoints.filter_map(endpoint_host).for_each(&mut *visit);
         }
-        self.idle.iter_mut().flat_map(of_idle).for_each(&mut *see);
-        self.split.iter_mut().flat_map(of_split).for_each(see);
+        self.idle
+            .iter_mut()
+            .flat_map(idle_device_strings)
+            .for_each(&mut *visit);
+        self.split
+            .iter_mut()
+            .flat_map(split_strings)
+            .for_each(visit);
     }
 }
 
-fn of_device(device: &mut Device) -> impl Iterator<Item = &mut String> {
+fn device_strings(device: &mut Device) -> impl Iterator<Item = &mut String> {
     let names = [&mut device.name].into_iter().chain(&mut device.agent);
     let names = names.chain(&mut device.plug).chain(&mut device.action);
     let runners = device.runs_on.iter_mut().chain(&mut device.may_run_on);
-    let host = device.endpoint.iter_mut().filter_map(of_endpoint);
+    let host = device.endpoint.iter_mut().filter_map(endpoint_host);
     names.chain(runners).chain(host)
 }
 
-fn of_endpoint(endpoint: &mut Endpoint) -> Option<&mut String> {
+fn endpoint_host(endpoint: &mut Endpoint) -> Option<&mut String> {
     endpoint.host.as_mut()
 }
 
-fn of_idle(device: &mut IdleDevice) -> impl Iterator<Item = &mut String> {
+fn idle_device_strings(device: &mut IdleDevice) -> impl Iterator<Item = &mut String> {
     let names = [&mut device.name, &mut device.agent].into_iter();
     names.chain(device.targets.iter_mut().flatten())
 }
 
-fn of_split(split: &mut Split) -> impl Iterator<Item = &mut String> {
+fn split_strings(split: &mut Split) -> impl Iterator<Item = &mut String> {
     split.halves.iter_mut().flat_map(|half| &mut half.nodes)
 }

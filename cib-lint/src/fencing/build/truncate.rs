@@ -1,21 +1,24 @@
-//! Which lists of the members that can run a device are needed whole: all of them take the square of the nodes.
+//! Decides which lists of the nodes that can run a device must be complete. Complete lists for all devices are
+//! quadratic in the number of nodes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::fencing::FencedNode;
 
-/// How much of the members that can run a device is listed.
+/// How completely to list the nodes that can run a device.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(in crate::fencing) enum Lists {
-    /// All of them.
+pub(in crate::fencing) enum ListDetail {
+    /// List all nodes.
     Whole,
-    /// Of all other members only so many as tell that it is all.
+    /// If all other nodes can run the device, list only enough of them to show that.
     Short,
 }
 
-/// The places of the nodes whose lists a picture needs whole. It has one box for a device of several nodes, and counts who can run
-/// that by what the first of them says. If this one can run it too, a short list says that all can.
-pub(in crate::fencing) fn counted_in_pictures(nodes: &[FencedNode]) -> BTreeSet<usize> {
+/// Returns the indexes of the nodes whose lists a picture needs in full.
+///
+/// A picture has one box for a shared device, and counts the nodes that can run it from the list of its first target.
+/// If that target can run the device too, a short list is enough to show that all nodes can.
+pub(in crate::fencing) fn nodes_needing_full_lists(nodes: &[FencedNode]) -> BTreeSet<usize> {
     let mut firsts = BTreeMap::new();
     let mut counted = BTreeSet::new();
     for (at, node) in nodes.iter().enumerate() {

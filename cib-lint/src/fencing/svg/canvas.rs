@@ -1,4 +1,4 @@
-//! The elements of a picture, written with everything escaped that has to be.
+//! Writes SVG elements, and escapes all text.
 
 use std::fmt::Display;
 
@@ -7,16 +7,16 @@ use xmlwriter::{Indent, Options, XmlWriter};
 use super::text;
 use crate::text::xml::escaped;
 
-/// How a text is set.
+/// The CSS class, size, weight and alignment of a text.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Set {
+pub(super) struct TextStyle {
     class: &'static str,
     size: i64,
     bold: bool,
     anchor: &'static str,
 }
 
-impl Set {
+impl TextStyle {
     pub(super) const TITLE: Self = Self::new("title", 21, true);
     pub(super) const CAPTION: Self = Self::new("caption", 12, true);
     pub(super) const NAME: Self = Self::new("name", 13, true);
@@ -37,13 +37,13 @@ impl Set {
         }
     }
 
-    /// The same, ending where it would begin.
-    pub(super) const fn to_the_left(mut self) -> Self {
+    /// Returns this style, right-aligned at the given position.
+    pub(super) const fn right_aligned(mut self) -> Self {
         self.anchor = "end";
         self
     }
 
-    /// The same, around where it would begin.
+    /// Returns this style, centred on the given position.
     pub(super) const fn centred(mut self) -> Self {
         self.anchor = "middle";
         self
@@ -53,16 +53,16 @@ impl Set {
         text::width(text, self.size, self.bold)
     }
 
-    pub(super) fn wrap(self, text: &str, room: i64) -> Vec<String> {
-        text::wrap(text, self.size, room)
+    pub(super) fn wrap(self, text: &str, max_width: i64) -> Vec<String> {
+        text::wrap(text, self.size, max_width)
     }
 }
 
-/// A picture that is being drawn.
+/// An SVG document under construction.
 pub(super) struct Canvas(XmlWriter);
 
 impl Canvas {
-    /// An empty page, with what those are told who cannot see it.
+    /// Starts an empty picture. `title` is also its label for screen readers.
     pub(super) fn new(width: i64, height: i64, title: &str, style: &str) -> Self {
         let mut canvas = Self(XmlWriter::new(Options {
             indent: Indent::Spaces(1),
@@ -75,21 +75,21 @@ impl Canvas {
         canvas.attribute("height", height);
         canvas.attribute("role", "img");
         canvas.attribute("aria-label", title);
-        canvas.leaf("title", title);
-        canvas.leaf("style", style);
+        canvas.text_element("title", title);
+        canvas.text_element("style", style);
         canvas.rectangle("page", [0, 0, width, height], 0);
         canvas
     }
 
-    /// What belongs together, with the words that are shown where one points at it.
+    /// Draws a group of elements with a tooltip.
     pub(super) fn group(&mut self, title: &str, draw: impl FnOnce(&mut Self)) {
         self.0.start_element("g");
-        self.leaf("title", title);
+        self.text_element("title", title);
         draw(self);
         self.0.end_element();
     }
 
-    /// A box: left, top, width, height.
+    /// Draws a rectangle with the corner radius `round`.
     pub(super) fn rectangle(&mut self, class: &str, [x, y, width, height]: [i64; 4], round: i64) {
         self.0.start_element("rect");
         self.attribute("class", class);
@@ -110,32 +110,32 @@ impl Canvas {
         self.0.end_element();
     }
 
-    /// As much of a text as has room, on the base line `y`.
-    pub(super) fn text(&mut self, set: Set, [x, y]: [i64; 2], room: i64, words: &str) {
-        let words = text::fit(words, set.size, set.bold, room);
+    /// Draws a text on the baseline `y`, truncated to `max_width`.
+    pub(super) fn text(&mut self, style: TextStyle, [x, y]: [i64; 2], max_width: i64, words: &str) {
+        let words = text::fit(words, style.size, style.bold, max_width);
         self.0.start_element("text");
-        if !set.class.is_empty() {
-            self.attribute("class", set.class);
+        if !style.class.is_empty() {
+            self.attribute("class", style.class);
         }
         self.attribute("x", x);
         self.attribute("y", y);
-        if set.anchor != "start" {
-            self.attribute("text-anchor", set.anchor);
+        if style.anchor != "start" {
+            self.attribute("text-anchor", style.anchor);
         }
-        self.words(&words);
+        self.finish_with_text(&words);
     }
 
     pub(super) fn finish(self) -> String {
         self.0.end_document()
     }
 
-    fn leaf(&mut self, tag: &str, words: &str) {
+    fn text_element(&mut self, tag: &str, words: &str) {
         self.0.start_element(tag);
-        self.words(words);
+        self.finish_with_text(words);
     }
 
-    /// The text of an element, and its end; blanks around it would be shown.
-    fn words(&mut self, words: &str) {
+    /// Writes the text of an element and closes it, without indentation, which would be visible.
+    fn finish_with_text(&mut self, words: &str) {
         self.0.set_preserve_whitespaces(true);
         self.0.write_text(&escaped(words));
         self.0.end_element();

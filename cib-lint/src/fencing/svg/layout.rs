@@ -1,22 +1,22 @@
-//! Where things are: nodes in rows on the left, devices in the middle, endpoints on the right.
+//! Computes the positions of the boxes: nodes on the left, devices in the middle, endpoints on the right.
 
 use std::cmp::Ordering;
 
-use super::number;
+use super::to_i64;
 use crate::fencing::graph::Graph;
 
 /// The height of a box with two lines of text.
-pub(super) const BOX: i64 = 46;
-/// What is between two boxes.
+pub(super) const BOX_HEIGHT: i64 = 46;
+/// The vertical gap between two rows.
 const GAP: i64 = 14;
-/// What is between two boxes of the same row.
+/// The vertical gap between two device boxes of the same node.
 const INNER_GAP: i64 = 8;
-/// What is between two lines that leave the same box.
-const PORT: i64 = 22;
-/// What a line to a box that holds several takes of its side.
-const JOINT: i64 = 16;
+/// The distance between two edges that leave the same node.
+const NODE_PORT_SPACING: i64 = 22;
+/// The height that each incoming edge needs on an endpoint box.
+const ENDPOINT_PORT_SPACING: i64 = 16;
 
-/// Top and height of a box.
+/// The vertical position and height of a box.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct Span {
     pub(super) top: i64,
@@ -32,21 +32,21 @@ impl Span {
         self.top + self.height
     }
 
-    /// Where on the side of the box the `at`th of several lines begins.
+    /// Returns the y coordinate of edge `at` out of `of` edges on the side of this box.
     pub(super) fn port(self, at: usize, of: usize) -> i64 {
-        let (at, of) = (number(at), number(of));
+        let (at, of) = (to_i64(at), to_i64(of));
         self.top + self.height * (2 * at + 1) / (2 * of.max(1))
     }
 }
 
-/// Where everything is.
+/// The positions of all boxes.
 #[derive(Debug)]
 pub(super) struct Layout {
     pub(super) nodes: Vec<Span>,
     pub(super) devices: Vec<Span>,
     pub(super) endpoints: Vec<Span>,
-    /// Whether the box of every endpoint stands beside all of its devices.
-    pub(super) is_beside: bool,
+    /// Whether every endpoint box spans all of its devices, so that the edges are straight.
+    pub(super) endpoints_span_devices: bool,
     pub(super) bottom: i64,
 }
 
@@ -56,7 +56,7 @@ impl Layout {
             nodes: vec![Span::default(); graph.nodes.len()],
             devices: vec![Span::default(); graph.devices.len()],
             endpoints: vec![Span::default(); graph.endpoints.len()],
-            is_beside: false,
+            endpoints_span_devices: false,
             bottom: top,
         };
         layout.place_nodes(graph, top);
@@ -68,7 +68,7 @@ impl Layout {
         layout
     }
 
-    /// The nodes, each with the devices that fence no other beside it.
+    /// Places the nodes, each next to the devices that fence only that node.
     fn place_nodes(&mut self, graph: &Graph<'_>, top: i64) {
         let mut own = vec![Vec::new(); graph.nodes.len()];
         for (at, device) in graph.devices.iter().enumerate() {
@@ -82,24 +82,24 @@ impl Layout {
         for node in rows(graph) {
             let Some(own) = own.get(node) else { continue };
             let ways = graph.nodes.get(node).map_or(0, |node| node.ways.len());
-            let height = BOX.max(PORT * number(ways));
-            let devices = (BOX + INNER_GAP) * number(own.len()) - INNER_GAP;
+            let height = BOX_HEIGHT.max(NODE_PORT_SPACING * to_i64(ways));
+            let devices = (BOX_HEIGHT + INNER_GAP) * to_i64(own.len()) - INNER_GAP;
             let slot = height.max(devices);
-            set(&mut self.nodes, node, top + (slot - height) / 2, height);
+            set_span(&mut self.nodes, node, top + (slot - height) / 2, height);
             let mut beside = top + (slot - devices) / 2;
             for device in own {
-                set(&mut self.devices, *device, beside, BOX);
-                beside += BOX + INNER_GAP;
+                set_span(&mut self.devices, *device, beside, BOX_HEIGHT);
+                beside += BOX_HEIGHT + INNER_GAP;
             }
             top += slot + GAP;
         }
     }
 
-    /// The devices that fence several: in the middle of their nodes, or beneath those that fence but one.
+    /// Places the shared devices: centred on their targets, but below all devices with a single target.
     fn place_shared(&mut self, graph: &Graph<'_>, top: i64) {
         let devices = || graph.devices.iter().enumerate();
         let shared = devices().filter(|(_, device)| device.nodes.len() != 1);
-        // Where a node has no device, it is said there why.
+        // A node without devices uses the device column for its explanation.
         let empty = graph.nodes.iter().zip(&self.nodes);
         let empty = empty.filter(|(node, _)| node.is_without_device());
         let own = devices().zip(&self.devices);
@@ -109,26 +109,29 @@ impl Layout {
         let wanted = shared.map(|(at, device)| {
             let nodes = device.nodes.iter().filter_map(|node| self.nodes.get(*node));
             let sum: i64 = nodes.map(|span| span.middle()).sum();
-            let mean = sum / number(device.nodes.len()).max(1);
-            Wanted {
+            let mean = sum / to_i64(device.nodes.len()).max(1);
+            PreferredPosition {
                 at,
                 middle: mean,
-                height: BOX,
+                height: BOX_HEIGHT,
             }
         });
-        let wanted: Vec<Wanted> = wanted.collect();
-        for (at, span) in settle(wanted, beneath.unwrap_or(top)) {
-            set(&mut self.devices, at, span.top, span.height);
+        let wanted: Vec<PreferredPosition> = wanted.collect();
+        for (at, span) in resolve_overlaps(wanted, beneath.unwrap_or(top)) {
+            set_span(&mut self.devices, at, span.top, span.height);
         }
     }
 
-    /// The endpoints: each as high as all of its devices together, or, where two would be in each other's way, as high
-    /// as its lines need.
+    /// Places the endpoints. Each spans all of its devices, unless two would overlap: then each is only as high as its
+    /// edges need.
     fn place_endpoints(&mut self, graph: &Graph<'_>, top: i64) {
         let reach = |devices: &[usize]| {
             let spans = || devices.iter().filter_map(|at| self.devices.get(*at));
             let top = spans().map(|span| span.top).min().unwrap_or(top);
-            let bottom = spans().map(|span| span.bottom()).max().unwrap_or(top + BOX);
+            let bottom = spans()
+                .map(|span| span.bottom())
+                .max()
+                .unwrap_or(top + BOX_HEIGHT);
             Span {
                 top,
                 height: bottom - top,
@@ -139,28 +142,28 @@ impl Layout {
         let mut sorted = beside.clone();
         sorted.sort_by_key(|span| span.top);
         let mut pairs = sorted.windows(2);
-        self.is_beside = pairs.all(|pair| matches!(pair, [a, b] if a.bottom() < b.top));
+        self.endpoints_span_devices =
+            pairs.all(|pair| matches!(pair, [a, b] if a.bottom() < b.top));
         let wanted = graph.endpoints.iter().zip(beside).enumerate();
-        let wanted = wanted.map(|(at, (endpoint, beside))| Wanted {
+        let wanted = wanted.map(|(at, (endpoint, beside))| PreferredPosition {
             at,
             middle: beside.middle(),
-            height: if self.is_beside {
+            height: if self.endpoints_span_devices {
                 beside.height
             } else {
-                BOX.max(JOINT * number(endpoint.devices.len()))
+                BOX_HEIGHT.max(ENDPOINT_PORT_SPACING * to_i64(endpoint.devices.len()))
             },
         });
-        for (at, span) in settle(wanted.collect(), top) {
-            set(&mut self.endpoints, at, span.top, span.height);
+        for (at, span) in resolve_overlaps(wanted.collect(), top) {
+            set_span(&mut self.endpoints, at, span.top, span.height);
         }
     }
 }
 
-/// The nodes in the order in which they are drawn: the gaps first, then by what they are fenced through, so that lines
-/// cross as little as can be.
+/// Returns the node indexes in drawing order: unfenceable nodes first, then by endpoint, to reduce crossing edges.
 fn rows(graph: &Graph<'_>) -> Vec<usize> {
     let mut endpoints = vec![usize::MAX; graph.nodes.len()];
-    // The edge that the node names first is written last.
+    // Iterate in reverse, so that the first edge of each node wins.
     for edge in graph.edges.iter().rev() {
         let device = graph.devices.get(edge.device);
         if let Some(first) = endpoints.get_mut(edge.node)
@@ -178,27 +181,27 @@ fn rows(graph: &Graph<'_>) -> Vec<usize> {
     rows
 }
 
-fn set(spans: &mut [Span], at: usize, top: i64, height: i64) {
+fn set_span(spans: &mut [Span], at: usize, top: i64, height: i64) {
     if let Some(span) = spans.get_mut(at) {
         *span = Span { top, height };
     }
 }
 
-/// A box that wants to be somewhere.
-struct Wanted {
+/// A box and its preferred vertical centre.
+struct PreferredPosition {
     at: usize,
     middle: i64,
     height: i64,
 }
 
-/// Boxes that come out of each other's way and stay together as near as can be to where they want to be (isotonic
-/// regression: boxes that are in each other's way are pooled).
-fn settle(mut wanted: Vec<Wanted>, top: i64) -> Vec<(usize, Span)> {
+/// Moves overlapping boxes apart, keeping them as close as possible to their preferred positions. Uses isotonic
+/// regression, which pools adjacent boxes that overlap.
+fn resolve_overlaps(mut wanted: Vec<PreferredPosition>, top: i64) -> Vec<(usize, Span)> {
     wanted.sort_by(|a, b| match a.middle.cmp(&b.middle) {
         Ordering::Equal => a.at.cmp(&b.at),
         order => order,
     });
-    // With every box shifted up by all that is above it, none may come before the one before it.
+    // After subtracting the height of all earlier boxes, the positions must not decrease.
     let mut above = 0;
     let mut pools: Vec<(i64, i64, usize)> = Vec::new();
     for one in &wanted {
@@ -213,16 +216,16 @@ fn settle(mut wanted: Vec<Wanted>, top: i64) -> Vec<(usize, Span)> {
         .into_iter()
         .flat_map(|(sum, count, boxes)| std::iter::repeat_n(sum / count, boxes));
     let mut above = 0;
-    let mut settled = Vec::new();
+    let mut placed = Vec::new();
     for (one, shift) in wanted.iter().zip(shifts) {
         let span = Span {
             top: shift.max(top) + above,
             height: one.height,
         };
         above += one.height + GAP;
-        settled.push((one.at, span));
+        placed.push((one.at, span));
     }
-    settled
+    placed
 }
 
 #[cfg(test)]
@@ -235,36 +238,39 @@ mod tests {
     use super::*;
     use crate::fencing::FencingReport;
 
-    fn settled(middles: &[i64]) -> Vec<i64> {
-        let wanted = middles.iter().enumerate().map(|(at, middle)| Wanted {
-            at,
-            middle: *middle,
-            height: 46,
-        });
-        let mut spans = settle(wanted.collect(), 0);
+    fn resolved_centres(middles: &[i64]) -> Vec<i64> {
+        let wanted = middles
+            .iter()
+            .enumerate()
+            .map(|(at, middle)| PreferredPosition {
+                at,
+                middle: *middle,
+                height: 46,
+            });
+        let mut spans = resolve_overlaps(wanted.collect(), 0);
         spans.sort_by_key(|(at, _)| *at);
         spans.iter().map(|(_, span)| span.middle()).collect()
     }
 
     #[test]
-    fn boxes_that_have_room_stay_where_they_want_to_be() {
-        assert_eq!(settled(&[100, 200, 300]), [100, 200, 300]);
-        assert_eq!(settled(&[300, 100]), [300, 100]);
+    fn keeps_boxes_that_do_not_overlap() {
+        assert_eq!(resolved_centres(&[100, 200, 300]), [100, 200, 300]);
+        assert_eq!(resolved_centres(&[300, 100]), [300, 100]);
     }
 
     #[test]
-    fn boxes_in_each_others_way_part_to_both_sides() {
-        assert_eq!(settled(&[200, 200]), [170, 230]);
-        assert_eq!(settled(&[200, 210, 500]), [175, 235, 500]);
+    fn moves_overlapping_boxes_apart_evenly() {
+        assert_eq!(resolved_centres(&[200, 200]), [170, 230]);
+        assert_eq!(resolved_centres(&[200, 210, 500]), [175, 235, 500]);
     }
 
     #[test]
-    fn nothing_is_above_the_top() {
-        assert_eq!(settled(&[0, 0]), [23, 83]);
+    fn places_no_box_above_the_top() {
+        assert_eq!(resolved_centres(&[0, 0]), [23, 83]);
     }
 
-    /// Nodes with devices of their own and devices that several share, through a few endpoints, mixed as `seed` says.
-    fn mixed(seed: usize) -> String {
+    /// Generates a CIB with a mix of dedicated and shared devices and a few endpoints, depending on `seed`.
+    fn generate_cib(seed: usize) -> String {
         let count = 2 + seed % 13;
         let mut nodes = String::new();
         let mut devices = String::new();
@@ -292,7 +298,7 @@ mod tests {
     #[test]
     fn no_two_boxes_of_a_column_overlap() {
         for seed in 0..300 {
-            let source = SourceFile::new("cib.xml", mixed(seed));
+            let source = SourceFile::new("cib.xml", generate_cib(seed));
             let parsed = parse(&source).unwrap();
             let report =
                 FencingReport::new(&Cluster::new(&parsed, None), &Companions::default()).unwrap();
@@ -303,7 +309,7 @@ mod tests {
                 assert!(
                     column
                         .iter()
-                        .all(|span| span.top >= 140 && span.height >= BOX)
+                        .all(|span| span.top >= 140 && span.height >= BOX_HEIGHT)
                 );
                 assert!(column.iter().all(|span| span.bottom() <= layout.bottom));
                 let mut pairs = column.windows(2);

@@ -1,10 +1,10 @@
-//! How wide texts are, as far as that can be told without the font.
+//! Estimates text widths without access to the font.
 
-/// How wide a text of that size is at most, in pixels.
+/// Returns an upper bound for the width of a text, in pixels.
 ///
-/// The font is whatever the reader's system has; the widest of the common ones is `DejaVu Sans`.
+/// The font depends on the reader's system. The widths are those of `DejaVu Sans`, the widest common one.
 pub(super) fn width(text: &str, size: i64, bold: bool) -> i64 {
-    let thousandths: i64 = text.chars().map(advance).sum();
+    let thousandths: i64 = text.chars().map(char_width).sum();
     let pixels = thousandths * size / 1000;
     // Bold letters are wider by about a tenth.
     if bold {
@@ -14,8 +14,8 @@ pub(super) fn width(text: &str, size: i64, bold: bool) -> i64 {
     }
 }
 
-/// The width of a character in thousandths of the size.
-fn advance(c: char) -> i64 {
+/// Returns the width of a character in thousandths of the font size.
+fn char_width(c: char) -> i64 {
     match c {
         'i' | 'j' | 'l' | '\'' | '|' => 290,
         ' ' | '.' | ',' | ':' | ';' | '·' | 'I' | '!' => 340,
@@ -24,21 +24,21 @@ fn advance(c: char) -> i64 {
         'm' | 'w' | 'M' | 'W' | '%' | '@' | '—' | '…' => 1000,
         'A'..='Z' => 730,
         ' '..='~' => 640,
-        // Letters of other alphabets; those of East Asia are squares.
+        // Other scripts. East Asian characters are square.
         '\u{1100}'.. => 1050,
         _ => 720,
     }
 }
 
-/// As much of a text as has room, with an ellipsis where something is left out.
-pub(super) fn fit(text: &str, size: i64, bold: bool, room: i64) -> String {
-    if width(text, size, bold) <= room {
+/// Truncates a text to `max_width` pixels, ending with an ellipsis if it was cut.
+pub(super) fn fit(text: &str, size: i64, bold: bool, max_width: i64) -> String {
+    if width(text, size, bold) <= max_width {
         return text.to_owned();
     }
     let mut kept = String::new();
     for c in text.chars() {
         kept.push(c);
-        if width(&kept, size, bold) + size > room {
+        if width(&kept, size, bold) + size > max_width {
             kept.pop();
             break;
         }
@@ -48,14 +48,16 @@ pub(super) fn fit(text: &str, size: i64, bold: bool, room: i64) -> String {
     kept
 }
 
-/// A text in lines that have room.
-pub(super) fn wrap(text: &str, size: i64, room: i64) -> Vec<String> {
+/// Wraps a text into lines of at most `max_width` pixels.
+pub(super) fn wrap(text: &str, size: i64, max_width: i64) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in text.split(' ') {
         let longer = lines.last().map(|line| format!("{line} {word}"));
         match (longer, lines.last_mut()) {
-            (Some(longer), Some(line)) if width(&longer, size, false) <= room => *line = longer,
-            _ => lines.push(fit(word, size, false, room)),
+            (Some(longer), Some(line)) if width(&longer, size, false) <= max_width => {
+                *line = longer
+            }
+            _ => lines.push(fit(word, size, false, max_width)),
         }
     }
     lines
@@ -66,7 +68,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_has_no_room_is_cut_with_an_ellipsis() {
+    fn truncates_long_text_with_ellipsis() {
         assert_eq!(fit("node1", 13, true, 100), "node1");
         let cut = fit("a-very-long-name-of-a-node.example.com", 13, true, 100);
         assert!(cut.ends_with('…') && cut.len() < 20, "{cut}");
@@ -75,7 +77,7 @@ mod tests {
     }
 
     #[test]
-    fn lines_have_room() {
+    fn wraps_lines_to_max_width() {
         let lines = wrap("one two three four five six seven", 12, 80);
         assert!(lines.iter().all(|line| width(line, 12, false) <= 80));
         assert_eq!(lines.join(" "), "one two three four five six seven");

@@ -1,17 +1,17 @@
-//! Columns that fit into a line.
+//! Fits the columns of the fencing table into the terminal width.
 
 use std::io::{self, Write};
 
 use crate::text::terminal::Style;
 
-/// What is between two columns.
+/// The number of spaces between two columns.
 const GAP: usize = 2;
-/// The least room for the text of a banner.
-const NARROWEST: usize = 8;
+/// The minimum width for the text of a banner.
+const MIN_WIDTH: usize = 8;
 /// The last column moves below the rows if it would be narrower than this.
-const COMFORTABLE: usize = 20;
+const MIN_LAST_COLUMN_WIDTH: usize = 20;
 
-/// A text in a column.
+/// The styled text of a table cell.
 #[derive(Debug, Clone)]
 pub(super) struct Cell {
     text: String,
@@ -43,28 +43,28 @@ impl Cell {
     }
 }
 
-/// Breaks a text into lines between words. A longer word sticks out, because half a name can read as another name.
+/// Wraps a text between words. A longer word overflows, because half a name can read as another name.
 pub(super) fn wrap_words(text: &str, width: usize) -> Vec<String> {
     crate::text::terminal::wrap_unbroken(text.split(' '), width)
 }
 
-/// What is said of one node.
+/// The table cells for one node.
 #[derive(Debug)]
 pub(super) struct Block {
-    /// The first column.
+    /// The node name, in the first column.
     pub(super) name: Cell,
-    /// What stands across the columns between the first and the last, before the rows.
+    /// Text that spans the middle columns, above the rows.
     pub(super) banner: Vec<Cell>,
-    /// The columns between the first and the last.
+    /// The middle columns, one row for each device.
     pub(super) rows: Vec<[Cell; 5]>,
-    /// The last column, beside all of that.
-    pub(super) stops: Vec<Cell>,
+    /// The weak points, in the last column.
+    pub(super) weak_points: Vec<Cell>,
 }
 
-/// A text, and the column of the terminal that it starts in.
-type Placed = (usize, Cell);
+/// A cell, and the terminal column where it starts.
+type PositionedCell = (usize, Cell);
 
-/// How wide the columns are; a column of no width is left out.
+/// The widths of the table columns. A column of width 0 is omitted.
 #[derive(Debug)]
 pub(super) struct Widths {
     columns: Vec<usize>,
@@ -78,7 +78,7 @@ impl Widths {
         let mut columns = measure(captions, blocks, Cell::width);
         let mut minimums = measure(captions, blocks, Cell::longest_word);
         let last = columns.len() - 1;
-        minimums[last] = minimums[last].max(columns[last].min(COMFORTABLE));
+        minimums[last] = minimums[last].max(columns[last].min(MIN_LAST_COLUMN_WIDTH));
         if total(&minimums) > width {
             (columns[last], minimums[last]) = (0, 0);
         }
@@ -96,7 +96,7 @@ impl Widths {
         }
     }
 
-    /// How many lines a block has.
+    /// Returns the number of lines of a block.
     pub(super) fn height(&self, block: &Block) -> usize {
         self.lines(block).len()
     }
@@ -117,7 +117,7 @@ impl Widths {
         write_lines(lines, color, out)
     }
 
-    /// Writes a block.
+    /// Writes the lines of one node.
     pub(super) fn block(&self, block: &Block, color: bool, out: &mut dyn Write) -> io::Result<()> {
         write_lines(self.lines(block), color, out)
     }
@@ -126,13 +126,13 @@ impl Widths {
         self.columns.get(column).copied().unwrap_or_default()
     }
 
-    /// Where a column starts.
+    /// Returns the terminal column where a table column starts.
     fn start(&self, column: usize) -> usize {
         let before = self.columns.iter().take(column).filter(|width| **width > 0);
         before.map(|width| width + GAP).sum()
     }
 
-    fn lines(&self, block: &Block) -> Vec<Vec<Placed>> {
+    fn lines(&self, block: &Block) -> Vec<Vec<PositionedCell>> {
         let last = self.columns.len() - 1;
         let mut lines = self.banner(block, last);
         for row in &block.rows {
@@ -145,13 +145,13 @@ impl Widths {
         }
         self.place(&mut lines, 0, 0, &block.name);
         let mut above = 0;
-        for cell in &block.stops {
+        for cell in &block.weak_points {
             if self.width(last) > 0 {
                 above = self.place(&mut lines, above, last, cell);
             } else {
                 let (below, start) = (lines.len(), self.start(1));
                 let cell = Cell::styled(format!("weak point: {}", cell.text), cell.style);
-                put(
+                stack_cells(
                     &mut lines,
                     below,
                     start,
@@ -162,34 +162,33 @@ impl Widths {
         lines
     }
 
-    /// Puts a cell into its column from the line `above` on, and returns the number of the line beneath it.
+    /// Puts a cell into its column, starting at line `above`. Returns the index of the line below it.
     fn place(
         &self,
-        lines: &mut Vec<Vec<Placed>>,
+        lines: &mut Vec<Vec<PositionedCell>>,
         above: usize,
         column: usize,
         cell: &Cell,
     ) -> usize {
         let start = self.start(column);
-        put(lines, above, start, cell.wrapped(self.width(column)))
+        stack_cells(lines, above, start, cell.wrapped(self.width(column)))
     }
 
-    /// The texts of a banner one behind the other, across all columns behind the first; what stands in the last is left
-    /// room.
-    fn banner(&self, block: &Block, last: usize) -> Vec<Vec<Placed>> {
+    /// Lays out the banner texts side by side, starting at the second column and leaving room for the weak points.
+    fn banner(&self, block: &Block, last: usize) -> Vec<Vec<PositionedCell>> {
         let mut lines = Vec::new();
         let mut start = self.start(1);
-        let end = if block.stops.is_empty() || self.width(last) == 0 {
+        let end = if block.weak_points.is_empty() || self.width(last) == 0 {
             self.line
         } else {
             self.start(last).saturating_sub(GAP)
         };
         for cell in &block.banner {
-            put(
+            stack_cells(
                 &mut lines,
                 0,
                 start,
-                cell.wrapped(end.saturating_sub(start).max(NARROWEST)),
+                cell.wrapped(end.saturating_sub(start).max(MIN_WIDTH)),
             );
             start += cell.width() + GAP;
         }
@@ -203,8 +202,8 @@ fn measure(captions: &[&str], blocks: &[Block], size: fn(&Cell) -> usize) -> Vec
     let last = sizes.len() - 1;
     for block in blocks {
         let rows = block.rows.iter().flat_map(|row| (1..).zip(row));
-        let stops = block.stops.iter().map(|cell| (last, cell));
-        for (column, cell) in rows.chain(stops).chain([(0, &block.name)]) {
+        let weak_points = block.weak_points.iter().map(|cell| (last, cell));
+        for (column, cell) in rows.chain(weak_points).chain([(0, &block.name)]) {
             sizes[column] = sizes[column].max(size(cell));
         }
     }
@@ -226,8 +225,13 @@ fn total(columns: &[usize]) -> usize {
         .saturating_sub(GAP)
 }
 
-/// Puts texts beneath each other.
-fn put(lines: &mut Vec<Vec<Placed>>, above: usize, start: usize, cells: Vec<Cell>) -> usize {
+/// Puts cells on consecutive lines, starting at line `above`. Returns the index of the line below them.
+fn stack_cells(
+    lines: &mut Vec<Vec<PositionedCell>>,
+    above: usize,
+    start: usize,
+    cells: Vec<Cell>,
+) -> usize {
     let below = above + cells.len();
     if lines.len() < below {
         lines.resize_with(below, Vec::new);
@@ -238,8 +242,12 @@ fn put(lines: &mut Vec<Vec<Placed>>, above: usize, start: usize, cells: Vec<Cell
     below
 }
 
-/// Writes lines; nothing stands behind the last text of one.
-fn write_lines(lines: Vec<Vec<Placed>>, color: bool, out: &mut dyn Write) -> io::Result<()> {
+/// Writes the lines without trailing spaces.
+fn write_lines(
+    lines: Vec<Vec<PositionedCell>>,
+    color: bool,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     for mut line in lines {
         line.retain(|(_, cell)| !cell.text.is_empty());
         line.sort_by_key(|(start, _)| *start);
@@ -266,7 +274,7 @@ mod tests {
             name: word(24),
             banner: Vec::new(),
             rows: vec![[word(0), word(20), text(4), word(3), word(3)]],
-            stops: vec![text(6)],
+            weak_points: vec![text(6)],
         };
         let captions = ["N", "L", "D", "R", "T", "D", "S"];
         let widths = |width| Widths::fit(&captions, std::slice::from_ref(&block), width).columns;

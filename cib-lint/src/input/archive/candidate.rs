@@ -1,48 +1,49 @@
-//! A CIB of an archive, and how much it tells about the current state of its cluster.
+//! A CIB in an archive, and how reliably it shows the current state of its cluster.
 
 use cib_model::input::Translation;
 use cib_model::xml::Root;
 use cib_model::{Cib, parse};
 
 use super::member::{Role, folder};
-use super::texts::Marks;
-use super::{Text, version};
+use super::texts::NodeMarkers;
+use super::{DecodedFile, version};
 use crate::report::identity::Identity;
 use crate::text::stable_hash;
 
-/// The source of a CIB, the least reliable first.
+/// The source of a CIB, least reliable first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum State {
+pub(super) enum CibSource {
     /// The output of crm or pcs, which omits some details.
-    Text,
+    CrmOrPcs,
     /// A backup, or a file of an earlier report.
     Copy,
-    /// What the scheduler worked with at some time.
+    /// A past input of the scheduler (`pe-input-*`).
     SchedulerInput,
-    /// What a node had on its disk.
+    /// The CIB on the disk of a node.
     Saved,
-    /// What the running cluster had.
+    /// The CIB of the running cluster.
     Live,
 }
 
-/// A CIB of the archive.
+/// A CIB in the archive that may be chosen for linting.
 #[derive(Debug)]
 pub(super) struct Candidate<'t> {
-    /// The index of its text.
+    /// The index among the decoded files.
     pub(super) at: usize,
     pub(super) name: &'t str,
     pub(super) folder: &'t str,
-    pub(super) state: State,
-    /// None if it is not well-formed.
-    pub(super) content: Option<Content>,
-    /// Whether a support tool has collected it from a node. Other CIBs can be of any cluster, whatever their nodes are called.
-    pub(super) is_of_node: bool,
-    pub(super) is_of_controller: bool,
+    pub(super) state: CibSource,
+    /// `None` if the CIB is not well-formed.
+    pub(super) content: Option<CibSummary>,
+    /// Whether a support tool collected the CIB from a node. Other CIBs can belong to any cluster, whatever their node
+    /// names.
+    pub(super) is_from_node: bool,
+    pub(super) is_from_controller: bool,
 }
 
-/// What is compared of two CIBs.
+/// The properties by which two CIBs are compared.
 #[derive(Debug)]
-pub(super) struct Content {
+pub(super) struct CibSummary {
     pub(super) identity: Identity,
     pub(super) version: [u32; 3],
     /// A hash of the configuration.
@@ -51,7 +52,7 @@ pub(super) struct Content {
 
 impl<'t> Candidate<'t> {
     /// Returns the CIBs among the texts.
-    pub(super) fn all(texts: &'t [Text], marks: &Marks) -> Vec<Self> {
+    pub(super) fn all(texts: &'t [DecodedFile], marks: &NodeMarkers) -> Vec<Self> {
         let live = texts.iter().filter(|text| text.role == Role::LiveCib);
         let live: Vec<_> = live.map(|text| folder(&text.path)).collect();
         let cibs = texts.iter().enumerate();
@@ -60,11 +61,11 @@ impl<'t> Candidate<'t> {
             .collect()
     }
 
-    fn new(at: usize, text: &'t Text, marks: &Marks, live: &[&str]) -> Self {
+    fn new(at: usize, text: &'t DecodedFile, marks: &NodeMarkers, live: &[&str]) -> Self {
         let folder = folder(&text.path);
         let is_marked = |folders: &[String]| folders.iter().any(|it| it == folder);
         let has_live = live.contains(&folder);
-        let content = Content::of(text);
+        let content = CibSummary::parse(text);
         let last = folder.rsplit(['/', '!']).next().unwrap_or_default();
         let is_node_folder = has_live
             || is_marked(&marks.running)
@@ -81,19 +82,19 @@ impl<'t> Candidate<'t> {
             name: text.source.name(),
             folder,
             state: match text.role {
-                Role::LiveCib => State::Live,
-                // Beside the output of cibadmin it is from the disk.
-                Role::Cib if is_marked(&marks.running) && !has_live => State::Live,
-                Role::Cib | Role::Xml => State::Saved,
-                Role::Copy => State::Copy,
-                Role::SchedulerInput => State::SchedulerInput,
-                _ => State::Text,
+                Role::LiveCib => CibSource::Live,
+                // If the folder also has the output of cibadmin, this file is the copy from the disk.
+                Role::Cib if is_marked(&marks.running) && !has_live => CibSource::Live,
+                Role::Cib | Role::Xml => CibSource::Saved,
+                Role::Copy => CibSource::Copy,
+                Role::SchedulerInput => CibSource::SchedulerInput,
+                _ => CibSource::CrmOrPcs,
             },
             content,
-            is_of_node: text.is_part
+            is_from_node: text.is_part
                 || text.role == Role::LiveCib
                 || has_usual_name && is_node_folder,
-            is_of_controller: is_marked(&marks.controller),
+            is_from_controller: is_marked(&marks.controller),
         }
     }
 
@@ -107,14 +108,14 @@ impl<'t> Candidate<'t> {
         [admin_epoch, epoch]
     }
 
-    pub(super) fn has_configuration_of(&self, other: &Self) -> bool {
+    pub(super) fn has_same_configuration(&self, other: &Self) -> bool {
         let contents = self.content.as_ref().zip(other.content.as_ref());
         contents.is_some_and(|(one, other)| one.configuration == other.configuration)
     }
 }
 
-impl Content {
-    fn of(text: &Text) -> Option<Self> {
+impl CibSummary {
+    fn parse(text: &DecodedFile) -> Option<Self> {
         if let Some(translation) = Translation::of(&text.source) {
             return Some(Self::new(&translation.parse().ok()?.cib));
         }
@@ -128,7 +129,7 @@ impl Content {
             .as_ref()
             .map(|it| it.to_xml("configuration"));
         Self {
-            identity: Identity::of(cib),
+            identity: Identity::from_cib(cib),
             version: version(cib),
             configuration: stable_hash::hash(xml.as_deref().into_iter()),
         }

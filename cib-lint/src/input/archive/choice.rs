@@ -1,40 +1,41 @@
 //! Chooses the CIBs of an archive that are checked: one for each cluster, and each that is not well-formed.
 //!
-//! An archive has the same configuration several times: of each node, of the running cluster and of the disk, in XML and as text.
+//! An archive contains the same configuration several times: from each node, from the running cluster and from disk, as
+//! XML and as text.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use super::Text;
-use super::candidate::{Candidate, State};
-use super::texts::Marks;
+use super::DecodedFile;
+use super::candidate::{Candidate, CibSource};
+use super::texts::NodeMarkers;
 use crate::input::Note;
 use crate::report::not_checked::{Cause, NotChecked};
 use crate::text::sanitize::plain;
 
-/// A CIB that is checked.
+/// A CIB that was chosen for linting.
 #[derive(Debug)]
-pub(super) struct Choice {
+pub(super) struct ChosenCib {
     /// The index of the CIB among the texts.
     pub(super) cib: usize,
     /// The folders with a CIB of this cluster.
     folders: Vec<String>,
-    /// Which CIB was chosen, and how the others of its cluster differ.
+    /// Notes on which CIB was chosen, and how the others of its cluster differ.
     pub(super) notes: Vec<Note>,
 }
 
 /// Returns the CIBs to check.
-pub(super) fn choose(texts: &[Text], marks: &Marks) -> Vec<Choice> {
+pub(super) fn choose(texts: &[DecodedFile], marks: &NodeMarkers) -> Vec<ChosenCib> {
     let mut candidates = Candidate::all(texts, marks);
     candidates.sort_by_key(|it| {
-        let is_current = it.state >= State::Saved;
+        let is_current = it.state >= CibSource::Saved;
         let quality = (
             is_current,
-            is_current && it.is_of_node,
+            is_current && it.is_from_node,
             it.state,
             it.version(),
         );
-        (Reverse((quality, it.is_of_controller)), it.at)
+        (Reverse((quality, it.is_from_controller)), it.at)
     });
     let (whole, broken): (Vec<_>, Vec<_>) = candidates.iter().partition(|it| it.content.is_some());
     // The first CIB of each cluster is its best one.
@@ -46,13 +47,13 @@ pub(super) fn choose(texts: &[Text], marks: &Marks) -> Vec<Choice> {
         }
     }
     clusters.sort_by_key(|cluster| cluster[0].at);
-    let choices = clusters.iter().map(|cluster| Choice {
+    let choices = clusters.iter().map(|cluster| ChosenCib {
         cib: cluster[0].at,
         folders: cluster.iter().map(|it| it.folder.to_owned()).collect(),
         notes: notes(cluster, !broken.is_empty()),
     });
     // The linter shows what is wrong with a broken CIB. It gets related files only if there is no other CIB.
-    let broken = broken.iter().map(|it| Choice {
+    let broken = broken.iter().map(|it| ChosenCib {
         cib: it.at,
         folders: Vec::from_iter(clusters.is_empty().then(|| it.folder.to_owned())),
         notes: Vec::new(),
@@ -60,8 +61,8 @@ pub(super) fn choose(texts: &[Text], marks: &Marks) -> Vec<Choice> {
     choices.chain(broken).collect()
 }
 
-/// Returns the index of the cluster that has the most folders in common with a path. None if several have.
-pub(super) fn closest(choices: &[Choice], path: &str) -> Option<usize> {
+/// Returns the index of the cluster whose folder shares the longest prefix with a path. `None` in case of a tie.
+pub(super) fn closest(choices: &[ChosenCib], path: &str) -> Option<usize> {
     let common = |folder: &String| {
         let steps = folder.split(['/', '!']).zip(path.split(['/', '!']));
         steps.take_while(|(one, other)| one == other).count()
@@ -73,32 +74,35 @@ pub(super) fn closest(choices: &[Choice], path: &str) -> Option<usize> {
     closest.next().filter(|_| closest.next().is_none())
 }
 
-/// Returns whether a CIB is another copy or version of those of a cluster.
+/// Returns whether a CIB is another copy or version of this cluster's CIBs.
 fn belongs_to(candidate: &Candidate<'_>, cluster: &[&Candidate<'_>]) -> bool {
     let best = cluster[0];
     let contents = candidate.content.as_ref().zip(best.content.as_ref());
     if contents.is_some_and(|(one, other)| one.identity.differs_from(&other.identity)) {
         return false;
     }
-    if candidate.state < State::Saved || cluster.iter().any(|it| it.has_configuration_of(candidate))
+    if candidate.state < CibSource::Saved
+        || cluster
+            .iter()
+            .any(|it| it.has_same_configuration(candidate))
     {
         return true;
     }
     // A running cluster has one configuration for each version.
-    let is_rival = candidate.state == State::Live && candidate.epoch() == best.epoch();
-    candidate.is_of_node && !is_rival
+    let is_rival = candidate.state == CibSource::Live && candidate.epoch() == best.epoch();
+    candidate.is_from_node && !is_rival
 }
 
 fn notes(cluster: &[&Candidate<'_>], has_broken: bool) -> Vec<Note> {
     let chosen = cluster[0];
     let state = match chosen.state {
-        State::Live => "the CIB of the running cluster",
-        State::Saved => "a CIB from the disk of a node, which can be outdated",
-        State::Copy => "a copy of a CIB, which can be outdated",
-        State::SchedulerInput if has_broken => "the last input of the scheduler",
-        State::SchedulerInput => "the last input of the scheduler, because there is no CIB",
-        State::Text if has_broken => "there is no well-formed CIB in XML",
-        State::Text => "there is no CIB in XML",
+        CibSource::Live => "the CIB of the running cluster",
+        CibSource::Saved => "a CIB from the disk of a node, which can be outdated",
+        CibSource::Copy => "a copy of a CIB, which can be outdated",
+        CibSource::SchedulerInput if has_broken => "the last input of the scheduler",
+        CibSource::SchedulerInput => "the last input of the scheduler, because there is no CIB",
+        CibSource::CrmOrPcs if has_broken => "there is no well-formed CIB in XML",
+        CibSource::CrmOrPcs => "there is no CIB in XML",
     };
     let mut notes = vec![Note::Choice(format!(
         "checked `{}`: {state}",
@@ -108,7 +112,7 @@ fn notes(cluster: &[&Candidate<'_>], has_broken: bool) -> Vec<Note> {
     let mut of_nodes = BTreeMap::new();
     for candidate in cluster
         .iter()
-        .filter(|it| it.state >= State::Saved && it.is_of_node)
+        .filter(|it| it.state >= CibSource::Saved && it.is_from_node)
     {
         of_nodes.entry(candidate.folder).or_insert(candidate);
     }
@@ -117,19 +121,19 @@ fn notes(cluster: &[&Candidate<'_>], has_broken: bool) -> Vec<Note> {
         Note::OtherVersion(NotChecked::new(
             Cause::Skipped,
             other.name,
-            difference(other, chosen),
+            describe_version_difference(other, chosen),
         ))
     }));
     let others = cluster[1..].iter().filter(|it| {
         let is_worth_a_note = match it.state {
-            State::Copy => true,
-            // Every report has the output of crm or pcs. A file `*.crm` is the user's own.
-            State::Text => chosen.state == State::Text || is_crm_file(it.name),
-            // Other versions have their note already.
-            State::Saved => chosen.state == State::Saved && it.epoch() == chosen.epoch(),
-            State::SchedulerInput | State::Live => false,
+            CibSource::Copy => true,
+            // Every report includes the output of crm or pcs, but a `*.crm` file is the user's own.
+            CibSource::CrmOrPcs => chosen.state == CibSource::CrmOrPcs || is_crm_file(it.name),
+            // Other versions already have a note.
+            CibSource::Saved => chosen.state == CibSource::Saved && it.epoch() == chosen.epoch(),
+            CibSource::SchedulerInput | CibSource::Live => false,
         };
-        is_worth_a_note && !it.has_configuration_of(chosen)
+        is_worth_a_note && !it.has_same_configuration(chosen)
     });
     notes.extend(others.map(|other| {
         let message = format!(
@@ -146,16 +150,16 @@ fn is_crm_file(name: &str) -> bool {
     name.strip_suffix(".crm").is_some()
 }
 
-fn difference(other: &Candidate<'_>, chosen: &Candidate<'_>) -> String {
+fn describe_version_difference(other: &Candidate<'_>, chosen: &Candidate<'_>) -> String {
     let is_newer = other.epoch() > chosen.epoch();
     let consequence = match (other.state, chosen.state) {
-        (State::Live, _) => {
+        (CibSource::Live, _) => {
             "both nodes were running: the cluster is split, or somebody changed it in the meantime"
         }
-        (_, State::Live) if is_newer => {
+        (_, CibSource::Live) if is_newer => {
             "when its node joins the cluster, this configuration replaces the running one"
         }
-        (_, State::Live) => "its node gets the current one when it joins the cluster",
+        (_, CibSource::Live) => "its node gets the current one when it joins the cluster",
         _ => "if only its node starts, the cluster runs with the old configuration",
     };
     let age = if is_newer { "newer" } else { "older" };

@@ -1,34 +1,34 @@
-//! What was found in an archive, and how much of it there may be.
+//! The files collected from an archive, and the memory limits for them.
 
 use std::io::{self, Read};
 
 use super::member::{Member, Role};
 use crate::input::content;
 
-/// The number of gaps of one kind that are kept. One is enough to make the check incomplete.
-const MOST_GAPS: usize = 5;
+/// The maximum number of omissions of one kind that are kept. One is enough to make the check incomplete.
+const MAX_OMISSIONS: usize = 5;
 
-/// What an archive has of a cluster.
+/// The cluster files found in an archive, and the parts that could not be read.
 #[derive(Debug, Default)]
 pub(crate) struct Contents {
     pub(crate) members: Vec<Member>,
-    gaps: Vec<Gap>,
-    /// The newest input of the scheduler, and when it was written: there may be thousands.
+    omissions: Vec<Omission>,
+    /// The newest scheduler input and its modification time. An archive may have thousands.
     input: Option<(u64, Member)>,
 }
 
-/// Why something is missing that may tell of the cluster.
+/// The reason why a part of an archive was not read.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Gap {
+pub(crate) enum Omission {
     /// This archive is truncated or damaged. The path of the outermost one is empty.
     Damaged(String),
-    /// It unpacks to more than is allowed.
-    Endless,
-    /// It unpacks to so many times its size that it is no archive of logs.
-    Dense,
-    /// This file is larger than is allowed.
-    Large(String),
-    /// The path or the link of this file leads out of the archive.
+    /// The archive unpacks to more than the limit.
+    UnpackLimit,
+    /// The compression ratio is too high for an archive of logs.
+    CompressionRatio,
+    /// This file exceeds the size limit.
+    TooLarge(String),
+    /// The path or link target of this file points outside the archive.
     Outside(String),
     /// This file is encrypted, has an unknown format, or is nested too deeply.
     Unsupported(String),
@@ -40,49 +40,49 @@ pub(crate) enum Gap {
     Unreadable(String),
 }
 
-impl Gap {
+impl Omission {
     fn path_mut(&mut self) -> Option<&mut String> {
         match self {
             Self::Damaged(path)
-            | Self::Large(path)
+            | Self::TooLarge(path)
             | Self::Outside(path)
             | Self::Unsupported(path)
             | Self::Unreadable(path) => Some(path),
-            Self::Endless | Self::Dense => None,
+            Self::UnpackLimit | Self::CompressionRatio => None,
         }
     }
 }
 
-/// How much is unpacked and kept.
+/// The limits on the bytes that are unpacked and kept in memory.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Room {
+pub(crate) struct Budget {
     unpacked: u64,
     kept: u64,
 }
 
-impl Room {
-    /// How much of an archive are files that tell of the cluster: one part of so many.
-    pub(crate) const SHARE: u64 = 32;
+impl Budget {
+    /// The files kept in memory may take up one in this many bytes of the unpack limit.
+    pub(crate) const MEMORY_DIVISOR: u64 = 32;
 
-    /// For an archive that unpacks to so many bytes.
+    /// Creates a budget with an unpack limit in bytes.
     pub(crate) fn new(unpacked: u64) -> Self {
         Self {
             unpacked,
-            kept: unpacked / Self::SHARE,
+            kept: unpacked / Self::MEMORY_DIVISOR,
         }
     }
 
-    /// For an archive that unpacks to so many GiB.
-    pub(crate) fn of_gib(unpacked: u64) -> Self {
+    /// Creates a budget with an unpack limit in GiB.
+    pub(crate) fn from_gib(unpacked: u64) -> Self {
         Self::new(unpacked.saturating_mul(1 << 30))
     }
 
-    /// How much may be unpacked.
+    /// Returns the unpack limit in bytes.
     pub(crate) fn unpacked(self) -> u64 {
         self.unpacked
     }
 
-    /// Takes so many bytes from what may stay in memory. Returns false, and takes nothing, if they do not fit.
+    /// Reserves `size` bytes of the memory budget. Returns false, and reserves nothing, if they do not fit.
     pub(crate) fn reserve(&mut self, size: u64) -> bool {
         let left = self.kept.checked_sub(size);
         self.kept = left.unwrap_or(self.kept);
@@ -91,14 +91,14 @@ impl Room {
 }
 
 impl Contents {
-    /// Reads a file with this size and time of change, if it fits.
+    /// Reads a file with this size and modification time, if it fits into the budget.
     pub(crate) fn read(
         &mut self,
         path: String,
         role: Role,
         (size, changed): (u64, u64),
         file: &mut dyn Read,
-        room: &mut Room,
+        budget: &mut Budget,
     ) -> io::Result<()> {
         let mut bytes = Vec::new();
         file.take(size.min(content::START))
@@ -106,8 +106,8 @@ impl Contents {
         if role == Role::Xml && !content::starts_as_cib(&bytes) {
             return Ok(());
         }
-        if !room.reserve(size.saturating_add((path.len() + size_of::<Member>()) as u64)) {
-            self.add_gap(Gap::Large(path));
+        if !budget.reserve(size.saturating_add((path.len() + size_of::<Member>()) as u64)) {
+            self.add_omission(Omission::TooLarge(path));
             return Ok(());
         }
         // Asking for one more byte makes a zip archive verify its checksum.
@@ -116,23 +116,23 @@ impl Contents {
         if bytes.len() as u64 != size {
             return Err(io::ErrorKind::UnexpectedEof.into());
         }
-        self.add(Member { path, role, bytes }, changed, room);
+        self.add(Member { path, role, bytes }, changed, budget);
         Ok(())
     }
 
-    pub(crate) fn add_gap(&mut self, gap: Gap) {
-        let kind = std::mem::discriminant(&gap);
+    pub(crate) fn add_omission(&mut self, omission: Omission) {
+        let kind = std::mem::discriminant(&omission);
         let alike = self
-            .gaps
+            .omissions
             .iter()
             .filter(|it| std::mem::discriminant(*it) == kind);
-        if alike.count() < MOST_GAPS && !self.gaps.contains(&gap) {
-            self.gaps.push(gap);
+        if alike.count() < MAX_OMISSIONS && !self.omissions.contains(&omission) {
+            self.omissions.push(omission);
         }
     }
 
-    /// Adds a file. Of the inputs of the scheduler only the newest stays, and others have its room.
-    fn add(&mut self, member: Member, changed: u64, room: &mut Room) {
+    /// Adds a file. Only the newest scheduler input is kept, and the budget of the others is released.
+    fn add(&mut self, member: Member, changed: u64, budget: &mut Budget) {
         if member.role != Role::SchedulerInput {
             return self.members.push(member);
         }
@@ -143,47 +143,47 @@ impl Contents {
         } else {
             Some(member)
         };
-        room.kept +=
+        budget.kept +=
             dropped.map_or(0, |it| it.bytes.len() + it.path.len() + size_of::<Member>()) as u64;
     }
 
-    /// Adds what is in an archive at this path.
-    pub(crate) fn add_below(&mut self, path: &str, inner: Self) {
+    /// Adds the contents of a nested archive, which is at `path`.
+    pub(crate) fn add_nested(&mut self, path: &str, inner: Self) {
         let below = |inner: &str| match inner {
             "" => path.to_owned(),
             _ => format!("{path}!{inner}"),
         };
-        let (members, gaps) = inner.into_members();
+        let (members, omissions) = inner.into_members();
         self.members
             .extend(members.into_iter().map(|member| Member {
                 path: below(&member.path),
                 ..member
             }));
-        for mut gap in gaps {
-            if let Some(path) = gap.path_mut() {
+        for mut omission in omissions {
+            if let Some(path) = omission.path_mut() {
                 *path = below(path);
             }
-            self.add_gap(gap);
+            self.add_omission(omission);
         }
     }
 
-    /// Takes the folder that everything is in out of all names.
+    /// Removes the common root folder from all paths.
     pub(crate) fn strip(&mut self, root: &str) {
         let input = self.input.iter_mut().map(|(_, member)| member);
         let paths = self.members.iter_mut().chain(input).map(|it| &mut it.path);
-        let gaps = self.gaps.iter_mut().filter_map(Gap::path_mut);
-        for path in paths.chain(gaps) {
+        let omissions = self.omissions.iter_mut().filter_map(Omission::path_mut);
+        for path in paths.chain(omissions) {
             if let Some(short) = path.strip_prefix(root) {
                 *path = short.to_owned();
             }
         }
     }
 
-    /// All files by their paths, and what is missing.
-    pub(crate) fn into_members(self) -> (Vec<Member>, Vec<Gap>) {
+    /// Returns all files, sorted by path, and the omissions.
+    pub(crate) fn into_members(self) -> (Vec<Member>, Vec<Omission>) {
         let mut members = self.members;
         members.extend(self.input.map(|(_, member)| member));
         members.sort_by(|one, other| one.path.cmp(&other.path));
-        (members, self.gaps)
+        (members, self.omissions)
     }
 }

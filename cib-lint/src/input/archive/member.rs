@@ -1,87 +1,87 @@
-//! Which files of an archive tell of a cluster, by their names. Nothing else is kept, and keys never are.
+//! Selects the relevant files of an archive by name. Nothing else is kept, and keys never are.
 
 use std::path::Path;
 
 use crate::input::names;
 
-/// A file of an archive that tells of the cluster.
+/// A file in an archive that describes the cluster.
 #[derive(Debug)]
 pub(crate) struct Member {
-    /// Where it is in the archive, as findings show it.
+    /// The path inside the archive, as findings show it.
     pub(crate) path: String,
     pub(crate) role: Role,
     pub(crate) bytes: Vec<u8>,
 }
 
-/// What a file tells.
+/// The role of a file in an archive, derived from its name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Role {
-    /// The CIB that `cibadmin --query` printed, beside that of the disk.
+    /// The output of `cibadmin --query`, saved next to the CIB from the disk.
     LiveCib,
-    /// A CIB: that of the running cluster, or of the disk. The files beside it tell.
+    /// A CIB from the running cluster or from the disk. The marker files next to it determine which.
     Cib,
-    /// A CIB with the name of a copy, or one from an earlier report.
+    /// A CIB with the name of a backup, or one from an earlier report.
     Copy,
-    /// An XML file whose name does not tell whether it is a CIB.
+    /// An XML file that may or may not be a CIB.
     Xml,
-    /// What the scheduler worked with, a CIB as well.
+    /// An input of the scheduler, which is also a CIB.
     SchedulerInput,
-    /// What crm or pcs print of the configuration.
-    Text,
-    /// `corosync.conf`.
+    /// The configuration as printed by crm or pcs.
+    CrmOrPcs,
+    /// A `corosync.conf`.
     Corosync,
-    /// All that supportconfig collects of a cluster: `ha.txt`.
+    /// `ha.txt`, in which supportconfig collects all cluster data.
     Supportconfig,
-    /// The cluster ran on the node whose folder this is in.
+    /// The marker `RUNNING`: the cluster was running on this folder's node.
     Running,
-    /// The cluster did not run on that node.
+    /// The marker `STOPPED`: the cluster was not running on this folder's node.
     Stopped,
-    /// It was the designated controller.
+    /// The marker `DC`: this folder's node was the designated controller.
     Controller,
-    /// An archive in the archive.
+    /// A nested archive.
     Archive,
 }
 
 impl Role {
-    /// What the file at this path tells. None for all that is of no use here.
-    pub(crate) fn of(path: &str) -> Option<Self> {
+    /// Returns the role of the file at this path, or `None` if it is irrelevant.
+    pub(crate) fn from_path(path: &str) -> Option<Self> {
         let name = path.rsplit(['/', '!']).next().unwrap_or_default();
         let path = Path::new(name);
         let extension = name.rsplit_once('.').map_or("", |(_, it)| it);
         Some(match name {
-            _ if names::is_leftover(path) => return None,
+            _ if names::is_sidecar(path) => return None,
             "cib.xml.live" => Self::LiveCib,
-            "cib.txt" | "configure_show.txt" => Self::Text,
+            "cib.txt" | "configure_show.txt" => Self::CrmOrPcs,
             "ha.txt" => Self::Supportconfig,
             "RUNNING" => Self::Running,
             "STOPPED" => Self::Stopped,
             "DC" => Self::Controller,
             _ if name.starts_with("pcs_config") || name.starts_with("crm_configure_show") => {
-                Self::Text
+                Self::CrmOrPcs
             }
-            _ if extension == "crm" => Self::Text,
+            _ if extension == "crm" => Self::CrmOrPcs,
             _ if names::is_archive(path) => Self::Archive,
-            _ if !names::promises_configuration(path) => {
+            _ if !names::is_named_like_configuration(path) => {
                 return extension.eq_ignore_ascii_case("xml").then_some(Self::Xml);
             }
             _ if names::is_scheduler_input(path) => Self::SchedulerInput,
-            _ if name.starts_with("corosync") && !names::is_spare(path) => Self::Corosync,
+            _ if name.starts_with("corosync") && !names::is_backup(path) => Self::Corosync,
             // Pacemaker keeps a hundred earlier versions of the CIB.
             _ if name.starts_with("corosync") || extension == "raw" => return None,
-            _ if names::is_spare(path) => Self::Copy,
+            _ if names::is_backup(path) => Self::Copy,
             _ => Self::Cib,
         })
     }
 }
 
-/// The folder that a file is in. That of a file at the top of an archive is the archive.
+/// Returns the folder of a path. For a file at the top of a nested archive, that is the archive.
 pub(crate) fn folder(path: &str) -> &str {
     path.rsplit_once(['/', '!'])
         .map_or("", |(folder, _)| folder)
 }
 
-/// A path without the steps that lead nowhere. None for one that leads out of its archive.
-pub(crate) fn within(path: &str) -> Option<String> {
+/// Resolves `.`, `..` and repeated slashes. Returns `None` if the path leaves its archive.
+pub(crate) fn normalize_path(path: &str) -> Option<String> {
     let mut steps: Vec<&str> = Vec::new();
     for step in path.split('/') {
         match step {
@@ -100,15 +100,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_file_is_wanted_by_its_name() {
+    fn derives_role_from_file_name() {
         for (path, role) in [
             ("node1/cib.xml", Role::Cib),
             ("cib.xml", Role::Cib),
             ("node1/cib.xml.live", Role::LiveCib),
             ("node1/pengine/pe-input-7.bz2", Role::SchedulerInput),
-            ("node1/configure_show.txt", Role::Text),
-            ("sos_commands/pacemaker/pcs_config", Role::Text),
-            ("sos_commands/pacemaker/crm_configure_show", Role::Text),
+            ("node1/configure_show.txt", Role::CrmOrPcs),
+            ("sos_commands/pacemaker/pcs_config", Role::CrmOrPcs),
+            ("sos_commands/pacemaker/crm_configure_show", Role::CrmOrPcs),
             ("etc/corosync/corosync.conf", Role::Corosync),
             ("ha.txt", Role::Supportconfig),
             ("cib.xml.bak", Role::Copy),
@@ -116,12 +116,12 @@ mod tests {
             ("report.zip", Role::Archive),
             ("sosreport-a-2026-01-01-abcdefg.tar.xz", Role::Archive),
         ] {
-            assert_eq!(Role::of(path), Some(role), "{path}");
+            assert_eq!(Role::from_path(path), Some(role), "{path}");
         }
     }
 
     #[test]
-    fn keys_earlier_versions_and_defaults_are_not_wanted() {
+    fn ignores_keys_old_versions_and_defaults() {
         for path in [
             "corosync_authkey",
             "pacemaker_authkey",
@@ -137,14 +137,14 @@ mod tests {
             "var/log/messages",
             "node1/._cib.xml",
         ] {
-            assert_eq!(Role::of(path), None, "{path}");
+            assert_eq!(Role::from_path(path), None, "{path}");
         }
     }
 
     #[test]
-    fn a_path_that_leaves_its_archive_is_none() {
-        assert_eq!(within("./a//b/../c").as_deref(), Some("a/c"));
-        assert_eq!(within("/etc/x").as_deref(), Some("etc/x"));
-        assert_eq!(within("a/../../etc/x"), None);
+    fn rejects_path_outside_archive() {
+        assert_eq!(normalize_path("./a//b/../c").as_deref(), Some("a/c"));
+        assert_eq!(normalize_path("/etc/x").as_deref(), Some("etc/x"));
+        assert_eq!(normalize_path("a/../../etc/x"), None);
     }
 }

@@ -1,4 +1,4 @@
-//! Reads a tar or zip archive, and the archives in it. Only the files that describe a cluster stay in memory.
+//! Reads a tar or zip archive, including nested archives. Only the files that describe a cluster stay in memory.
 
 mod listing;
 mod meter;
@@ -9,14 +9,15 @@ use std::io::{self, Cursor, Read, Seek};
 
 use cib_model::text::Compression;
 use listing::{Link, Listing};
-use meter::{Counted, Meter, Metered};
+use meter::{ByteCounter, CountingReader, LimitedReader};
 pub(super) use zip_entries::MAGIC as ZIP;
 
-use super::contents::{Contents, Gap, Room};
-use super::member::{Role, folder, within};
+use super::contents::{Budget, Contents, Omission};
+use super::member::{Role, folder, normalize_path};
 
-/// How many archives can be around an archive: a zip with the archive of `sos collect`, which has those of the nodes.
-const DEEPEST: usize = 3;
+/// The maximum nesting of archives: a zip file can contain the archive of `sos collect`, which contains those of the
+/// nodes.
+const MAX_DEPTH: usize = 3;
 
 /// An entry of an archive of any format.
 struct Entry {
@@ -51,62 +52,66 @@ fn peek<'r>(mut stream: impl Read + 'r) -> io::Result<(Vec<u8>, Box<dyn Read + '
     Ok((start.clone(), Box::new(Cursor::new(start).chain(stream))))
 }
 
-/// Decompresses a file as far as it is read. Web servers and mail programs can compress it a second time: at most `most` bytes
-/// of the inner compressed data are read.
-pub(super) fn unpacked<'r>(packed: impl Read + 'r, most: u64) -> io::Result<Box<dyn Read + 'r>> {
+/// Returns a reader that decompresses a file. Web servers and mail programs can compress it a second time: at most
+/// `limit` bytes of the inner compressed data are read.
+pub(super) fn decompress<'r>(packed: impl Read + 'r, limit: u64) -> io::Result<Box<dyn Read + 'r>> {
     let (start, whole) = peek(packed)?;
     let Some(outer) = Compression::of(&start) else {
         return Ok(Box::new(io::BufReader::new(whole)));
     };
     let (start, whole) = peek(outer.reader(io::BufReader::new(whole)))?;
     Ok(match Compression::of(&start) {
-        Some(inner) => inner.reader(whole.take(most)),
+        Some(inner) => inner.reader(whole.take(limit)),
         None => whole,
     })
 }
 
-/// Reads the archive in a file, and those in it.
-pub(super) fn read(mut file: impl Read + Seek, room: &mut Room) -> Contents {
+/// Reads an archive file, including nested archives.
+pub(super) fn read(mut file: impl Read + Seek, budget: &mut Budget) -> Contents {
     let is_zip = peek(&mut file).is_ok_and(|(start, _)| start.starts_with(ZIP));
-    let meter = Meter::new(room.unpacked());
-    let mut file = Counted {
+    let meter = ByteCounter::new(budget.unpacked());
+    let mut file = CountingReader {
         inner: file,
         meter: &meter,
     };
     let mut unpacker = Unpacker {
         meter: &meter,
-        room,
+        budget,
     };
     unpacker.collect(0, |visit| {
         file.rewind()?;
         if is_zip {
-            zip_entries::each(io::BufReader::new(file), &meter, visit)
+            zip_entries::for_each_entry(io::BufReader::new(file), &meter, visit)
         } else {
-            each_in_stream(&mut file, &meter, visit)
+            for_each_entry_in_stream(&mut file, &meter, visit)
         }
     })
 }
 
-/// Visits the entries of an archive that can be read only from start to end.
-fn each_in_stream(packed: &mut dyn Read, meter: &Meter, visit: Visit<'_>) -> io::Result<()> {
-    let most = meter.most();
-    let inner = unpacked(packed, most)?;
-    let (start, mut whole) = peek(Metered { inner, meter })?;
+/// Visits the entries of an archive that can only be read sequentially.
+fn for_each_entry_in_stream(
+    packed: &mut dyn Read,
+    meter: &ByteCounter,
+    visit: Visit<'_>,
+) -> io::Result<()> {
+    let limit = meter.limit();
+    let inner = decompress(packed, limit)?;
+    let (start, mut whole) = peek(LimitedReader { inner, meter })?;
     if !start.starts_with(ZIP) {
-        return tar_entries::each(&mut whole, visit);
+        return tar_entries::for_each_entry(&mut whole, visit);
     }
-    // The directory of a zip archive is at its end.
-    let largest = most / Room::SHARE;
+    // The directory of a zip archive is at its end, so buffer the whole archive.
+    let largest = limit / Budget::MEMORY_DIVISOR;
     let mut bytes = Vec::new();
     if whole.take(largest + 1).read_to_end(&mut bytes)? as u64 > largest {
         return Err(io::ErrorKind::FileTooLarge.into());
     }
-    zip_entries::each(Cursor::new(bytes), meter, visit)
+    zip_entries::for_each_entry(Cursor::new(bytes), meter, visit)
 }
 
 struct Unpacker<'m> {
-    meter: &'m Meter,
-    room: &'m mut Room,
+    meter: &'m ByteCounter,
+    budget: &'m mut Budget,
 }
 
 impl Unpacker<'_> {
@@ -119,13 +124,13 @@ impl Unpacker<'_> {
         let mut listing = Listing::default();
         let visited = each(&mut |entry, content| self.entry(entry, content, depth, &mut listing));
         if let Err(error) = visited {
-            let gap = self.meter.excess().unwrap_or(match error.kind() {
-                io::ErrorKind::FileTooLarge => Gap::Large(String::new()),
-                _ => Gap::Damaged(String::new()),
+            let omission = self.meter.exceeded_limit().unwrap_or(match error.kind() {
+                io::ErrorKind::FileTooLarge => Omission::TooLarge(String::new()),
+                _ => Omission::Damaged(String::new()),
             });
-            listing.contents.add_gap(gap);
+            listing.contents.add_omission(omission);
         }
-        listing.into_contents(self.room)
+        listing.into_contents(self.budget)
     }
 
     fn entry(
@@ -136,44 +141,52 @@ impl Unpacker<'_> {
         listing: &mut Listing,
     ) -> io::Result<()> {
         let is_folder = matches!(entry.kind, Kind::Folder);
-        let path = within(&entry.path);
+        let path = normalize_path(&entry.path);
         if let Some(path) = path.as_ref().filter(|it| !it.starts_with("__MACOSX")) {
-            listing.root.meet(path, is_folder);
+            listing.root.observe(path, is_folder);
         }
-        let Some(role) = Role::of(&entry.path).filter(|_| !is_folder) else {
+        let Some(role) = Role::from_path(&entry.path).filter(|_| !is_folder) else {
             return Ok(());
         };
         let contents = &mut listing.contents;
         let Some(path) = path else {
-            contents.add_gap(Gap::Outside(entry.path));
+            contents.add_omission(Omission::Outside(entry.path));
             return Ok(());
         };
         let target = match entry.kind {
-            Kind::HardLink(target) => within(&target),
+            Kind::HardLink(target) => normalize_path(&target),
             Kind::SymbolicLink(target) if target.starts_with('/') => None,
-            Kind::SymbolicLink(target) => within(&format!("{}/{target}", folder(&path))),
+            Kind::SymbolicLink(target) => normalize_path(&format!("{}/{target}", folder(&path))),
             Kind::File if role != Role::Archive => {
-                return contents.read(path, role, (entry.size, entry.changed), content, self.room);
+                return contents.read(
+                    path,
+                    role,
+                    (entry.size, entry.changed),
+                    content,
+                    self.budget,
+                );
             }
             Kind::File
-                if depth < DEEPEST && !crate::input::names::is_unsupported_archive(&path) =>
+                if depth < MAX_DEPTH && !crate::input::names::is_unsupported_archive(&path) =>
             {
                 let meter = self.meter;
-                let inner = self.collect(depth + 1, |visit| each_in_stream(content, meter, visit));
-                contents.add_below(&path, inner);
+                let inner = self.collect(depth + 1, |visit| {
+                    for_each_entry_in_stream(content, meter, visit)
+                });
+                contents.add_nested(&path, inner);
                 return Ok(());
             }
             Kind::File | Kind::Unsupported => {
-                contents.add_gap(Gap::Unsupported(path));
+                contents.add_omission(Omission::Unsupported(path));
                 return Ok(());
             }
             Kind::Folder | Kind::Other => return Ok(()),
         };
         let size = path.len() + target.as_ref().map_or(0, String::len);
-        if self.room.reserve(size as u64) {
+        if self.budget.reserve(size as u64) {
             listing.links.push(Link { path, role, target });
         } else {
-            contents.add_gap(Gap::Large(path));
+            contents.add_omission(Omission::TooLarge(path));
         }
         Ok(())
     }
@@ -185,7 +198,7 @@ mod tests {
 
     use super::*;
 
-    /// An archive of files with these sizes, written one second after the other.
+    /// Builds a tar archive of files with these sizes, with modification times one second apart.
     fn tar(files: &[(&str, usize)]) -> Vec<u8> {
         let mut archive = tar::Builder::new(Vec::new());
         for (at, (path, size)) in files.iter().enumerate() {
@@ -205,35 +218,35 @@ mod tests {
         writer.finish().unwrap()
     }
 
-    /// The paths of the files that are kept, and what is missing.
-    fn read(most: u64, packed: &[u8]) -> (Vec<String>, Vec<Gap>) {
-        let contents = super::read(Cursor::new(packed), &mut Room::new(most));
-        let (members, gaps) = contents.into_members();
+    /// Returns the paths of the files that are kept, and the omissions.
+    fn read(limit: u64, packed: &[u8]) -> (Vec<String>, Vec<Omission>) {
+        let contents = super::read(Cursor::new(packed), &mut Budget::new(limit));
+        let (members, omissions) = contents.into_members();
         (
             members.into_iter().map(|member| member.path).collect(),
-            gaps,
+            omissions,
         )
     }
 
     #[test]
-    fn what_unpacks_to_too_much_is_read_up_to_the_limit() {
+    fn stops_reading_at_unpack_limit() {
         let files = [("a/cib.xml", 9), ("messages", 4 << 20), ("b/cib.xml", 9)];
         let packed = gzip(&tar(&files));
         let first = vec!["a/cib.xml".to_owned()];
-        assert_eq!(read(1 << 20, &packed), (first, vec![Gap::Endless]));
+        assert_eq!(read(1 << 20, &packed), (first, vec![Omission::UnpackLimit]));
         assert_eq!(read(8 << 20, &packed).0.len(), 2);
     }
 
     #[test]
-    fn a_file_that_is_too_large_is_left_out_alone() {
+    fn skips_only_the_oversized_file() {
         let files = [("a/cib.xml", 1 << 20), ("b/cib.xml", 9)];
-        let large = Gap::Large("a/cib.xml".to_owned());
+        let large = Omission::TooLarge("a/cib.xml".to_owned());
         let read = read(16 << 20, &gzip(&tar(&files)));
         assert_eq!(read, (vec!["b/cib.xml".to_owned()], vec![large]));
     }
 
     #[test]
-    fn a_name_of_any_length_is_not_kept() {
+    fn rejects_oversized_file_name() {
         let mut header = tar::Header::new_gnu();
         header.set_entry_type(tar::EntryType::GNULongName);
         header.set_size(4 << 20);
@@ -242,16 +255,16 @@ mod tests {
         let bytes = [name, tar(&[("cib.xml", 9)])].concat();
         assert_eq!(
             read(1 << 30, &bytes),
-            (Vec::new(), vec![Gap::Damaged(String::new())])
+            (Vec::new(), vec![Omission::Damaged(String::new())])
         );
     }
 
     #[test]
-    fn of_the_inputs_of_the_scheduler_only_the_last_is_kept() {
+    fn keeps_only_newest_scheduler_input() {
         let inputs: Vec<_> = (0..10).map(|at| format!("x/pe-input-{at}.bz2")).collect();
         let mut files: Vec<_> = inputs.iter().map(|path| (&**path, 1 << 10)).collect();
         files.swap(7, 9);
-        // There is no room for three of them.
+        // The budget is too small for three of them.
         let read = read(80 << 10, &gzip(&tar(&files)));
         assert_eq!(read.0, ["pe-input-7.bz2"]);
     }
@@ -272,11 +285,11 @@ mod tests {
                 .append_link(&mut header, format!("{node}/cib.xml"), "0/cib.xml")
                 .unwrap();
         }
-        let (paths, gaps) = read(32 * 50_000, &archive.into_inner().unwrap());
+        let (paths, omissions) = read(32 * 50_000, &archive.into_inner().unwrap());
         assert!(paths.len() <= 5, "{paths:?}");
         assert!(
-            matches!(gaps[..], [Gap::Large(_), ..]) && gaps.len() < 10,
-            "{gaps:?}"
+            matches!(omissions[..], [Omission::TooLarge(_), ..]) && omissions.len() < 10,
+            "{omissions:?}"
         );
     }
 }

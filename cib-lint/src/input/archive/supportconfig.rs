@@ -1,4 +1,4 @@
-//! `ha.txt` of supportconfig: a text that holds the output of commands and whole files, each under a heading.
+//! Parses supportconfig's `ha.txt`, which contains command output and whole files, each under a heading.
 //!
 //! ```text
 //! #==[ Command ]======================================#
@@ -12,11 +12,11 @@ use cib_model::SourceFile;
 
 use super::member::Role;
 
-/// How a heading begins.
+/// The prefix of a heading.
 const HEADING: &str = "#==[ ";
 
-/// Whether a text has such headings.
-pub(super) fn recognises(bytes: &[u8]) -> bool {
+/// Returns whether a text has supportconfig headings.
+pub(super) fn has_headings(bytes: &[u8]) -> bool {
     let text = decode(bytes);
     let mut headings = memchr::memmem::find_iter(text.as_bytes(), HEADING);
     headings.any(|at| at == 0 || text.as_bytes()[at - 1] == b'\n')
@@ -44,28 +44,29 @@ pub(super) fn decode(bytes: &[u8]) -> String {
     text.replace('\0', "\u{1}")
 }
 
-/// The parts that tell of the cluster. Each is a text in which the rest is blank, so that its places are those of the whole.
+/// Returns the blocks that describe the cluster. Each is padded with whitespace, so that its positions are those in the
+/// whole file.
 pub(super) fn parts(whole: &SourceFile) -> impl Iterator<Item = (Role, SourceFile)> {
     let text = whole.text();
     blocks(text).filter_map(|(kind, name, body)| {
         let role = role(kind, name)?;
-        Some((role, whole.with_text(alone(text, body))))
+        Some((role, whole.with_text(pad_to_original_offset(text, body))))
     })
 }
 
-/// What stands under a heading. Earlier versions of the CIB stand there too.
+/// Returns the role of the block under a heading, or `None` for other blocks, such as earlier versions of the CIB.
 fn role(kind: &str, name: &str) -> Option<Role> {
     let program = || name.rsplit('/').next().unwrap_or_default();
     match kind {
         "Command" if program().starts_with("cibadmin -Q") => Some(Role::LiveCib),
-        "Command" if program() == "crm configure show" => Some(Role::Text),
+        "Command" if program() == "crm configure show" => Some(Role::CrmOrPcs),
         "Configuration File" if name.ends_with("/cib.xml") => Some(Role::Cib),
         "Configuration File" if name.ends_with("/corosync.conf") => Some(Role::Corosync),
         _ => None,
     }
 }
 
-/// The kind, the name and the place of each block.
+/// Returns the kind, the name and the byte range of each block.
 fn blocks(text: &str) -> impl Iterator<Item = (&str, &str, Range<usize>)> {
     let starts = text
         .match_indices(HEADING)
@@ -88,9 +89,9 @@ fn blocks(text: &str) -> impl Iterator<Item = (&str, &str, Range<usize>)> {
     })
 }
 
-/// A part of a text, with a blank for each byte before it.
-fn alone(text: &str, mut part: Range<usize>) -> String {
-    // An XML declaration is right in the first line only.
+/// Returns a part of a text, preceded by whitespace that preserves its byte offset and line number.
+fn pad_to_original_offset(text: &str, mut part: Range<usize>) -> String {
+    // An XML declaration is valid only at the start of a file, so blank it too.
     let body = &text[part.clone()];
     if body.trim_start().starts_with("<?xml")
         && let Some(end) = body.find("?>")
@@ -99,10 +100,10 @@ fn alone(text: &str, mut part: Range<usize>) -> String {
     }
     let before = text[..part.start].bytes();
     let blank = before.map(|byte| if byte == b'\n' { '\n' } else { ' ' });
-    let mut alone = String::with_capacity(part.end);
-    alone.extend(blank);
-    alone.push_str(&text[part]);
-    alone
+    let mut padded = String::with_capacity(part.end);
+    padded.extend(blank);
+    padded.push_str(&text[part]);
+    padded
 }
 
 #[cfg(test)]
@@ -133,9 +134,9 @@ totem {
 ";
 
     #[test]
-    fn each_part_is_where_it_was() {
+    fn parts_keep_their_original_positions() {
         let whole = SourceFile::new("ha.txt", HA);
-        assert!(recognises(HA.as_bytes()));
+        assert!(has_headings(HA.as_bytes()));
         let parts: Vec<_> = parts(&whole).collect();
         let found: Vec<_> = parts
             .iter()
@@ -155,9 +156,9 @@ totem {
     }
 
     #[test]
-    fn what_has_no_such_headings_is_something_else() {
+    fn ignores_text_without_headings() {
         for text in ["", "# notes\n", "<cib/>\n", "x #==[ Command ]==#\n"] {
-            assert!(!recognises(text.as_bytes()), "{text}");
+            assert!(!has_headings(text.as_bytes()), "{text}");
             assert!(parts(&SourceFile::new("", text)).next().is_none());
         }
         let cut = SourceFile::new("", "#==[ Command ]==#\n# /usr/sbin/cibadmin -Q");

@@ -1,4 +1,4 @@
-//! Decodes the files of an archive, and reports those that are not what their names promise.
+//! Decodes the files of an archive, and reports those whose content does not match their name.
 
 use std::path::Path;
 
@@ -6,32 +6,33 @@ use cib_model::SourceFile;
 use cib_model::input::{FileKind, SourceError};
 
 use super::member::folder;
-use super::{Gap, Member, Name, Role, Room, Text, is_cib, supportconfig};
+use super::{Budget, DecodedFile, Member, NameFn, Omission, Role, is_cib, supportconfig};
 use crate::input::{Note, content, reports};
 use crate::text::sanitize::plain;
 
-/// The number of parts of one `ha.txt` that are kept. It has four, and each is as long as the text before it.
-const MOST_PARTS: usize = 16;
+/// The maximum number of blocks kept from one `ha.txt`. It normally has four, and each takes as much memory as the text
+/// before it.
+const MAX_PARTS: usize = 16;
 
 /// The configuration files of an archive.
 #[derive(Default)]
-pub(super) struct Texts {
-    pub(super) all: Vec<Text>,
-    pub(super) marks: Marks,
+pub(super) struct DecodedFiles {
+    pub(super) all: Vec<DecodedFile>,
+    pub(super) marks: NodeMarkers,
     pub(super) notes: Vec<Note>,
-    pub(super) gaps: Vec<Gap>,
+    pub(super) omissions: Vec<Omission>,
 }
 
-/// The folders of nodes, by the marker files in them.
+/// The node folders, grouped by the marker files in them.
 #[derive(Debug, Default)]
-pub(super) struct Marks {
+pub(super) struct NodeMarkers {
     pub(super) running: Vec<String>,
     pub(super) stopped: Vec<String>,
     pub(super) controller: Vec<String>,
 }
 
-impl Texts {
-    pub(super) fn decode(members: Vec<Member>, mut room: Room, name: Name<'_>) -> Self {
+impl DecodedFiles {
+    pub(super) fn decode(members: Vec<Member>, mut budget: Budget, name: NameFn<'_>) -> Self {
         let mut texts = Self::default();
         let mut files = Vec::new();
         for member in members {
@@ -56,10 +57,10 @@ impl Texts {
             }
             match SourceFile::from_bytes(name(&path), bytes) {
                 // A file of the archive can be compressed again.
-                Ok(source) if !room.reserve(source.text().len() as u64) => {
-                    texts.gaps.push(Gap::Large(path));
+                Ok(source) if !budget.reserve(source.text().len() as u64) => {
+                    texts.omissions.push(Omission::TooLarge(path));
                 }
-                Ok(source) => texts.add(Text {
+                Ok(source) => texts.add(DecodedFile {
                     path,
                     role,
                     is_part: false,
@@ -68,9 +69,10 @@ impl Texts {
                 Err(SourceError::Empty) => texts.reject(&path, role, &name(&path), "is empty"),
                 Err(reason) => {
                     let name = name(&path);
-                    texts
-                        .notes
-                        .push(Note::unread(&name, format!("{} {reason}", plain(&name))));
+                    texts.notes.push(Note::unreadable(
+                        &name,
+                        format!("{} {reason}", plain(&name)),
+                    ));
                 }
             }
         }
@@ -80,9 +82,9 @@ impl Texts {
 
     fn add_parts(&mut self, path: &str, whole: &SourceFile) {
         let mut parts = supportconfig::parts(whole);
-        for (role, source) in parts.by_ref().take(MOST_PARTS) {
+        for (role, source) in parts.by_ref().take(MAX_PARTS) {
             let path = path.to_owned();
-            self.add(Text {
+            self.add(DecodedFile {
                 path,
                 role,
                 is_part: true,
@@ -94,17 +96,18 @@ impl Texts {
                 "{} has too many configurations; split it",
                 plain(whole.name())
             );
-            self.notes.push(Note::unread(whole.name(), message));
+            self.notes.push(Note::unreadable(whole.name(), message));
         }
     }
 
-    fn add(&mut self, text: Text) {
+    fn add(&mut self, text: DecodedFile) {
         let source = &text.source;
         let is_configuration = match text.role {
             Role::Corosync => FileKind::of(source) == Some(FileKind::Corosync),
-            Role::Text => is_cib(source),
+            Role::CrmOrPcs => is_cib(source),
             _ => {
-                is_cib(source) || content::holds_configuration(Path::new(&text.path), source.text())
+                is_cib(source)
+                    || content::contains_configuration(Path::new(&text.path), source.text())
             }
         };
         if reports::is_report(source) {
@@ -127,29 +130,30 @@ impl Texts {
         }
     }
 
-    /// Records a file without a configuration, unless that is normal for its role.
+    /// Records a file that contains no configuration, unless that is normal for its role.
     fn reject(&mut self, path: &str, role: Role, name: &str, problem: &str) {
         let folder = folder(path);
         let message = format!("{} {problem}", plain(name));
         let is_running = self.marks.running.iter().any(|it| it == folder);
         let note = match role {
-            Role::LiveCib | Role::Cib if is_running => Note::unread(name, message),
+            Role::LiveCib | Role::Cib if is_running => Note::unreadable(name, message),
             // On a stopped node, cibadmin prints nothing or an error message.
             Role::LiveCib | Role::Cib | Role::Copy | Role::SchedulerInput => {
                 Note::skipped(name, message)
             }
-            // Not `tmpfiles.d/corosync.conf`, or `corosync-signals.conf` of D-Bus.
+            // Ignore `tmpfiles.d/corosync.conf`, and `corosync-signals.conf` of D-Bus.
             Role::Corosync
                 if path.ends_with("corosync.conf") && folder.strip_suffix(".d").is_none() =>
             {
-                Note::unread(name, message)
+                Note::unreadable(name, message)
             }
             _ => return,
         };
         self.notes.push(note);
     }
 
-    /// supportconfig collects the reports of other days that it finds. They count only if they are of another cluster.
+    /// Treats the earlier reports that supportconfig has collected as copies. They are linted only if they belong to
+    /// another cluster.
     fn demote_earlier_reports(&mut self) {
         let parts = self
             .all
@@ -160,7 +164,7 @@ impl Texts {
             let is_earlier = !text.is_part && homes.iter().any(|home| text.path.starts_with(home));
             match text.role {
                 Role::Corosync => return !is_earlier,
-                Role::Text => {}
+                Role::CrmOrPcs => {}
                 _ if is_earlier => text.role = Role::Copy,
                 _ => {}
             }

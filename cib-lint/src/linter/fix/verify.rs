@@ -1,4 +1,4 @@
-//! What a text stands for: what a fix may not change, and what it has to.
+//! Verifies fixes by comparing the findings before and after them.
 
 use std::collections::BTreeMap;
 
@@ -10,40 +10,42 @@ use super::FixRejection;
 use crate::linter::Linter;
 use crate::report::ReportedFinding;
 
-/// What counts of a text when it is compared with itself after a fix.
-pub(super) struct Standing {
+/// The properties of a text that are compared before and after a fix.
+pub(super) struct Snapshot {
     root: Root,
     /// `admin_epoch`, `epoch` and `num_updates` as written.
     version: [Option<String>; 3],
-    /// How many findings each rule has, and how bad the worst of them is.
+    /// The number of findings and the highest severity for each rule.
     by_rule: BTreeMap<&'static str, (usize, Severity)>,
-    /// How often each thing is found.
-    by_words: BTreeMap<String, usize>,
+    /// The number of findings for each [`finding_key`].
+    by_key: BTreeMap<String, usize>,
 }
 
-impl Standing {
-    /// None where the text is not well-formed.
-    pub(super) fn of(source: &SourceFile, linter: &Linter) -> Option<Self> {
+impl Snapshot {
+    /// Lints the text and records its properties. Returns `None` if it is not well-formed.
+    pub(super) fn new(source: &SourceFile, linter: &Linter) -> Option<Self> {
         let parsed = parse(source).ok()?;
-        let mut standing = Self {
+        let mut snapshot = Self {
             root: parsed.root,
             version: version(&parsed.cib),
             by_rule: BTreeMap::new(),
-            by_words: BTreeMap::new(),
+            by_key: BTreeMap::new(),
         };
         for finding in linter.lint(source).findings() {
-            let of_rule = standing.by_rule.entry(finding.rule.id);
+            let of_rule = snapshot.by_rule.entry(finding.rule.id);
             let (found, worst) = of_rule.or_insert((0, finding.severity));
             *found += 1;
             *worst = finding.severity.max(*worst);
-            *standing.by_words.entry(words(finding)).or_default() += 1;
+            *snapshot.by_key.entry(finding_key(finding)).or_default() += 1;
         }
-        Some(standing)
+        Some(snapshot)
     }
 
-    /// Whether the fixes of these findings have done good and no harm. To find more is harm, unless all that the rule
-    /// finds is milder than all that was fixed: a device that works again shows what else is wrong with it.
-    pub(super) fn judge(
+    /// Checks that the fixes removed these findings and caused no harm.
+    ///
+    /// More findings of a rule are harm, unless all of them are milder than everything that was fixed: a device that
+    /// works again reveals its other problems.
+    pub(super) fn verify(
         &self,
         after: &Self,
         fixed: &[&ReportedFinding],
@@ -58,10 +60,10 @@ impl Standing {
                 return Err(FixRejection::MoreFindings(rule));
             }
         }
-        // A rule may find the next of its kind only when the first is gone, so its number may stay.
+        // A rule may report its next finding only once the first is gone, so compare keys rather than counts per rule.
         let is_gone = |finding: &&ReportedFinding| {
-            let words = words(finding);
-            after.by_words.get(&words) < self.by_words.get(&words)
+            let key = finding_key(finding);
+            after.by_key.get(&key) < self.by_key.get(&key)
         };
         if fixed.iter().all(is_gone) {
             Ok(())
@@ -76,8 +78,8 @@ fn version(cib: &Cib<'_>) -> [Option<String>; 3] {
         .map(|number| number.as_ref().map(|number| number.as_str().to_owned()))
 }
 
-/// What a finding says, wherever it stands.
-fn words(finding: &ReportedFinding) -> String {
+/// Returns a key that identifies a finding regardless of its position.
+fn finding_key(finding: &ReportedFinding) -> String {
     let ReportedFinding {
         rule,
         subject,

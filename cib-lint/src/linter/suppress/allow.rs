@@ -1,4 +1,4 @@
-//! Findings that somebody accepts, with the reason.
+//! Allows: findings that the user accepts, each with a reason.
 
 mod comment;
 
@@ -6,26 +6,26 @@ use cib_model::Span;
 use cib_model::text::quote_value;
 use cib_rules::finding::Finding;
 use cib_rules::{Rule, Severity, Subject};
-pub(crate) use comment::{CommentAllow, Instructions};
+pub(crate) use comment::{CommentAllow, Directives};
 use glob::Pattern;
 
-/// Findings of a rule that are accepted.
+/// A setting that accepts findings of one rule.
 #[derive(Debug, Clone)]
 pub struct Allow {
-    /// The rule.
+    /// The rule whose findings are accepted.
     pub rule: &'static Rule,
-    /// The ids of the objects that it may be found for.
+    /// A glob pattern for the ids of the objects whose findings are accepted.
     pub subject: Pattern,
-    /// Why they are accepted.
+    /// The reason why the findings are accepted.
     pub reason: String,
-    /// Where it is written, if it is in a file of settings.
+    /// The span of the entry, if it comes from a settings file.
     pub place: Option<Span>,
 }
 
 impl Allow {
-    /// What to say if nothing was found that it accepts. The settings may be for several clusters: then another one may have
-    /// the problem.
-    pub(crate) fn unused(&self) -> Option<Finding> {
+    /// Returns the finding for an allow that matched nothing. If several clusters share the settings, another one may
+    /// still need it.
+    pub(crate) fn unused_finding(&self) -> Option<Finding> {
         let subject = quote_value(self.subject.as_str());
         let message = format!(
             "the setting allows `{}` for {subject}, but there is no such problem",
@@ -40,7 +40,7 @@ impl Allow {
         Some(finding.help(help).severity(Severity::Info))
     }
 
-    /// Whether it accepts what a rule finds about an object.
+    /// Returns whether this allow accepts the findings of a rule about an object.
     pub fn covers(&self, rule: &Rule, subject: &Subject) -> bool {
         self.rule.id == rule.id
             && (self.subject.matches(&subject.id) || self.subject.as_str() == subject.id)

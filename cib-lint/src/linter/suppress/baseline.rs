@@ -8,18 +8,18 @@ mod wording;
 use std::collections::VecDeque;
 
 use foldhash::HashMap;
-use known::Known;
+use known::KnownFinding;
 
 use crate::linter::suppress::review::{Origin, Review};
 use crate::report::identity::Identity;
 use crate::report::{Report, ReportedFinding};
 
-/// Findings that are known already, whatever has moved since.
+/// The findings of an earlier run. They are recognized even if they have moved in the file.
 #[derive(Debug, Default)]
 pub struct Baseline {
     clusters: Vec<SavedCluster>,
-    known: HashMap<Key, VecDeque<Known>>,
-    /// Whether this program has made the findings just now, so that no message was reworded since.
+    known: HashMap<FindingKey, VecDeque<KnownFinding>>,
+    /// Whether this run produced the findings, so that no message can have been reworded since.
     is_fresh: bool,
 }
 
@@ -31,9 +31,9 @@ struct SavedCluster {
     files: Vec<String>,
 }
 
-/// The cluster, the rule and the object of a finding.
+/// The lookup key of a finding: its cluster, rule and object.
 #[derive(Debug, PartialEq, Eq, Hash)]
-struct Key {
+struct FindingKey {
     /// None for a finding about `cib-lint.toml`, which several clusters can share.
     cluster: Option<usize>,
     rule: String,
@@ -41,7 +41,7 @@ struct Key {
     id: String,
 }
 
-impl Key {
+impl FindingKey {
     fn new(cluster: Option<usize>, rule: &str, kind: &str, id: &str) -> Self {
         let is_of_settings =
             rule == cib_rules::reading::ALLOW_WITHOUT_EFFECT.id && kind == "setting";
@@ -53,19 +53,19 @@ impl Key {
         }
     }
 
-    fn of(cluster: Option<usize>, finding: &ReportedFinding) -> Self {
+    fn from_finding(cluster: Option<usize>, finding: &ReportedFinding) -> Self {
         let subject = &finding.subject;
         Self::new(cluster, finding.rule.id, subject.kind, &subject.id)
     }
 }
 
-/// A text is not a report of this program.
+/// The reason why a text cannot be used as a baseline.
 #[derive(Debug, thiserror::Error)]
 pub enum BaselineError {
-    /// It is no JSON, or not of that shape.
+    /// The text is not JSON, or does not have the structure of a report.
     #[error("is not a JSON report of cib-lint: {0}")]
     Malformed(#[from] serde_json::Error),
-    /// A later version of this program has made it.
+    /// The report has a newer format version than this release can read.
     #[error("is a report in version {0} of the format, which this release of cib-lint cannot read")]
     TooNew(u32),
 }
@@ -93,12 +93,12 @@ impl Baseline {
             is_fresh: true,
             ..Self::default()
         };
-        let mut by_lead = HashMap::default();
+        let mut by_main_file = HashMap::default();
         for (at, file) in report.files.iter().enumerate() {
             let origin = origins.get(at);
-            let lead = origin.map_or(0, |it| it.lead);
-            let cluster = *by_lead.entry(lead).or_insert_with(|| {
-                let identity = origins.get(lead).map(|it| it.identity.clone());
+            let main_file = origin.map_or(0, |it| it.main_file);
+            let cluster = *by_main_file.entry(main_file).or_insert_with(|| {
+                let identity = origins.get(main_file).map(|it| it.identity.clone());
                 baseline.clusters.push(SavedCluster {
                     identity: identity.unwrap_or_default(),
                     files: Vec::new(),
@@ -107,14 +107,19 @@ impl Baseline {
             });
             baseline.clusters[cluster].files.push(file.name.clone());
             for finding in &file.findings {
-                let known = baseline.known.entry(Key::of(Some(cluster), finding));
-                known.or_default().push_back(Known::of(finding, origin));
+                let known = baseline
+                    .known
+                    .entry(FindingKey::from_finding(Some(cluster), finding));
+                known
+                    .or_default()
+                    .push_back(KnownFinding::new(finding, origin));
             }
         }
         baseline
     }
 
-    /// Takes the known findings out of a review. Each known finding takes out one: a second mistake of the same kind is new.
+    /// Removes the known findings from a review. Each baseline entry removes only one: a second mistake of the same
+    /// kind is new.
     ///
     /// A finding is known if its cluster, its rule, its object and the offending value are the same.
     pub fn apply(self, review: &mut Review) {
@@ -138,7 +143,7 @@ impl Baseline {
             // Identical findings first: a similar one must not use up their entry.
             for is_exact in [true, false] {
                 file.findings
-                    .retain(|finding| !self.take(cluster, finding, origin, is_exact));
+                    .retain(|finding| !self.remove_match(cluster, finding, origin, is_exact));
             }
             review.known += before - file.findings.len();
             if cluster.is_none() {
@@ -148,17 +153,20 @@ impl Baseline {
         unpaired
     }
 
-    fn take(
+    fn remove_match(
         &mut self,
         cluster: Option<usize>,
         finding: &ReportedFinding,
         origin: Option<&Origin>,
         is_exact: bool,
     ) -> bool {
-        let Some(known) = self.known.get_mut(&Key::of(cluster, finding)) else {
+        let Some(known) = self
+            .known
+            .get_mut(&FindingKey::from_finding(cluster, finding))
+        else {
             return false;
         };
-        let current = Known::of(finding, origin);
+        let current = KnownFinding::new(finding, origin);
         let same = known.iter().position(|known| {
             if is_exact {
                 known.is_identical(&current)

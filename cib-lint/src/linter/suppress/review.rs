@@ -1,4 +1,4 @@
-//! What is found, sorted into what there is to do and what somebody accepts.
+//! Separates open findings from those that the user accepts.
 
 mod index;
 mod origin;
@@ -12,38 +12,38 @@ use index::{CommentSweep, SettingsIndex};
 pub(crate) use origin::Origin;
 
 use crate::linter::Linter;
-use crate::linter::suppress::allow::{Allow, Instructions};
+use crate::linter::suppress::allow::{Allow, Directives};
 use crate::report::not_checked::NotChecked;
 use crate::report::{FileReport, Report, ReportedFinding};
 
-/// What was found, and what of it is accepted.
+/// The result of a lint: the open findings, the accepted ones, and the record of what was not checked.
 #[derive(Debug, Default)]
 #[non_exhaustive]
 pub struct Review {
-    /// What there is to do.
+    /// The open findings.
     pub report: Report,
-    /// What is accepted, ordered as in a report.
+    /// The accepted findings, in report order.
     pub allowed: Vec<Allowed>,
-    /// The settings that accepted nothing, although their rules ran, by their places in
-    /// [`Config::allows`](crate::linter::Config::allows).
+    /// The indexes in [`Config::allows`](crate::linter::Config::allows) of the entries that matched nothing, although
+    /// their rules ran.
     pub unused: Vec<usize>,
-    /// How many findings a [baseline](crate::linter::suppress::baseline::Baseline) has taken out.
+    /// The number of findings that a [baseline](crate::linter::suppress::baseline::Baseline) has removed.
     pub known: usize,
     /// The parts of the input that were not checked, whichever rules ran and whichever findings are accepted.
     pub not_checked: Vec<NotChecked>,
-    /// The origin of each file of the report, except for files of settings.
+    /// The origin of each file of the report, except for settings files.
     pub(crate) origins: Vec<Origin>,
 }
 
-/// A finding that somebody accepts.
+/// A finding that an allow accepts.
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Allowed {
-    /// The file that it is in, by its place in the report.
+    /// The index of its file in the report.
     pub file: usize,
-    /// What was found.
+    /// The accepted finding.
     pub finding: ReportedFinding,
-    /// Why it is accepted, without secrets.
+    /// The reason for accepting the finding, with secrets redacted.
     pub reason: String,
 }
 
@@ -53,7 +53,7 @@ impl Review {
         !self.not_checked.iter().any(|it| it.cause.is_unread())
     }
 
-    /// Returns the entries of the record, except for those that the report already shows as an error.
+    /// Returns the `not_checked` entries that the report does not already show as an error.
     pub(crate) fn unreported(&self) -> Vec<&NotChecked> {
         if self.is_complete() {
             return self.not_checked.iter().collect();
@@ -72,7 +72,7 @@ impl Review {
         entries.filter(|entry| !is_reported(entry)).collect()
     }
 
-    /// Adds what was found in another cluster. A setting that accepts something there is not superfluous.
+    /// Adds the review of another cluster. An allow stays unused only if it is unused in both.
     pub fn append(&mut self, other: Self) {
         let files = self.report.files.len();
         self.allowed
@@ -86,26 +86,26 @@ impl Review {
         self.origins
             .extend((self.origins.len()..files).map(Origin::new));
         for mut origin in other.origins {
-            origin.lead += files;
+            origin.main_file += files;
             self.origins.push(origin);
         }
         self.known += other.known;
         self.report.append(other.report);
     }
 
-    /// Adds the settings that accepted nothing to the report, as findings in their file, which comes behind the others.
+    /// Reports the unused allows as findings in the settings file, which is added as the last file of the report.
     pub fn report_unused(&mut self, linter: &Linter, settings: &SourceFile) {
         let rule = reading::ALLOW_WITHOUT_EFFECT;
         let secrets = Secrets::of(std::slice::from_ref(settings));
         let allows = self.unused.iter();
         let allows = allows.filter_map(|at| linter.config().allows.get(*at));
         let findings = allows.filter_map(|allow| {
-            let finding = allow.unused()?;
+            let finding = allow.unused_finding()?;
             let mut finding = ReportedFinding::new(rule, finding, &secrets, settings, |_| None);
-            linter.grade(&mut finding);
+            linter.override_severity(&mut finding);
             Some(finding)
         });
-        let findings: Vec<_> = findings.filter(|_| linter.runs(rule.id)).collect();
+        let findings: Vec<_> = findings.filter(|_| linter.is_enabled(rule.id)).collect();
         if !findings.is_empty() {
             self.report.files.push(FileReport {
                 name: settings.name().to_owned(),
@@ -116,31 +116,31 @@ impl Review {
 }
 
 impl Linter {
-    /// Everything that is wrong with the files of one cluster, as [`lint_cluster`](Self::lint_cluster) finds it, and what of it
-    /// is accepted: by [`Config::allows`](crate::linter::Config::allows), and by comments in the files.
+    /// Lints the files of one cluster like [`lint_cluster`](Self::lint_cluster), and also returns the findings accepted
+    /// by [`Config::allows`](crate::linter::Config::allows) or by comments in the files.
     pub fn review(&self, sources: &[SourceFile]) -> Review {
-        let mut review = self.all(sources);
+        let mut review = self.lint_unfiltered(sources);
         let report = &mut review.report;
         for finding in report.files.iter_mut().flat_map(|file| &mut file.findings) {
-            self.grade(finding);
+            self.override_severity(finding);
         }
-        let mut sieve = Sieve::new(&self.config().allows, Secrets::of(sources));
+        let mut filter = AllowFilter::new(&self.config().allows, Secrets::of(sources));
         for (at, (source, origin)) in sources.iter().zip(&mut review.origins).enumerate() {
             if let Some(file) = report.files.get(at).filter(|_| !self.is_brief()) {
-                origin.hash_values(&file.findings, source, &sieve.secrets);
+                origin.hash_values(&file.findings, source, &filter.secrets);
             }
-            sieve.file(at, source, report, self);
+            filter.filter_file(at, source, report, self);
         }
-        let runs = |allow: &Allow| self.runs(allow.rule.id);
-        let unused = self.config().allows.iter().zip(&sieve.used).enumerate();
+        let runs = |allow: &Allow| self.is_enabled(allow.rule.id);
+        let unused = self.config().allows.iter().zip(&filter.used).enumerate();
         let unused = unused.filter(|(_, (allow, used))| !**used && runs(allow));
         review.unused = unused.map(|(at, _)| at).collect();
-        review.allowed = sieve.allowed;
+        review.allowed = filter.allowed;
         review
     }
 
-    /// Gives a finding the severity that it has for this user.
-    fn grade(&self, finding: &mut ReportedFinding) {
+    /// Applies the configured severity override to a finding.
+    fn override_severity(&self, finding: &mut ReportedFinding) {
         let mut changed = self.config().severities.iter().rev();
         let changed = changed.find(|(choice, _)| choice.covers(finding.rule));
         if let Some((_, severity)) = changed {
@@ -149,18 +149,18 @@ impl Linter {
     }
 }
 
-/// Takes what is accepted out of a report.
-struct Sieve<'c> {
+/// Moves accepted findings out of a report.
+struct AllowFilter<'c> {
     allows: &'c [Allow],
     index: SettingsIndex<'c>,
-    /// Which of them have accepted something.
+    /// Whether each of `allows` has matched a finding.
     used: Vec<bool>,
     allowed: Vec<Allowed>,
-    /// Those of all files.
+    /// The secrets of all files.
     secrets: Secrets<'c>,
 }
 
-impl<'c> Sieve<'c> {
+impl<'c> AllowFilter<'c> {
     fn new(allows: &'c [Allow], secrets: Secrets<'c>) -> Self {
         Self {
             allows,
@@ -171,8 +171,14 @@ impl<'c> Sieve<'c> {
         }
     }
 
-    fn file(&mut self, file: usize, source: &SourceFile, report: &mut Report, linter: &Linter) {
-        let Instructions { allows, mistakes } = Instructions::of(source);
+    fn filter_file(
+        &mut self,
+        file: usize,
+        source: &SourceFile,
+        report: &mut Report,
+        linter: &Linter,
+    ) {
+        let Directives { allows, mistakes } = Directives::parse(source);
         let Some(report) = report.files.get_mut(file) else {
             return;
         };
@@ -181,28 +187,28 @@ impl<'c> Sieve<'c> {
             let found = std::mem::take(&mut report.findings).into_iter();
             let mut comments = CommentSweep::new(&allows);
             let to_do = found.filter_map(|finding| {
-                let comment = first_used(comments.covering(&finding), &mut used);
+                let comment = mark_used(comments.covering(&finding), &mut used);
                 let setting = self.reason(&finding);
                 let reason = comment.map(|at| &*allows[at].reason).or(setting);
-                self.unless_accepted(file, finding, reason)
+                self.accept_or_return(file, finding, reason)
             });
             report.findings = to_do.collect();
         }
         let unused = allows.iter().zip(used);
-        let unused = unused.filter(|(allow, used)| !used && linter.runs(allow.rule.id));
+        let unused = unused.filter(|(allow, used)| !used && linter.is_enabled(allow.rule.id));
         let mistakes: Vec<Finding> = mistakes
             .into_iter()
-            .chain(unused.map(|(allow, _)| allow.unused()))
+            .chain(unused.map(|(allow, _)| allow.unused_finding()))
             .collect();
         let rule = reading::ALLOW_WITHOUT_EFFECT;
-        if mistakes.is_empty() || !linter.runs(rule.id) {
+        if mistakes.is_empty() || !linter.is_enabled(rule.id) {
             return;
         }
         for mistake in mistakes {
             let mut finding = ReportedFinding::new(rule, mistake, &self.secrets, source, |_| None);
-            linter.grade(&mut finding);
+            linter.override_severity(&mut finding);
             let reason = self.reason(&finding);
-            let to_do = self.unless_accepted(file, finding, reason);
+            let to_do = self.accept_or_return(file, finding, reason);
             report.findings.extend(to_do);
         }
         report
@@ -210,8 +216,8 @@ impl<'c> Sieve<'c> {
             .sort_by_key(|finding| (finding.primary.span, finding.rule.id));
     }
 
-    /// Keeps a finding that is accepted for a reason, and gives back any other.
-    fn unless_accepted(
+    /// Records the finding as accepted if there is a reason. Otherwise returns it.
+    fn accept_or_return(
         &mut self,
         file: usize,
         finding: ReportedFinding,
@@ -220,7 +226,7 @@ impl<'c> Sieve<'c> {
         let Some(reason) = reason else {
             return Some(finding);
         };
-        // What a person writes may have a password in it, also that of the file.
+        // A handwritten reason may contain a password, including one from the file.
         let mut reason = masked_text(&SourceFile::new("", reason)).into_owned();
         self.secrets.hide_in_value(&mut reason);
         self.allowed.push(Allowed {
@@ -233,13 +239,13 @@ impl<'c> Sieve<'c> {
 
     /// Returns the reason for which the settings accept a finding.
     fn reason(&mut self, finding: &ReportedFinding) -> Option<&'c str> {
-        let first = first_used(self.index.covering(finding), &mut self.used)?;
+        let first = mark_used(self.index.covering(finding), &mut self.used)?;
         Some(&self.allows.get(first)?.reason)
     }
 }
 
 /// Marks all allows that cover a finding as used, because none of them is superfluous alone. Returns the first one.
-fn first_used(covering: Vec<usize>, used: &mut [bool]) -> Option<usize> {
+fn mark_used(covering: Vec<usize>, used: &mut [bool]) -> Option<usize> {
     for at in &covering {
         used[*at] = true;
     }

@@ -1,4 +1,4 @@
-//! What makes a finding the same as one of yesterday, although lines have moved and words have changed.
+//! Fingerprints that identify a finding across runs, even if lines move or messages change.
 
 use std::collections::BTreeMap;
 
@@ -9,24 +9,24 @@ use super::line_hash::{self, LineHashes};
 use crate::report::ReportedFinding;
 use crate::text::stable_hash::{fnv1a, hash};
 
-/// The name of the way in which fingerprints are made. Another way needs another name.
+/// The name of the fingerprint algorithm. A changed algorithm needs a new name.
 const NAME: &str = "ruleAndSubject/v1";
 
-/// What makes the fingerprints of the findings of one file.
+/// Computes the fingerprints of the findings in one file.
 pub(crate) struct Fingerprints {
-    subjects: Subjects,
+    subjects: SubjectFingerprints,
     lines: Option<LineHashes>,
 }
 
 impl Fingerprints {
     pub(crate) fn new(source: Option<&SourceFile>) -> Self {
         Self {
-            subjects: Subjects::default(),
-            lines: source.map(LineHashes::of),
+            subjects: SubjectFingerprints::default(),
+            lines: source.map(LineHashes::new),
         }
     }
 
-    /// The fingerprints of the next finding, by their names.
+    /// Returns the fingerprints of the next finding, by algorithm name.
     pub(crate) fn next(&mut self, finding: &ReportedFinding) -> BTreeMap<&'static str, String> {
         let subject = self.subjects.next(finding.rule.id, &finding.subject);
         let lines = self.lines.as_ref();
@@ -36,23 +36,24 @@ impl Fingerprints {
     }
 }
 
-/// How many findings of a rule about a subject there were so far.
+/// Computes fingerprints from rule and subject, with a counter for repeated pairs.
 #[derive(Default)]
-pub(crate) struct Subjects {
+pub(crate) struct SubjectFingerprints {
     before: BTreeMap<u64, u64>,
-    /// Tells the findings of different files apart, where one list has them all.
+    /// The file name, for formats that put the findings of all files into one list.
     file: Option<String>,
 }
 
-impl Subjects {
-    pub(crate) fn of_file(name: &str) -> Self {
+impl SubjectFingerprints {
+    pub(crate) fn for_file(name: &str) -> Self {
         Self {
             file: Some(name.to_owned()),
             ..Self::default()
         }
     }
 
-    /// The fingerprint of the next finding: of its rule, its subject, and how many such there were before it.
+    /// Returns the fingerprint of the next finding: a hash of its rule, its subject, and the number of earlier findings
+    /// with both.
     pub(crate) fn next(&mut self, rule: &str, subject: &Subject) -> String {
         let parts = [rule, subject.kind, &subject.id].into_iter();
         let base = hash(parts.chain(self.file.as_deref()));
@@ -68,13 +69,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn findings_about_one_subject_are_told_apart() {
+    fn repeated_findings_get_distinct_fingerprints() {
         let subject = Subject::new("primitive", "vip");
-        let mut today = Subjects::default();
+        let mut today = SubjectFingerprints::default();
         let first = today.next("a-rule", &subject);
         let second = today.next("a-rule", &subject);
         assert_ne!(first, second);
         assert_ne!(first, today.next("another-rule", &subject));
-        assert_eq!(first, Subjects::default().next("a-rule", &subject));
+        assert_eq!(
+            first,
+            SubjectFingerprints::default().next("a-rule", &subject)
+        );
     }
 }

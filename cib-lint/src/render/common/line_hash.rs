@@ -1,8 +1,8 @@
-//! The hash by which GitHub knows a line again, although others were put above it.
+//! The hash by which GitHub recognizes a line after it has moved.
 //!
-//! It is worked out as the action `upload-sarif` does for reports that lack it
-//! (<https://github.com/github/codeql-action/blob/main/src/fingerprints.ts>); a report that is uploaded in another way, or
-//! is about no file of the repository, would have none.
+//! It is computed like the action `upload-sarif` does for reports that lack it
+//! (<https://github.com/github/codeql-action/blob/main/src/fingerprints.ts>). A report that is uploaded in another way,
+//! or is not about a file of the repository, would otherwise have none.
 
 use std::collections::HashMap;
 
@@ -12,18 +12,18 @@ use cib_model::secrets::masked_text;
 /// The name of the fingerprint; GitHub reads no other.
 pub(crate) const NAME: &str = "primaryLocationLineHash";
 
-/// From the start of a line on, so many characters count, those of the next lines among them.
+/// The number of characters that are hashed from the start of a line, continuing into the next lines.
 const WINDOW: usize = 100;
 const BASE: u64 = 37;
-/// Stands behind the last character; zeros follow.
+/// The marker after the last character. Zeros follow it.
 const END: u16 = u16::MAX;
 
-/// The hashes of the lines of a text. None for a line whose hash is also one of a secret: whoever knows the rest of the line
-/// could work out a short password from it.
+/// The hash of each line of a text. `None` if the hash would cover a secret: anyone who knows the rest of the line
+/// could recover a short password from it.
 pub(crate) struct LineHashes(Vec<Option<String>>);
 
 impl LineHashes {
-    pub(crate) fn of(source: &SourceFile) -> Self {
+    pub(crate) fn new(source: &SourceFile) -> Self {
         let units = units(source.text(), &masked_text(source));
         let behind = units.iter().zip(1..);
         let behind = behind.filter(|(unit, _)| unit.value == u16::from(b'\n'));
@@ -40,21 +40,21 @@ impl LineHashes {
         Self(hashes.collect())
     }
 
-    /// That of a line; lines count from 1.
+    /// Returns the hash of a line. Lines are numbered from 1.
     pub(crate) fn line(&self, number: u32) -> Option<&str> {
         let index = usize::try_from(number).ok()?.checked_sub(1)?;
         self.0.get(index)?.as_deref()
     }
 }
 
-/// A character, or half of one, in UTF-16.
-struct Unit {
+/// A UTF-16 code unit.
+struct CodeUnit {
     value: u16,
     is_secret: bool,
 }
 
-/// What counts: no blanks and tabs, and every end of a line as one line feed.
-fn units(text: &str, masked: &str) -> Vec<Unit> {
+/// Returns the code units to hash: without spaces and tabs, and with each line ending as one line feed.
+fn units(text: &str, masked: &str) -> Vec<CodeUnit> {
     let mut units = Vec::with_capacity(text.len() + 1);
     let mut last = ' ';
     for (at, character) in text.char_indices() {
@@ -66,17 +66,21 @@ fn units(text: &str, masked: &str) -> Vec<Unit> {
         let is_secret = text.as_bytes()[at] != masked.as_bytes()[at];
         let counted = if character == '\r' { '\n' } else { character };
         let values = counted.encode_utf16(&mut [0; 2]).to_vec();
-        units.extend(values.into_iter().map(|value| Unit { value, is_secret }));
+        units.extend(
+            values
+                .into_iter()
+                .map(|value| CodeUnit { value, is_secret }),
+        );
     }
-    units.push(Unit {
+    units.push(CodeUnit {
         value: END,
         is_secret: false,
     });
     units
 }
 
-/// The characters as the digits of a number, of which the lowest 64 bits count.
-fn hash(window: &[Unit]) -> u64 {
+/// Computes a polynomial hash of the window, modulo 2^64.
+fn hash(window: &[CodeUnit]) -> u64 {
     let values = window.iter().map(|unit| u64::from(unit.value));
     let values = values.chain(std::iter::repeat(0)).take(WINDOW);
     values.fold(0, |hash, value| hash.wrapping_mul(BASE).wrapping_add(value))
@@ -89,21 +93,21 @@ mod tests {
     use super::LineHashes;
 
     fn hashes(text: &str) -> LineHashes {
-        LineHashes::of(&SourceFile::new("cib.xml", text))
+        LineHashes::new(&SourceFile::new("cib.xml", text))
     }
 
-    /// The expected hashes are from a program that works with numbers of any size, and that agrees with the cases of the
-    /// action's own tests.
+    /// Asserts the hashes of all lines. The expected values come from an arbitrary-precision implementation that passes
+    /// the action's own test cases.
     #[track_caller]
-    fn has(text: &str, expected: &[&str]) {
+    fn assert_hashes(text: &str, expected: &[&str]) {
         let expected = expected.iter().map(|hash| Some((*hash).to_owned()));
         assert_eq!(hashes(text).0, expected.collect::<Vec<_>>());
     }
 
     #[test]
-    fn lines_have_the_hashes_that_github_gives_them() {
-        has("", &["c129715d7a2bc9a3:1"]);
-        has(
+    fn matches_github_line_hashes() {
+        assert_hashes("", &["c129715d7a2bc9a3:1"]);
+        assert_hashes(
             "<a>\n  <b/>\n  <b/>\n</a>\n",
             &[
                 "64783658c895be3a:1",
@@ -113,7 +117,7 @@ mod tests {
                 "c129715d7a2bc9a3:1",
             ],
         );
-        has(
+        assert_hashes(
             "<a>\r\n\t<b/>\r\n\r<b/>\r</a>",
             &[
                 "cf9693ae13b28666:1",
@@ -123,7 +127,7 @@ mod tests {
                 "53b7422b0345c439:1",
             ],
         );
-        has(
+        assert_hashes(
             "\u{feff}<é x='𝄞'/>\n",
             &["9adbe1226ef61513:1", "c129715d7a2bc9a3:1"],
         );
@@ -139,12 +143,12 @@ mod tests {
     }
 
     #[test]
-    fn a_secret_is_in_no_hash() {
+    fn omits_hashes_that_cover_a_secret() {
         let far = "<b/>\n".repeat(30);
         let text = format!("{far}<nvpair name='passwd' value='hunter2'/>\n{far}");
         let hashes = hashes(&text);
         let is_there = |line| hashes.line(line).is_some();
-        // The line itself, and those before it whose hash reaches into it.
+        // No hash for the line with the secret, or for earlier lines whose window reaches into it.
         let first = (1..62).find(|line| !is_there(*line)).unwrap_or_default();
         assert!((2..31).contains(&first));
         assert!((first..=31).all(|line| !is_there(line)));

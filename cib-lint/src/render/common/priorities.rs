@@ -1,18 +1,19 @@
-//! What to fix first, where a report is long.
+//! Selects the findings to fix first in a long report.
 
 use cib_rules::{Category, Severity};
 
 use crate::report::{Report, ReportedFinding};
 use crate::text::sanitize::plain;
 
-/// A report with fewer findings is read as a whole.
-const LONG: usize = 10;
-/// So many are named.
-const MOST: usize = 3;
+/// The minimum number of findings for which priorities are listed.
+const MIN_FINDINGS: usize = 10;
+/// The maximum number of priorities.
+const MAX_LISTED: usize = 3;
 
-/// The gravest findings, one a rule, each on a line. Empty where the report is short or has no errors.
-pub(crate) fn first(report: &Report) -> Vec<String> {
-    if report.findings().count() < LONG {
+/// Returns a line for each of the most urgent errors, at most one for each rule. Empty if the report is short or has no
+/// errors.
+pub(crate) fn most_urgent(report: &Report) -> Vec<String> {
+    if report.findings().count() < MIN_FINDINGS {
         return Vec::new();
     }
     let mut errors: Vec<(&str, &ReportedFinding)> = Vec::new();
@@ -27,14 +28,15 @@ pub(crate) fn first(report: &Report) -> Vec<String> {
         }
     }
     errors.sort_by_key(|(_, finding)| urgency(finding.rule.category));
-    let lines = errors.iter().take(MOST).map(|(name, finding)| {
+    let lines = errors.iter().take(MAX_LISTED).map(|(name, finding)| {
         let line = finding.primary.start.line;
         format!("{}:{line}: {}", plain(name), plain(&finding.message))
     });
     lines.collect()
 }
 
-/// Pacemaker may refuse the whole document; then nothing else counts. Then comes what puts data at risk.
+/// Returns the rank of a category. Schema errors come first, because Pacemaker may reject the whole document; then
+/// risks to data.
 fn urgency(category: Category) -> usize {
     let order = [Category::Schema, Category::Safety, Category::Availability];
     order

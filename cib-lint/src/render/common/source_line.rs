@@ -1,46 +1,46 @@
-//! One line as it is shown. Of a long one, only what is around its labels.
+//! Prepares a source line for display. A long line is reduced to the text around its labels.
 
 use std::ops::Range;
 
 use crate::text::sanitize::visible;
 
-/// How many characters a line may have to be shown whole.
-const LONGEST: usize = 200;
-/// How many characters are shown before a label.
+/// The maximum number of characters of a line that is shown in full.
+const MAX_FULL_LINE: usize = 200;
+/// The number of characters shown before a label.
 const BEFORE: usize = 40;
-/// How many of the characters from the start of a label are shown.
+/// The number of characters shown from the start of a label.
 const FROM_START: usize = 80;
-/// How many characters are shown before and behind the end of a label.
+/// The number of characters shown on each side of the end of a label.
 const AROUND_END: usize = 20;
-/// What stands for the characters that are not shown.
+/// The placeholder for omitted characters.
 const ELLIPSIS: char = '…';
 
-/// A line, made fit to be shown.
-pub(crate) struct ShownLine {
+/// A source line that is sanitized and shortened for display.
+pub(crate) struct DisplayLine {
     shown: String,
-    pieces: Vec<Piece>,
+    pieces: Vec<Segment>,
 }
 
-/// Bytes of the source, and where they are in the shown line.
-struct Piece {
+/// A byte range of the source, and its offset in the displayed line.
+struct Segment {
     source: Range<usize>,
     shown: usize,
 }
 
-impl ShownLine {
-    /// The line with the bytes `line` of `text`, with these labels in it.
+impl DisplayLine {
+    /// Prepares the byte range `line` of `text`, keeping these labels visible.
     pub(crate) fn new(text: &str, line: Range<usize>, labels: &[Range<usize>]) -> Self {
         let mut shown = String::new();
         let mut pieces = Vec::new();
         let mut end = line.start;
-        for source in selected(text, &line, labels) {
+        for source in visible_ranges(text, &line, labels) {
             if source.start > end {
                 shown.push(ELLIPSIS);
             }
             end = source.end;
             let at = shown.len();
-            shown.extend(displayed(&text[source.clone()]));
-            pieces.push(Piece { source, shown: at });
+            shown.extend(printable_chars(&text[source.clone()]));
+            pieces.push(Segment { source, shown: at });
         }
         if end < line.end {
             shown.push(ELLIPSIS);
@@ -52,8 +52,8 @@ impl ShownLine {
         &self.shown
     }
 
-    /// Where bytes of the source are in the shown line.
-    pub(crate) fn place(&self, text: &str, range: &Range<usize>) -> Range<usize> {
+    /// Maps a byte range of the source to the displayed line.
+    pub(crate) fn map_range(&self, text: &str, range: &Range<usize>) -> Range<usize> {
         let start = self.offset(text, range.start);
         start..self.offset(text, range.end).max(start)
     }
@@ -68,37 +68,37 @@ impl ShownLine {
         let within = piece.source.start..offset.min(piece.source.end);
         let length = text
             .get(within)
-            .map_or(0, |text| displayed(text).map(char::len_utf8).sum());
+            .map_or(0, |text| printable_chars(text).map(char::len_utf8).sum());
         piece.shown + length
     }
 }
 
-/// The characters that are shown for a text. A tab stays: its width depends on where it stands.
-fn displayed(text: &str) -> impl Iterator<Item = char> {
+/// Returns the printable characters for a text. Tabs are kept, because their width depends on the column.
+fn printable_chars(text: &str) -> impl Iterator<Item = char> {
     // A byte order mark takes no column.
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     text.chars().map(|c| if c == '\t' { c } else { visible(c) })
 }
 
-/// Whether a line is too long to be shown whole.
+/// Returns whether a line is too long to be shown in full.
 pub(crate) fn is_long(text: &str, line: &Range<usize>) -> bool {
-    forward(text, line.start, LONGEST, line.end) < line.end
+    offset_after(text, line.start, MAX_FULL_LINE, line.end) < line.end
 }
 
-/// The parts of a line that are shown.
-fn selected(text: &str, line: &Range<usize>, labels: &[Range<usize>]) -> Vec<Range<usize>> {
+/// Returns the byte ranges of a line that are shown.
+fn visible_ranges(text: &str, line: &Range<usize>, labels: &[Range<usize>]) -> Vec<Range<usize>> {
     if !is_long(text, line) {
         return vec![line.clone()];
     }
     if labels.is_empty() {
-        let head = line.start..forward(text, line.start, FROM_START, line.end);
+        let head = line.start..offset_after(text, line.start, FROM_START, line.end);
         return vec![head];
     }
     let mut parts: Vec<Range<usize>> = labels
         .iter()
         .flat_map(|label| {
-            let from = |at, count| back(text, at, count, line.start);
-            let to = |at, count| forward(text, at, count, line.end);
+            let from = |at, count| offset_before(text, at, count, line.start);
+            let to = |at, count| offset_after(text, at, count, line.end);
             let start = from(label.start, BEFORE)..to(label.start, FROM_START);
             let end = from(label.end, AROUND_END)..to(label.end, AROUND_END);
             [start, end]
@@ -115,16 +115,16 @@ fn selected(text: &str, line: &Range<usize>, labels: &[Range<usize>]) -> Vec<Ran
     parts
 }
 
-/// The offset `count` characters behind `from`, but not behind `limit`.
-fn forward(text: &str, from: usize, count: usize, limit: usize) -> usize {
+/// Returns the offset `count` characters after `from`, but at most `limit`.
+fn offset_after(text: &str, from: usize, count: usize, limit: usize) -> usize {
     let rest = text.get(from..limit).unwrap_or_default();
     rest.char_indices()
         .nth(count)
         .map_or(limit, |(at, _)| from + at)
 }
 
-/// The offset `count` characters before `from`, but not before `limit`.
-fn back(text: &str, from: usize, count: usize, limit: usize) -> usize {
+/// Returns the offset `count` characters before `from`, but at least `limit`.
+fn offset_before(text: &str, from: usize, count: usize, limit: usize) -> usize {
     let rest = text.get(limit..from).unwrap_or_default();
     let start = rest.char_indices().nth_back(count.saturating_sub(1));
     start.map_or(limit, |(at, _)| limit + at)
@@ -135,19 +135,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_short_line_is_shown_whole_and_harmless() {
+    fn shows_short_line_in_full_and_sanitized() {
         let text = "\u{feff}<a\tb='\u{1b}\u{202e}é'>";
         let label = text.find('é').unwrap()..text.len() - 2;
-        let line = ShownLine::new(text, 0..text.len(), std::slice::from_ref(&label));
+        let line = DisplayLine::new(text, 0..text.len(), std::slice::from_ref(&label));
         assert_eq!(line.text(), "<a\tb='␛�é'>");
-        assert_eq!(&line.text()[line.place(text, &label)], "é");
-        assert_eq!(line.place(text, &(3..3)), 0..0);
+        assert_eq!(&line.text()[line.map_range(text, &label)], "é");
+        assert_eq!(line.map_range(text, &(3..3)), 0..0);
         let end = text.len()..text.len();
-        assert_eq!(line.place(text, &end), line.text().len()..line.text().len());
+        assert_eq!(
+            line.map_range(text, &end),
+            line.text().len()..line.text().len()
+        );
     }
 
     #[test]
-    fn of_a_long_line_only_the_labels_are_shown() {
+    fn shortens_long_line_around_labels() {
         let text = format!(
             "{}AB{}C{}",
             "x".repeat(500),
@@ -155,27 +158,27 @@ mod tests {
             "z".repeat(500)
         );
         let labels = [500..502, 1002..1003];
-        let line = ShownLine::new(&text, 0..text.len(), &labels);
+        let line = DisplayLine::new(&text, 0..text.len(), &labels);
         assert!(line.text().chars().count() < 400);
         assert_eq!(line.text().matches(ELLIPSIS).count(), 3);
         for (label, shown) in labels.iter().zip(["AB", "C"]) {
-            assert_eq!(&line.text()[line.place(&text, label)], shown);
+            assert_eq!(&line.text()[line.map_range(&text, label)], shown);
         }
     }
 
     #[test]
-    fn of_a_long_label_both_ends_are_shown() {
+    fn shows_both_ends_of_long_label() {
         let text = format!("<a b='{}'/>", "ü".repeat(100_000));
         let label = 6..text.len() - 3;
-        let line = ShownLine::new(&text, 0..text.len(), std::slice::from_ref(&label));
+        let line = DisplayLine::new(&text, 0..text.len(), std::slice::from_ref(&label));
         assert!(line.text().chars().count() < 200);
         assert!(line.text().starts_with("<a b='ü") && line.text().ends_with("ü'/>"));
     }
 
     #[test]
-    fn a_long_line_without_label_is_shown_from_its_start() {
+    fn shows_start_of_long_unlabelled_line() {
         let text = "x".repeat(201);
-        let line = ShownLine::new(&text, 0..201, &[]);
+        let line = DisplayLine::new(&text, 0..201, &[]);
         assert_eq!(line.text().chars().count(), FROM_START + 1);
         assert!(line.text().ends_with(ELLIPSIS));
     }

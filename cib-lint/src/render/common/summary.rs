@@ -1,10 +1,10 @@
-//! How much was found, in words.
+//! Summary lines with the number of findings.
 
 use crate::linter::suppress::review::Review;
 use crate::report::Report;
 use crate::text::sanitize::plain;
 
-/// "2 errors, 1 warning in cib.xml"
+/// Returns the totals, such as "2 errors, 1 warning in cib.xml".
 pub(crate) fn total(report: &Report) -> String {
     let place = match &report.files[..] {
         [file] => plain(&file.name).into_owned(),
@@ -37,9 +37,9 @@ pub(crate) fn verdict(review: &Review) -> String {
     }
 }
 
-/// "5 allowed, 12 known from the baseline"; none where nothing was left out.
+/// Returns a note such as "not shown: 5 allowed, 12 known from the baseline". `None` if nothing was suppressed.
 #[cfg(feature = "html")]
-pub(crate) fn left_out(review: &Review) -> Option<String> {
+pub(crate) fn suppressed_note(review: &Review) -> Option<String> {
     let allowed = review.allowed.len();
     let counted = [
         (allowed, "allowed"),

@@ -1,5 +1,4 @@
-//! The lines of the sources that a finding is about, as they can be shown: no secrets, no control characters, no line
-//! without an end.
+//! Source excerpts for findings, with secrets masked, control characters replaced and long lines shortened.
 
 use std::borrow::Cow;
 use std::cell::OnceCell;
@@ -11,7 +10,7 @@ use cib_model::secrets::{is_line_withheld, masked_text};
 use cib_model::text::Position;
 use miette::{MietteError, MietteSpanContents, SourceCode, SourceSpan, SpanContents};
 
-use crate::render::common::source_line::ShownLine;
+use crate::render::common::source_line::DisplayLine;
 use crate::report::Location;
 use crate::text::sanitize::plain;
 
@@ -25,7 +24,7 @@ struct Lines<'a> {
     last: u32,
 }
 
-/// Some lines of one or several sources, one after the other, and places in them.
+/// Selected lines of one or several sources, concatenated, with the labels in them.
 #[derive(Debug, Default)]
 pub(super) struct Excerpt {
     names: Vec<String>,
@@ -36,18 +35,18 @@ pub(super) struct Excerpt {
 
 #[derive(Debug)]
 struct ExcerptLine {
-    /// Which of the names.
+    /// The index into [`Excerpt::names`].
     name: usize,
     number: u32,
-    /// The bytes of the excerpt, with the line end.
+    /// The byte range in the excerpt, including the newline.
     range: Range<usize>,
 }
 
 #[derive(Debug, Clone)]
 struct Label {
-    /// The bytes of the excerpt.
+    /// The byte range in the excerpt.
     range: Range<usize>,
-    /// Where the label begins in the source.
+    /// The start of the label in the source.
     start: Position,
 }
 
@@ -61,35 +60,40 @@ impl<'a> Sources<'a> {
         )
     }
 
-    /// The lines of these places, and one more before and after each, first those of the source `home`.
+    /// Builds an excerpt of these locations, with one line of context around each. Lines of the source `file_index`
+    /// come first.
     pub(super) fn excerpt<'l>(
         &self,
-        home: usize,
-        places: impl Iterator<Item = &'l Location>,
+        file_index: usize,
+        locations: impl Iterator<Item = &'l Location>,
     ) -> Excerpt {
-        let places: Vec<&Location> = places.collect();
-        let mut of_file: BTreeMap<Option<usize>, Vec<usize>> = BTreeMap::new();
-        for (at, place) in places.iter().enumerate() {
-            // Two sources that are parts of one file have its name.
+        let locations: Vec<&Location> = locations.collect();
+        let mut for_file: BTreeMap<Option<usize>, Vec<usize>> = BTreeMap::new();
+        for (at, place) in locations.iter().enumerate() {
+            // Two sources that are sections of one file have the same name.
             let file = place.elsewhere.as_deref().and_then(|name| {
-                let mut others = self.0.iter().enumerate().filter(|(at, _)| *at != home);
+                let mut others = self
+                    .0
+                    .iter()
+                    .enumerate()
+                    .filter(|(at, _)| *at != file_index);
                 others.find(|(_, (source, _))| source.name() == name)
             });
             let file = file.map(|(at, _)| at);
-            of_file.entry(file).or_default().push(at);
+            for_file.entry(file).or_default().push(at);
         }
         let label = |place: &&Location| Label {
             range: 0..0,
             start: place.start,
         };
         let mut excerpt = Excerpt {
-            labels: places.iter().map(label).collect(),
+            labels: locations.iter().map(label).collect(),
             ..Excerpt::default()
         };
-        for (file, wanted) in of_file {
-            if let Some((source, lines)) = self.0.get(file.unwrap_or(home)) {
+        for (file, wanted) in for_file {
+            if let Some((source, lines)) = self.0.get(file.unwrap_or(file_index)) {
                 let lines = lines.get_or_init(|| Lines::new(source));
-                lines.add_all(&mut excerpt, &wanted, &places);
+                lines.add_all(&mut excerpt, &wanted, &locations);
             }
         }
         excerpt
@@ -99,7 +103,7 @@ impl<'a> Sources<'a> {
 impl<'a> Lines<'a> {
     fn new(source: &'a SourceFile) -> Self {
         let end = source.position(u32::MAX);
-        // Behind a line end at the end of a file stands no line.
+        // A trailing newline does not start another line.
         let is_empty = end.column == 1;
         Self {
             source,
@@ -108,11 +112,11 @@ impl<'a> Lines<'a> {
         }
     }
 
-    /// Adds the lines of the wanted ones of these places.
-    fn add_all(&self, excerpt: &mut Excerpt, wanted: &[usize], places: &[&Location]) {
+    /// Adds the lines of the locations whose indexes are in `wanted`.
+    fn add_all(&self, excerpt: &mut Excerpt, wanted: &[usize], locations: &[&Location]) {
         let mut labels_of: BTreeMap<u32, Vec<usize>> = BTreeMap::new();
         for at in wanted {
-            let line = places[*at].start.line;
+            let line = locations[*at].start.line;
             labels_of.entry(line).or_default().push(*at);
             let neighbours = [line.saturating_sub(1), line.saturating_add(1)];
             for near in neighbours
@@ -124,7 +128,7 @@ impl<'a> Lines<'a> {
         }
         excerpt.names.push(plain(self.source.name()).into_owned());
         for (number, labels) in labels_of {
-            self.add(excerpt, number, &labels, places);
+            self.add(excerpt, number, &labels, locations);
         }
     }
 
@@ -135,22 +139,22 @@ impl<'a> Lines<'a> {
         )
     }
 
-    fn add(&self, excerpt: &mut Excerpt, number: u32, labels: &[usize], places: &[&Location]) {
+    fn add(&self, excerpt: &mut Excerpt, number: u32, labels: &[usize], locations: &[&Location]) {
         let start = self.source.offset(Position {
             line: number,
             column: 1,
         });
         let line = self.source.line_span(start).range();
-        // A label that goes on in the next line is shown as far as the end of this one.
+        // A label that continues on the next line is cut at the end of this one.
         let ranges = labels.iter().map(|label| {
-            let range = places[*label].span.range();
+            let range = locations[*label].span.range();
             range.start.clamp(line.start, line.end)..range.end.clamp(line.start, line.end)
         });
         let ranges: Vec<Range<usize>> = ranges.collect();
-        let shown = ShownLine::new(&self.text, line, &ranges);
+        let shown = DisplayLine::new(&self.text, line, &ranges);
         let offset = excerpt.text.len();
         for (label, range) in labels.iter().zip(&ranges) {
-            let shown = shown.place(&self.text, range);
+            let shown = shown.map_range(&self.text, range);
             excerpt.labels[*label].range = offset + shown.start..offset + shown.end;
         }
         excerpt.text.push_str(shown.text());
@@ -164,7 +168,7 @@ impl<'a> Lines<'a> {
 }
 
 impl Excerpt {
-    /// The places that it was made for, in their order.
+    /// Returns the byte range of each label, in the order of the locations.
     pub(super) fn labels(&self) -> impl Iterator<Item = Range<usize>> {
         self.labels.iter().map(|label| label.range.clone())
     }
@@ -176,15 +180,15 @@ impl Excerpt {
         after.saturating_sub(1)
     }
 
-    /// Where in its source the label at `offset` begins, for the header over its lines.
+    /// Returns the source position of the label at `offset`, for the header above its lines.
     fn start_of_label(&self, offset: usize) -> Position {
         let label = self.labels.iter().find(|label| label.range.start == offset);
         label.map_or(Position { line: 1, column: 1 }, |label| label.start)
     }
 
-    /// The next line that way, if it is the next one in its source, too.
-    fn neighbour(&self, line: usize, way: isize) -> Option<usize> {
-        let next = line.checked_add_signed(way)?;
+    /// Returns the previous or next line of the excerpt, if it is also adjacent in its source.
+    fn neighbour(&self, line: usize, direction: isize) -> Option<usize> {
+        let next = line.checked_add_signed(direction)?;
         let (here, there) = (&self.lines[line], self.lines.get(next)?);
         let is_near = here.name == there.name && here.number.abs_diff(there.number) == 1;
         is_near.then_some(next)
@@ -227,7 +231,7 @@ impl SourceCode for Excerpt {
         let (mut first, mut last) = (self.line_at(range.start), self.line_at(range.end));
         let all = (first..last).all(|line| self.neighbour(line, 1).is_some());
         if !all {
-            // miette asks whether it may show two places as one, and asks with an error in mind.
+            // miette calls this to test whether it can merge two snippets, and expects an error if it cannot.
             return Err(MietteError::OutOfBounds);
         }
         for _ in 0..before {

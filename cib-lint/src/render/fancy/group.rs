@@ -1,4 +1,4 @@
-//! Findings that say the same of different objects: people read one of them, and where the others are.
+//! Groups findings that differ only in object names, so that one is shown and the others are listed.
 
 use std::hash::Hash;
 use std::iter;
@@ -8,28 +8,29 @@ use memchr::memchr_iter;
 
 use crate::report::{Report, ReportedFinding, help};
 
-/// So many findings that differ in one name are worth a list of places.
-const FEWEST: usize = 3;
-/// Nobody reads so many that differ in nothing but names, although a list cannot show all of these.
-const FLOOD: usize = 50;
+/// The minimum size of a group of findings that differ only in their first name.
+const MIN_GROUP_SIZE: usize = 3;
+/// The minimum size of a group of findings that differ in several names. It is higher because the list shows only one
+/// name each.
+const MIN_LOOSE_GROUP_SIZE: usize = 50;
 
-/// A finding that is shown, and those that say the same.
-pub(crate) struct Alike<'r> {
-    pub(crate) first: Found<'r>,
-    pub(crate) others: Vec<Found<'r>>,
+/// A finding that is shown in full, and the similar ones that are only listed.
+pub(crate) struct FindingGroup<'r> {
+    pub(crate) first: FileFinding<'r>,
+    pub(crate) others: Vec<FileFinding<'r>>,
 }
 
-/// A finding of a report.
+/// A finding and the index of its file.
 #[derive(Clone, Copy)]
-pub(crate) struct Found<'r> {
-    /// The file that it is in, by its place in the report.
-    pub(crate) home: usize,
+pub(crate) struct FileFinding<'r> {
+    /// The index of its file in the report.
+    pub(crate) file_index: usize,
     pub(crate) finding: &'r ReportedFinding,
 }
 
-impl<'r> Found<'r> {
-    /// The first name that the message has and that of the other has not in its place, else its first name.
-    pub(crate) fn name_beside(self, other: Self) -> &'r str {
+impl<'r> FileFinding<'r> {
+    /// Returns the first name in the message that differs from the other finding's, else the first name.
+    pub(crate) fn distinguishing_name(self, other: Self) -> &'r str {
         let names = |it: Self| it.finding.message.split('`').skip(1).step_by(2);
         let mut pairs = names(self).zip(names(other));
         let differing = pairs.find_map(|(own, other)| (own != other).then_some(own));
@@ -37,29 +38,32 @@ impl<'r> Found<'r> {
     }
 }
 
-/// The findings of a report in their order, those that say the same as one.
-pub(crate) fn alike(report: &Report) -> Vec<Alike<'_>> {
+/// Returns the findings of a report in order, with similar ones grouped.
+pub(crate) fn group_similar(report: &Report) -> Vec<FindingGroup<'_>> {
     let files = report.files.iter().enumerate();
-    let each = files.flat_map(|(home, file)| {
-        file.findings.iter().map(move |finding| Alike {
-            first: Found { home, finding },
+    let each = files.flat_map(|(file_index, file)| {
+        file.findings.iter().map(move |finding| FindingGroup {
+            first: FileFinding {
+                file_index,
+                finding,
+            },
             others: Vec::new(),
         })
     });
-    let groups = joined(each.collect(), FEWEST, without_first_name);
-    joined(groups, FLOOD, without_names)
+    let groups = merge_by_key(each.collect(), MIN_GROUP_SIZE, key_without_first_name);
+    merge_by_key(groups, MIN_LOOSE_GROUP_SIZE, key_without_names)
 }
 
-/// Where at least so many groups have the same key, the first of them takes the others in.
-fn joined<'r, K: Hash + Eq>(
-    groups: Vec<Alike<'r>>,
-    fewest: usize,
+/// Merges groups with the same key into the first of them, if there are at least `min_size`.
+fn merge_by_key<'r, K: Hash + Eq>(
+    groups: Vec<FindingGroup<'r>>,
+    min_size: usize,
     key: fn(&'r ReportedFinding) -> Option<K>,
-) -> Vec<Alike<'r>> {
-    if groups.len() < fewest {
+) -> Vec<FindingGroup<'r>> {
+    if groups.len() < min_size {
         return groups;
     }
-    // For each group the first that has its key, and for that one how many have it.
+    // For each group, find the first one with its key, and count the groups for each such first one.
     let mut first_with = HashMap::default();
     let mut firsts = Vec::with_capacity(groups.len());
     let mut counts = vec![0; groups.len()];
@@ -68,10 +72,10 @@ fn joined<'r, K: Hash + Eq>(
         firsts.push(first);
         counts[first] += 1;
     }
-    let mut kept: Vec<Option<Alike<'r>>> = groups.into_iter().map(Some).collect();
+    let mut kept: Vec<Option<FindingGroup<'r>>> = groups.into_iter().map(Some).collect();
     for (at, first) in firsts.into_iter().enumerate() {
         if first < at
-            && counts[first] >= fewest
+            && counts[first] >= min_size
             && let Some(group) = kept[at].take()
             && let Some(first) = &mut kept[first]
         {
@@ -82,17 +86,17 @@ fn joined<'r, K: Hash + Eq>(
     kept.into_iter().flatten().collect()
 }
 
-/// The rule, the message around its first name, and the help without that name.
-fn without_first_name(finding: &ReportedFinding) -> Option<([&str; 3], String)> {
+/// Returns a grouping key: the rule, and the message and help without the message's first name.
+fn key_without_first_name(finding: &ReportedFinding) -> Option<([&str; 3], String)> {
     let (before, rest) = finding.message.split_once('`')?;
     let (name, after) = rest.split_once('`')?;
-    let help = without(help(finding), |it| it == name);
+    let help = strip_names(help(finding), |it| it == name);
     Some(([finding.rule.id, before, after], help))
 }
 
-/// The rule, the severity, and the message and the help without any name.
-fn without_names(finding: &ReportedFinding) -> Option<([&str; 2], [String; 2])> {
-    let texts = [&finding.message, help(finding)].map(|text| without(text, |_| true));
+/// Returns a grouping key: the rule, the severity, and the message and help without any names.
+fn key_without_names(finding: &ReportedFinding) -> Option<([&str; 2], [String; 2])> {
+    let texts = [&finding.message, help(finding)].map(|text| strip_names(text, |_| true));
     let kind = [finding.rule.id, finding.severity.name()];
     finding.message.contains('`').then_some((kind, texts))
 }
@@ -101,8 +105,8 @@ fn help(finding: &ReportedFinding) -> &str {
     help::split(finding.help.as_deref().unwrap_or_default()).0
 }
 
-/// A text with nothing between the backticks of some names.
-fn without(text: &str, is_left_out: impl Fn(&str) -> bool) -> String {
+/// Removes the matching names from a text, and keeps their backticks.
+fn strip_names(text: &str, is_left_out: impl Fn(&str) -> bool) -> String {
     let mut kept = String::with_capacity(text.len());
     let mut backticks = memchr_iter(b'`', text.as_bytes());
     let mut from = 0;

@@ -1,46 +1,46 @@
-//! One finding, below its line.
+//! The card that shows one finding below its line.
 
 use maud::{Markup, html};
 
 use super::file::Files;
 use crate::report::{ReportedFinding, help};
-use crate::text::html::words;
+use crate::text::html::inline_markup;
 use crate::text::sanitize::plain;
 
-/// A finding in the file `home`.
-pub(crate) fn card(finding: &ReportedFinding, home: usize, files: &Files<'_>) -> Markup {
+/// Renders a finding of the file `file_index`.
+pub(crate) fn card(finding: &ReportedFinding, file_index: usize, files: &Files<'_>) -> Markup {
     let severity = finding.severity.name();
     let rule = finding.rule;
     let line = finding.primary.start.line;
     html! {
         article.finding.(severity) data-severity=(severity) data-rule=(rule.id) {
-            h3 { b { (severity) } " " (words(&finding.message)) }
+            h3 { b { (severity) } " " (inline_markup(&finding.message)) }
             @if let Some(help) = &finding.help {
                 @let (help, command) = help::split(help);
-                p { (words(help)) }
+                p { (inline_markup(help)) }
                 @if let Some(command) = command { pre { (command) } }
             }
             @if !finding.primary.text.is_empty() {
-                p.place { "line " (line) ": " (words(&finding.primary.text)) }
+                p.place { "line " (line) ": " (inline_markup(&finding.primary.text)) }
             }
             @for place in &finding.related {
                 p.place {
                     @let line = place.start.line;
                     @let name = place.elsewhere.as_deref().map(plain);
-                    a href=[files.home_of(place, home).map(|file| format!("#line-{file}-{line}"))] {
+                    a href=[files.file_index_of(place, file_index).map(|file| format!("#line-{file}-{line}"))] {
                         @if let Some(name) = name { (name) ", " }
                         "line " (line)
                     }
-                    @if !place.text.is_empty() { ": " (words(&place.text)) }
+                    @if !place.text.is_empty() { ": " (inline_markup(&place.text)) }
                 }
             }
             @if let Some(fix) = &finding.fix {
-                p.place { "fix: " (words(&fix.title)) " (" (fix.safety) ")" }
+                p.place { "fix: " (inline_markup(&fix.title)) " (" (fix.safety) ")" }
             }
             footer {
                 a href={ "#rule-" (rule.id) } { (rule.id) }
                 span { "line " (line) }
-                details { summary { "Why" } p { (words(rule.why)) } }
+                details { summary { "Why" } p { (inline_markup(rule.why)) } }
             }
         }
     }

@@ -18,23 +18,23 @@ use crate::fencing::{self, FencingReport};
 use crate::report::{FileReport, Location, Report, ReportedFinding};
 use crate::text::sanitize::plain;
 
-/// So many lines are shown before and behind one with a finding.
-const NEAR: u32 = 2;
-/// How many bytes all sources may have for the folded lines to be in the report.
-const MOST_FOLDED: usize = 2 << 20;
+/// The number of context lines before and after a line with a finding.
+const CONTEXT_LINES: u32 = 2;
+/// The maximum total size of the sources, in bytes, for which folded lines are included in the report.
+const MAX_FOLDED_BYTES: usize = 2 << 20;
 
 /// The files of a report.
 pub(crate) struct Files<'r> {
     report: &'r Report,
     sources: &'r [SourceFile],
     fencing: &'r [Option<FencingReport>],
-    /// The lines of each file that a finding names besides its own.
+    /// For each file, the lines that are related locations of some finding.
     related: Vec<BTreeSet<u32>>,
-    /// Whether the report has the lines that are folded.
-    is_whole: bool,
+    /// Whether the report includes the folded lines.
+    includes_folded: bool,
 }
 
-/// One file with its text, which has no secrets any more.
+/// One file, with secrets masked in its text.
 struct File<'r> {
     at: usize,
     source: &'r SourceFile,
@@ -56,12 +56,14 @@ impl<'r> Files<'r> {
             sources,
             fencing,
             related: vec![BTreeSet::new(); report.files.len()],
-            is_whole: size <= MOST_FOLDED,
+            includes_folded: size <= MAX_FOLDED_BYTES,
         };
-        for (home, file) in report.files.iter().enumerate() {
+        for (file_index, file) in report.files.iter().enumerate() {
             for place in file.findings.iter().flat_map(|finding| &finding.related) {
-                let home = files.home_of(place, home);
-                if let Some(lines) = home.and_then(|home| files.related.get_mut(home)) {
+                let file_index = files.file_index_of(place, file_index);
+                if let Some(lines) =
+                    file_index.and_then(|file_index| files.related.get_mut(file_index))
+                {
                     lines.insert(place.start.line);
                 }
             }
@@ -69,19 +71,19 @@ impl<'r> Files<'r> {
         files
     }
 
-    /// The file that a place of a finding is in, by its number; the finding is in the file `home`.
-    pub(crate) fn home_of(&self, place: &Location, home: usize) -> Option<usize> {
+    /// Returns the index of the file that contains a location. `file_index` is the file of the finding itself.
+    pub(crate) fn file_index_of(&self, place: &Location, file_index: usize) -> Option<usize> {
         let Some(name) = &place.elsewhere else {
-            return Some(home);
+            return Some(file_index);
         };
         let mut files = self.report.files.iter().enumerate();
-        // Two sources that are parts of one file have its name.
+        // Two sources that are sections of one file have the same name.
         files
-            .find(|(at, file)| *at != home && file.name == *name)
+            .find(|(at, file)| *at != file_index && file.name == *name)
             .map(|(at, _)| at)
     }
 
-    /// Every file that there is something to say about.
+    /// Renders a section for each file.
     pub(crate) fn all(&self) -> impl Iterator<Item = Markup> {
         let files = self.report.files.iter().zip(self.sources).enumerate();
         files.map(|(at, (report, source))| self.file(at, report, source))
@@ -96,7 +98,7 @@ impl<'r> Files<'r> {
                     div.source { (File::new(at, report, source, self).hunks()) }
                 }
                 @if let Some(Some(fencing)) = self.fencing.get(at) {
-                    // Who cannot point at it can still scroll it.
+                    // `tabindex` lets keyboard users scroll the picture.
                     div.fencing id={ "fencing-" (at) } tabindex="0" role="region" aria-label=(fencing::summary(fencing)) {
                         (PreEscaped(fencing::svg(fencing)))
                     }
@@ -114,7 +116,7 @@ impl<'r> File<'r> {
         files: &'r Files<'r>,
     ) -> Self {
         let end = source.position(u32::MAX);
-        // Behind a line end at the end of a file stands no line.
+        // A trailing newline does not start another line.
         let last = (end.line - u32::from(end.column == 1)).max(1);
         let mut findings: BTreeMap<u32, Vec<_>> = BTreeMap::new();
         for finding in &report.findings {
@@ -131,23 +133,25 @@ impl<'r> File<'r> {
         }
     }
 
-    /// The lines that are shown, each stretch behind the folded lines before it.
+    /// Renders the visible line ranges, each preceded by the folded lines before it.
     fn hunks(&self) -> Markup {
         let mut next = 1;
         html! {
-            @for lines in self.shown() {
+            @for lines in self.visible_ranges() {
                 section.hunk {
                     (self.folded(next..=lines.start() - 1))
-                    ({ next = lines.end() + 1; self.stretch(lines) })
+                    ({ next = lines.end() + 1; self.render_range(lines) })
                 }
             }
             (self.folded(next..=self.last))
         }
     }
 
-    /// The stretches of lines that are near a finding or named by one.
-    fn shown(&self) -> Vec<RangeInclusive<u32>> {
-        let near = |line: &u32| line.saturating_sub(NEAR).max(1)..=(line + NEAR).min(self.last);
+    /// Returns the line ranges that are near a finding or are related locations.
+    fn visible_ranges(&self) -> Vec<RangeInclusive<u32>> {
+        let near = |line: &u32| {
+            line.saturating_sub(CONTEXT_LINES).max(1)..=(line + CONTEXT_LINES).min(self.last)
+        };
         let related = self.files.related[self.at].iter();
         let related = related.filter(|line| **line <= self.last).copied();
         let lines: BTreeSet<u32> = self.findings.keys().flat_map(near).chain(related).collect();
@@ -166,8 +170,8 @@ impl<'r> File<'r> {
         html! {
             @if first <= last {
                 @let name = if first == last { format!("line {first}") } else { format!("lines {first} to {last}") };
-                @if self.files.is_whole && lines.clone().any(|number| !self.is_withheld(number)) {
-                    details.folded { summary { (name) } (self.plain(lines)) }
+                @if self.files.includes_folded && lines.clone().any(|number| !self.is_withheld(number)) {
+                    details.folded { summary { (name) } (self.render_plain_lines(lines)) }
                 } @else {
                     p.folded { (name) }
                 }
@@ -175,31 +179,32 @@ impl<'r> File<'r> {
         }
     }
 
-    /// Lines without findings.
-    fn plain(&self, lines: RangeInclusive<u32>) -> Markup {
+    /// Renders lines without findings.
+    fn render_plain_lines(&self, lines: RangeInclusive<u32>) -> Markup {
         let related = &self.files.related[self.at];
         let lines = lines.filter(|number| related.contains(number) || !self.is_withheld(*number));
         let lines: Vec<_> = lines.collect();
         html! {
             @if !lines.is_empty() {
-                pre { @for number in lines { (self.line(number).shown(&[], true)) } }
+                pre { @for number in lines { (self.line(number).render(&[], true)) } }
             }
         }
     }
 
-    /// Lines, and below each its findings.
-    fn stretch(&self, lines: RangeInclusive<u32>) -> Markup {
+    /// Renders a range of lines, each followed by its findings.
+    fn render_range(&self, lines: RangeInclusive<u32>) -> Markup {
         let mut next = *lines.start();
         html! {
             @for (number, findings) in self.findings.range(lines.clone()) {
-                (self.plain(next..=number - 1))
+                (self.render_plain_lines(next..=number - 1))
                 ({ next = number + 1; self.with_findings(*number, findings) })
             }
-            (self.plain(next..=*lines.end()))
+            (self.render_plain_lines(next..=*lines.end()))
         }
     }
 
-    /// A line with its findings. Of a long line, each finding has its own part: a whole document may be on one line.
+    /// Renders a line with its findings. For a long line, each finding gets its own excerpt: a whole document may be on
+    /// one line.
     fn with_findings(&self, number: u32, findings: &[&ReportedFinding]) -> Markup {
         let line = self.line(number);
         let cards = |findings: &[&ReportedFinding]| {
@@ -208,17 +213,17 @@ impl<'r> File<'r> {
         html! {
             @if line.is_long() {
                 @for (at, finding) in findings.chunks(1).enumerate() {
-                    pre { (line.shown(finding, at == 0)) }
+                    pre { (line.render(finding, at == 0)) }
                     (cards(finding))
                 }
             } @else {
-                pre { (line.shown(findings, true)) }
+                pre { (line.render(findings, true)) }
                 (cards(findings))
             }
         }
     }
 
-    /// Returns whether a line of a script or guide is not configuration, so that it is left out.
+    /// Returns whether a line must be left out because it is part of a script or guide, not of the configuration.
     fn is_withheld(&self, line: u32) -> bool {
         is_line_withheld(
             self.source,

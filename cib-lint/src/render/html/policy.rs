@@ -1,4 +1,4 @@
-//! What a browser may do with a report.
+//! The content security policy of the HTML report.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -7,8 +7,8 @@ use sha2::{Digest as _, Sha256};
 use super::{SCRIPT, STYLE};
 use crate::fencing;
 
-/// The content security policy: these styles, this script, and nothing else. Whatever a configuration smuggles in cannot run, and
-/// nothing is loaded or sent.
+/// Returns a policy that allows only the embedded styles and script. Code injected through a configuration cannot run,
+/// and nothing is loaded or sent.
 pub(crate) fn policy() -> String {
     let [style, picture, script] = [STYLE, fencing::STYLE, SCRIPT].map(hash);
     format!(

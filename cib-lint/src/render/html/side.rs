@@ -1,4 +1,4 @@
-//! What there is in a report, and the filters.
+//! The sidebar of the HTML report: contents and filters.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -11,12 +11,12 @@ use crate::fencing::FencingReport;
 use crate::report::Report;
 use crate::text::sanitize::plain;
 
-pub(crate) fn side(report: &Report, fencing: &[Option<FencingReport>]) -> Markup {
+pub(crate) fn sidebar(report: &Report, fencing: &[Option<FencingReport>]) -> Markup {
     let findings: Vec<_> = report.findings().collect();
     html! {
         aside.side aria-label="Filters and contents" {
             @if !findings.is_empty() {
-                // The script shows what works only with it.
+                // Hidden until the script runs, because the filters need it.
                 fieldset.severities data-needs-script hidden {
                     legend { "Severity" }
                     @for (severity, count) in by_severity(&findings) {
@@ -58,7 +58,7 @@ pub(crate) fn side(report: &Report, fencing: &[Option<FencingReport>]) -> Markup
     }
 }
 
-/// The rules that found something and how often, those with the worst findings first.
+/// Returns each rule that has findings with their number, worst severity first.
 fn rules(report: &Report) -> Vec<(Reverse<Severity>, &'static str, usize)> {
     let mut rules: BTreeMap<&str, (Severity, usize)> = BTreeMap::new();
     for finding in report.findings() {

@@ -1,4 +1,4 @@
-//! What would mend a result, for editors that offer it.
+//! Fixes of SARIF results, for editors that offer them.
 
 use cib_rules::Safety;
 use serde::Serialize;
@@ -39,8 +39,8 @@ struct FixProperties {
 }
 
 impl<'a> SarifFix<'a> {
-    /// The fix of a finding, if an editor may apply it: it can be shown, and needs nobody to decide first.
-    pub(super) fn all(file: &FileReport, finding: &'a ReportedFinding) -> Vec<Self> {
+    /// Returns the fix of a finding if an editor may apply it: it contains no secret, and needs no manual decision.
+    pub(super) fn from_finding(file: &FileReport, finding: &'a ReportedFinding) -> Vec<Self> {
         let fix = finding.fix.iter();
         let fix = fix.filter(|fix| fix.safety != Safety::Manual);
         let fixes = fix.map(|fix| {
@@ -49,7 +49,7 @@ impl<'a> SarifFix<'a> {
                 inserted_content: Content { text },
             });
             let change = ArtifactChange {
-                artifact_location: ArtifactLocation::of(&file.name),
+                artifact_location: ArtifactLocation::new(&file.name),
                 replacements: replacements.collect(),
             };
             Self {
@@ -60,7 +60,7 @@ impl<'a> SarifFix<'a> {
                 },
             }
         });
-        // SARIF has no change without a replacement (3.56.3).
+        // SARIF does not allow a change without a replacement (3.56.3).
         fixes
             .filter(|fix| !fix.artifact_changes[0].replacements.is_empty())
             .collect()

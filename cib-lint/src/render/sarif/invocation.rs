@@ -60,7 +60,7 @@ impl Invocation {
 impl Notification {
     fn new(entry: &NotChecked) -> Self {
         let physical_location = PhysicalLocation {
-            artifact_location: ArtifactLocation::of(&entry.file),
+            artifact_location: ArtifactLocation::new(&entry.file),
             region: entry.position.map(|position| Region {
                 start_line: position.line,
                 start_column: position.column,

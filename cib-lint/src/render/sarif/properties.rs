@@ -1,4 +1,4 @@
-//! What GitHub sorts and filters alerts by, beside what a rule is about
+//! The rule properties by which GitHub sorts and filters alerts
 //! (<https://docs.github.com/en/code-security/code-scanning/integrating-with-code-scanning/sarif-support-for-code-scanning>).
 
 use std::collections::BTreeSet;
@@ -14,7 +14,7 @@ pub(super) struct RuleProperties {
     precision: &'static str,
     #[serde(rename = "problem.severity")]
     problem_severity: &'static str,
-    /// With it, an alert is one about security.
+    /// If set, GitHub treats the alert as a security alert.
     #[serde(rename = "security-severity", skip_serializing_if = "Option::is_none")]
     security_severity: Option<&'static str>,
 }
@@ -37,8 +37,7 @@ impl RuleProperties {
     }
 }
 
-/// How often a finding is right. Whether a document is valid is certain; whether a valid one does what its owner wants is
-/// not.
+/// Returns how reliable the findings of a category are. Schema validity is certain; the author's intent is not.
 fn precision(category: Category) -> &'static str {
     match category {
         Category::Schema => "very-high",
@@ -46,7 +45,7 @@ fn precision(category: Category) -> &'static str {
     }
 }
 
-/// GitHub calls 7.0 to 8.9 high, 4.0 to 6.9 medium and less than that low.
+/// Returns the security score. GitHub rates 7.0 to 8.9 as high, 4.0 to 6.9 as medium, and less as low.
 fn score(severity: Severity) -> &'static str {
     match severity {
         Severity::Error => "8.0",

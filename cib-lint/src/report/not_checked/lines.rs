@@ -1,15 +1,15 @@
-//! The record as a few lines for a terminal.
+//! Formats the record of what was not checked as a few lines for a terminal.
 
 use super::{Cause, NotChecked};
 use crate::text::phrases::count;
 
-/// The number of unread parts that get a line each.
-const MOST_UNREAD: usize = 10;
+/// The maximum number of unread parts that get their own line.
+const MAX_UNREAD_LINES: usize = 10;
 
 /// Returns a line for each entry about unread input, up to a limit.
-pub(crate) fn unread<'e>(entries: impl IntoIterator<Item = &'e NotChecked>) -> Vec<String> {
+pub(crate) fn unread_lines<'e>(entries: impl IntoIterator<Item = &'e NotChecked>) -> Vec<String> {
     let mut entries = entries.into_iter().filter(|it| it.cause.is_unread());
-    let first = entries.by_ref().take(MOST_UNREAD);
+    let first = entries.by_ref().take(MAX_UNREAD_LINES);
     let mut lines: Vec<_> = first.map(NotChecked::to_string).collect();
     match entries.count() {
         0 => {}
@@ -18,8 +18,9 @@ pub(crate) fn unread<'e>(entries: impl IntoIterator<Item = &'e NotChecked>) -> V
     lines
 }
 
-/// Returns at most three lines about what could not be judged: one for each cause, however many clusters there are.
-pub(crate) fn unjudged(entries: &[NotChecked]) -> Vec<String> {
+/// Returns at most three lines about readable input that could not be checked: one for each cause, however many
+/// clusters there are.
+pub(crate) fn unchecked_lines(entries: &[NotChecked]) -> Vec<String> {
     let line = |cause| {
         let mut entries = entries.iter().filter(|it| it.cause == cause);
         let first = entries.next()?;

@@ -1,4 +1,4 @@
-//! Entries for text that could not be parsed.
+//! Creates `not_checked` entries for text that could not be parsed.
 
 use cib_model::corosync::ProblemKind;
 use cib_model::input::{Companions, FileId, Translation};
@@ -9,7 +9,7 @@ use cib_model::{SourceFile, Span};
 use super::{Cause, NotChecked};
 
 /// Creates the entry for a span of a file.
-pub(crate) fn at(
+pub(crate) fn entry_at(
     source: &SourceFile,
     span: Span,
     message: &str,
@@ -27,7 +27,7 @@ pub(crate) fn untranslated(translation: &Translation) -> impl Iterator<Item = &S
 }
 
 /// Returns the entries for the related files of a CIB. `companions` were read from `sources`.
-pub(crate) fn of_companions(
+pub(crate) fn companion_entries(
     sources: &[SourceFile],
     companions: &Companions<'_>,
     secrets: &Secrets<'_>,
@@ -52,7 +52,7 @@ pub(crate) fn of_companions(
     });
     let problems = domains.chain(corosync).chain(daemons);
     let entries = problems.filter_map(|(file, span, message)| match file {
-        FileId::Companion(index) => Some(at(sources.get(index)?, span, &message, secrets)),
+        FileId::Companion(index) => Some(entry_at(sources.get(index)?, span, &message, secrets)),
         FileId::Cib => None,
     });
     entries.collect()

@@ -1,4 +1,4 @@
-//! Entries for questions that a readable configuration does not answer.
+//! Creates `not_checked` entries for checks that a readable configuration has too little information for.
 
 use std::collections::BTreeSet;
 
@@ -9,8 +9,8 @@ use cib_model::value::DateTime;
 
 use super::{Cause, NotChecked};
 
-/// The number of names in a message. The others are counted.
-const MOST_NAMES: usize = 3;
+/// The maximum number of names in a message. The rest is counted.
+const MAX_NAMES: usize = 3;
 
 /// Returns an entry if there are fence devices, but no list of nodes to compare their targets with.
 pub(crate) fn nodes(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
@@ -75,5 +75,5 @@ fn entry(
 
 /// Formats "`a`, `b`, `c` and 2 more".
 fn list(names: &BTreeSet<String>) -> String {
-    truncated_list(names.iter().map(|it| quote_value(it)), MOST_NAMES)
+    truncated_list(names.iter().map(|it| quote_value(it)), MAX_NAMES)
 }

@@ -1,20 +1,20 @@
-//! What a new file takes over from the one in whose place it is put: who may do what with it, and what else the system
-//! keeps beside the content.
+//! Copies the owner, permissions and extended attributes of a file to its replacement.
 
 use std::fs::{File, Metadata};
 use std::io;
 
-/// Gives `new` the owner, the permissions and the extended attributes of `old`. Each is compared first: a file system
-/// that has one owner or mode for all files refuses even to set that.
+/// Gives `new` the owner, permissions and extended attributes of `old`. Each is compared first: a file system with one
+/// owner or mode for all files refuses to set even the same value.
 ///
 /// # Errors
 ///
-/// Where one of them would be lost. Only the owner may be: whoever is not root owns what they write, as with `sed -i`.
-pub(super) fn keep(old: &File, new: &File) -> io::Result<()> {
+/// Fails if one of them would be lost, except for the owner: users other than root own the files that they write, as
+/// with `sed -i`.
+pub(super) fn copy_metadata(old: &File, new: &File) -> io::Result<()> {
     let wanted = old.metadata()?;
-    give_to_owner(new, &wanted)?;
-    // The permissions last: a new owner takes some away, and where there is an access list, they are its mask.
-    keep_attributes(old, new)?;
+    copy_owner(new, &wanted)?;
+    // Set the permissions last: changing the owner clears some bits, and with an ACL they are its mask.
+    copy_xattrs(old, new)?;
     if new.metadata()?.permissions() != wanted.permissions() {
         new.set_permissions(wanted.permissions())?;
     }
@@ -22,7 +22,7 @@ pub(super) fn keep(old: &File, new: &File) -> io::Result<()> {
 }
 
 #[cfg(unix)]
-fn give_to_owner(new: &File, wanted: &Metadata) -> io::Result<()> {
+fn copy_owner(new: &File, wanted: &Metadata) -> io::Result<()> {
     use std::os::unix::fs::{MetadataExt as _, fchown};
 
     let has = new.metadata()?;
@@ -30,9 +30,12 @@ fn give_to_owner(new: &File, wanted: &Metadata) -> io::Result<()> {
         && let Err(error) = fchown(new, None, Some(wanted.gid()))
     {
         let (group, others) = (wanted.mode() >> 3 & 7, wanted.mode() & 7);
-        // Where everybody may do the same, the group makes no difference.
+        // If group and others have the same permissions, the group makes no difference.
         if error.kind() != io::ErrorKind::PermissionDenied || group != others {
-            return Err(lost(&format_args!("group {}", wanted.gid()), &error));
+            return Err(metadata_lost_error(
+                &format_args!("group {}", wanted.gid()),
+                &error,
+            ));
         }
     }
     if has.uid() == wanted.uid() {
@@ -45,22 +48,22 @@ fn give_to_owner(new: &File, wanted: &Metadata) -> io::Result<()> {
 }
 
 #[cfg(not(unix))]
-fn give_to_owner(_: &File, _: &Metadata) -> io::Result<()> {
+fn copy_owner(_: &File, _: &Metadata) -> io::Result<()> {
     Ok(())
 }
 
-/// POSIX access lists, security labels, capabilities, and whatever users and programs note beside a file.
+/// Copies the extended attributes: POSIX ACLs, security labels, capabilities and user attributes.
 #[cfg(target_os = "linux")]
-fn keep_attributes(old: &File, new: &File) -> io::Result<()> {
+fn copy_xattrs(old: &File, new: &File) -> io::Result<()> {
     use xattr::FileExt as _;
 
-    /// The only attribute that a folder hands on to new files: from its default access list.
+    /// The only attribute that a new file inherits, from the default ACL of its folder.
     const ACCESS_LIST: &str = "system.posix_acl_access";
-    /// These sign the old content. The kernel writes them where it needs them.
+    /// Signatures of the old content. The kernel writes new ones where needed.
     const SIGNATURES: [&str; 2] = ["security.evm", "security.ima"];
 
     let names: Vec<_> = match old.list_xattr() {
-        // A file system without attributes.
+        // The file system has no extended attributes.
         Err(error) if error.kind() == io::ErrorKind::Unsupported => return Ok(()),
         names => names?.collect(),
     };
@@ -77,20 +80,22 @@ fn keep_attributes(old: &File, new: &File) -> io::Result<()> {
         let has = new.get_xattr(&name).unwrap_or_default();
         if let Some(value) = value.filter(|value| has.as_ref() != Some(value)) {
             let kept = new.set_xattr(&name, &value);
-            kept.map_err(|error| lost(&format_args!("attribute `{}`", name.display()), &error))?;
+            kept.map_err(|error| {
+                metadata_lost_error(&format_args!("attribute `{}`", name.display()), &error)
+            })?;
         }
     }
     Ok(())
 }
 
-/// Elsewhere the system has attributes that nobody may set, such as `com.apple.provenance`.
+/// Copies nothing: other systems have attributes that cannot be set, such as `com.apple.provenance`.
 #[cfg(not(target_os = "linux"))]
-fn keep_attributes(_: &File, _: &File) -> io::Result<()> {
+fn copy_xattrs(_: &File, _: &File) -> io::Result<()> {
     Ok(())
 }
 
 #[cfg(unix)]
-fn lost(what: &dyn std::fmt::Display, error: &io::Error) -> io::Error {
+fn metadata_lost_error(what: &dyn std::fmt::Display, error: &io::Error) -> io::Error {
     let message = format!("its {what} would be lost: {error}");
     io::Error::new(error.kind(), message)
 }

@@ -1,5 +1,5 @@
-//! The two sides of a difference without secrets: what is hidden on one side is hidden on the other. A value does not
-//! cease to be a secret when its parameter gets another name.
+//! Masks the secrets on both sides of a diff. A value that is hidden on one side is hidden on the other: it stays a
+//! secret when its parameter is renamed.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -9,34 +9,35 @@ use cib_model::SourceFile;
 use cib_model::secrets::masked_text;
 use similar::{DiffOp, DiffableStr as _};
 
-/// A part of a value that is long enough to be told wherever it is.
-const LONG: usize = 4;
+/// The minimum length at which a secret is recognized without its context.
+const MIN_UNIQUE_LENGTH: usize = 4;
 
-/// One side, line by line.
-struct Side<'s> {
+/// One side of the diff, split into lines.
+struct DiffSide<'s> {
     masked: Cow<'s, str>,
     lines: Vec<&'s str>,
     shown: Vec<String>,
 }
 
-/// A secret with what is around it: `value="hunter2"`.
+/// A secret with its context, such as `value="hunter2"`.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Secret<'s> {
     context: &'s str,
-    /// Its bytes in there: the first, and the one behind the last.
+    /// The start and end of the secret within `context`.
     range: (usize, usize),
-    /// Whether its side shows it nowhere, so that it is told without what is around it, too.
+    /// Whether the secret is long enough and appears nowhere unmasked on its side, so that it is also masked without
+    /// its context.
     is_unique: bool,
 }
 
-/// The lines of both texts as they may be shown.
+/// Returns the lines of both texts, with the secrets of either side masked.
 pub(super) fn masked(
     before: &SourceFile,
     after: &SourceFile,
     operations: &[DiffOp],
 ) -> [Vec<String>; 2] {
-    let (mut old, mut new) = (Side::new(before), Side::new(after));
-    let is_open = |side: &Side<'_>| matches!(side.masked, Cow::Borrowed(_));
+    let (mut old, mut new) = (DiffSide::new(before), DiffSide::new(after));
+    let is_open = |side: &DiffSide<'_>| matches!(side.masked, Cow::Borrowed(_));
     if is_open(&old) && is_open(&new) {
         return [old.shown, new.shown];
     }
@@ -45,7 +46,7 @@ pub(super) fn masked(
         let (was, is) = (operation.old_range(), operation.new_range());
         if let DiffOp::Equal { .. } = operation {
             for (was, is) in was.zip(is) {
-                let both = both(&old.shown[was], &new.shown[is]);
+                let both = merge_masks(&old.shown[was], &new.shown[is]);
                 old.shown[was].clone_from(&both);
                 new.shown[is] = both;
             }
@@ -60,20 +61,20 @@ pub(super) fn masked(
     [old.shown, new.shown]
 }
 
-/// A line with the stars of both.
-fn both(one: &str, other: &str) -> String {
+/// Merges two masked versions of a line, masking everything that either one masks.
+fn merge_masks(one: &str, other: &str) -> String {
     if one == other {
         return one.to_owned();
     }
     let mut both = one.to_owned();
-    for range in stars(one, other) {
+    for range in masked_ranges(one, other) {
         both.replace_range(range.clone(), &"*".repeat(range.len()));
     }
     both
 }
 
-/// Where the second line has stars for what the first one shows.
-fn stars(line: &str, masked: &str) -> Vec<Range<usize>> {
+/// Returns the ranges that are stars in `masked`, but not in `line`.
+fn masked_ranges(line: &str, masked: &str) -> Vec<Range<usize>> {
     let mut found: Vec<Range<usize>> = Vec::new();
     for (at, c) in line.char_indices() {
         let end = at + c.len_utf8();
@@ -88,7 +89,7 @@ fn stars(line: &str, masked: &str) -> Vec<Range<usize>> {
     found
 }
 
-impl<'s> Side<'s> {
+impl<'s> DiffSide<'s> {
     fn new(source: &'s SourceFile) -> Self {
         let masked = masked_text(source);
         let shown = masked.tokenize_lines().into_iter().map(str::to_owned);
@@ -99,11 +100,11 @@ impl<'s> Side<'s> {
         }
     }
 
-    /// The secrets in these lines.
+    /// Returns the secrets in these lines.
     fn secrets(&self, lines: &[usize]) -> BTreeSet<Secret<'s>> {
         let found = lines.iter().flat_map(|at| {
             let line = self.lines[*at];
-            let stars = stars(line, &self.shown[*at]).into_iter();
+            let stars = masked_ranges(line, &self.shown[*at]).into_iter();
             stars.map(move |range| (line, range))
         });
         let secrets = found.map(|(line, range)| {
@@ -116,13 +117,13 @@ impl<'s> Side<'s> {
             Secret {
                 context: &line[start..end],
                 range: (range.start - start, range.end - start),
-                is_unique: range.len() >= LONG && !self.masked.contains(&line[range]),
+                is_unique: range.len() >= MIN_UNIQUE_LENGTH && !self.masked.contains(&line[range]),
             }
         });
         secrets.collect()
     }
 
-    /// Hides the secrets of the other side in these lines.
+    /// Masks the secrets of the other side in these lines.
     fn hide(&mut self, lines: &[usize], secrets: &BTreeSet<Secret<'_>>) {
         for at in lines {
             for secret in secrets {

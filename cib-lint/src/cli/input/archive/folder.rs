@@ -1,36 +1,36 @@
-//! The files of an archive that somebody has unpacked.
+//! Reads an archive that has already been unpacked into a folder.
 
 use std::fs::{self, File};
 use std::io;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
-use crate::input::archive::{self, Contents, Form, Gap, Role, Room};
+use crate::input::archive::{self, ArchiveKind, Budget, Contents, Omission, Role};
 
-/// How deep the files are at most: `sos_commands/pacemaker/crm_report/NODE/pengine`.
-const DEEPEST: usize = 6;
+/// The maximum depth of relevant files, as in `sos_commands/pacemaker/crm_report/NODE/pengine`.
+const MAX_DEPTH: usize = 6;
 
-/// What only folders of such archives have: the commands of sos, the text of supportconfig.
-const SIGNS: [&str; 2] = ["sos_commands", "ha.txt"];
-/// What is beside the folders of nodes.
-const SIGNS_OF_NODES: [&str; 3] = ["analysis.txt", "report.summary", "description.txt"];
-/// What is in the folder of a node.
-const SIGNS_OF_NODE: [&str; 2] = ["RUNNING", "STOPPED"];
+/// Entries that identify an unpacked sosreport or supportconfig.
+const ARCHIVE_MARKERS: [&str; 2] = ["sos_commands", "ha.txt"];
+/// Files that a cluster report has next to its per-node folders.
+const REPORT_MARKERS: [&str; 3] = ["analysis.txt", "report.summary", "description.txt"];
+/// Files that identify the folder of one node.
+const NODE_MARKERS: [&str; 2] = ["RUNNING", "STOPPED"];
 
-/// Whether a folder is an unpacked archive, or the part of one about a node.
+/// Returns whether a folder is an unpacked archive, or one node's folder from such an archive.
 pub(super) fn is_unpacked(folder: &Path) -> bool {
-    has(folder, &SIGNS)
-        || has(folder, &SIGNS_OF_NODE)
-        || has(folder, &SIGNS_OF_NODES) && has_nodes(folder)
+    contains_any(folder, &ARCHIVE_MARKERS)
+        || contains_any(folder, &NODE_MARKERS)
+        || contains_any(folder, &REPORT_MARKERS) && has_node_folders(folder)
 }
 
-/// Whether there are folders of nodes in a folder. Somebody may have put them beside a configuration.
-pub(super) fn has_nodes(folder: &Path) -> bool {
-    folders_in(folder).any(|inner| has(&inner, &SIGNS_OF_NODE))
+/// Returns whether a folder contains per-node folders. The user may have copied them next to a configuration.
+pub(super) fn has_node_folders(folder: &Path) -> bool {
+    folders_in(folder).any(|inner| contains_any(&inner, &NODE_MARKERS))
 }
 
-fn has(folder: &Path, signs: &[&str]) -> bool {
-    signs.iter().any(|sign| folder.join(sign).exists())
+fn contains_any(folder: &Path, markers: &[&str]) -> bool {
+    markers.iter().any(|sign| folder.join(sign).exists())
 }
 
 fn folders_in(folder: &Path) -> impl Iterator<Item = PathBuf> {
@@ -40,25 +40,25 @@ fn folders_in(folder: &Path) -> impl Iterator<Item = PathBuf> {
         .map(|entry| entry.path())
 }
 
-/// Reads the files that tell of a cluster, whichever folder they are in.
-pub(super) fn read(folder: &Path, room: &mut Room) -> io::Result<Contents> {
-    let mut walk = Walk {
+/// Reads the cluster files in the folder and its subfolders.
+pub(super) fn read(folder: &Path, budget: &mut Budget) -> io::Result<Contents> {
+    let mut walk = FolderWalker {
         top: folder.canonicalize()?,
-        room,
+        budget,
         contents: Contents::default(),
     };
     walk.folder(folder, "")?;
     Ok(walk.contents)
 }
 
-struct Walk<'r> {
-    /// The folder of the archive.
+struct FolderWalker<'r> {
+    /// The canonical path of the archive's root folder.
     top: PathBuf,
-    room: &'r mut Room,
+    budget: &'r mut Budget,
     contents: Contents,
 }
 
-impl Walk<'_> {
+impl FolderWalker<'_> {
     fn folder(&mut self, folder: &Path, path: &str) -> io::Result<()> {
         let mut entries = fs::read_dir(folder)?.collect::<io::Result<Vec<_>>>()?;
         entries.sort_by_key(fs::DirEntry::file_name);
@@ -66,13 +66,13 @@ impl Walk<'_> {
             let name = entry.file_name();
             let path = format!("{path}/{}", name.to_string_lossy());
             let path = path.trim_start_matches('/');
-            // This does not follow links.
+            // `file_type` does not follow symbolic links.
             let read = if entry.file_type()?.is_dir() {
-                if path.split('/').count() >= DEEPEST {
+                if path.split('/').count() >= MAX_DEPTH {
                     continue;
                 }
                 self.folder(&entry.path(), path)
-            } else if let Some(role) = Role::of(path) {
+            } else if let Some(role) = Role::from_path(path) {
                 // Most links to XML files have nothing to do with a cluster.
                 if role == Role::Xml && !entry.file_type()?.is_file() {
                     continue;
@@ -82,34 +82,41 @@ impl Walk<'_> {
                 continue;
             };
             if read.is_err() {
-                self.contents.add_gap(Gap::Unreadable(path.to_owned()));
+                self.contents
+                    .add_omission(Omission::Unreadable(path.to_owned()));
             }
         }
         Ok(())
     }
 
     fn file(&mut self, file: &Path, path: &str, role: Role) -> io::Result<()> {
-        // A link may lead to a file of this machine, whose cluster is another one.
+        // A link may point outside the archive, to a file of this machine's own cluster.
         let target = file.canonicalize()?;
         if !target.starts_with(&self.top) {
-            self.contents.add_gap(Gap::Outside(path.to_owned()));
+            self.contents
+                .add_omission(Omission::Outside(path.to_owned()));
             return Ok(());
         }
-        // Reading a pipe would wait for its other end.
+        // Reading a pipe would block.
         if !target.is_file() {
             return Err(io::ErrorKind::InvalidInput.into());
         }
         let mut file = File::open(target)?;
         if role == Role::Archive {
-            let inner = archive::contents(Form::Packed, file, self.room)?;
-            self.contents.add_below(path, inner);
+            let inner = archive::contents(ArchiveKind::Packed, file, self.budget)?;
+            self.contents.add_nested(path, inner);
             return Ok(());
         }
         let metadata = file.metadata()?;
         let changed = metadata.modified()?.duration_since(SystemTime::UNIX_EPOCH);
         let changed = changed.map_or(0, |since| since.as_secs());
         let path = path.to_owned();
-        self.contents
-            .read(path, role, (metadata.len(), changed), &mut file, self.room)
+        self.contents.read(
+            path,
+            role,
+            (metadata.len(), changed),
+            &mut file,
+            self.budget,
+        )
     }
 }

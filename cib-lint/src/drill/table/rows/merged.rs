@@ -1,14 +1,14 @@
-//! Things with the same key, in the order in which they come.
+//! Groups items by key, in insertion order.
 
 use foldhash::HashMap;
 
-/// Things that follow the same course, in the order of the first.
-pub(super) struct Merged<K, T> {
+/// Items grouped by key. Groups are in the order of their first item.
+pub(super) struct OrderedGroups<K, T> {
     pub(super) rows: Vec<(K, Vec<T>)>,
     at: HashMap<K, usize>,
 }
 
-impl<K, T> Default for Merged<K, T> {
+impl<K, T> Default for OrderedGroups<K, T> {
     fn default() -> Self {
         Self {
             rows: Vec::new(),
@@ -17,7 +17,7 @@ impl<K, T> Default for Merged<K, T> {
     }
 }
 
-impl<K: Clone + Eq + std::hash::Hash, T> Merged<K, T> {
+impl<K: Clone + Eq + std::hash::Hash, T> OrderedGroups<K, T> {
     pub(super) fn add(&mut self, key: K, thing: T) {
         let at = *self.at.entry(key.clone()).or_insert(self.rows.len());
         match self.rows.get_mut(at) {

@@ -2,7 +2,7 @@
 
 use foldhash::HashMap;
 
-use crate::input::archive::{Contents, Gap, Member, Role, Room};
+use crate::input::archive::{Budget, Contents, Member, Omission, Role};
 
 /// The entries of an archive that were read so far.
 #[derive(Default)]
@@ -15,12 +15,12 @@ pub(super) struct Listing {
 pub(super) struct Link {
     pub(super) path: String,
     pub(super) role: Role,
-    /// None where it leads out of the archive.
+    /// `None` if the link points outside the archive.
     pub(super) target: Option<String>,
 }
 
 impl Listing {
-    pub(super) fn into_contents(mut self, room: &mut Room) -> Contents {
+    pub(super) fn into_contents(mut self, budget: &mut Budget) -> Contents {
         let members = self.contents.members.iter().enumerate();
         let by_path: HashMap<_, _> = members.map(|(at, it)| (it.path.clone(), at)).collect();
         for Link { path, role, target } in self.links {
@@ -29,13 +29,13 @@ impl Listing {
             match (target, role) {
                 // Most links to XML files have nothing to do with a cluster.
                 (None, Role::Xml) | (_, Role::Archive) => {}
-                (None, _) => self.contents.add_gap(Gap::Outside(path)),
-                // A link is a copy in memory.
-                (Some(target), _) if room.reserve(target.bytes.len() as u64) => {
+                (None, _) => self.contents.add_omission(Omission::Outside(path)),
+                // A link is resolved by copying its target, which counts against the budget.
+                (Some(target), _) if budget.reserve(target.bytes.len() as u64) => {
                     let bytes = target.bytes.clone();
                     self.contents.members.push(Member { path, role, bytes });
                 }
-                (Some(_), _) => self.contents.add_gap(Gap::Large(path)),
+                (Some(_), _) => self.contents.add_omission(Omission::TooLarge(path)),
             }
         }
         if let Root::One(root) = self.root {
@@ -45,7 +45,7 @@ impl Listing {
     }
 }
 
-/// The folder that everything is in, which only repeats the name of the archive.
+/// The folder common to all entries, if any. It only repeats the name of the archive.
 #[derive(Default)]
 pub(super) enum Root {
     #[default]
@@ -55,7 +55,7 @@ pub(super) enum Root {
 }
 
 impl Root {
-    pub(super) fn meet(&mut self, path: &str, is_folder: bool) {
+    pub(super) fn observe(&mut self, path: &str, is_folder: bool) {
         if path.is_empty() {
             return;
         }

@@ -3,54 +3,56 @@
 use std::cell::Cell;
 use std::io::{self, Read, Seek, SeekFrom};
 
-use crate::input::archive::Gap;
+use crate::input::archive::Omission;
 
-/// How much was read of an archive and of those in it.
-pub(super) struct Meter {
-    most: u64,
+/// Counts the compressed and unpacked bytes of an archive, including nested archives.
+pub(super) struct ByteCounter {
+    limit: u64,
     packed: Cell<u64>,
     unpacked: Cell<u64>,
 }
 
-impl Meter {
-    /// No log is so monotonous that it shrinks to one part of so many.
-    const DENSEST: u64 = 1000;
-    /// A small file may shrink to anything: this is looked at after one part of so many of the limit.
-    const SMALL: u64 = 16;
+impl ByteCounter {
+    /// The maximum compression ratio. No real log compresses better.
+    const MAX_RATIO: u64 = 1000;
+    /// A small file can have any ratio, so the ratio is checked only after unpacking the limit divided by this number.
+    const RATIO_CHECK_DIVISOR: u64 = 16;
 
-    pub(super) fn new(most: u64) -> Self {
+    pub(super) fn new(limit: u64) -> Self {
         Self {
-            most,
+            limit,
             packed: Cell::new(0),
             unpacked: Cell::new(0),
         }
     }
 
     /// Returns how many bytes may be unpacked.
-    pub(super) fn most(&self) -> u64 {
-        self.most
+    pub(super) fn limit(&self) -> u64 {
+        self.limit
     }
 
-    /// Why no more is read.
-    pub(super) fn excess(&self) -> Option<Gap> {
+    /// Returns the limit that has been exceeded, if any.
+    pub(super) fn exceeded_limit(&self) -> Option<Omission> {
         let (packed, unpacked) = (self.packed.get(), self.unpacked.get());
-        if unpacked >= self.most {
-            Some(Gap::Endless)
-        } else if unpacked > self.most / Self::SMALL && unpacked / Self::DENSEST > packed {
-            Some(Gap::Dense)
+        if unpacked >= self.limit {
+            Some(Omission::UnpackLimit)
+        } else if unpacked > self.limit / Self::RATIO_CHECK_DIVISOR
+            && unpacked / Self::MAX_RATIO > packed
+        {
+            Some(Omission::CompressionRatio)
         } else {
             None
         }
     }
 }
 
-/// Counts what is read of a packed file.
-pub(super) struct Counted<'m, R> {
+/// A reader that counts the compressed bytes.
+pub(super) struct CountingReader<'m, R> {
     pub(super) inner: R,
-    pub(super) meter: &'m Meter,
+    pub(super) meter: &'m ByteCounter,
 }
 
-impl<R: Read> Read for Counted<'_, R> {
+impl<R: Read> Read for CountingReader<'_, R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let read = self.inner.read(buffer)?;
         let count = &self.meter.packed;
@@ -59,21 +61,21 @@ impl<R: Read> Read for Counted<'_, R> {
     }
 }
 
-impl<R: Seek> Seek for Counted<'_, R> {
+impl<R: Seek> Seek for CountingReader<'_, R> {
     fn seek(&mut self, position: SeekFrom) -> io::Result<u64> {
         self.inner.seek(position)
     }
 }
 
 /// A reader of unpacked data that fails when the limit is reached.
-pub(super) struct Metered<'m, R> {
+pub(super) struct LimitedReader<'m, R> {
     pub(super) inner: R,
-    pub(super) meter: &'m Meter,
+    pub(super) meter: &'m ByteCounter,
 }
 
-impl<R: Read> Read for Metered<'_, R> {
+impl<R: Read> Read for LimitedReader<'_, R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        if self.meter.excess().is_some() {
+        if self.meter.exceeded_limit().is_some() {
             return Err(io::Error::other("the archive unpacks to too much data"));
         }
         let read = self.inner.read(buffer)?;
@@ -88,17 +90,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_shrinks_too_well_is_not_unpacked_to_the_limit() {
-        let meter = Meter::new(64 << 20);
-        for (packed, unpacked, gap) in [
+    fn stops_early_at_excessive_compression_ratio() {
+        let meter = ByteCounter::new(64 << 20);
+        for (packed, unpacked, omission) in [
             (1 << 10, 2 << 20, None),
-            (1 << 10, 5 << 20, Some(Gap::Dense)),
+            (1 << 10, 5 << 20, Some(Omission::CompressionRatio)),
             (1 << 20, 5 << 20, None),
-            (1 << 20, 64 << 20, Some(Gap::Endless)),
+            (1 << 20, 64 << 20, Some(Omission::UnpackLimit)),
         ] {
             meter.packed.set(packed);
             meter.unpacked.set(unpacked);
-            assert_eq!(meter.excess(), gap, "{packed} {unpacked}");
+            assert_eq!(meter.exceeded_limit(), omission, "{packed} {unpacked}");
         }
     }
 }

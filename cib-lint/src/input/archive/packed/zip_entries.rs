@@ -5,7 +5,7 @@ use std::io::{self, Read, Seek};
 use flate2::read::DeflateDecoder;
 use rawzip::{CompressionMethod, RECOMMENDED_BUFFER_SIZE, ZipArchive, ZipFileHeaderRecord};
 
-use super::meter::{Meter, Metered};
+use super::meter::{ByteCounter, LimitedReader};
 use super::{Entry, Kind, Visit};
 use crate::input::archive::Role;
 
@@ -14,7 +14,11 @@ pub(in crate::input::archive) const MAGIC: &[u8] = b"PK\x03\x04";
 const LONGEST_LINK: u64 = 4096;
 
 /// Visits every entry. Only those that can describe a cluster are unpacked.
-pub(super) fn each(file: impl Read + Seek, meter: &Meter, visit: Visit<'_>) -> io::Result<()> {
+pub(super) fn for_each_entry(
+    file: impl Read + Seek,
+    meter: &ByteCounter,
+    visit: Visit<'_>,
+) -> io::Result<()> {
     let mut buffer = vec![0; RECOMMENDED_BUFFER_SIZE];
     let archive = ZipArchive::from_seekable(file, &mut buffer).map_err(io::Error::other)?;
     let mut records = archive.entries(&mut buffer);
@@ -22,7 +26,7 @@ pub(super) fn each(file: impl Read + Seek, meter: &Meter, visit: Visit<'_>) -> i
     while let Some(record) = records.next_entry().map_err(io::Error::other)? {
         count += 1;
         has_first |= record.local_header_offset() == 0;
-        let mut entry = described(&record);
+        let mut entry = convert_entry(&record);
         if !matches!(entry.kind, Kind::File) {
             visit(entry, &mut io::empty())?;
             continue;
@@ -35,7 +39,7 @@ pub(super) fn each(file: impl Read + Seek, meter: &Meter, visit: Visit<'_>) -> i
             _ => Box::new(DeflateDecoder::new(stored.reader())),
         };
         let inner = stored.verifying_reader(unpacked);
-        let mut content = Metered { inner, meter };
+        let mut content = LimitedReader { inner, meter };
         if record.mode().is_symlink() {
             let mut target = String::new();
             content
@@ -53,13 +57,13 @@ pub(super) fn each(file: impl Read + Seek, meter: &Meter, visit: Visit<'_>) -> i
     Ok(())
 }
 
-fn described(record: &ZipFileHeaderRecord<'_>) -> Entry {
+fn convert_entry(record: &ZipFileHeaderRecord<'_>) -> Entry {
     // Some tools for Windows write backslashes.
     let path = String::from_utf8_lossy(record.file_path().as_bytes()).replace('\\', "/");
     let methods = [CompressionMethod::STORE, CompressionMethod::DEFLATE];
     let kind = if path.ends_with('/') {
         Kind::Folder
-    } else if Role::of(&path).is_none() {
+    } else if Role::from_path(&path).is_none() {
         Kind::Other
     } else if methods.contains(&record.compression_method()) && !record.flags().is_encrypted() {
         Kind::File

@@ -1,4 +1,4 @@
-//! `<!-- cib-lint: allow(RULE) REASON -->`: accepts what is found in the next element.
+//! Parses `<!-- cib-lint: allow(RULE) REASON -->`, which accepts findings in the next element.
 
 use cib_model::input::comments_with;
 use cib_model::text::{quote_value, suggest};
@@ -7,58 +7,58 @@ use cib_model::{SourceFile, Span};
 use cib_rules::finding::Finding;
 use cib_rules::{Rule, Subject};
 
-/// What the comments for this program begin with.
-const MARK: &str = "cib-lint:";
+/// The prefix of comments addressed to cib-lint.
+const PREFIX: &str = "cib-lint:";
 
-/// The comments of a file that are for this program.
+/// The `cib-lint:` comments of a file.
 #[derive(Debug, Default)]
-pub(crate) struct Instructions {
+pub(crate) struct Directives {
     pub(crate) allows: Vec<CommentAllow>,
-    /// What is wrong with the others.
+    /// Findings about invalid comments.
     pub(crate) mistakes: Vec<Finding>,
 }
 
-/// One rule in one comment.
+/// One rule that a comment allows.
 #[derive(Debug)]
 pub(crate) struct CommentAllow {
     pub(crate) rule: &'static Rule,
     pub(crate) reason: String,
-    /// The element for which it is.
+    /// The span of the element that the comment applies to.
     pub(crate) covers: Span,
-    /// The name of the rule.
+    /// The span of the rule name.
     place: Span,
 }
 
-impl Instructions {
-    pub(crate) fn of(source: &SourceFile) -> Self {
-        let mut instructions = Self::default();
-        for comment in comments_with(source, MARK) {
-            // Others may speak of this program, too.
-            if comment.text.trim_start().starts_with(MARK) {
-                instructions.read(source, &comment);
+impl Directives {
+    pub(crate) fn parse(source: &SourceFile) -> Self {
+        let mut directives = Self::default();
+        for comment in comments_with(source, PREFIX) {
+            // A comment may also just mention cib-lint further on.
+            if comment.text.trim_start().starts_with(PREFIX) {
+                directives.read(source, &comment);
             }
         }
-        instructions
+        directives
     }
 
     fn read(&mut self, source: &SourceFile, comment: &Comment<'_>) {
-        let instruction = comment.text.trim();
-        let whole = within(source, instruction);
-        let Some((rules, reason)) = parts(instruction) else {
+        let directive = comment.text.trim();
+        let whole = span_of(source, directive);
+        let Some((rules, reason)) = split_directive(directive) else {
             let message = "cib-lint does not understand this comment";
-            return self.wrong(whole, message, "write `cib-lint: allow(RULE) REASON`");
+            return self.report_invalid(whole, message, "write `cib-lint: allow(RULE) REASON`");
         };
         let Some(covers) = comment.covers else {
             let message = "no element follows this comment: it allows nothing";
-            return self.wrong(whole, message, "move the comment before the element");
+            return self.report_invalid(whole, message, "move the comment before the element");
         };
         let reason = reason.split_whitespace().collect::<Vec<_>>().join(" ");
         if reason.is_empty() {
             let message = "this comment gives no reason: it allows nothing";
-            return self.wrong(whole, message, "write the reason after the `)`");
+            return self.report_invalid(whole, message, "write the reason after the `)`");
         }
         for name in rules.split(',').map(str::trim) {
-            let place = within(source, name);
+            let place = span_of(source, name);
             if let Some(rule) = cib_rules::find(name) {
                 self.allows.push(CommentAllow {
                     rule,
@@ -76,41 +76,42 @@ impl Instructions {
                 "{} is not a rule: this comment does not allow it",
                 quote_value(name)
             );
-            self.wrong(place, message, help);
+            self.report_invalid(place, message, help);
         }
     }
 
-    fn wrong(&mut self, place: Span, message: impl Into<String>, help: impl Into<String>) {
-        self.mistakes.push(mistake(place, message).help(help));
+    fn report_invalid(&mut self, place: Span, message: impl Into<String>, help: impl Into<String>) {
+        self.mistakes
+            .push(comment_finding(place, message).help(help));
     }
 }
 
 impl CommentAllow {
-    /// What to say if nothing was found that it accepts.
-    pub(crate) fn unused(&self) -> Finding {
+    /// Returns the finding for a comment that matched nothing.
+    pub(crate) fn unused_finding(&self) -> Finding {
         let message = format!(
             "this comment allows `{}`, but the next element has no such problem",
             self.rule.id
         );
-        mistake(self.place, message).help("remove the comment")
+        comment_finding(self.place, message).help("remove the comment")
     }
 }
 
-fn mistake(place: Span, message: impl Into<String>) -> Finding {
+fn comment_finding(place: Span, message: impl Into<String>) -> Finding {
     Finding::new(Subject::new("comment", ""), place, message)
 }
 
-/// The rules and the reason of `cib-lint: allow(RULES) REASON`.
-fn parts(instruction: &str) -> Option<(&str, &str)> {
-    let rest = instruction.strip_prefix(MARK)?.trim_start();
+/// Splits `cib-lint: allow(RULES) REASON` into the rules and the reason.
+fn split_directive(directive: &str) -> Option<(&str, &str)> {
+    let rest = directive.strip_prefix(PREFIX)?.trim_start();
     let rest = rest.strip_prefix("allow")?.trim_start();
     let (rules, reason) = rest.strip_prefix('(')?.split_once(')')?;
     let reason = reason.trim_start_matches(|c: char| c.is_whitespace() || c == ':');
     (!rules.trim().is_empty()).then_some((rules, reason))
 }
 
-/// The place of a part of the text.
-fn within(source: &SourceFile, part: &str) -> Span {
+/// Returns the span of `part`, which must be a slice of the source text.
+fn span_of(source: &SourceFile, part: &str) -> Span {
     let start = part.as_ptr().addr() - source.text().as_ptr().addr();
     let at = |byte: usize| u32::try_from(byte).unwrap_or(u32::MAX);
     Span::new(at(start), at(start + part.len()))

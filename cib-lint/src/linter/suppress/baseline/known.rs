@@ -4,9 +4,9 @@ use super::wording::Wording;
 use crate::linter::suppress::review::Origin;
 use crate::report::ReportedFinding;
 
-/// The evidence that a finding has about the offending value.
+/// The data by which a baseline recognizes a finding.
 #[derive(Debug)]
-pub(super) struct Known {
+pub(super) struct KnownFinding {
     /// See [`Origin::fingerprint`]. Reports of version 0.1.0 have none.
     pub(super) fingerprint: Option<String>,
     /// The length of the offending value in bytes.
@@ -14,12 +14,12 @@ pub(super) struct Known {
     pub(super) wording: Wording,
 }
 
-impl Known {
-    pub(super) fn of(finding: &ReportedFinding, origin: Option<&Origin>) -> Self {
+impl KnownFinding {
+    pub(super) fn new(finding: &ReportedFinding, origin: Option<&Origin>) -> Self {
         Self {
             fingerprint: origin.and_then(|it| it.fingerprint(finding)),
             length: Some(finding.primary.span.len()),
-            wording: Wording::of(&finding.message),
+            wording: Wording::parse(&finding.message),
         }
     }
 
@@ -27,7 +27,7 @@ impl Known {
         self.has_same_value(current) != Some(false) && self.wording == current.wording
     }
 
-    /// Returns whether a current finding is this one. `is_fresh` tells that no message can have been reworded.
+    /// Returns whether a current finding matches this one. `is_fresh` means that no message can have been reworded.
     pub(super) fn matches(&self, current: &Self, is_fresh: bool) -> bool {
         let same_value = self.has_same_value(current);
         // A span such as the id of a resource stays the same when another parameter is missing. Only the message shows that.
@@ -40,7 +40,7 @@ impl Known {
         })
     }
 
-    /// Compares the fingerprints. None if one is missing, or if they are of files with different syntax.
+    /// Compares the fingerprints. Returns `None` if one is missing, or if they come from files with different syntax.
     fn has_same_value(&self, current: &Self) -> Option<bool> {
         let (syntax, hash) = self.fingerprint.as_ref()?.split_once(':')?;
         let (current_syntax, current_hash) = current.fingerprint.as_ref()?.split_once(':')?;

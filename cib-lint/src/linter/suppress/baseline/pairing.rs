@@ -19,9 +19,12 @@ pub(super) fn pair(
     alias: &dyn Fn(&str) -> Option<String>,
 ) -> Vec<Option<usize>> {
     let unknown = Identity::default();
-    let lead_of = |file: usize| review.origins.get(file).map_or(0, |it| it.lead);
-    let may_be_same = |lead: usize, saved: usize| {
-        let identity = review.origins.get(lead).map_or(&unknown, |it| &it.identity);
+    let main_file_of = |file: usize| review.origins.get(file).map_or(0, |it| it.main_file);
+    let may_be_same = |main_file: usize, saved: usize| {
+        let identity = review
+            .origins
+            .get(main_file)
+            .map_or(&unknown, |it| &it.identity);
         !identity.differs_from(&baseline.clusters[saved].identity)
     };
     let mut by_name = HashMap::default();
@@ -33,35 +36,41 @@ pub(super) fn pair(
         let find = |name: &str| by_name.get(&normalized(name)).copied();
         let saved = alias(&file.name).and_then(|name| find(&name));
         let saved = saved.or_else(|| find(&file.name));
-        saved.filter(|saved| wanted(at) && may_be_same(lead_of(at), *saved))
+        saved.filter(|saved| wanted(at) && may_be_same(main_file_of(at), *saved))
     });
     let mut paired: Vec<_> = named.collect();
 
-    let leads = (0..paired.len()).filter(|at| wanted(*at)).map(lead_of);
-    let leads: BTreeSet<_> = leads.collect();
-    // A saved report of several clusters has their paths: a cluster with another path is another one, such as a copy.
+    let main_files = (0..paired.len()).filter(|at| wanted(*at)).map(main_file_of);
+    let main_files: BTreeSet<_> = main_files.collect();
+    // A saved report of several clusters records their paths. A cluster at another path is a different one, such as a
+    // copy.
     if baseline.is_fresh || baseline.clusters.len() == 1 {
-        for &lead in &leads {
+        for &main_file in &main_files {
             let all = 0..baseline.clusters.len();
-            let saved = only(all.filter(|saved| may_be_same(lead, *saved)));
+            let saved = single_item(all.filter(|saved| may_be_same(main_file, *saved)));
             let has_no_rival = |saved: &usize| {
-                only(leads.iter().filter(|lead| may_be_same(**lead, *saved))).is_some()
+                single_item(
+                    main_files
+                        .iter()
+                        .filter(|main_file| may_be_same(**main_file, *saved)),
+                )
+                .is_some()
             };
-            if let Some(slot @ None) = paired.get_mut(lead) {
+            if let Some(slot @ None) = paired.get_mut(main_file) {
                 *slot = saved.filter(has_no_rival);
             }
         }
     }
-    let of_cluster = |at: usize| paired[at].or_else(|| *paired.get(lead_of(at))?);
+    let of_cluster = |at: usize| paired[at].or_else(|| *paired.get(main_file_of(at))?);
     (0..paired.len()).map(of_cluster).collect()
 }
 
 /// Returns the item of an iterator that has exactly one.
-fn only<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
+fn single_item<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
     items.next().filter(|_| items.next().is_none())
 }
 
-/// Removes the `./` and the repeated slashes from a path.
+/// Splits a path into its components, ignoring `./` and repeated slashes.
 fn normalized(name: &str) -> Vec<String> {
     let steps = name.split(['/', '\\']).enumerate();
     let steps = steps.filter(|(at, step)| *step != "." && (*at == 0 || !step.is_empty()));

@@ -3,16 +3,16 @@
 use foldhash::HashMap;
 use serde::Deserialize;
 
-use super::known::Known;
+use super::known::KnownFinding;
 use super::wording::Wording;
-use super::{Baseline, BaselineError, Key, SavedCluster};
+use super::{Baseline, BaselineError, FindingKey, SavedCluster};
 
 #[derive(Deserialize)]
 struct SavedReport {
     schema: u32,
     #[serde(default)]
     files: Vec<SavedFile>,
-    /// Reports of version 0.1.0 do not have them.
+    /// Missing in reports of version 0.1.0.
     #[serde(default)]
     clusters: Vec<SavedCluster>,
     findings: Vec<SavedFinding>,
@@ -71,25 +71,30 @@ pub(super) fn read(text: &str) -> Result<Baseline, BaselineError> {
         ..Baseline::default()
     };
     for finding in report.findings {
-        // A rule may have had another name.
+        // The rule may have been renamed since.
         let rule = cib_rules::find(&finding.rule).map_or(&*finding.rule, |rule| rule.id);
         let cluster = by_file.get(&finding.file).copied().or(only);
-        let key = Key::new(cluster, rule, &finding.subject.kind, &finding.subject.id);
+        let key = FindingKey::new(cluster, rule, &finding.subject.kind, &finding.subject.id);
         // Only findings about the settings belong to no cluster.
         if cluster.is_none() && key.kind != "setting" {
             continue;
         }
         let length = |it: SavedLocation| it.end.offset.saturating_sub(it.start.offset);
-        baseline.known.entry(key).or_default().push_back(Known {
-            fingerprint: finding.fingerprint,
-            length: finding.primary.map(length),
-            wording: Wording::of(&finding.message),
-        });
+        baseline
+            .known
+            .entry(key)
+            .or_default()
+            .push_back(KnownFinding {
+                fingerprint: finding.fingerprint,
+                length: finding.primary.map(length),
+                wording: Wording::parse(&finding.message),
+            });
     }
     Ok(baseline)
 }
 
-/// Groups the files of a report that does not list its clusters. If several of them can be a CIB, each file stands alone.
+/// Groups the files of a report that does not list its clusters. If several of them can be a CIB, each file is its own
+/// cluster.
 fn guess_clusters(files: Vec<SavedFile>) -> Vec<SavedCluster> {
     let cluster = |files| SavedCluster {
         files,

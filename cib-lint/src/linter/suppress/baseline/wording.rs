@@ -7,7 +7,7 @@ const VARIABLE_WORDS: [&str; 14] = [
     "a", "an", "and", "are", "do", "does", "has", "have", "is", "it", "more", "or", "them", "they",
 ];
 
-/// The parts of a message.
+/// A message, split into its sentence and its values.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Wording {
     /// The words outside of backticks, without numbers and plural endings.
@@ -17,7 +17,7 @@ pub(super) struct Wording {
 }
 
 impl Wording {
-    pub(super) fn of(message: &str) -> Self {
+    pub(super) fn parse(message: &str) -> Self {
         let quoted = message.split('`').skip(1).step_by(2);
         let mut values: BTreeSet<_> = quoted.map(str::to_owned).collect();
         let mut sentence = String::new();
@@ -49,15 +49,15 @@ mod tests {
 
     #[test]
     fn longer_list_keeps_the_sentence() {
-        let one = Wording::of("the parameter `ip` of `vip` is missing");
-        let two = Wording::of("the parameters `ip` and `nic` of `vip` are missing");
+        let one = Wording::parse("the parameter `ip` of `vip` is missing");
+        let two = Wording::parse("the parameters `ip` and `nic` of `vip` are missing");
         assert!(one.has_same_sentence(&two) && !one.has_same_values(&two));
     }
 
     #[test]
     fn durations_are_values_and_counts_are_not() {
-        let of = |text| Wording::of(&format!("`db` waits {text}"));
-        assert!(!of("100s").has_same_values(&of("100ms")));
-        assert_eq!(of("for `a` and 2 more"), of("for `a` and 3 more"));
+        let wording = |text| Wording::parse(&format!("`db` waits {text}"));
+        assert!(!wording("100s").has_same_values(&wording("100ms")));
+        assert_eq!(wording("for `a` and 2 more"), wording("for `a` and 3 more"));
     }
 }

@@ -8,7 +8,7 @@ use crate::report::ReportedFinding;
 /// The allows of the settings, by rule and subject.
 #[derive(Default)]
 pub(super) struct SettingsIndex<'c> {
-    /// Every allow, by its subject as it is written.
+    /// Every allow, by rule and literal subject.
     exact: HashMap<(&'c str, &'c str), Vec<usize>>,
     /// The allows whose subject has wildcards, by rule.
     patterns: HashMap<&'c str, Vec<(usize, &'c Allow)>>,
@@ -38,10 +38,10 @@ impl<'c> SettingsIndex<'c> {
     }
 }
 
-/// The allow comments of a file, for findings that are visited in the order of their spans.
+/// A sweep over the allow comments of a file. Findings must be passed in span order.
 pub(super) struct CommentSweep<'c> {
     comments: &'c [CommentAllow],
-    /// The comments whose elements start after the last finding, the last one first.
+    /// The comments whose elements start after the last finding, in reverse order.
     ahead: Vec<usize>,
     /// The comments whose elements contain the start of the last finding.
     open: Vec<usize>,

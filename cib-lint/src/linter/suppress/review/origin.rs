@@ -8,26 +8,26 @@ use crate::report::ReportedFinding;
 use crate::report::identity::Identity;
 use crate::text::stable_hash;
 
-/// The number of bytes of a span that count as its value.
-const LONGEST_VALUE: usize = 1000;
+/// The maximum number of bytes of a span that are hashed.
+const MAX_VALUE_BYTES: usize = 1000;
 
-/// The origin of the findings in one file of a report.
+/// The cluster and the value hashes of one file in a report.
 #[derive(Debug, Default)]
 pub(crate) struct Origin {
-    /// The index of the first file of its cluster in the report: the CIB, if there is one.
-    pub(crate) lead: usize,
-    /// The cluster that the file configures. Empty for other files than a CIB.
+    /// The report index of the main file of its cluster: the CIB, if there is one.
+    pub(crate) main_file: usize,
+    /// The cluster that the file configures. Empty unless the file is a CIB.
     pub(crate) identity: Identity,
-    /// The tool whose syntax the file has. None for XML and for the files of daemons.
+    /// The tool whose syntax the file uses. `None` for XML and for daemon configuration files.
     pub(crate) language: Option<Language>,
     /// The hash of the text at each span with a finding, sorted by span.
     values: Vec<(Span, u64)>,
 }
 
 impl Origin {
-    pub(crate) fn new(lead: usize) -> Self {
+    pub(crate) fn new(main_file: usize) -> Self {
         Self {
-            lead,
+            main_file,
             ..Self::default()
         }
     }
@@ -47,10 +47,10 @@ impl Origin {
             let span = finding.primary.span;
             let value = text.get(span.range()).unwrap_or_default();
             let value = value.char_indices();
-            let value = value.take_while(|(at, _)| *at < LONGEST_VALUE);
+            let value = value.take_while(|(at, _)| *at < MAX_VALUE_BYTES);
             let mut value: String = value.map(|(_, character)| character).collect();
             secrets.hide_in_value(&mut value);
-            // Neither the layout nor the length of a secret counts.
+            // Ignore whitespace, and the length of masked secrets.
             let words = value.split(|c: char| c.is_whitespace() || c == '*');
             (span, stable_hash::hash(words.filter(|it| !it.is_empty())))
         });

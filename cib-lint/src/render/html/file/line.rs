@@ -1,50 +1,50 @@
-//! One line of a source, with marks where its findings are.
+//! One source line, with its findings highlighted.
 
 use std::ops::Range;
 
 use cib_rules::Severity;
 use maud::{Markup, html};
 
-use crate::render::common::source_line::{ShownLine, is_long};
+use crate::render::common::source_line::{DisplayLine, is_long};
 use crate::report::ReportedFinding;
 
 pub(super) struct Line<'f> {
-    /// The number of the file.
+    /// The index of the file in the report.
     pub(super) file: usize,
     pub(super) number: u32,
-    /// The text of the file without secrets, and which bytes of it the line is.
+    /// The whole text of the file, with secrets masked. `range` is the line in it.
     pub(super) text: &'f str,
     pub(super) range: Range<usize>,
 }
 
 impl Line<'_> {
-    /// Whether only parts of the line are shown.
+    /// Returns whether the line is too long to be shown in full.
     pub(super) fn is_long(&self) -> bool {
         is_long(self.text, &self.range)
     }
 
-    /// The line with the places of these findings marked. Links lead to it if it `is_target`.
-    pub(super) fn shown(&self, findings: &[&ReportedFinding], is_target: bool) -> Markup {
+    /// Renders the line with these findings highlighted. With `is_target`, it gets an id for links.
+    pub(super) fn render(&self, findings: &[&ReportedFinding], is_target: bool) -> Markup {
         let line = &self.range;
         let mut marks: Vec<(Range<usize>, Severity)> = findings
             .iter()
             .map(|finding| {
                 let range = finding.primary.span.range();
-                // A place that goes on in the next line is marked up to the end of this one.
+                // A span that continues on the next line is highlighted to the end of this one.
                 let start = range.start.clamp(line.start, line.end);
                 (start..range.end.clamp(start, line.end), finding.severity)
             })
             .collect();
         marks.sort_by_key(|(range, severity)| (range.start, std::cmp::Reverse(*severity)));
         let ranges: Vec<_> = marks.iter().map(|(range, _)| range.clone()).collect();
-        let shown = ShownLine::new(self.text, line.clone(), &ranges);
+        let shown = DisplayLine::new(self.text, line.clone(), &ranges);
         let mut end = 0;
         html! {
             span id=[is_target.then(|| format!("line-{}-{}", self.file, self.number))] data-line=(self.number) {
                 @for (range, severity) in marks {
-                    @let place = shown.place(self.text, &range);
+                    @let place = shown.map_range(self.text, &range);
                     @if place.end > end.max(place.start) {
-                        // Of two marks that overlap, the second begins where the first ends.
+                        // If two highlights overlap, the second starts where the first ends.
                         @let start = place.start.max(end);
                         (shown.text()[end..start])
                         mark.(severity.name()) { (shown.text()[start..place.end]) }
