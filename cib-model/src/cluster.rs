@@ -3,8 +3,8 @@
 //! Rules query a [`Cluster`], and do not derive Pacemaker's semantics themselves. Fencing and placement are tested against the real
 //! fencer and scheduler.
 //!
-//! Most answers are an `Option<bool>`, where `None` means that the document does not tell. Unknown never becomes false. A section
-//! that is absent is unknown, not empty, and so is an empty `<nodes/>`.
+//! Most queries return an `Option<bool>`, where `None` means that the document does not have enough information.
+//! Unknown never becomes false. A missing section is unknown, not empty, and so is an empty `<nodes/>`.
 //!
 //! ```
 //! use cib_model::{Cluster, SourceFile, parse};
@@ -83,7 +83,7 @@ pub use fencing::{
     SplitOutcome, StepDevice, Target, TargetCondition, Targets, WATCHDOG, Weakness, base_delay,
     base_delay_is_read, base_delay_may_be_map, delay_is_read, delay_uses_up_timeout,
 };
-use fencing::{Runners, Topology, Usable};
+use fencing::{DeviceIndex, Executors, Topology};
 pub use index::layout::Layout;
 use index::references::References;
 use nodes::Nodes;
@@ -98,11 +98,11 @@ pub use resources::operations::OperationValue;
 pub use resources::parameters::{GivenParameter, KnownParameter};
 pub use resources::sap::SapRole;
 pub use resources::shared_storage::SharedStorage;
-use resources::tree::Tree;
+use resources::tree::ResourceTree;
 pub use resources::tree::{ClusterResource, ConstraintTarget, ResourceElement};
 pub use rules::constant::DecidingConditions;
 pub use rules::dates::{SpecPart, TimeSpan};
-use settings::{Defaults, Layers};
+use settings::{LayeredSets, SettingsByName};
 pub use status::{FailCount, Failure, History, Membership, NodeStatus, UncleanReason};
 pub use upgrade::Upgrade;
 pub use upgrade::dropped::{DropReason, DroppedWith};
@@ -119,7 +119,7 @@ use crate::text::Span;
 use crate::text::hash::{HashMap, HashSet};
 use crate::value::{Scalar, Version};
 
-/// A cluster as its configuration describes it.
+/// A cluster configuration as one Pacemaker release interprets it.
 ///
 /// ```
 /// use cib_model::{Cluster, SourceFile, parse};
@@ -139,72 +139,75 @@ use crate::value::{Scalar, Version};
 /// ```
 #[derive(Debug)]
 pub struct Cluster<'c> {
-    /// What the document says.
+    /// The CIB as it is written.
     pub cib: &'c Cib<'c>,
-    /// The release of Pacemaker that the configuration is judged for.
+    /// The Pacemaker release that the configuration is checked for.
     pub version: Version,
-    /// The name in the first start tag: the place of what concerns the document as a whole.
+    /// The span of the root element's name, used for findings about the whole document.
     pub root_tag: Span,
-    /// The version, if it is more than a guess.
-    known: Option<Version>,
+    /// The Pacemaker version if the caller or the document specifies it, `None` if `version` is a guess.
+    known_version: Option<Version>,
     parsed: &'c Parsed<'c>,
-    // What only a fix asks for, and many may. Owned, so that no lifetime is in a cell.
+    // Caches that only fixes need, but many fixes may query. They own their strings, so that no cell has a lifetime.
     ids: OnceLock<BTreeSet<String>>,
     referred_ids: OnceLock<BTreeSet<String>>,
     configured_ids: OnceLock<BTreeSet<String>>,
-    // The names of attributes that some node has until it leaves.
+    // The names of the transient attributes of all nodes.
     transient_names: OnceLock<BTreeSet<String>>,
     set_attributes: OnceLock<SetAttributes>,
     references: References<'c>,
-    options: Layers<'c>,
-    // The same by their names.
-    option_values: Defaults<'c>,
-    // Those that the release reads, by any of their names.
-    spelt_options: HashMap<&'static str, Setting<'c>>,
-    // What every placement depends on.
+    options: LayeredSets<'c>,
+    // The cluster options, indexed by name.
+    option_values: SettingsByName<'c>,
+    // The cluster options that the release reads, indexed by each of their aliases.
+    options_by_alias: HashMap<&'static str, Setting<'c>>,
+    // Cached options that every placement query depends on.
     has_health_strategy: OnceLock<bool>,
     is_symmetric: OnceLock<Option<bool>>,
-    // The nodes that could run a resource, by what it needs of them.
+    // The nodes that could run a resource, for each `NodeRequirement`.
     candidates: OnceLock<[Candidates; 3]>,
     held_sets: Vec<ScopedSet<'c>>,
     held_rules: Vec<ScopedRule<'c>>,
-    // Each with the place of the first primitive that has it.
+    // Each operation in use, with the index of the first primitive that has it.
     operations_in_use: Vec<(usize, &'c Operation<'c>)>,
-    alike_operations: OnceLock<index::operations::AlikeOperations>,
-    resource_defaults: Defaults<'c>,
-    operation_defaults: Defaults<'c>,
+    operation_kinds: OnceLock<index::operations::OperationKinds>,
+    resource_defaults: SettingsByName<'c>,
+    operation_defaults: SettingsByName<'c>,
     nodes: Nodes<'c>,
     primitives: Vec<ResolvedPrimitive<'c>>,
-    names_in_use: OnceLock<index::agents::NamesInUse>,
-    tree: Tree<'c>,
+    agent_index: OnceLock<index::agents::AgentIndex>,
+    tree: ResourceTree<'c>,
     locations: Locations<'c>,
     devices: Vec<FenceDevice<'c>>,
-    usable: Usable<'c>,
-    // Of the parameters of all devices in a row, the numbers of those that an earlier device has too.
+    device_index: DeviceIndex<'c>,
+    // The indexes of the fence device parameters that an earlier device also has, counted across all devices.
     repeated_fence_parameters: OnceLock<HashSet<usize>>,
-    // Who may use each of the devices.
-    runners: Vec<OnceLock<Runners>>,
+    // For each fence device, the nodes that may use it.
+    executors: Vec<OnceLock<Executors>>,
     topology: Topology<'c>,
-    // The addresses that resources hold; what only endpoints are compared with.
+    // The IP addresses that resources manage. Only fence device endpoints are compared with them.
     address_holders: OnceLock<HashMap<String, usize>>,
-    // What every way to fence any member leads through.
-    endpoint_of_all: OnceLock<Option<(facts::Through, String)>>,
+    // The endpoint that all fencing of all cluster nodes depends on, if there is one.
+    common_endpoint: OnceLock<Option<(facts::Through, String)>>,
 }
 
 impl<'c> Cluster<'c> {
-    /// The view of a document as `version` of Pacemaker reads it; without a version, as the release reads it that
-    /// wrote the document (`dc-version`, else `crm_feature_set`), else the newest known.
+    /// Interprets a document as Pacemaker `version` does.
+    ///
+    /// Without a version, uses the release that wrote the document (`dc-version`, else `crm_feature_set`), or else the
+    /// newest known release.
     pub fn new(parsed: &'c Parsed<'c>, version: Option<Version>) -> Self {
         Self::with_agents(parsed, version, &[])
     }
 
-    /// The same view, where agents as they are installed take the place of what is known of them
-    /// ([`facts::agent`]), and add to it.
+    /// Like [`Cluster::new`], but the metadata of the installed `agents` overrides and extends the built-in data
+    /// ([`facts::agent`]).
     pub fn with_agents(parsed: &'c Parsed<'c>, version: Option<Version>, agents: &[Agent]) -> Self {
         Self::with_layout(parsed, version, agents, || Layout::of(&parsed.cib))
     }
 
-    /// The same view, where another thread may work out the [`Layout`] of the same document. It is asked for as late as possible.
+    /// Like [`Cluster::with_agents`], but lets another thread compute the document's [`Layout`]. `layout` is called as
+    /// late as possible.
     pub fn with_layout(
         parsed: &'c Parsed<'c>,
         version: Option<Version>,
@@ -213,20 +216,20 @@ impl<'c> Cluster<'c> {
     ) -> Self {
         let cib = &parsed.cib;
         let references = References::new(cib);
-        let known = version.or_else(|| options::writer_version(cib));
-        let version = known.unwrap_or_else(facts::newest_release);
+        let known_version = version.or_else(|| options::writer_version(cib));
+        let version = known_version.unwrap_or_else(facts::newest_release);
         let primitives = resources::resolve(cib, &references, agents);
         let mut nodes = Nodes::new(cib, &primitives);
         nodes.are_listed &= !parsed.has_gap(Gap::Nodes);
-        let devices = fencing::devices(&primitives, version);
-        let options = options::layers(cib, &references);
-        let option_values = Defaults::new(&options, &references);
-        let runners = devices.iter().map(|_| OnceLock::new()).collect();
+        let devices = fencing::collect_devices(&primitives, version);
+        let options = options::ordered_property_sets(cib, &references);
+        let option_values = SettingsByName::new(&options, &references);
+        let executors = devices.iter().map(|_| OnceLock::new()).collect();
         let layout = layout();
         let mut cluster = Self {
             cib,
             version,
-            known,
+            known_version,
             root_tag: parsed.root_tag,
             parsed,
             ids: OnceLock::new(),
@@ -234,7 +237,7 @@ impl<'c> Cluster<'c> {
             configured_ids: OnceLock::new(),
             transient_names: OnceLock::new(),
             set_attributes: OnceLock::new(),
-            spelt_options: options::by_spelling(&option_values, version),
+            options_by_alias: options::index_by_alias(&option_values, version),
             option_values,
             options,
             has_health_strategy: OnceLock::new(),
@@ -243,75 +246,82 @@ impl<'c> Cluster<'c> {
             held_rules: layout.held_rules,
             held_sets: layout.held_sets,
             operations_in_use: Vec::new(),
-            alike_operations: OnceLock::new(),
+            operation_kinds: OnceLock::new(),
             resource_defaults: resources::defaults(cib, &references),
             operation_defaults: resources::operations::defaults(cib, &references),
             references,
             nodes,
             primitives,
-            names_in_use: OnceLock::new(),
+            agent_index: OnceLock::new(),
             tree: layout.tree,
             locations: layout.locations,
             devices,
-            usable: Usable::default(),
+            device_index: DeviceIndex::default(),
             repeated_fence_parameters: OnceLock::new(),
-            runners,
+            executors,
             topology: layout.topology,
             address_holders: OnceLock::new(),
-            endpoint_of_all: OnceLock::new(),
+            common_endpoint: OnceLock::new(),
         };
-        cluster.usable = Usable::new(&cluster);
+        cluster.device_index = DeviceIndex::new(&cluster);
         cluster.operations_in_use = cluster.find_operations_in_use();
         cluster
     }
 
-    /// Whether the cluster runs this release or a later one for sure. A document that says nothing of its release is
-    /// judged for the newest; but whoever plans an upgrade does not run that, and an older one may read less.
+    /// Returns whether the cluster is certain to run `release` or a later one.
+    ///
+    /// A document without version information is checked for the newest release. But a user who plans an upgrade runs
+    /// an older one, which may support less.
     pub fn surely_runs(&self, release: Version) -> bool {
         let named = self.cib.validate_with.as_ref();
         let schema = named.and_then(|name| facts::schema(name.as_str()));
-        self.known.is_some_and(|version| version >= release)
-            || self.known.is_none() && schema.is_some_and(|schema| schema.release >= release)
+        self.known_version.is_some_and(|version| version >= release)
+            || self.known_version.is_none()
+                && schema.is_some_and(|schema| schema.release >= release)
     }
 
-    /// Returns the document that this is a view of.
+    /// Returns the parsed document that this cluster was built from.
     pub fn parsed(&self) -> &'c Parsed<'c> {
         self.parsed
     }
 
-    /// Whether the document has the section with the cluster options, so that an option which is not there has its
-    /// default.
+    /// Returns whether the document has the complete `<crm_config>` section, so that a missing option has its default.
     pub fn knows_options(&self) -> bool {
-        self.knows(Gap::Options, |c| c.crm_config.is_some())
+        self.has_complete_section(Gap::Options, |c| c.crm_config.is_some())
     }
 
-    /// Whether the document has the section with the resources, so that a device which is not there does not exist.
+    /// Returns whether the document has the complete `<resources>` section, so that a missing resource does not exist.
     pub fn knows_resources(&self) -> bool {
-        self.knows(Gap::Resources, |c| c.resources.is_some())
+        self.has_complete_section(Gap::Resources, |c| c.resources.is_some())
     }
 
-    /// Whether the document has the section with the constraints, so that a ban which is not there does not exist.
+    /// Returns whether the document has the complete `<constraints>` section, so that a missing constraint does not
+    /// exist.
     pub fn knows_constraints(&self) -> bool {
-        self.knows(Gap::Constraints, |c| c.constraints.is_some())
+        self.has_complete_section(Gap::Constraints, |c| c.constraints.is_some())
     }
 
-    /// Whether the document has all of a section.
-    fn knows(&self, gap: Gap, has_section: impl FnOnce(&Configuration<'_>) -> bool) -> bool {
+    /// Returns whether a section is present and complete.
+    fn has_complete_section(
+        &self,
+        gap: Gap,
+        has_section: impl FnOnce(&Configuration<'_>) -> bool,
+    ) -> bool {
         let configuration = self.cib.configuration.as_ref();
         !self.parsed.has_gap(gap) && configuration.is_some_and(has_section)
     }
 
-    /// No edits of the document yet: what a fix starts from.
+    /// Returns an empty set of edits to the document, as the starting point of a fix.
     pub fn edits(&self) -> Edits<'c> {
         Edits::new(self.parsed.source, self.cib)
     }
 
-    /// What must not be shown of the document.
+    /// Returns the secrets in the document, which no output may show.
     pub fn secrets(&self) -> Secrets<'c> {
         Secrets::of([self.parsed.source])
     }
 
-    /// An id that nothing in the document has: the one that is wanted, or that with a number.
+    /// Returns an id that the document does not use yet: `wanted`, with a numeric suffix if necessary.
     pub fn free_id(&self, wanted: &str) -> String {
         let taken = self.ids.get_or_init(|| self.parsed.ids());
         let numbered = (1..).map(|number| format!("{wanted}-{number}"));
@@ -320,39 +330,40 @@ impl<'c> Cluster<'c> {
         free.unwrap_or_else(|| wanted.to_owned())
     }
 
-    /// Whether anything refers to an element by this id, so that it cannot go.
+    /// Returns whether any element refers to this id, so that its element cannot be removed.
     pub fn refers_to(&self, id: &str) -> bool {
         let referred = || self.cib.referred_ids().map(str::to_owned).collect();
         self.referred_ids.get_or_init(referred).contains(id)
     }
 
-    /// [`Cib::held_sets`], worked out once.
+    /// Returns the cached result of [`Cib::held_sets`].
     pub fn held_sets(&self) -> impl Iterator<Item = ScopedSet<'c>> + Clone {
         self.held_sets.iter().copied()
     }
 
-    /// [`Cib::held_metas`], from the sets that are worked out already.
+    /// Returns the result of [`Cib::held_metas`], computed from the cached attribute sets.
     pub fn held_metas(&self) -> impl Iterator<Item = ScopedMeta<'c>> {
         scopes::metas_in(self.held_sets())
     }
 
-    /// [`Cib::held_rules`], worked out once.
+    /// Returns the cached result of [`Cib::held_rules`].
     pub fn held_rules(&self) -> impl Iterator<Item = ScopedRule<'c>> + Clone {
         self.held_rules.iter().copied()
     }
 
-    /// All primitives with what their templates and containers add.
+    /// Returns all primitives, with the settings that they inherit from templates and parent resources.
     pub fn primitives(&self) -> &[ResolvedPrimitive<'c>] {
         &self.primitives
     }
 
-    /// All nodes: members, remote nodes and guest nodes. None where they are not known, which an empty `<nodes/>`
-    /// means too: the controller fills it when the cluster runs.
+    /// Returns all cluster nodes, remote nodes and guest nodes, or `None` if they are unknown.
+    ///
+    /// An empty `<nodes/>` also means unknown, because the controller fills it in when the cluster runs.
     pub fn nodes(&self) -> Option<&[ClusterNode<'c>]> {
         self.nodes.are_listed.then(|| self.nodes.all())
     }
 
-    /// The nodes that run corosync, if they are known.
+    /// Returns the nodes that run corosync, or `None` if they are unknown.
     pub fn members(&self) -> Option<Vec<&ClusterNode<'c>>> {
         let nodes = self.nodes()?;
         Some(
@@ -363,18 +374,18 @@ impl<'c> Cluster<'c> {
         )
     }
 
-    /// The two members of a cluster that is known to have two.
+    /// Returns both cluster nodes if the cluster is known to have exactly two.
     pub fn two_members(&self) -> Option<[&ClusterNode<'c>; 2]> {
         self.members()?.try_into().ok()
     }
 
-    /// The node of that name, also one that a resource makes where the members are not known. Node names are the same
-    /// whatever the case of their letters.
+    /// Looks up a node by name, ignoring case. Remote and guest nodes are found even if the cluster nodes are unknown.
     pub fn node(&self, name: &str) -> Option<&ClusterNode<'c>> {
         self.nodes.named(name)
     }
 
-    /// The node that a device is given as a target. Where the members are not known, a target is taken to be one.
+    /// Returns the node that a fence device's target names. If the node list is unknown, the target is assumed to be a
+    /// cluster node.
     pub fn target_node(&self, target: &Target<'c>) -> Option<ClusterNode<'c>> {
         let known = self.node(target.name).cloned();
         let assumed = || ClusterNode {
@@ -385,13 +396,13 @@ impl<'c> Cluster<'c> {
         known.or_else(|| (!self.nodes.are_listed).then(assumed))
     }
 
-    /// All fence devices, in the order of the document.
+    /// Returns all fence devices in document order.
     pub fn fence_devices(&self) -> &[FenceDevice<'c>] {
         &self.devices
     }
 }
 
-/// The value of a scalar setting, or nothing where Pacemaker would not take it.
+/// Parses the value of a scalar setting. Returns `None` if it is unset or Pacemaker would reject it.
 fn read<T: Scalar>(setting: Option<Setting<'_>>) -> Option<T::Value> {
     T::read(setting?.value.as_str()).ok()
 }

@@ -1,8 +1,8 @@
-//! What resources need of each other, and whether the constraints see to it.
+//! Finds dependencies between resources, and checks whether the constraints guarantee them.
 //!
-//! What agents provide and need is data ([`facts::agent_needs`]). A need counts only where another resource of the
-//! configuration provides what is needed: everything else may come from outside the cluster. Where the configuration does not
-//! tell, nothing is said, and where several resources provide the same, one that is tied is enough.
+//! [`facts::agent_needs`] lists what each agent provides and needs. A need counts only if another resource in the
+//! configuration provides it, because anything else may come from outside the cluster. Unclear cases are not reported.
+//! If several resources provide the same thing, constraints with one of them are enough.
 
 mod attributes;
 mod colocated;
@@ -12,9 +12,9 @@ mod providers;
 mod storage;
 
 pub(super) use attributes::SetAttributes;
-use colocated::Neighbours;
-use ordered::Earlier;
-use providers::{Supplies, Supply, Wish, given_by};
+use colocated::ColocationGraph;
+use ordered::OrderGraph;
+use providers::{Requirement, Supply, SupplyIndex, supplies_of_resource};
 pub use storage::{AddressApart, MountedTwice};
 
 use super::{
@@ -25,192 +25,223 @@ use crate::facts::Thing;
 use crate::text::hash::{HashMap, HashSet};
 use crate::value::Role;
 
-/// How far a chain of constraints is followed.
-const MOST_STEPS: usize = 2000;
+/// The maximum number of resources or actions to visit when following a chain of constraints.
+const MAX_STEPS: usize = 2000;
 
-/// Something that one resource needs and another provides.
+/// A dependency between two resources: one needs something, such as a mount, that the other provides.
 #[derive(Debug, Clone)]
 pub struct Need<'v, 'c> {
-    /// The primitive that needs it.
+    /// The dependent primitive.
     pub taker: &'v ClusterResource<'c>,
-    /// The primitive that provides it.
+    /// The primitive that provides the needed thing.
     pub giver: &'v ClusterResource<'c>,
-    /// What it is.
+    /// The kind of thing that is needed.
     pub thing: Thing,
-    /// Which one; empty where a cluster has one.
+    /// The name or path of the needed thing. Empty if a cluster has only one of its kind.
     pub value: String,
-    /// What the provider calls it: the folder that a path is in, for example.
+    /// The name or path as the provider specifies it, such as the mount point that contains the needed path.
     pub provided: String,
-    /// The parameter that names it.
+    /// The dependent's parameter that names the needed thing.
     pub named: Option<Setting<'c>>,
-    /// Whether only the promoted instance provides it.
+    /// Whether only the promoted instance of the provider satisfies the need.
     pub is_promoted: bool,
-    /// Whether both always run on the same node, where that is needed.
+    /// Whether the resources are colocated, if the need requires that.
     pub place: NeedPlace<'c>,
-    /// Whether what is needed is there before.
+    /// Whether the provider is ordered before the dependent.
     pub order: NeedOrder<'v, 'c>,
 }
 
-/// Whether a resource runs only where what it needs does.
+/// Whether a dependent resource is colocated with its provider.
 #[derive(Debug, Clone, Copy)]
 pub enum NeedPlace<'c> {
-    /// It does, or another node will do.
+    /// The resources are colocated, or the provider may run on any node.
     Ensured,
-    /// It runs with an instance that need not be promoted, by this colocation.
+    /// This colocation accepts any instance of the provider, but the promoted one is needed.
     AnyRole(&'c Colocation<'c>),
-    /// Nothing keeps it there.
+    /// No constraint keeps the dependent on the provider's node.
     Missing,
 }
 
-/// Whether a resource starts only after what it needs.
+/// Whether a dependent resource is ordered after its provider.
 #[derive(Debug, Clone, Copy)]
 pub enum NeedOrder<'v, 'c> {
-    /// It does, and stops before it.
+    /// The dependent starts after the provider and stops before it.
     Ensured,
-    /// It waits for the start only, and not for the promotion; where one constraint says so, what it says first.
+    /// The dependent waits for the provider's start, but not for its promotion. Contains the start action if a single
+    /// constraint orders it.
     BeforePromotion(Option<OrderedAction<'v, 'c>>),
-    /// It starts before.
+    /// The dependent starts before the provider.
     Reversed,
-    /// It does, but does not stop before it while it migrates, because the order is optional.
+    /// The start is ordered, but the order is optional, so the provider may stop during a live migration of the
+    /// dependent.
     NotInMigration,
-    /// Nothing makes it wait.
+    /// No order makes the dependent wait for the provider.
     Missing,
 }
 
 impl Need<'_, '_> {
-    /// What is needed, in a sentence; with the value in backticks, where there is one.
+    /// Describes the needed thing for use in a message. `shown` formats each value, for example with backticks.
     pub fn title(&self, shown: impl Fn(&str) -> String) -> String {
         let title = self.thing.title.replace("{}", &shown(&self.value));
         title.replace("{provided}", &shown(&self.provided))
     }
 
-    /// Whether the constraints see to all of it.
+    /// Returns whether the constraints guarantee both the colocation and the order.
     pub fn is_met(&self) -> bool {
         matches!(self.place, NeedPlace::Ensured) && matches!(self.order, NeedOrder::Ensured)
     }
 }
 
 impl<'c> Cluster<'c> {
-    /// What resources need of each other, in the order of the document. Nothing where the document has not all resources and
-    /// constraints.
+    /// Returns the dependencies between resources in document order. The list is empty if the resources or constraints
+    /// are incomplete.
     pub fn needs(&self) -> Vec<Need<'_, 'c>> {
         let knows_all = self.knows_resources() && self.knows_constraints();
-        if !knows_all || self.resources().iter().any(has_strange_members) {
+        if !knows_all || self.resources().iter().any(has_unknown_children) {
             return Vec::new();
         }
         let supplies = self.supplies();
         if supplies.is_empty() {
             return Vec::new();
         }
-        let wishes = self.wishes();
-        if wishes.is_empty() {
+        let requirements = self.requirements();
+        if requirements.is_empty() {
             return Vec::new();
         }
-        let known = Supplies::new(&supplies, &wishes);
-        let ties = Ties::new(self);
-        let needs = wishes.iter().filter_map(|wish| match known.givers(wish) {
-            [] => None,
-            [only] => Some(ties.need(wish, only)),
-            // Which of several is meant, only the nodes know.
-            several => ties.first_met(wish, several),
-        });
+        let known = SupplyIndex::new(&supplies, &requirements);
+        let checker = DependencyChecker::new(self);
+        let needs =
+            requirements
+                .iter()
+                .filter_map(|requirement| match known.providers(requirement) {
+                    [] => None,
+                    [only] => Some(checker.check_need(requirement, only)),
+                    // Only the nodes know which of several providers is the real one.
+                    several => checker.first_met_need(requirement, several),
+                });
         needs.collect()
     }
 }
 
-/// What constraints and groups say of two resources.
-struct Ties<'v, 'c> {
+/// Checks dependencies against the colocations, orders and groups of a cluster.
+struct DependencyChecker<'v, 'c> {
     cluster: &'v Cluster<'c>,
-    neighbours: Neighbours<'v, 'c>,
-    earlier: Earlier<'v, 'c>,
-    /// Of outermost resources, the numbers of the constraints on them that Pacemaker reads now one way and now another.
+    colocations: ColocationGraph<'v, 'c>,
+    orders: OrderGraph<'v, 'c>,
+    /// For each top-level resource, the indexes of its constraints whose effect varies. See `unclear_constraints`.
     unclear: HashMap<usize, HashSet<usize>>,
 }
 
-impl<'v, 'c> Ties<'v, 'c> {
+impl<'v, 'c> DependencyChecker<'v, 'c> {
     fn new(cluster: &'v Cluster<'c>) -> Self {
         Self {
             cluster,
-            neighbours: Neighbours::new(cluster),
-            earlier: Earlier::new(cluster),
+            colocations: ColocationGraph::new(cluster),
+            orders: OrderGraph::new(cluster),
             unclear: unclear_constraints(cluster),
         }
     }
 
-    /// The need for the first of several supplies that the constraints see to.
-    fn first_met(&self, wish: &Wish<'v, 'c>, supplies: &[&Supply<'v, 'c>]) -> Option<Need<'v, 'c>> {
-        let met = |supply: &&Supply<'v, 'c>| Some(self.need(wish, supply)).filter(Need::is_met);
-        let outermost = self.cluster.outermost(wish.taker);
-        match self.earlier.resources_before(wish.taker) {
-            // Only what the resource waits for can meet its need.
-            Some(givers) if !self.unclear.contains_key(&outermost.at) => {
-                let givers = givers.into_iter();
-                givers.flat_map(|at| given_by(supplies, at)).find_map(met)
+    /// Returns the dependency on the first of several providers for which the constraints are sufficient.
+    fn first_met_need(
+        &self,
+        requirement: &Requirement<'v, 'c>,
+        supplies: &[&Supply<'v, 'c>],
+    ) -> Option<Need<'v, 'c>> {
+        let met = |supply: &&Supply<'v, 'c>| {
+            Some(self.check_need(requirement, supply)).filter(Need::is_met)
+        };
+        let outermost = self.cluster.outermost(requirement.taker);
+        match self.orders.resources_before(requirement.taker) {
+            // Only a provider that is ordered before the resource can meet its need.
+            Some(providers) if !self.unclear.contains_key(&outermost.at) => {
+                let providers = providers.into_iter();
+                providers
+                    .flat_map(|at| supplies_of_resource(supplies, at))
+                    .find_map(met)
             }
             _ => supplies.iter().find_map(met),
         }
     }
 
-    fn need(&self, wish: &Wish<'v, 'c>, supply: &Supply<'v, 'c>) -> Need<'v, 'c> {
-        let (place, order) = if self.is_unclear(wish.taker, supply.giver) {
+    fn check_need(
+        &self,
+        requirement: &Requirement<'v, 'c>,
+        supply: &Supply<'v, 'c>,
+    ) -> Need<'v, 'c> {
+        let (place, order) = if self.share_unclear_constraint(requirement.taker, supply.giver) {
             (NeedPlace::Ensured, NeedOrder::Ensured)
         } else {
-            let order = self.order(wish, supply);
+            let order = self.check_order(requirement, supply);
             let giver = self.cluster.outermost(supply.giver);
-            // A clone usually runs on all nodes, so that it is enough to wait for it.
+            // A clone usually runs on all nodes, so an order is enough.
             let is_everywhere = giver.is_clone() && !supply.is_promoted;
             let place = if is_everywhere && !matches!(order, NeedOrder::Missing) {
                 NeedPlace::Ensured
             } else {
-                self.place(wish, supply)
+                self.check_colocation(requirement, supply)
             };
             (place, order)
         };
         Need {
-            taker: wish.taker,
+            taker: requirement.taker,
             giver: supply.giver,
-            thing: wish.thing,
-            value: wish.value.clone(),
+            thing: requirement.thing,
+            value: requirement.value.clone(),
             provided: supply.value.clone(),
-            named: wish.named,
+            named: requirement.named,
             is_promoted: supply.is_promoted,
             place,
             order,
         }
     }
 
-    fn is_unclear(&self, one: &ClusterResource<'c>, other: &ClusterResource<'c>) -> bool {
+    fn share_unclear_constraint(
+        &self,
+        one: &ClusterResource<'c>,
+        other: &ClusterResource<'c>,
+    ) -> bool {
         match [one, other].map(|it| self.unclear.get(&self.cluster.outermost(it).at)) {
             [Some(one), Some(other)] => !one.is_disjoint(other),
             _ => false,
         }
     }
 
-    fn place(&self, wish: &Wish<'v, 'c>, supply: &Supply<'v, 'c>) -> NeedPlace<'c> {
-        if wish.is_anywhere_enough {
+    fn check_colocation(
+        &self,
+        requirement: &Requirement<'v, 'c>,
+        supply: &Supply<'v, 'c>,
+    ) -> NeedPlace<'c> {
+        if requirement.is_anywhere_enough {
             return NeedPlace::Ensured;
         }
-        self.neighbours
-            .place(wish.taker, supply.giver, supply.is_promoted)
+        self.colocations
+            .check_colocation(requirement.taker, supply.giver, supply.is_promoted)
     }
 
-    fn order(&self, wish: &Wish<'v, 'c>, supply: &Supply<'v, 'c>) -> NeedOrder<'v, 'c> {
+    fn check_order(
+        &self,
+        requirement: &Requirement<'v, 'c>,
+        supply: &Supply<'v, 'c>,
+    ) -> NeedOrder<'v, 'c> {
         use OrderAction::{Promote, Start, Stop};
-        let (taker, giver) = (wish.taker.at, supply.giver.at);
-        let is_before = |first, then, always| self.earlier.is_before(first, then, always);
-        // What a resource in a promotable clone does, the clone is told to do.
+        let (taker, giver) = (requirement.taker.at, supply.giver.at);
+        let is_before = |first, then, always| self.orders.is_before(first, then, always);
+        // A resource in a promotable clone is promoted by promoting the clone.
         let action = if supply.is_promoted { Promote } else { Start };
-        // What is too far to see is taken for well.
+        // If the search reaches its limit, assume that the order exists.
         if is_before((giver, action), (taker, Start), false) != Some(false) {
             let stays = || is_before((taker, Stop), (giver, Stop), true) != Some(false);
-            return if !wish.is_needed_in_migration || stays() {
+            return if !requirement.is_needed_in_migration || stays() {
                 NeedOrder::Ensured
             } else {
                 NeedOrder::NotInMigration
             };
         }
         if supply.is_promoted && is_before((giver, Start), (taker, Start), false) == Some(true) {
-            let said = self.earlier.start_of(supply.giver, wish.taker);
+            let said = self
+                .orders
+                .find_start_order(supply.giver, requirement.taker);
             return NeedOrder::BeforePromotion(said);
         }
         if is_before((taker, Start), (giver, Start), false) == Some(true) {
@@ -221,7 +252,8 @@ impl<'v, 'c> Ties<'v, 'c> {
     }
 }
 
-/// The constraints that name an instance of a clone, or are not always in force, by the outermost resources in them.
+/// Returns the constraints that refer to a resource inside a clone or have a `<lifetime>`, as indexes by top-level
+/// resource.
 fn unclear_constraints(cluster: &Cluster<'_>) -> HashMap<usize, HashSet<usize>> {
     let orders = cluster.cib.orders().map(|order| {
         let names = cluster.ordered_names(order).into_iter();
@@ -255,12 +287,12 @@ fn unclear_constraints(cluster: &Cluster<'_>) -> HashMap<usize, HashSet<usize>> 
     unclear
 }
 
-/// Whether a group contains something that Pacemaker does not know: what was meant to be in it is not.
-fn has_strange_members(resource: &ClusterResource<'_>) -> bool {
+/// Returns whether a group has child elements that Pacemaker does not know, so that intended members may be missing.
+fn has_unknown_children(resource: &ClusterResource<'_>) -> bool {
     matches!(resource.element, ResourceElement::Group(group) if !group.extra.elements.is_empty())
 }
 
-/// Whether it is a clone or a bundle, which may run on several nodes.
+/// Returns whether the resource is a clone or bundle, which may run on several nodes.
 fn is_collective(resource: &ClusterResource<'_>) -> bool {
     matches!(
         resource.element,
@@ -268,7 +300,6 @@ fn is_collective(resource: &ClusterResource<'_>) -> bool {
     )
 }
 
-/// Whether a role is that of a promoted instance.
 fn is_promoted(role: Option<Role>) -> bool {
     role == Some(Role::Promoted)
 }

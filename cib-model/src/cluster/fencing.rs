@@ -1,4 +1,4 @@
-//! Fence devices: whom they can fence, through what, and after what delay.
+//! Fence devices: their targets, endpoints and delays.
 
 mod attempt;
 mod coverage;
@@ -24,9 +24,9 @@ pub use device::endpoint::Endpoint;
 use device::host_list::{self, HostEntry};
 pub use device::own_target::OnOwnTarget;
 pub use device::plugs::Plug;
-use device::targets::TargetSource;
-pub(crate) use executors::Runners;
-pub(crate) use index::Usable;
+use device::targets::TargetResolver;
+pub(crate) use executors::Executors;
+pub(crate) use index::DeviceIndex;
 pub use split::{Partition, Split, SplitOutcome};
 pub(crate) use topology::Topology;
 pub use weakness::Weakness;
@@ -39,73 +39,74 @@ use crate::libvirt::{LibvirtUri, UriError};
 use crate::text::Span;
 use crate::value::{Duration, Version};
 
-/// A primitive of class `stonith`.
+/// A fence device: a primitive of class `stonith`.
 #[derive(Debug, Clone)]
 pub struct FenceDevice<'c> {
     /// The primitive.
     pub resource: ResolvedPrimitive<'c>,
-    /// What is known of its agent that the agent's metadata does not say.
+    /// Built-in facts about the fence agent that its metadata lacks.
     pub known: Option<&'static FenceAgent>,
-    /// Whom it can fence.
+    /// The nodes that the device can fence.
     pub targets: Targets<'c>,
 }
 
-/// Whom a device can fence.
+/// The nodes that a fence device can fence.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Targets<'c> {
-    /// These and no others.
+    /// Exactly these nodes.
     Known(Vec<Target<'c>>),
-    /// Any node, `pcmk_host_check="none"`.
+    /// Any node, because of `pcmk_host_check="none"`.
     Any,
-    /// Only the agent can tell.
+    /// The targets are known only at run time, by querying the agent.
     Unknown,
 }
 
-/// A node that a device is given as a target.
+/// A node that a fence device's parameters list as a target.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Target<'c> {
     /// The node's name as written.
     pub name: &'c str,
-    /// What the agent calls it, where the list says so.
+    /// The agent's name for the node, such as a port or a domain, if the list specifies one.
     pub plug: Option<&'c str>,
-    /// Where the name stands.
+    /// The span of the node name.
     pub span: Span,
-    /// The parameter that it stands in.
+    /// The name of the parameter that lists the node.
     pub parameter: &'c str,
 }
 
-/// The `hypervisor_uri` of a device, taken apart.
+/// The parsed `hypervisor_uri` of a fence device.
 #[derive(Debug, Clone)]
 pub struct HypervisorUri<'d, 'c> {
     /// The device.
     pub device: &'d FenceDevice<'c>,
-    /// The parameter.
+    /// The `hypervisor_uri` parameter.
     pub setting: Setting<'c>,
-    /// What it says, or why it says nothing.
+    /// The parsed URI, or the reason why it is invalid.
     pub uri: Result<LibvirtUri<'c>, UriError>,
 }
 
 impl<'c> FenceDevice<'c> {
-    /// The primitive's id.
+    /// Returns the resource id of the device.
     pub fn id(&self) -> &'c str {
         self.resource.id()
     }
 
-    /// The agent's name, as in `<primitive type="...">`.
+    /// Returns the agent's name, as in `<primitive type="...">`.
     pub fn agent(&self) -> &'c str {
         self.resource.agent().map_or("", Attr::as_str)
     }
 
-    /// The place to point at when the device as a whole is meant: its id, else its tag.
+    /// Returns the span for findings about the whole device: its id, or else its tag.
     pub fn span(&self) -> Span {
         self.resource.span()
     }
 
-    /// Whether the device can fence a node, as the fencer sees it. None where only the agent can tell.
+    /// Returns whether the fencer considers the device able to fence `node`, or `None` if that depends on querying the
+    /// agent.
     pub fn can_fence(&self, node: &str) -> Option<bool> {
         match &self.targets {
             Targets::Known(_) => Some(
-                self.known_names()
+                self.accepted_target_names()
                     .any(|name| name.eq_ignore_ascii_case(node)),
             ),
             Targets::Any => Some(true),
@@ -113,18 +114,18 @@ impl<'c> FenceDevice<'c> {
         }
     }
 
-    /// Whether it is known that the agent does not have that action.
+    /// Returns whether the agent is known not to support `action`.
     pub fn lacks(&self, action: FenceAction) -> bool {
         let agent = self.resource.known_agent();
         agent.is_some_and(|agent| !agent.can(action.name()))
     }
 
-    /// The target that is this node, where the targets are known.
+    /// Returns the target entry for `node`, if the targets are known and include it.
     pub fn target(&self, node: &str) -> Option<&Target<'c>> {
         self.known_targets().iter().find(|target| target.is(node))
     }
 
-    /// The targets, where they are known.
+    /// Returns the listed targets, or an empty slice for [`Targets::Any`] and [`Targets::Unknown`].
     pub fn known_targets(&self) -> &[Target<'c>] {
         match &self.targets {
             Targets::Known(targets) => targets,
@@ -132,9 +133,9 @@ impl<'c> FenceDevice<'c> {
         }
     }
 
-    /// The names that the device can be used against, where they are known: those of its targets, and the plugs of
-    /// `pcmk_host_map` too (`daemons/fenced/fenced_commands.c`, `build_port_aliases`; tried with a live fencer).
-    fn known_names(&self) -> impl Iterator<Item = &'c str> {
+    /// Returns the names that the fencer accepts as targets of this device: the listed nodes, and also the plugs in
+    /// `pcmk_host_map` (`build_port_aliases` in `daemons/fenced/fenced_commands.c`; tested with a live fencer).
+    fn accepted_target_names(&self) -> impl Iterator<Item = &'c str> {
         self.known_targets().iter().flat_map(|target| {
             let is_mapped = target.parameter.starts_with("pcmk_");
             let plug = target.plug.filter(|_| is_mapped);
@@ -142,7 +143,7 @@ impl<'c> FenceDevice<'c> {
         })
     }
 
-    /// Whether the device is there to fence more than one node; false where that is not known.
+    /// Returns whether the device is known to fence more than one node.
     pub fn fences_several(&self) -> bool {
         match &self.targets {
             Targets::Known(targets) => !targets.is_empty() && self.only_target().is_none(),
@@ -151,7 +152,7 @@ impl<'c> FenceDevice<'c> {
         }
     }
 
-    /// The one node that the device fences, where it is one and known.
+    /// Returns the device's target if it is known to have exactly one.
     pub fn only_target(&self) -> Option<&Target<'c>> {
         let targets = self.known_targets();
         let first = targets.first()?;
@@ -163,13 +164,13 @@ impl<'c> FenceDevice<'c> {
 }
 
 impl Target<'_> {
-    /// Whether this is the node of that name; the fencer ignores case.
+    /// Returns whether this target is `node`, ignoring case as the fencer does.
     pub fn is(&self, node: &str) -> bool {
         self.name.eq_ignore_ascii_case(node)
     }
 }
 
-pub(crate) fn devices<'c>(
+pub(crate) fn collect_devices<'c>(
     primitives: &[ResolvedPrimitive<'c>],
     version: Version,
 ) -> Vec<FenceDevice<'c>> {
@@ -179,7 +180,7 @@ pub(crate) fn devices<'c>(
     let device = |resource: &ResolvedPrimitive<'c>| {
         let agent = resource.agent().map_or("", Attr::as_str);
         let known = facts::fence_agent(agent);
-        let targets = TargetSource { resource, version }.targets(agent, known);
+        let targets = TargetResolver { resource, version }.targets(agent, known);
         FenceDevice {
             resource: resource.clone(),
             known,
@@ -192,17 +193,17 @@ pub(crate) fn devices<'c>(
 }
 
 impl<'c> Cluster<'c> {
-    /// The fence device of that id.
+    /// Looks up a fence device by its resource id.
     pub fn fence_device(&self, id: &str) -> Option<&FenceDevice<'c>> {
-        self.devices.get(self.device_at(id)?)
+        self.devices.get(self.device_index_by_id(id)?)
     }
 
-    /// The value of a parameter of the device.
+    /// Returns the effective value of a fence device's parameter.
     pub fn device_parameter(&self, device: &FenceDevice<'c>, name: &str) -> Option<Setting<'c>> {
         self.parameter(&device.resource, name)
     }
 
-    /// The devices of an agent that set a parameter, with its value.
+    /// Returns the devices that use `agent` and set `parameter`, each with the value.
     pub fn devices_with(
         &self,
         agent: &str,
@@ -215,14 +216,15 @@ impl<'c> Cluster<'c> {
         devices.filter_map(move |device| Some((device, self.device_parameter(device, parameter)?)))
     }
 
-    /// The first parameter that is set, of several names for one thing.
+    /// Returns the first of several alternative parameters that the device sets.
     pub fn first_parameter(&self, device: &FenceDevice<'c>, names: &[&str]) -> Option<Setting<'c>> {
         names
             .iter()
             .find_map(|name| self.device_parameter(device, name))
     }
 
-    /// The URIs of all devices whose agent takes one and that the file shows; several of a device where rules decide.
+    /// Returns the `hypervisor_uri` of every device whose agent takes one. Hidden values are skipped, and conditional
+    /// sets can give a device several.
     pub fn hypervisor_uris(&self) -> impl Iterator<Item = HypervisorUri<'_, 'c>> {
         let takes_one = |device: &&FenceDevice<'c>| {
             device
@@ -243,8 +245,8 @@ impl<'c> Cluster<'c> {
         })
     }
 
-    /// The `hostlist` of all devices whose agent reads it as `host[:domain]`, with its entries; several of a device
-    /// where rules decide.
+    /// Returns the parsed `hostlist` of every device whose agent reads it as `host[:domain]`. Conditional sets can give
+    /// a device several.
     pub fn host_domain_lists(
         &self,
     ) -> impl Iterator<Item = (&FenceDevice<'c>, Setting<'c>, Vec<HostEntry<'c>>)> {
@@ -265,16 +267,18 @@ impl<'c> Cluster<'c> {
         })
     }
 
-    /// The two members that fence each other in a split, where nothing but the delays of their devices decides who is
-    /// first.
+    /// Returns the nodes of a two-node cluster in which only the device delays decide a fence race: fencing is enabled,
+    /// and there is no `priority-fencing-delay`.
     pub fn split_of_two(&self) -> Option<[&ClusterNode<'c>; 2]> {
         let by_delays =
             self.fencing_enabled() == Some(true) && self.priority_fencing_delay() == Duration::ZERO;
         by_delays.then(|| self.two_members())?
     }
 
-    /// How long the device waits before it fences a node, at least and at most (`pcmk_delay_base`,
-    /// `pcmk_delay_max`). What the fencer cannot read is no delay. None where a rule decides.
+    /// Returns the minimum and maximum delay before a device fences a node, from `pcmk_delay_base` and
+    /// `pcmk_delay_max`.
+    ///
+    /// An invalid value means no delay. Returns `None` if a value depends on a rule.
     pub fn fencing_delay(
         &self,
         device: &FenceDevice<'c>,
@@ -293,9 +297,9 @@ impl<'c> Cluster<'c> {
             base_delay(base.value.as_str(), node, self.version)
         });
         let max = max.map_or(Duration::ZERO, |max| {
-            device::delay::read(max.value.as_str())
+            device::delay::parse_delay(max.value.as_str())
         });
-        // A base above the limit is cut down to it.
+        // The fencer caps the base delay at `pcmk_delay_max`.
         let base = if max > Duration::ZERO {
             base.min(max)
         } else {
@@ -304,9 +308,10 @@ impl<'c> Cluster<'c> {
         Some((base, base.max(max)))
     }
 
-    /// How long a node can live at least and at most after the device is called: [`Cluster::fencing_delay`], and the
-    /// `delay` of a `fence_` agent, which waits before it switches anything. None where a rule decides, or the
-    /// agent's delay cannot be read.
+    /// Returns the minimum and maximum total delay before a node is fenced: [`Cluster::fencing_delay`] plus the `delay`
+    /// parameter of a `fence_*` agent.
+    ///
+    /// Returns `None` if a value depends on a rule, or the agent's `delay` is invalid.
     ///
     /// Source: fence-agents, `lib/fencing.py.py`, `run_delay()`.
     pub fn delay_with_agent(
@@ -324,22 +329,22 @@ impl<'c> Cluster<'c> {
         Some((least.plus(own), most.plus(own)))
     }
 
-    /// The parameter that makes a device wait before it fences some node, and how long at most. None where it waits
-    /// for no node, or the nodes are not known.
+    /// Returns a device's longest delay for any node, with the parameter that causes it. `None` if there is no delay or
+    /// the nodes are unknown.
     pub fn longest_delay(&self, device: &FenceDevice<'c>) -> Option<(Setting<'c>, Duration)> {
         self.first_parameter(device, &["pcmk_delay_base", "pcmk_delay_max"])?;
         let nodes = self.nodes()?;
         let base = self.device_parameter(device, "pcmk_delay_base");
         let is_same_for_all =
-            base.is_none_or(|it| device::delay::is_one_delay(it.value.as_str(), self.version));
-        let telling = if is_same_for_all { 1 } else { usize::MAX };
+            base.is_none_or(|it| device::delay::is_single_delay(it.value.as_str(), self.version));
+        let sample_size = if is_same_for_all { 1 } else { usize::MAX };
         let targets: Vec<_> = match &device.targets {
             Targets::Known(_) => device
-                .known_names()
+                .accepted_target_names()
                 .filter_map(|name| self.node(name))
-                .take(telling)
+                .take(sample_size)
                 .collect(),
-            Targets::Any | Targets::Unknown => nodes.iter().take(telling).collect(),
+            Targets::Any | Targets::Unknown => nodes.iter().take(sample_size).collect(),
         };
         let targets = targets.into_iter();
         let delays = targets.map(|node| self.fencing_delay(device, &node.name));

@@ -1,4 +1,4 @@
-//! Which nodes there are.
+//! Collects the cluster nodes, remote nodes and guest nodes of a configuration.
 
 mod attributes;
 pub(super) mod remotes;
@@ -17,62 +17,63 @@ use crate::text::hash::{HashMap, HashSet};
 pub struct ClusterNode<'c> {
     /// The name that constraints and fence devices use.
     pub name: Cow<'c, str>,
-    /// Where the name stands.
+    /// The span of the node name.
     pub span: Span,
-    /// What it is.
+    /// The kind of node.
     pub kind: NodeKind,
 }
 
-/// What a node is.
+/// The kind of a node: cluster node, remote node or guest node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum NodeKind {
-    /// Runs corosync and votes.
+    /// A full cluster node, which runs corosync and votes.
     Member,
-    /// Runs `pacemaker-remoted`; the cluster connects to it. It needs a fence device as a member does.
+    /// A remote node, which runs `pacemaker-remoted`. It needs a fence device, as a cluster node does.
     Remote,
-    /// Runs in a resource of the cluster, and is fenced by stopping that.
+    /// A guest node, which runs inside a cluster resource and is fenced by stopping that resource.
     Guest,
-    /// Listed as a remote node, but no resource connects to it any more.
+    /// A node that is listed as remote, but no longer has a connection resource.
     Leftover,
 }
 
 impl ClusterNode<'_> {
-    /// Whether the node has that name, whatever the case of the letters.
+    /// Returns whether the node has this name, ignoring case.
     pub fn is_named(&self, name: &str) -> bool {
         self.name.eq_ignore_ascii_case(name)
     }
 
-    /// Whether the name is that of the same host with or without its domain.
+    /// Returns whether `name` has the same short host name as the node, ignoring domain and case.
     pub fn is_namesake(&self, name: &str) -> bool {
         host_name(&self.name) == host_name(name)
     }
 }
 
-/// The name of a node without its domain, in lower case: many users write one node both ways.
+/// Returns a node name in lowercase and without its domain. Users often mix the short and the fully qualified name.
 ///
 /// ```
 /// assert_eq!(cib_model::cluster::host_name("Node1.example.com"), "node1");
 /// ```
 pub fn host_name(name: &str) -> Cow<'_, str> {
     let end = name.bytes().position(|byte| byte == b'.');
-    any_case(&name[..end.unwrap_or(name.len())])
+    lowercase_key(&name[..end.unwrap_or(name.len())])
 }
 
-/// More replicas of bundles than any cluster has; a number in a file must not cost memory.
-const MOST_REPLICAS: u32 = 10_000;
+/// The maximum number of bundle replicas to create nodes for, so that a huge `replicas` value cannot exhaust memory.
+const MAX_REPLICAS: u32 = 10_000;
 
-/// The nodes of a cluster, found by their names.
+/// The nodes of a cluster, indexed by name.
 #[derive(Debug, Default)]
 pub(crate) struct Nodes<'c> {
     all: Vec<ClusterNode<'c>>,
     by_name: HashMap<Cow<'c, str>, usize>,
-    /// What `<nodes>` says of each. Empty where none has attributes or capacity, as in most clusters.
+    /// The `<node>` element for each lowercase name. Empty if no node has attributes or utilization, as in most
+    /// clusters.
     elements: HashMap<Cow<'c, str>, &'c Node<'c>>,
-    /// The places of the members.
+    /// The indexes of the cluster nodes.
     members: Vec<usize>,
-    /// Those that are containers of bundles, which run nothing but what is in their bundle.
+    /// The indexes of the bundle nodes, which run only their bundle's primitive.
     replicas: HashSet<usize>,
-    /// Whether the document lists the members. Those that resources make are known all the same.
+    /// Whether the document lists all cluster nodes. Remote and guest nodes are known from their resources either way.
     pub(crate) are_listed: bool,
 }
 
@@ -92,12 +93,12 @@ impl<'c> Nodes<'c> {
         for node in cib.nodes() {
             let Some(name) = &node.uname else { continue };
             if has_sets {
-                let element = nodes.elements.entry(any_case(name.as_str()));
+                let element = nodes.elements.entry(lowercase_key(name.as_str()));
                 element.or_insert(node);
             }
             let kind = match node.kind.as_ref().map(Attr::as_str) {
                 None | Some("member" | "normal") => NodeKind::Member,
-                // A resource that connects to it makes it a remote node below.
+                // This is changed to `Remote` below if a connection resource exists.
                 Some("remote") if knows_resources => NodeKind::Leftover,
                 Some("remote") => NodeKind::Remote,
                 Some(_) => continue,
@@ -115,32 +116,33 @@ impl<'c> Nodes<'c> {
                 nodes.add(node);
             }
         }
-        let mut room = MOST_REPLICAS;
+        let mut room = MAX_REPLICAS;
         for node in cib.resources().flat_map(bundle_replicas) {
             let Some(left) = room.checked_sub(1) else {
-                // More than can be believed, or held: then not all nodes are known.
+                // There are too many replicas to store, so the node list is incomplete.
                 nodes.are_listed = false;
                 break;
             };
             room = left;
             let name = node.name.clone();
             nodes.add(node);
-            nodes.replicas.extend(nodes.place(&name));
+            nodes.replicas.extend(nodes.index_of(&name));
         }
         let members = nodes.all.iter().enumerate();
         let members = members.filter(|(_, node)| node.kind == NodeKind::Member);
-        nodes.members = members.map(|(place, _)| place).collect();
+        nodes.members = members.map(|(index, _)| index).collect();
         nodes
     }
 
-    /// A node that a resource makes may stand in `<nodes>` as well, as a remote node.
+    /// Adds a node, or updates its kind if it is already known: a node that a resource defines may also be in
+    /// `<nodes>`.
     fn add(&mut self, node: ClusterNode<'c>) {
-        let known = self.place(&node.name);
+        let known = self.index_of(&node.name);
         if let Some(known) = known.and_then(|at| self.all.get_mut(at)) {
             known.kind = node.kind;
         } else {
             let name = match node.name {
-                Cow::Borrowed(name) => any_case(name),
+                Cow::Borrowed(name) => lowercase_key(name),
                 Cow::Owned(ref name) => name.to_ascii_lowercase().into(),
             };
             self.by_name.insert(name, self.all.len());
@@ -152,40 +154,40 @@ impl<'c> Nodes<'c> {
         &self.all
     }
 
-    /// The places of the members among all nodes.
+    /// Returns the indexes of the cluster nodes.
     pub(crate) fn members(&self) -> &[usize] {
         &self.members
     }
 
-    /// Whether the node at that place is a container of a bundle, which runs nothing but what is in its bundle.
-    pub(crate) fn is_replica(&self, place: usize) -> bool {
-        self.replicas.contains(&place)
+    /// Returns whether the node with this index is a bundle node, which runs only its bundle's primitive.
+    pub(crate) fn is_replica(&self, index: usize) -> bool {
+        self.replicas.contains(&index)
     }
 
-    /// The element of that node in `<nodes>`, for its attributes and capacity.
+    /// Returns the `<node>` element of a node, to read its attributes and utilization.
     pub(crate) fn element(&self, name: &str) -> Option<&'c Node<'c>> {
         if self.elements.is_empty() {
             return None;
         }
-        self.elements.get(&*any_case(name)).copied()
+        self.elements.get(&*lowercase_key(name)).copied()
     }
 
     pub(crate) fn named(&self, name: &str) -> Option<&ClusterNode<'c>> {
-        self.all.get(self.place(name)?)
+        self.all.get(self.index_of(name)?)
     }
 
-    /// The place of the node of that name among all.
-    pub(crate) fn place(&self, name: &str) -> Option<usize> {
-        // The table has no capitals, and nor have most names.
+    /// Returns the index of the node with this name, ignoring case.
+    pub(crate) fn index_of(&self, name: &str) -> Option<usize> {
+        // The keys are lowercase, and so are most names, so try the name as written first.
         let as_written = self.by_name.get(name);
         as_written
-            .or_else(|| self.by_name.get(&*any_case(name)))
+            .or_else(|| self.by_name.get(&*lowercase_key(name)))
             .copied()
     }
 }
 
-/// The name of a node as tables have it: the case of its letters does not count.
-pub(super) fn any_case(name: &str) -> Cow<'_, str> {
+/// Converts a node name to lowercase, for use as a map key. Allocates only if necessary.
+pub(super) fn lowercase_key(name: &str) -> Cow<'_, str> {
     if name.bytes().any(|byte| byte.is_ascii_uppercase()) {
         Cow::Owned(name.to_ascii_lowercase())
     } else {
@@ -193,8 +195,10 @@ pub(super) fn any_case(name: &str) -> Cow<'_, str> {
     }
 }
 
-/// The containers of a bundle that has a primitive, and an address or a port to reach it by, are nodes, named like the
-/// bundle with a number (`lib/pengine/bundle.c`; tried with `crm_simulate`).
+/// Returns the nodes that a bundle creates, named `<bundle>-<number>`.
+///
+/// Only a bundle with a primitive and with an IP range or control port has nodes (`lib/pengine/bundle.c`; tested with
+/// `crm_simulate`).
 fn bundle_replicas<'c>(resource: &'c Resource<'c>) -> impl Iterator<Item = ClusterNode<'c>> {
     let bundle = match resource {
         Resource::Bundle(bundle) => bundle
@@ -205,7 +209,7 @@ fn bundle_replicas<'c>(resource: &'c Resource<'c>) -> impl Iterator<Item = Clust
         _ => None,
     };
     bundle.into_iter().flat_map(|(bundle, id)| {
-        (0..bundle.replicas().min(i64::from(MOST_REPLICAS))).map(move |replica| ClusterNode {
+        (0..bundle.replicas().min(i64::from(MAX_REPLICAS))).map(move |replica| ClusterNode {
             name: Cow::Owned(format!("{}-{replica}", id.as_str())),
             span: id.span(),
             kind: NodeKind::Guest,
@@ -213,7 +217,7 @@ fn bundle_replicas<'c>(resource: &'c Resource<'c>) -> impl Iterator<Item = Clust
     })
 }
 
-/// The connection to a remote node is a primitive that is named like it.
+/// Returns the remote node that an `ocf:pacemaker:remote` primitive defines. The node's name is the primitive's id.
 fn remote_node<'c>(primitive: &ResolvedPrimitive<'c>) -> Option<ClusterNode<'c>> {
     let id = primitive.primitive.id.as_ref()?;
     primitive

@@ -1,29 +1,29 @@
-//! Cluster options under every spelling.
+//! Resolves cluster options, including their old and new names.
 
 mod names;
 pub(super) mod values;
 
 use super::index::references::References;
-use super::settings::{Defaults, Layers};
+use super::settings::{LayeredSets, SettingsByName};
 use super::{Cluster, read};
 use crate::cib::{AttributeSet, Cib, Setting};
 use crate::facts::{self, ClusterOption};
 use crate::text::hash::HashMap;
 use crate::value::{Boolean, DateTime, Duration, Scalar as _, Score, Version};
 
-/// The set whose options win over those of all others (`lib/common/nvpair.c`).
+/// The id of the property set that takes precedence over all others (`lib/common/nvpair.c`).
 pub const BOOTSTRAP_OPTIONS: &str = "cib-bootstrap-options";
-/// The default of `fencing-timeout`, which also holds where the value is no duration (`lib/common/options.c`).
+/// The default of `fencing-timeout`, which also applies if its value is invalid (`lib/common/options.c`).
 pub const DEFAULT_FENCING_TIMEOUT: Duration = Duration::from_seconds(60);
 
-/// What a part of the cluster does without quorum.
+/// The `no-quorum-policy`: the behavior of a partition without quorum.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum NoQuorumPolicy {
-    /// Stops everything.
+    /// Stops all resources.
     Stop,
-    /// Keeps what it runs.
+    /// Keeps running resources, but starts no others.
     Freeze,
-    /// Goes on as if it had quorum.
+    /// Continues as if it had quorum.
     Ignore,
     /// Demotes promoted instances and stops everything else.
     Demote,
@@ -31,32 +31,33 @@ pub enum NoQuorumPolicy {
     Fence,
 }
 
-/// How long a node that only its own watchdog can fence is given until it is taken for dead.
+/// The time after which a node that relies on watchdog fencing is assumed to be down.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum WatchdogTimeout {
-    /// This long.
+    /// An explicit timeout.
     Fixed(Duration),
-    /// Twice what SBD says on the node that waits (`SBD_WATCHDOG_TIMEOUT`): what a negative value means, and one that
-    /// is no time.
+    /// Twice the `SBD_WATCHDOG_TIMEOUT` of the waiting node. A negative or invalid value has this effect.
     Automatic,
 }
 
-/// A value of a cluster option.
+/// One occurrence of a cluster option in a property set.
 #[derive(Debug, Clone, Copy)]
 pub struct OptionSetting<'c> {
-    /// The option, under the name that it has here.
+    /// The definition of the option, under the name that this occurrence uses.
     pub option: &'static ClusterOption,
-    /// The set that the value is in.
+    /// The property set that contains the value.
     pub set: &'c AttributeSet<'c>,
     /// The value.
     pub setting: Setting<'c>,
-    /// The value that counts instead, whatever the rules of the sets say, and its set: it stands before this one in
-    /// the same set, in a set that wins, or under the new name of the option.
+    /// The value that always overrides this one, with its set. It comes earlier in the same set, is in a set with
+    /// higher precedence, or uses the option's new name.
     pub hidden_by: Option<(Setting<'c>, &'c AttributeSet<'c>)>,
 }
 
 impl<'c> Cluster<'c> {
-    /// The policy that is set, and where. None where none is, or one that this release does not know and takes for
+    /// Returns the configured `no-quorum-policy` with its setting.
+    ///
+    /// Returns `None` if it is unset, or if this release does not know the value and falls back to
     /// [`NoQuorumPolicy::Stop`].
     pub fn no_quorum_policy(&self) -> Option<(NoQuorumPolicy, Setting<'c>)> {
         self.no_quorum_policy_at(None)
@@ -86,10 +87,10 @@ impl<'c> Cluster<'c> {
         Some((policy, setting))
     }
 
-    /// The cluster option of that name as this release reads it: under the spelling that wins, from the set that
-    /// wins. None where it is not set.
+    /// Returns the effective value of a cluster option, or `None` if it is unset. Aliases and set precedence are
+    /// resolved as in this release.
     pub fn option(&self, name: &str) -> Option<Setting<'c>> {
-        self.spelt_options.get(name).copied()
+        self.options_by_alias.get(name).copied()
     }
 
     /// Returns a cluster option like [`Cluster::option`], but skips sets whose rule has expired by `now`.
@@ -109,12 +110,12 @@ impl<'c> Cluster<'c> {
         })
     }
 
-    /// An option that Pacemaker does not know: agents keep what they have to remember among the options.
+    /// Looks up any property by its exact name, such as one in which an agent stores its state.
     pub fn private_option(&self, name: &str) -> Option<Setting<'c>> {
         self.option_values.get(name)
     }
 
-    /// A value of the cluster option under a spelling that this release does not read yet, so that it has no effect.
+    /// Returns a value of the cluster option that has no effect, because it uses a name from a later release.
     pub fn unread_option(&self, name: &str) -> Option<Setting<'c>> {
         let mut spellings = facts::spellings(name, facts::newest_release());
         spellings.find_map(|option| {
@@ -123,8 +124,8 @@ impl<'c> Cluster<'c> {
         })
     }
 
-    /// Every value of a cluster option that this release reads, those first of the set that wins, and for each the one
-    /// that hides it.
+    /// Returns every occurrence of the cluster options that this release reads, in order of precedence for each option,
+    /// with the value that overrides it.
     pub fn option_settings(&self) -> Vec<OptionSetting<'c>> {
         let mut of_option: HashMap<&str, usize> = HashMap::default();
         let mut all: Vec<Vec<OptionSetting<'c>>> = Vec::new();
@@ -149,15 +150,15 @@ impl<'c> Cluster<'c> {
             }
         }
         for values in &mut all {
-            // The new name is looked for in all sets before the old one is (`lib/common/options.c`).
+            // Pacemaker searches all sets for the new name before it tries the old one (`lib/common/options.c`).
             let reads = |name: &str| self.reads_option(name);
             values.sort_by_key(|value| value.option.renamed_to.is_some_and(reads));
-            hide(values);
+            mark_overridden(values);
         }
         all.into_iter().flatten().collect()
     }
 
-    /// The cluster option of that name, if this release reads it.
+    /// Returns the definition of a cluster option if this release reads it.
     pub fn known_option(&self, name: &str) -> Option<&'static ClusterOption> {
         let retired = facts::retired_option(name, "").and_then(|retired| retired.removed);
         let is_gone = retired.is_some_and(|removed| removed <= self.version);
@@ -168,7 +169,7 @@ impl<'c> Cluster<'c> {
         self.known_option(name).is_some()
     }
 
-    /// The set that wins over all others, if it is there.
+    /// Returns the `cib-bootstrap-options` set, which takes precedence over all others.
     pub fn bootstrap_options(&self) -> Option<&'c AttributeSet<'c>> {
         let mut sets = self.cib.property_sets();
         sets.find(|set| {
@@ -178,8 +179,8 @@ impl<'c> Cluster<'c> {
         })
     }
 
-    /// How often the cluster looks at the clock though nothing has happened; zero is never. None where that depends on
-    /// what the document does not say.
+    /// Returns the effective `cluster-recheck-interval`, or `None` if it is unknown. Zero disables the periodic
+    /// recheck.
     pub fn recheck_interval(&self) -> Option<Duration> {
         const NAME: &str = "cluster-recheck-interval";
         let set = self.option(NAME);
@@ -193,32 +194,36 @@ impl<'c> Cluster<'c> {
         }
     }
 
-    /// Whether nodes are fenced at all. A value that is no boolean counts as the default, true. None where the
-    /// document has no options, or a rule decides.
+    /// Returns whether fencing is enabled, or `None` if the options are unknown or the value depends on a rule. An
+    /// invalid value means the default, true.
     pub fn fencing_enabled(&self) -> Option<bool> {
         self.boolean_option("fencing-enabled", true)
     }
 
-    /// Whether the cluster runs on a membership layer that has no `two_node` of corosync 2 (`cluster-infrastructure` is
-    /// openais, cman or heartbeat): two nodes then need `no-quorum-policy=ignore` to survive the loss of one.
+    /// Returns whether `cluster-infrastructure` is openais, cman or heartbeat.
+    ///
+    /// These lack the `two_node` option of corosync 2, so two nodes need `no-quorum-policy=ignore` to survive the loss
+    /// of one.
     pub fn is_before_corosync_2(&self) -> bool {
         let layer = self.option("cluster-infrastructure");
         let layer = layer.map_or("", |setting| setting.value.as_str());
-        // Pacemaker 1.1 calls the first of them "classic openais (with plugin)", too.
+        // Match substrings, because Pacemaker 1.1 also writes "classic openais (with plugin)".
         ["openais", "cman", "heartbeat"]
             .iter()
             .any(|old| layer.contains(old))
     }
 
-    /// Whether a resource may run on every node that no constraint forbids. None as for
-    /// [`Cluster::fencing_enabled`].
+    /// Returns the effective `symmetric-cluster`: whether resources may run on any node by default. `None` if the
+    /// options are unknown or the value depends on a rule.
     pub fn is_symmetric(&self) -> Option<bool> {
         let read = || self.boolean_option("symmetric-cluster", true);
         *self.is_symmetric.get_or_init(read)
     }
 
-    /// Whether SBD runs, so that resources start although there is no fence device. The cluster itself says so in
-    /// `have-watchdog`; a configuration that no cluster has written yet is believed to mean what it sets.
+    /// Returns whether SBD is running, so that resources start even without a fence device.
+    ///
+    /// The cluster records this in `have-watchdog`. For a configuration that no cluster has run yet, a watchdog timeout
+    /// implies SBD.
     pub fn has_watchdog(&self) -> bool {
         match read::<Boolean>(self.option("have-watchdog")) {
             Some(has) => has,
@@ -226,29 +231,31 @@ impl<'c> Cluster<'c> {
         }
     }
 
-    /// Whether the scheduler starts nothing, because fencing is enabled and there is neither a fence device nor a watchdog.
+    /// Returns whether the scheduler starts no resources, because fencing is enabled but there is neither a fence
+    /// device nor a watchdog.
     pub fn lacks_fencing(&self) -> bool {
         self.fencing_enabled() == Some(true)
             && self.fence_devices().is_empty()
             && !self.has_watchdog()
     }
 
-    /// Whether nodes without a fence device are fenced by their own watchdog: SBD runs, and a timeout is set.
+    /// Returns whether watchdog fencing is active: SBD is running, and a watchdog timeout is set.
     pub fn has_watchdog_fencing(&self) -> bool {
         self.has_watchdog() && self.sets_watchdog_timeout()
     }
 
-    /// Whether the cluster counts on watchdogs: `stonith-watchdog-timeout` is positive, or is to be worked out.
+    /// Returns whether `stonith-watchdog-timeout` is positive or automatic, so that the cluster relies on watchdogs.
     pub fn sets_watchdog_timeout(&self) -> bool {
         self.watchdog_timeout().is_some()
     }
 
-    /// How long a node is given to fence itself, and where that is set (`fencing-watchdog-timeout`). None where it is
-    /// not set, or zero: then no node is taken for dead because of its watchdog.
+    /// Returns the time that a node has to fence itself (`fencing-watchdog-timeout`), with its setting.
+    ///
+    /// Returns `None` if the option is unset or zero, which disables watchdog fencing.
     pub fn watchdog_timeout(&self) -> Option<(WatchdogTimeout, Setting<'c>)> {
         let setting = self.option("fencing-watchdog-timeout")?;
         let text = setting.value.as_str();
-        // As in `lib/common/watchdog.c`: what is no time is -1.
+        // As in `lib/common/watchdog.c`, an invalid duration counts as -1.
         let timeout = match Duration::read(text) {
             Ok(Duration::ZERO) => return None,
             Ok(timeout) => WatchdogTimeout::Fixed(timeout),
@@ -257,8 +264,8 @@ impl<'c> Cluster<'c> {
         Some((timeout, setting))
     }
 
-    /// How long the fencer lets a device try, unless the device says so itself (`fencing-timeout`). None where a rule
-    /// decides, or the document has no options.
+    /// Returns the effective `fencing-timeout`, which applies unless a device overrides it. `None` if it depends on a
+    /// rule or the options are unknown.
     pub fn fencing_timeout(&self) -> Option<Duration> {
         let Some(setting) = self.option("fencing-timeout") else {
             return self.knows_options().then_some(DEFAULT_FENCING_TIMEOUT);
@@ -267,17 +274,17 @@ impl<'c> Cluster<'c> {
         (!setting.conditional).then_some(timeout)
     }
 
-    /// The value that switches a boolean option on for sure.
+    /// Returns the setting of a boolean option if it is unconditionally true.
     pub fn switched_on(&self, name: &str) -> Option<Setting<'c>> {
-        self.switched(name, true)
+        self.option_set_to(name, true)
     }
 
-    /// The value that switches a boolean option off for sure.
+    /// Returns the setting of a boolean option if it is unconditionally false.
     pub fn switched_off(&self, name: &str) -> Option<Setting<'c>> {
-        self.switched(name, false)
+        self.option_set_to(name, false)
     }
 
-    fn switched(&self, name: &str, to: bool) -> Option<Setting<'c>> {
+    fn option_set_to(&self, name: &str, to: bool) -> Option<Setting<'c>> {
         let setting = self.option(name).filter(|setting| !setting.conditional)?;
         (Boolean::read(setting.value.as_str()) == Ok(to)).then_some(setting)
     }
@@ -291,17 +298,19 @@ impl<'c> Cluster<'c> {
         }
     }
 
-    /// How much longer a node with running resources is spared than one without (`priority-fencing-delay`).
+    /// Returns the `priority-fencing-delay`: the extra delay before the node with the higher resource priority is
+    /// fenced.
     pub fn priority_fencing_delay(&self) -> Duration {
         read::<Duration>(self.option("priority-fencing-delay")).unwrap_or(Duration::ZERO)
     }
 
-    /// Whether nodes that the cluster has not seen since it started are fenced (`startup-fencing`).
+    /// Returns whether `startup-fencing` is known to be enabled, so that the cluster fences nodes that it has not seen
+    /// since it started.
     pub fn fences_unseen(&self) -> bool {
         self.boolean_option("startup-fencing", true) == Some(true)
     }
 
-    /// What a resource without any preference has for every node.
+    /// Returns the default score of every node: zero, or `-INFINITY` in an opt-in cluster.
     pub(crate) fn base_score(&self) -> Option<Score> {
         let symmetric = self
             .is_symmetric()
@@ -314,8 +323,8 @@ impl<'c> Cluster<'c> {
     }
 }
 
-/// Finds out which values of one option others hide; they stand in the order in which Pacemaker looks for them.
-fn hide(values: &mut [OptionSetting<'_>]) {
+/// Sets `hidden_by` for the values of one option. `values` must be in Pacemaker's lookup order.
+fn mark_overridden(values: &mut [OptionSetting<'_>]) {
     let mut decided = None;
     let mut before: Option<OptionSetting<'_>> = None;
     for value in values {
@@ -334,9 +343,9 @@ fn hide(values: &mut [OptionSetting<'_>]) {
     }
 }
 
-/// The values of the cluster options that a release reads, by every name that they can be asked for by.
-pub(crate) fn by_spelling<'c>(
-    values: &Defaults<'c>,
+/// Maps every name of each cluster option to the value that this release uses.
+pub(crate) fn index_by_alias<'c>(
+    values: &SettingsByName<'c>,
     version: Version,
 ) -> HashMap<&'static str, Setting<'c>> {
     let names = facts::cluster_options().iter().map(|option| option.name);
@@ -348,12 +357,15 @@ pub(crate) fn by_spelling<'c>(
     values.collect()
 }
 
-/// The sets of cluster options, the one that wins first.
-pub(crate) fn layers<'c>(cib: &'c Cib<'c>, references: &References<'c>) -> Layers<'c> {
-    Layers::new(cib.property_sets(), Some(BOOTSTRAP_OPTIONS), references)
+/// Returns the property sets in order of precedence.
+pub(crate) fn ordered_property_sets<'c>(
+    cib: &'c Cib<'c>,
+    references: &References<'c>,
+) -> LayeredSets<'c> {
+    LayeredSets::new(cib.property_sets(), Some(BOOTSTRAP_OPTIONS), references)
 }
 
-/// The release that wrote a document, if it says so.
+/// Returns the release that wrote a document, from `dc-version` or else `crm_feature_set`.
 pub(crate) fn writer_version(cib: &Cib<'_>) -> Option<Version> {
     let pairs = cib.property_sets().flat_map(|set| &set.pairs);
     let mut controller = pairs.filter(|pair| pair.is_named("dc-version"));

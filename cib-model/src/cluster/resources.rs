@@ -1,4 +1,4 @@
-//! Primitives with what their templates and containers add.
+//! Resolves primitives with the settings that they inherit from templates and parent resources.
 
 mod bundles;
 mod clones;
@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 use super::Cluster;
 use super::index::references::References;
-use super::settings::{Defaults, Layers, Possible};
+use super::settings::{LayeredSets, PossibleSettings, SettingsByName};
 use crate::cib::{
     Attr, AttributeSet, Cib, Group, Operation, Primitive, Resource, Setting, Template,
 };
@@ -21,25 +21,26 @@ use crate::facts::{self, Agent};
 use crate::text::hash::{HashMap, HashSet};
 use crate::value::{Duration, Role, Scalar as _};
 
-/// How long an operation may take where nothing is said (`lib/pengine/pe_actions.c`).
+/// The timeout of an operation if none is configured (`lib/pengine/pe_actions.c`).
 pub(super) const DEFAULT_TIMEOUT: Duration = Duration::from_seconds(20);
 
-/// A primitive as Pacemaker sees it.
+/// A primitive with its template, parent resources and agent resolved.
 #[derive(Debug, Clone)]
 pub struct ResolvedPrimitive<'c> {
-    /// The element.
+    /// The `<primitive>` element.
     pub primitive: &'c Primitive<'c>,
-    /// The template that it is made from.
+    /// The template that the primitive refers to.
     pub template: Option<&'c Template<'c>>,
-    /// The group, clone or bundle that it is in; of a group in a clone, the clone.
+    /// The top-level group, clone or bundle that contains the primitive. For a member of a cloned group, this is the
+    /// clone.
     pub container: Option<&'c Resource<'c>>,
-    /// The group that it is in, where that is in a clone.
+    /// The cloned group that contains the primitive, if any.
     pub inner_group: Option<&'c Group<'c>>,
-    /// Many rules ask each primitive for it: here it is found without a way through the model and the text.
+    /// The agent name, cached because many rules query it for every primitive.
     name: AgentName<'c>,
     known_agent: Option<Arc<Agent>>,
-    parameters: Possible<'c>,
-    meta: Possible<'c>,
+    parameters: PossibleSettings<'c>,
+    meta: PossibleSettings<'c>,
 }
 
 pub(crate) fn resolve<'c>(
@@ -47,9 +48,9 @@ pub(crate) fn resolve<'c>(
     references: &References<'c>,
     agents: &[Agent],
 ) -> Vec<ResolvedPrimitive<'c>> {
-    let mut agents = KnownAgents {
+    let mut agents = AgentCache {
         own: agents,
-        asked: HashMap::default(),
+        by_name: HashMap::default(),
     };
     let mut resolved = Vec::with_capacity(cib.primitives().count());
     for resource in cib.resources() {
@@ -62,48 +63,50 @@ pub(crate) fn resolve<'c>(
             _ => &[],
         };
         for primitive in resource.primitives() {
-            let inner_group = groups.iter().find(|group| group.holds(primitive));
-            let places = Places {
+            let inner_group = groups
+                .iter()
+                .find(|group| group.contains_primitive(primitive));
+            let parents = Parents {
                 container,
                 inner_group,
             };
-            let mut primitive = ResolvedPrimitive::new(primitive, places, references);
-            primitive.name = primitive.read_name();
-            agents.complete(&mut primitive);
+            let mut primitive = ResolvedPrimitive::new(primitive, parents, references);
+            primitive.name = primitive.resolve_agent_name();
+            agents.attach_metadata(&mut primitive);
             resolved.push(primitive);
         }
     }
     resolved
 }
 
-/// The meta-attributes that hold for resources which do not say otherwise.
-pub(crate) fn defaults<'c>(cib: &'c Cib<'c>, references: &References<'c>) -> Defaults<'c> {
+/// Collects the resource defaults from `rsc_defaults`.
+pub(crate) fn defaults<'c>(cib: &'c Cib<'c>, references: &References<'c>) -> SettingsByName<'c> {
     let configuration = cib.configuration.iter();
     let sections = configuration.filter_map(|it| it.rsc_defaults.as_ref());
     let sets = sections.flat_map(|section| &section.meta_attributes);
-    Defaults::new(&Layers::new(sets, None, references), references)
+    SettingsByName::new(&LayeredSets::new(sets, None, references), references)
 }
 
-/// The agents of a document, each worked out once.
-struct KnownAgents<'c, 'a> {
-    /// Those that take the place of what is known.
+/// A cache of agent metadata, so that each agent is looked up once.
+struct AgentCache<'c, 'a> {
+    /// Metadata of installed agents, which overrides the built-in data.
     own: &'a [Agent],
-    asked: HashMap<AgentName<'c>, Option<Arc<Agent>>>,
+    by_name: HashMap<AgentName<'c>, Option<Arc<Agent>>>,
 }
 
-/// Class, provider and type.
+/// An agent's class, provider and type.
 pub(super) type AgentName<'c> = (&'c str, Option<&'c str>, &'c str);
 
-impl<'c> KnownAgents<'c, '_> {
-    /// Gives a primitive what is known of its agent, and the name that all primitives of that agent share.
-    fn complete(&mut self, of: &mut ResolvedPrimitive<'c>) {
+impl<'c> AgentCache<'c, '_> {
+    /// Attaches the agent's metadata to a primitive, and interns the agent name.
+    fn attach_metadata(&mut self, of: &mut ResolvedPrimitive<'c>) {
         if of.agent().is_none() {
             return;
         }
-        let asked = self.asked.entry(of.name);
-        of.name = *asked.key();
+        let by_name = self.by_name.entry(of.name);
+        of.name = *by_name.key();
         let own = self.own;
-        let known = asked.or_insert_with(|| {
+        let known = by_name.or_insert_with(|| {
             let name = of.agent_name();
             let own = own.iter().find(|agent| agent.name == name);
             let agent = own.cloned().map(Agent::corrected);
@@ -113,39 +116,42 @@ impl<'c> KnownAgents<'c, '_> {
     }
 }
 
-/// What a primitive is in.
+/// The parent resources of a primitive.
 #[derive(Clone, Copy)]
-struct Places<'c> {
+struct Parents<'c> {
     container: Option<&'c Resource<'c>>,
     inner_group: Option<&'c Group<'c>>,
 }
 
-impl<'c> Places<'c> {
-    /// The values in a primitive's own sets, and behind them those that it inherits, from the innermost container
-    /// outwards.
-    fn values(
+impl<'c> Parents<'c> {
+    /// Combines a primitive's `own` values with those that it inherits, from the innermost parent outwards.
+    fn with_inherited(
         self,
-        own: Layers<'c>,
+        own: LayeredSets<'c>,
         of_group: fn(&'c Group<'c>) -> &'c [AttributeSet<'c>],
         of_container: fn(&'c Resource<'c>) -> &'c [AttributeSet<'c>],
         references: &References<'c>,
-    ) -> Possible<'c> {
+    ) -> PossibleSettings<'c> {
         let group = self.inner_group.map_or(&[][..], of_group);
         let container = self.container.map_or(&[][..], of_container);
         let layers = own
-            .then(Layers::new(group, None, references))
-            .then(Layers::new(container, None, references));
-        Possible::new(&layers, references)
+            .then(LayeredSets::new(group, None, references))
+            .then(LayeredSets::new(container, None, references));
+        PossibleSettings::new(&layers, references)
     }
 }
 
 impl<'c> ResolvedPrimitive<'c> {
-    fn new(primitive: &'c Primitive<'c>, places: Places<'c>, references: &References<'c>) -> Self {
+    fn new(
+        primitive: &'c Primitive<'c>,
+        parents: Parents<'c>,
+        references: &References<'c>,
+    ) -> Self {
         let template = primitive
             .template
             .as_ref()
             .and_then(|id| references.template(id.as_str()));
-        // A template's sets stand before the primitive's own.
+        // A template's sets come before the primitive's own.
         let parameters = template
             .into_iter()
             .flat_map(|template| &template.instance_attributes)
@@ -154,22 +160,22 @@ impl<'c> ResolvedPrimitive<'c> {
             .into_iter()
             .flat_map(|template| &template.meta_attributes)
             .chain(&primitive.meta_attributes);
-        let parameters = Layers::new(parameters, None, references);
-        let meta = Layers::new(meta, None, references);
+        let parameters = LayeredSets::new(parameters, None, references);
+        let meta = LayeredSets::new(meta, None, references);
         Self {
             primitive,
             template,
-            container: places.container,
-            inner_group: places.inner_group,
+            container: parents.container,
+            inner_group: parents.inner_group,
             name: AgentName::default(),
             known_agent: None,
-            parameters: places.values(
+            parameters: parents.with_inherited(
                 parameters,
                 |group| &group.instance_attributes,
                 Resource::instance_attributes,
                 references,
             ),
-            meta: places.values(
+            meta: parents.with_inherited(
                 meta,
                 |group| &group.meta_attributes,
                 Resource::meta_attributes,
@@ -178,7 +184,7 @@ impl<'c> ResolvedPrimitive<'c> {
         }
     }
 
-    fn read_name(&self) -> AgentName<'c> {
+    fn resolve_agent_name(&self) -> AgentName<'c> {
         let own = self.primitive.class.as_ref();
         let class = own.or_else(|| self.template?.class.as_ref());
         let class = class.map_or("", Attr::as_str);
@@ -196,35 +202,35 @@ impl<'c> ResolvedPrimitive<'c> {
         self.name
     }
 
-    /// The id, or nothing for a primitive without one.
+    /// Returns the primitive's id, or an empty string if it has none.
     pub fn id(&self) -> &'c str {
         self.primitive.id.as_ref().map_or("", Attr::as_str)
     }
 
-    /// The agent's class.
+    /// Returns the agent's class, such as `ocf` or `stonith`.
     pub fn class(&self) -> &'c str {
         self.name.0
     }
 
-    /// The agent's provider. Only the class `ocf` has providers; elsewhere Pacemaker does not read the attribute
-    /// (`pcmk_get_ra_caps`, `lib/common/agents.c`).
+    /// Returns the agent's provider. Pacemaker ignores the attribute for classes other than `ocf` (`pcmk_get_ra_caps`
+    /// in `lib/common/agents.c`).
     pub fn provider(&self) -> Option<&'c str> {
         self.name.1
     }
 
-    /// The attribute that names the agent's provider.
+    /// Returns the `provider` attribute of the primitive or its template, even if the class has no providers.
     pub fn provider_as_written(&self) -> Option<&'c Attr<'c>> {
         let own = self.primitive.provider.as_ref();
         own.or_else(|| self.template?.provider.as_ref())
     }
 
-    /// The attribute that names the agent.
+    /// Returns the `type` attribute of the primitive or its template.
     pub fn agent(&self) -> Option<&'c Attr<'c>> {
         let own = self.primitive.kind.as_ref();
         own.or_else(|| self.template?.kind.as_ref())
     }
 
-    /// The agent as tools name it, `class:provider:type`; `class:type` where there is no provider.
+    /// Returns the full agent name: `class:provider:type`, or `class:type` without a provider.
     pub fn agent_name(&self) -> String {
         let (class, provider, kind) = self.name;
         match provider {
@@ -233,22 +239,22 @@ impl<'c> ResolvedPrimitive<'c> {
         }
     }
 
-    /// What is known of the agent: its parameters, and what it can do. None where it is not known.
+    /// Returns the agent's metadata, with its parameters and actions, or `None` if the agent is unknown.
     pub fn known_agent(&self) -> Option<&Agent> {
         self.known_agent.as_deref()
     }
 
-    /// Whether it is a fence device whose agent comes with cluster-glue, and not with fence-agents or Pacemaker: the
-    /// names of those begin with `fence_`.
+    /// Returns whether this is a fence device with a cluster-glue agent. The agents of fence-agents and Pacemaker start
+    /// with `fence_`, and all others belong to cluster-glue.
     ///
-    /// Source: Pacemaker's `lib/fencing/st_rhcs.c`, which lists programs whose names begin so, and `st_lha.c`, which asks
+    /// Source: Pacemaker's `lib/fencing/st_rhcs.c`, which lists the `fence_*` programs, and `st_lha.c`, which queries
     /// libstonith for the others.
     pub fn is_of_cluster_glue(&self) -> bool {
         let agent = self.agent().map_or("", Attr::as_str);
         self.class() == "stonith" && !agent.is_empty() && !agent.starts_with("fence_")
     }
 
-    /// Whether the primitive uses that agent.
+    /// Returns whether the primitive uses this agent. A `provider` of `None` matches any provider.
     pub fn is_agent(&self, class: &str, provider: Option<&str>, name: &str) -> bool {
         self.class() == class
             && (provider.is_none() || self.provider() == provider)
@@ -260,7 +266,7 @@ impl<'c> ResolvedPrimitive<'c> {
         self.parameters.get(name)
     }
 
-    /// Every value of every parameter that may be in force.
+    /// Returns every parameter value that may take effect, including conditional ones.
     pub(crate) fn all_parameters(&self) -> &[Setting<'c>] {
         self.parameters.all()
     }
@@ -269,10 +275,12 @@ impl<'c> ResolvedPrimitive<'c> {
         self.meta.get(name)
     }
 
-    /// The ids under which a constraint can mean this primitive, tags aside: its own, its template's, its
-    /// container's. What is in a clone or bundle can be meant by that alone, as its instances have other names (tried
-    /// with `crm_simulate` and a live fencer).
-    pub(crate) fn addresses(&self) -> impl Iterator<Item = &'c str> {
+    /// Returns the ids by which a constraint can refer to this primitive, apart from tags: its own, its template's and
+    /// its parent's.
+    ///
+    /// Inside a clone or bundle, only the parent's id works, because the instances have other names (tested with
+    /// `crm_simulate` and a live fencer).
+    pub(crate) fn constraint_ids(&self) -> impl Iterator<Item = &'c str> {
         let is_instance = matches!(
             self.container,
             Some(Resource::Clone(_) | Resource::Master(_) | Resource::Bundle(_))
@@ -286,7 +294,7 @@ impl<'c> ResolvedPrimitive<'c> {
         inner.chain([container]).flatten().map(Attr::as_str)
     }
 
-    /// The id of the resource at the top level: the only one that patterns of location constraints are held against.
+    /// Returns the id of the top-level resource, which is the only one that `rsc-pattern` is matched against.
     pub(crate) fn top_level_id(&self) -> &'c str {
         match self.container {
             Some(container) => container.id().map_or("", Attr::as_str),
@@ -296,33 +304,34 @@ impl<'c> ResolvedPrimitive<'c> {
 }
 
 impl<'c> Cluster<'c> {
-    /// The value of a parameter of the agent.
+    /// Returns the effective value of a primitive's agent parameter.
     pub fn parameter(&self, of: &ResolvedPrimitive<'c>, name: &str) -> Option<Setting<'c>> {
         of.parameter(name)
     }
 
-    /// Every value of a parameter that may be in force: more than one where sets have rules.
+    /// Returns every value of a parameter that may take effect. There can be several if attribute sets have rules.
     pub fn possible_parameters(&self, of: &ResolvedPrimitive<'c>, name: &str) -> Vec<Setting<'c>> {
-        of.parameters.of(name).collect()
+        of.parameters.get_all(name).collect()
     }
 
-    /// The value of a meta-attribute: the primitive's own, else its container's, else the default of the cluster.
+    /// Returns the effective value of a meta-attribute: the primitive's own, or else its parent's, or else the resource
+    /// default.
     pub fn meta(&self, of: &ResolvedPrimitive<'c>, name: &str) -> Option<Setting<'c>> {
         of.own_meta(name).or_else(|| self.default_meta(name))
     }
 
-    /// The value of a meta-attribute that holds for resources which do not say otherwise (`rsc_defaults`).
+    /// Returns the default value of a meta-attribute from `rsc_defaults`.
     pub fn default_meta(&self, name: &str) -> Option<Setting<'c>> {
         self.resource_defaults.get(name)
     }
 
-    /// The value of a meta-attribute that the primitive or what it is in has; the defaults of the cluster do not count.
+    /// Returns a meta-attribute of the primitive or its parents, ignoring `rsc_defaults`.
     pub fn own_meta(&self, of: &ResolvedPrimitive<'c>, name: &str) -> Option<Setting<'c>> {
         of.own_meta(name)
     }
 
-    /// The values of a meta-attribute that are in force for resources of the document, each pair once, with the first
-    /// primitive that it holds for.
+    /// Returns the effective values of a meta-attribute across all primitives. Each nvpair appears once, with the first
+    /// primitive that it applies to.
     pub fn metas_in_force(
         &self,
         name: &str,
@@ -335,14 +344,14 @@ impl<'c> Cluster<'c> {
         })
     }
 
-    /// Whether the resource is told to stay stopped (`target-role`).
+    /// Returns the `target-role` setting if it unconditionally keeps the primitive stopped.
     pub fn is_stopped(&self, of: &ResolvedPrimitive<'c>) -> Option<Setting<'c>> {
         let setting = self.meta(of, "target-role")?;
         let stopped = Role::read(setting.value.as_str()) == Ok(Role::Stopped);
         (stopped && !setting.conditional).then_some(setting)
     }
 
-    /// The operations of a primitive: its own, and those of its template that it does not have itself.
+    /// Returns a primitive's own operations, followed by those of its template that it does not override.
     pub fn operations(&self, of: &ResolvedPrimitive<'c>) -> Vec<&'c Operation<'c>> {
         let list = |lists: &'c [crate::cib::Operations<'c>]| {
             let lists = lists.iter().map(|list| self.references.operations(list));
@@ -351,7 +360,10 @@ impl<'c> Cluster<'c> {
         let mut operations: Vec<_> = list(&of.primitive.operations).collect();
         if let Some(template) = of.template {
             for inherited in list(&template.operations) {
-                if !operations.iter().any(|own| own.is_same_as(inherited)) {
+                if !operations
+                    .iter()
+                    .any(|own| own.has_same_name_and_role(inherited))
+                {
                     operations.push(inherited);
                 }
             }
@@ -359,16 +371,17 @@ impl<'c> Cluster<'c> {
         operations
     }
 
-    /// The values that never count in sets of the same object and kind, each with the one that counts in its place.
+    /// Returns the values in `sets` that never take effect, each with the value that overrides it. The sets must have
+    /// the same kind and owner.
     pub fn hidden_settings(
         &self,
         sets: impl IntoIterator<Item = &'c AttributeSet<'c>>,
     ) -> Vec<(Setting<'c>, Setting<'c>)> {
-        Layers::new(sets, None, &self.references).hidden(&self.references)
+        LayeredSets::new(sets, None, &self.references).hidden(&self.references)
     }
 
-    /// The longest time that any operation of a resource may take, fence devices aside, and the operation that says so;
-    /// none where that is the default of all operations.
+    /// Returns the longest operation timeout of all resources except fence devices, with its operation. The operation
+    /// is `None` if the default timeout is the longest.
     pub fn longest_timeout(&self) -> (Duration, Option<&'c Operation<'c>>) {
         let default = self.default_operation_meta("timeout");
         let default = default.filter(|setting| !setting.conditional);
@@ -387,7 +400,7 @@ impl<'c> Cluster<'c> {
         )
     }
 
-    /// The monitor operation that repeats, if there is one that is not switched off.
+    /// Returns the primitive's first enabled recurring monitor.
     pub fn recurring_monitor(&self, of: &ResolvedPrimitive<'c>) -> Option<&'c Operation<'c>> {
         self.operations(of)
             .into_iter()
@@ -396,29 +409,29 @@ impl<'c> Cluster<'c> {
 }
 
 impl Operation<'_> {
-    /// Whether this is a monitor that repeats, is not switched off, and looks at a resource that runs.
+    /// Returns whether this is an enabled recurring monitor for a running resource, not for the `Stopped` role.
     pub fn is_recurring_monitor(&self) -> bool {
         self.action() == "monitor"
             && self.period() > Duration::ZERO
             && !self.is_off()
-            && self.watches() != Some(Role::Stopped)
+            && self.non_default_role() != Some(Role::Stopped)
     }
 
-    /// The role in which the resource is looked at; none for the ordinary one, whatever it is called.
-    fn watches(&self) -> Option<Role> {
+    /// Returns the operation's role, or `None` for the default role, including `Started` and `Unpromoted`.
+    fn non_default_role(&self) -> Option<Role> {
         let role = self.for_role()?;
         (!matches!(role, Role::Started | Role::Unpromoted)).then_some(role)
     }
 
-    /// An operation takes the place of a template's if it has its name and role (`lib/pengine/complex.c`; tried with
-    /// `crm_simulate`).
-    fn is_same_as(&self, other: &Self) -> bool {
-        self.name == other.name && self.watches() == other.watches()
+    /// Returns whether both operations have the same name and role, so that one overrides the other in a template
+    /// (`lib/pengine/complex.c`; tested with `crm_simulate`).
+    fn has_same_name_and_role(&self, other: &Self) -> bool {
+        self.name == other.name && self.non_default_role() == other.non_default_role()
     }
 }
 
 impl<'a> Resource<'a> {
-    /// The id.
+    /// Returns the resource's `id` attribute.
     pub fn id(&self) -> Option<&Attr<'a, crate::value::Id>> {
         match self {
             Self::Primitive(primitive) => primitive.id.as_ref(),
@@ -448,7 +461,7 @@ impl<'a> Resource<'a> {
 }
 
 impl<'a> Group<'a> {
-    fn holds(&self, primitive: &Primitive<'a>) -> bool {
+    fn contains_primitive(&self, primitive: &Primitive<'a>) -> bool {
         let own = self.primitives.as_ptr_range();
         own.contains(&std::ptr::from_ref(primitive))
     }

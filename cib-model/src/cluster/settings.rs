@@ -1,4 +1,4 @@
-//! Which of several values of a name counts.
+//! Resolves the precedence between values with the same name in several attribute sets.
 
 use std::sync::Arc;
 
@@ -7,15 +7,15 @@ use crate::cib::{AttributeSet, NvPair, Setting};
 use crate::text::hash::{HashMap, HashSet};
 use crate::value::Score;
 
-/// Sets in the order in which Pacemaker looks for a name in them: the first that has it wins.
+/// Attribute sets in Pacemaker's lookup order: the first set that has a name wins.
 ///
-/// Of sets with the same score the last one wins, and a set with a rule counts when the rule holds
-/// (`lib/pengine/rules.c`; tried with `crm_resource --get-parameter`).
+/// Among sets with the same score the last one wins, and a set with a rule applies only while the rule is true
+/// (`lib/pengine/rules.c`; tested with `crm_resource --get-parameter`).
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Layers<'c>(Vec<&'c AttributeSet<'c>>);
+pub(crate) struct LayeredSets<'c>(Vec<&'c AttributeSet<'c>>);
 
-impl<'c> Layers<'c> {
-    /// `first` names the set that comes before all others whatever the scores.
+impl<'c> LayeredSets<'c> {
+    /// Sorts sets by precedence. The set with the id `first` precedes all others, regardless of scores.
     pub(crate) fn new(
         sets: impl IntoIterator<Item = &'c AttributeSet<'c>>,
         first: Option<&str>,
@@ -31,13 +31,13 @@ impl<'c> Layers<'c> {
         Self(sets)
     }
 
-    /// These sets, and behind them those of whatever the resource is in.
+    /// Appends the sets of a parent resource, with lower precedence.
     pub(crate) fn then(mut self, outer: Self) -> Self {
         self.0.extend(outer.0);
         self
     }
 
-    /// Every value that may be in force, of all names, in the order in which Pacemaker looks for them.
+    /// Returns every value that may take effect, in lookup order.
     pub(crate) fn all(&self, references: &References<'c>) -> Vec<Setting<'c>> {
         let most = self.0.iter().map(|set| set.pairs.len()).sum();
         let mut settings = Vec::with_capacity(most);
@@ -45,19 +45,19 @@ impl<'c> Layers<'c> {
             && set.has_each_name_once()
         {
             let pairs = set.pairs.iter();
-            settings.extend(pairs.filter_map(|pair| resolve(set, pair, references)));
+            settings.extend(pairs.filter_map(|pair| resolve_setting(set, pair, references)));
             return settings;
         }
         let mut decided = HashSet::default();
         decided.reserve(most);
         for set in &self.0 {
-            // A set with a rule decides nothing for those behind it.
+            // A conditional set does not override later sets.
             let mut with_rule = HashSet::default();
             for pair in &set.pairs {
-                let Some(found) = resolve(set, pair, references) else {
+                let Some(found) = resolve_setting(set, pair, references) else {
                     continue;
                 };
-                // Of two pairs of one name in a set the first counts.
+                // If a set repeats a name, the first value wins.
                 let counts = if found.conditional {
                     !decided.contains(found.name) && with_rule.insert(found.name)
                 } else {
@@ -71,7 +71,7 @@ impl<'c> Layers<'c> {
         settings
     }
 
-    /// The values that never count, each with the one of another set that always stands before it.
+    /// Returns the values that never take effect, each with the value from another set that always overrides it.
     pub(crate) fn hidden(&self, references: &References<'c>) -> Vec<(Setting<'c>, Setting<'c>)> {
         let mut decided: HashMap<&str, Setting<'c>> = HashMap::default();
         let mut hidden = Vec::new();
@@ -79,7 +79,7 @@ impl<'c> Layers<'c> {
             let mut own: HashMap<&str, Setting<'c>> = HashMap::default();
             let mut names = HashSet::default();
             let settings = set.pairs.iter();
-            for setting in settings.filter_map(|pair| resolve(set, pair, references)) {
+            for setting in settings.filter_map(|pair| resolve_setting(set, pair, references)) {
                 if !names.insert(setting.name) {
                     continue;
                 }
@@ -96,61 +96,61 @@ impl<'c> Layers<'c> {
         hidden
     }
 
-    /// Every value of every name, in the order in which Pacemaker looks for them, and the sets that they are in.
+    /// Returns all values in lookup order, including overridden ones, each with its set.
     pub(crate) fn settings(
         &self,
         references: &References<'c>,
     ) -> impl Iterator<Item = (&'c AttributeSet<'c>, Setting<'c>)> {
         self.0.iter().flat_map(move |set| {
             let pairs = set.pairs.iter();
-            pairs.filter_map(move |pair| Some((*set, resolve(set, pair, references)?)))
+            pairs.filter_map(move |pair| Some((*set, resolve_setting(set, pair, references)?)))
         })
     }
 
-    /// The value that is in force, or might be.
+    /// Returns the value of `name` that has the highest precedence.
     ///
-    /// A value in a set without a rule hides those behind it. One in a set with a rule is given when nothing stands
-    /// before it, and marked as conditional.
+    /// If that value is in a set with a rule, it may not apply, and is marked as conditional.
     pub(crate) fn get(&self, name: &str, references: &References<'c>) -> Option<Setting<'c>> {
         let mut settings = self.settings(references);
         settings.find_map(|(_, setting)| (setting.name == name).then_some(setting))
     }
 }
 
-/// What [`Layers::all`] finds, for resources, of which nearly every rule asks some value. A fence device shares them with
-/// its primitive.
+/// The cached result of [`LayeredSets::all`] for a resource, which nearly every lint rule queries. A fence device
+/// shares it with its primitive.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Possible<'c>(Option<Arc<[Setting<'c>]>>);
+pub(crate) struct PossibleSettings<'c>(Option<Arc<[Setting<'c>]>>);
 
-impl<'c> Possible<'c> {
-    pub(crate) fn new(layers: &Layers<'c>, references: &References<'c>) -> Self {
+impl<'c> PossibleSettings<'c> {
+    pub(crate) fn new(layers: &LayeredSets<'c>, references: &References<'c>) -> Self {
         let all = layers.all(references);
         Self((!all.is_empty()).then(|| all.into()))
     }
 
-    /// Every value of every name.
+    /// Returns every value that may take effect.
     pub(crate) fn all(&self) -> &[Setting<'c>] {
         self.0.as_deref().unwrap_or_default()
     }
 
-    /// Every value of a name: more than one where sets have rules.
-    pub(crate) fn of(&self, name: &str) -> impl Iterator<Item = Setting<'c>> {
+    /// Returns every value of `name` that may take effect. There can be several if sets have rules.
+    pub(crate) fn get_all(&self, name: &str) -> impl Iterator<Item = Setting<'c>> {
         let settings = self.all().iter();
         settings.filter(move |it| it.name == name).copied()
     }
 
-    /// The value that is in force, or might be: the same as [`Layers::get`].
+    /// Returns the value of `name` that has the highest precedence, like [`LayeredSets::get`].
     pub(crate) fn get(&self, name: &str) -> Option<Setting<'c>> {
         self.all().iter().find(|it| it.name == name).copied()
     }
 }
 
-/// The value of each name that [`Layers::get`] finds, for those that every resource or operation asks.
+/// The cached result of [`LayeredSets::get`] for each name, for the options and defaults that every resource or
+/// operation queries.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Defaults<'c>(HashMap<&'c str, Setting<'c>>);
+pub(crate) struct SettingsByName<'c>(HashMap<&'c str, Setting<'c>>);
 
-impl<'c> Defaults<'c> {
-    pub(crate) fn new(layers: &Layers<'c>, references: &References<'c>) -> Self {
+impl<'c> SettingsByName<'c> {
+    pub(crate) fn new(layers: &LayeredSets<'c>, references: &References<'c>) -> Self {
         let mut first = HashMap::default();
         for (_, setting) in layers.settings(references) {
             first.entry(setting.name).or_insert(setting);
@@ -158,7 +158,7 @@ impl<'c> Defaults<'c> {
         Self(first)
     }
 
-    /// The value that is in force, or might be.
+    /// Returns the value of `name` that has the highest precedence.
     pub(crate) fn get(&self, name: &str) -> Option<Setting<'c>> {
         self.0.get(name).copied()
     }
@@ -169,7 +169,7 @@ fn score(set: &AttributeSet<'_>) -> Score {
     score.unwrap_or(Score::ZERO)
 }
 
-fn resolve<'c>(
+fn resolve_setting<'c>(
     set: &'c AttributeSet<'c>,
     pair: &'c NvPair<'c>,
     references: &References<'c>,
@@ -177,7 +177,7 @@ fn resolve<'c>(
     let target = references.pair(pair);
     let name = pair.name.as_ref().or(target.name.as_ref())?;
     let value = target.value.as_ref()?;
-    // The word takes the place of a value that is not there (`lib/pengine/rules.c`).
+    // `#default` means that the value is unset (`lib/pengine/rules.c`).
     if value.as_str() == "#default" {
         return None;
     }

@@ -1,4 +1,4 @@
-//! What the cluster was when the document was written: its nodes.
+//! Interprets the status section: the state of the nodes when the document was saved.
 
 mod failures;
 mod history;
@@ -8,68 +8,68 @@ use std::cell::LazyCell;
 pub use failures::FailCount;
 pub use history::{Failure, History};
 
-use super::settings::Layers;
+use super::settings::LayeredSets;
 use super::{Cluster, ClusterNode, NodeKind};
 use crate::cib::{Attr, AttributeSet, NodeState, Setting};
 use crate::text::hash::{HashMap, HashSet};
 use crate::value::{Boolean, Scalar as _};
 
-/// What the status section has of one node.
+/// The entry for one node in the status section.
 #[derive(Debug, Clone, Copy)]
 pub struct NodeStatus<'c> {
-    /// The element.
+    /// The `<node_state>` element.
     pub state: &'c NodeState<'c>,
-    /// The name of the node; its id where the element has none. Empty where it has neither.
+    /// The node's name, or else its id. Empty if the element has neither.
     pub name: &'c str,
-    /// Whether the configuration has the node. None where the nodes are not known.
+    /// Whether the node is in the configuration, or `None` if the nodes are unknown.
     pub is_configured: Option<bool>,
-    /// What it is, where the configuration has it.
+    /// The kind of node, if it is in the configuration.
     pub kind: Option<NodeKind>,
 }
 
-/// Whether a node is a working part of the cluster.
+/// The membership state of a node, as the scheduler sees it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Membership {
-    /// It is.
+    /// The node is a full, active member.
     Online,
-    /// It has joined the others and is not ready yet.
+    /// The node is joining the cluster, but is not ready yet.
     Joining,
-    /// It is not, and need not be.
+    /// The node is down, and is not expected to be up.
     Offline,
-    /// It should be, and is not: it has to be fenced before anything is done that it could be in the way of.
+    /// The node's state is unexpected. It must be fenced before the cluster does anything that could conflict with it.
     Unclean(UncleanReason),
-    /// The document does not tell.
+    /// The document does not have enough information.
     Unknown,
 }
 
-/// Why a node is unclean.
+/// The reason why a node is unclean.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[doc(alias = "Lost")]
 pub enum UncleanReason {
-    /// Nobody has seen it.
+    /// The cluster has never seen the node.
     Unseen,
-    /// The others refused it.
+    /// The cluster rejected the node's request to join.
     Refused,
-    /// It has left the others without a word.
+    /// The node left the cluster unexpectedly.
     Gone,
-    /// It is there, and its controller is not.
+    /// The node is a corosync member, but its controller is offline.
     ControllerGone,
-    /// It neither is a member nor becomes one.
+    /// The node has not joined the controller group, and is not joining it.
     NotJoined,
-    /// Somebody asked for it (`terminate`).
+    /// Fencing was requested through the `terminate` attribute.
     Requested,
-    /// It is offline as it should be, but was not seen to stop what it ran.
+    /// The node is offline as expected, but its history shows resources that were never stopped.
     LeftRunning,
 }
 
 impl<'c> NodeStatus<'c> {
-    /// The sets of attributes that last until the node leaves.
+    /// Returns the node's transient attribute sets, which last until it leaves the cluster.
     pub fn transient_sets(&self) -> impl Iterator<Item = &'c AttributeSet<'c>> + use<'c> {
         let transient = self.state.transient_attributes.iter();
         transient.flat_map(|transient| &transient.instance_attributes)
     }
 
-    /// Whether it is a member of the cluster, and not a remote or guest node.
+    /// Returns whether this is a cluster node rather than a remote or guest node.
     pub fn is_member(&self) -> bool {
         let says_remote = self.state.remote_node.as_ref();
         let is_remote = says_remote.is_some_and(|attr| attr.get() == Ok(true));
@@ -77,9 +77,10 @@ impl<'c> NodeStatus<'c> {
     }
 }
 
-/// Whether a value of `in_ccm` or `crmd` says yes: a word, or since 2.1.7 the time since when. None for what Pacemaker
-/// takes for no without knowing it.
-fn says_yes(attr: &Attr<'_>, yes: &str, no: &str) -> Option<bool> {
+/// Parses `in_ccm` or `crmd`: the keyword `yes` or `no`, or a timestamp in Pacemaker 2.1.7 and later.
+///
+/// Returns `None` for any other value, which Pacemaker treats as false.
+fn parse_membership_flag(attr: &Attr<'_>, yes: &str, no: &str) -> Option<bool> {
     let text = attr.as_str();
     if text.eq_ignore_ascii_case(yes) {
         return Some(true);
@@ -92,20 +93,21 @@ fn says_yes(attr: &Attr<'_>, yes: &str, no: &str) -> Option<bool> {
 }
 
 impl NodeState<'_> {
-    /// Whether the node is a member of the cluster below Pacemaker (`in_ccm`). None where it does not say so.
+    /// Returns whether the node is a member at the cluster layer (`in_ccm`), or `None` if the attribute is missing or
+    /// invalid.
     pub fn is_in_cluster(&self) -> Option<bool> {
         let attr = self.in_ccm.as_ref()?;
-        says_yes(attr, "true", "false").or_else(|| Boolean::read(attr.as_str()).ok())
+        parse_membership_flag(attr, "true", "false").or_else(|| Boolean::read(attr.as_str()).ok())
     }
 
-    /// Whether its controller is there (`crmd`). None where it does not say so.
+    /// Returns whether the node's controller is online (`crmd`), or `None` if the attribute is missing or invalid.
     pub fn is_controller_online(&self) -> Option<bool> {
-        says_yes(self.crmd.as_ref()?, "online", "offline")
+        parse_membership_flag(self.crmd.as_ref()?, "online", "offline")
     }
 }
 
 impl<'c> Cluster<'c> {
-    /// What the status section has of the nodes, in the order of the document.
+    /// Returns the node entries of the status section, in document order.
     pub fn node_statuses(&self) -> Vec<NodeStatus<'c>> {
         let names = LazyCell::new(|| -> HashMap<&str, &str> {
             let nodes = self.cib.nodes();
@@ -135,7 +137,7 @@ impl<'c> Cluster<'c> {
         statuses.collect()
     }
 
-    /// The members that the status section does not have, although it has others.
+    /// Returns the cluster nodes that are missing from the status section, unless that section has no nodes at all.
     pub fn unseen_members(&self) -> Vec<&ClusterNode<'c>> {
         let statuses = self.node_statuses();
         if statuses.is_empty() {
@@ -152,19 +154,19 @@ impl<'c> Cluster<'c> {
             .collect()
     }
 
-    /// The value of an attribute that a node has until it leaves.
+    /// Returns the value of a transient node attribute.
     pub fn transient_attribute(&self, of: &NodeStatus<'c>, name: &str) -> Option<Setting<'c>> {
-        Layers::new(of.transient_sets(), None, &self.references).get(name, &self.references)
+        LayeredSets::new(of.transient_sets(), None, &self.references).get(name, &self.references)
     }
 
-    /// When the node was asked to stop (`shutdown`): anything but nothing and 0.
+    /// Returns the node's `shutdown` attribute if it requests a shutdown: any value but empty or 0.
     pub fn shutdown_request(&self, of: &NodeStatus<'c>) -> Option<Setting<'c>> {
         let setting = self.transient_attribute(of, "shutdown")?;
         let text = setting.value.as_str();
         (!matches!(text, "" | "0") && !setting.conditional).then_some(setting)
     }
 
-    /// When fencing of the node was asked for (`terminate`): a time, or yes.
+    /// Returns the node's `terminate` attribute if it requests fencing: a timestamp or a true value.
     pub fn fencing_request(&self, of: &NodeStatus<'c>) -> Option<Setting<'c>> {
         let setting = self.transient_attribute(of, "terminate")?;
         let text = setting.value.as_str();
@@ -173,8 +175,8 @@ impl<'c> Cluster<'c> {
         (asked && !setting.conditional).then_some(setting)
     }
 
-    /// What the status section has of the nodes, with whether each is a working part of the cluster: what
-    /// [`membership`](Self::membership) says, and that one which is offline may have left something running.
+    /// Returns each node entry of the status section with its [`membership`](Self::membership). An offline node that
+    /// may still run resources is reported as unclean.
     pub fn memberships(&self) -> Vec<(NodeStatus<'c>, Membership)> {
         let histories = self.histories();
         let running = histories.iter().filter(|history| history.is_left_running());
@@ -195,8 +197,8 @@ impl<'c> Cluster<'c> {
             .collect()
     }
 
-    /// Whether a member is a working part of the cluster, as the scheduler decides it (`lib/pengine/unpack.c`,
-    /// `determine_online_status`; tried with `crm_simulate`).
+    /// Returns a cluster node's membership state as the scheduler determines it (`determine_online_status` in
+    /// `lib/pengine/unpack.c`; tested with `crm_simulate`).
     pub fn membership(&self, of: &NodeStatus<'c>) -> Membership {
         let Some(is_fenced) = self.fencing_enabled().filter(|_| of.is_member()) else {
             return Membership::Unknown;

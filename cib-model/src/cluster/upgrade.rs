@@ -1,4 +1,4 @@
-//! What becomes of a configuration when Pacemaker is upgraded.
+//! Predicts how a Pacemaker upgrade changes a configuration.
 
 pub(super) mod dropped;
 pub(super) mod retired;
@@ -9,32 +9,32 @@ use crate::schema::validate;
 use crate::value::Version;
 use crate::xml::Root;
 
-/// The major versions of the schema that a document is transformed to. The minor ones only add.
+/// The major schema versions that have a transformation. Minor versions only add syntax.
 const MAJORS: [u16; 3] = [2, 3, 4];
 
-/// The upgrade of a cluster to a release of Pacemaker.
+/// The upgrade of a cluster to a newer Pacemaker release.
 ///
-/// Two things change what a configuration means. Code that no longer reads something: see [`reaches`](Self::reaches).
-/// And the transformations between the major versions of the schema, which a release applies in memory to whatever an
-/// older schema describes, and `cibadmin --upgrade` for good: see [`transforms`](Self::transforms).
+/// An upgrade changes the meaning of a configuration in two ways. The new release may no longer read a setting: see
+/// [`reaches`](Self::reaches). And a new major schema version has transformations, which the release applies in memory
+/// and `cibadmin --upgrade` applies permanently: see [`transforms`](Self::transforms).
 ///
 /// Source: Pacemaker's `xml/README.md` and `lib/common/schemas.c`.
 #[derive(Debug, Clone, Copy)]
 pub struct Upgrade {
     /// The release that the cluster is upgraded to.
     pub target: Version,
-    /// The platform that it is upgraded to, if that is known.
+    /// The platform that the cluster is upgraded to, if known.
     pub platform: Option<&'static Platform>,
-    /// The schema that the document names; none where it names none that is known.
+    /// The document's current schema, or `None` if `validate-with` is missing or unknown.
     pub from: Option<&'static Schema>,
-    /// The newest schema that the release knows.
+    /// The newest schema that the target release supports.
     pub to: Option<&'static Schema>,
-    /// Which of [`MAJORS`] the document is brought to by a transformation.
+    /// For each of [`MAJORS`], whether its transformation is applied to the document.
     transformed: [bool; MAJORS.len()],
 }
 
 impl Upgrade {
-    /// The upgrade of the cluster with this configuration.
+    /// Describes the upgrade of this configuration to the `target` release.
     pub fn new(parsed: &Parsed<'_>, target: Version) -> Self {
         let named = parsed.cib.validate_with.as_ref();
         let mut upgrade = Self {
@@ -48,15 +48,16 @@ impl Upgrade {
         upgrade
     }
 
-    /// The same upgrade, to a release that this platform ships.
+    /// Sets the platform that ships the target release.
     #[must_use]
     pub fn on(self, platform: Option<&'static Platform>) -> Self {
         Self { platform, ..self }
     }
 
-    /// A document that names no schema which Pacemaker knows is never transformed, and one that is valid by the new
-    /// schema as it is only has its `validate-with` changed. A section says nothing of its document: it is taken to be
-    /// of the oldest schema.
+    /// Returns whether the transformation to a major schema version is applied to the document.
+    ///
+    /// A document with an unknown schema is never transformed, and one that is already valid under the new schema only
+    /// gets a new `validate-with`. A lone section has no schema, and is assumed to use the oldest.
     ///
     /// Source: `update_validation()` in Pacemaker's `lib/common/schemas.c`, and `cibadmin --upgrade` 2.1.5.
     fn is_transformed(&self, parsed: &Parsed<'_>, major: u16) -> bool {
@@ -72,19 +73,19 @@ impl Upgrade {
             && schema.is_some_and(|schema| !validate(parsed, schema).is_empty())
     }
 
-    /// Whether the cluster will run this release or a later one.
+    /// Returns whether the target is `release` or later.
     pub fn reaches(self, release: Version) -> bool {
         self.target >= release
     }
 
-    /// Whether the document is transformed on the way to this schema, the first of a major version.
+    /// Returns whether the upgrade transforms the document to `schema`, which is the first of a major version.
     pub fn transforms(self, schema: Version) -> bool {
         let at = MAJORS.iter().position(|major| *major == schema.major);
         at.is_some_and(|at| self.transformed.get(at) == Some(&true))
     }
 
-    /// Whether the schema that the document names has what this schema brought. Where it names none that is known,
-    /// nothing is refused.
+    /// Returns whether the document's current schema allows the syntax that `schema` introduced. An unknown schema
+    /// allows everything.
     pub fn may_write(self, schema: Version) -> bool {
         self.from.is_none_or(|from| from.version >= schema)
     }

@@ -1,8 +1,9 @@
-//! Which mandatory colocations cannot hold: those of resources that no node may run together, and those of resources
-//! that must be both together and apart.
+//! Finds mandatory colocations that cannot be satisfied: either no node may run the resources together, or they must be
+//! both together and apart.
 //!
-//! Resources that must be together, by constraints or because they are members of one group, are one crowd. Every
-//! crowd knows the nodes that none of its members is banned from, so that each constraint is looked at once.
+//! Resources that must run together, because of constraints or group membership, form one component of a union-find
+//! structure. Each component tracks the nodes that none of its resources is banned from, so each constraint is visited
+//! once.
 
 use std::collections::VecDeque;
 
@@ -13,70 +14,71 @@ use crate::cluster::{Cluster, ClusterResource, ResourceElement};
 use crate::text::hash::{HashMap, HashSet};
 use crate::value::Role;
 
-/// How far a way from one resource to another is looked for, and how many places are named.
-const MOST_STEPS: usize = 1000;
-const MOST_REASONS: usize = 8;
+/// The maximum length of a reported path between two resources.
+const MAX_STEPS: usize = 1000;
+const MAX_REASONS: usize = 8;
 
-/// Mandatory colocations that cannot hold.
+/// A set of mandatory colocations that cannot be satisfied.
 #[derive(Debug, Clone)]
 pub enum ColocationConflict<'v, 'c> {
-    /// No node may run both resources of the pair, with all that must be with them.
+    /// No node may run both resources of a pair, together with everything that is colocated with them.
     NoCommonNode {
-        /// The pair: with the constraints before it in the document there was still a node.
+        /// The first pair, in document order, that leaves no common node.
         pair: ColocatedPair<'v, 'c>,
-        /// What keeps whom off nodes; not all where there are many.
+        /// The bans that exclude the nodes, each with the id of the banned resource. A long list is truncated.
         bans: Vec<(&'c str, &'c Location<'c>)>,
     },
     /// No node may run all members of a group.
     GroupWithoutNode {
         /// The group.
         group: &'v ClusterResource<'c>,
-        /// What keeps whom off nodes; not all where there are many.
+        /// The bans that exclude the nodes, each with the id of the banned resource. A long list is truncated.
         bans: Vec<(&'c str, &'c Location<'c>)>,
     },
-    /// Two resources must be together, and must not.
+    /// Two resources are required to run both together and apart.
     Opposite(AntiColocationConflict<'v, 'c>),
 }
 
-/// A pair that must be apart, and what says that it must be together.
+/// An anti-colocated pair of resources, with the links that force them onto the same node.
 #[derive(Debug, Clone)]
 #[doc(alias = "Apart")]
 pub struct AntiColocationConflict<'v, 'c> {
     /// The pair that must be apart.
     pub pair: ColocatedPair<'v, 'c>,
-    /// The way from one to the other; nothing where it is very long.
+    /// The chain of links from one resource to the other. Empty if the chain is too long.
     pub ties: Vec<ColocationLink<'v, 'c>>,
 }
 
-/// What makes two resources run together.
+/// A reason why two resources must run on the same node.
 #[derive(Debug, Clone, Copy)]
 #[doc(alias = "Tie")]
 pub enum ColocationLink<'v, 'c> {
-    /// A constraint.
+    /// A mandatory colocation constraint.
     Colocation(&'c Colocation<'c>),
-    /// A group that they are in.
+    /// A group that contains both resources.
     Group(&'v ClusterResource<'c>),
 }
 
 impl<'c> Cluster<'c> {
-    /// The mandatory colocations that cannot hold. Location constraints count as far as they ban for sure.
+    /// Returns the mandatory colocations that cannot be satisfied. Of the location constraints, only definite bans
+    /// count.
     pub fn colocation_conflicts(&self) -> Vec<ColocationConflict<'_, 'c>> {
         let pairs = self.colocations();
-        let mut crowds = Crowds::new(self, &pairs);
+        let mut components = Components::new(self, &pairs);
         for group in self.resources().iter().filter(|it| it.is_group()) {
-            crowds.add_group(group);
+            components.add_group(group);
         }
         for pair in pairs.iter().filter(|pair| pair.is_together()) {
-            crowds.add_pair(pair);
+            components.add_pair(pair);
         }
-        crowds.find_stranded_clones(&pairs);
-        crowds.find_opposites(&pairs);
-        crowds.found
+        components.find_unplaceable_clones(&pairs);
+        components.find_anti_colocation_conflicts(&pairs);
+        components.found
     }
 }
 
-/// Whether Pacemaker heeds an end of a colocation: what cannot be promoted never has another role.
-fn counts(cluster: &Cluster<'_>, end: &Colocated<'_, '_>) -> bool {
+/// Returns whether one side of a colocation can take effect. A role other than `Started` needs a promotable resource.
+fn can_take_effect(cluster: &Cluster<'_>, end: &Colocated<'_, '_>) -> bool {
     match end.role {
         None => true,
         Some(Role::Promoted | Role::Unpromoted) => {
@@ -86,30 +88,30 @@ fn counts(cluster: &Cluster<'_>, end: &Colocated<'_, '_>) -> bool {
     }
 }
 
-/// How far a resource is from the first of its crowd, and the next one on the way there.
-type Branch<'v, 'c> = (usize, Option<(usize, ColocationLink<'v, 'c>)>);
+/// A resource's depth in the spanning tree of its component, and its parent with the link to it.
+type TreeEntry<'v, 'c> = (usize, Option<(usize, ColocationLink<'v, 'c>)>);
 
-struct Crowds<'v, 'c> {
+struct Components<'v, 'c> {
     cluster: &'v Cluster<'c>,
-    /// The next resource towards the one that stands for the crowd, or itself.
-    towards: Vec<usize>,
-    /// Of those that stand for a crowd: the nodes that are left.
-    reach: HashMap<usize, NodeSet>,
-    /// Those for whose crowd no node is left; said, or somebody else's problem.
-    stranded: HashSet<usize>,
-    /// Which ties made the crowds what they are.
+    /// The union-find parent of each resource. The root of a component is its own parent.
+    parents: Vec<usize>,
+    /// For each component root, the nodes that are still allowed.
+    allowed: HashMap<usize, NodeSet>,
+    /// The components with no allowed node. They are already reported, here or by another check.
+    unplaceable: HashSet<usize>,
+    /// The links that merged the components, as adjacency lists.
     ties: HashMap<usize, Vec<(usize, ColocationLink<'v, 'c>)>>,
     found: Vec<ColocationConflict<'v, 'c>>,
 }
 
-impl<'v, 'c> Crowds<'v, 'c> {
+impl<'v, 'c> Components<'v, 'c> {
     fn new(cluster: &'v Cluster<'c>, pairs: &[ColocatedPair<'v, 'c>]) -> Self {
         let resources = cluster.resources();
-        let mut crowds = Self {
+        let mut components = Self {
             cluster,
-            towards: (0..resources.len()).collect(),
-            reach: HashMap::default(),
-            stranded: HashSet::default(),
+            parents: (0..resources.len()).collect(),
+            allowed: HashMap::default(),
+            unplaceable: HashSet::default(),
             ties: HashMap::default(),
             found: Vec::new(),
         };
@@ -118,7 +120,7 @@ impl<'v, 'c> Crowds<'v, 'c> {
             .flat_map(|pair| [pair.dependent.resource.at, pair.primary.resource.at])
             .collect();
         for resource in resources {
-            // What is in a clone or bundle is meant by that; an instance needs a node for all of it.
+            // A clone or bundle represents the resources in it: an instance needs a node that can run all of them.
             let named = if cluster.is_instance(resource) {
                 cluster.outermost(resource).at
             } else {
@@ -126,55 +128,55 @@ impl<'v, 'c> Crowds<'v, 'c> {
             };
             let is_tied = paired.contains(&named) || cluster.container_of(resource).is_some();
             let primitive = cluster.resolved(resource).filter(|_| is_tied);
-            let Some(reach) = primitive.and_then(|it| cluster.reach(it)) else {
+            let Some(allowed) = primitive.and_then(|it| cluster.allowed_nodes(it)) else {
                 continue;
             };
-            if reach.is_empty() {
-                crowds.stranded.insert(named);
+            if allowed.is_empty() {
+                components.unplaceable.insert(named);
             }
-            crowds.limit(named, &reach);
+            components.restrict_nodes(named, &allowed);
         }
-        crowds
+        components
     }
 
-    /// Takes nodes away from a crowd: whether none is left that was.
-    fn limit(&mut self, of: usize, to: &NodeSet) -> bool {
-        if let Some(reach) = self.reach.get_mut(&of) {
-            reach.keep(to);
+    /// Restricts a component to the nodes in `to`. Returns `true` if this removes its last allowed node.
+    fn restrict_nodes(&mut self, of: usize, to: &NodeSet) -> bool {
+        if let Some(allowed) = self.allowed.get_mut(&of) {
+            allowed.intersect_with(to);
         } else {
-            self.reach.insert(of, to.clone());
+            self.allowed.insert(of, to.clone());
         }
-        self.reach.get(&of).is_some_and(NodeSet::is_empty) && self.stranded.insert(of)
+        self.allowed.get(&of).is_some_and(NodeSet::is_empty) && self.unplaceable.insert(of)
     }
 
-    fn crowd(&mut self, of: usize) -> usize {
-        let mut crowd = of;
-        while let Some(next) = self.towards.get(crowd).filter(|next| **next != crowd) {
-            crowd = *next;
+    fn find_root(&mut self, of: usize) -> usize {
+        let mut root = of;
+        while let Some(next) = self.parents.get(root).filter(|next| **next != root) {
+            root = *next;
         }
         let mut at = of;
-        while let Some(next) = self.towards.get_mut(at).filter(|next| **next != crowd) {
-            at = std::mem::replace(next, crowd);
+        while let Some(next) = self.parents.get_mut(at).filter(|next| **next != root) {
+            at = std::mem::replace(next, root);
         }
-        crowd
+        root
     }
 
-    /// Makes two crowds one: whether no node is left for it, and there was one for each.
-    fn join(&mut self, one: usize, other: usize, tie: ColocationLink<'v, 'c>) -> bool {
-        let (to, from) = (self.crowd(one), self.crowd(other));
+    /// Merges two components. Returns `true` if each had an allowed node, but they have none in common.
+    fn merge(&mut self, one: usize, other: usize, tie: ColocationLink<'v, 'c>) -> bool {
+        let (to, from) = (self.find_root(one), self.find_root(other));
         if to == from {
             return false;
         }
         self.ties.entry(one).or_default().push((other, tie));
         self.ties.entry(other).or_default().push((one, tie));
-        if let Some(towards) = self.towards.get_mut(from) {
-            *towards = to;
+        if let Some(parents) = self.parents.get_mut(from) {
+            *parents = to;
         }
-        if self.stranded.contains(&from) {
-            self.stranded.insert(to);
+        if self.unplaceable.contains(&from) {
+            self.unplaceable.insert(to);
         }
-        let reach = self.reach.remove(&from);
-        reach.is_some_and(|reach| self.limit(to, &reach))
+        let allowed = self.allowed.remove(&from);
+        allowed.is_some_and(|allowed| self.restrict_nodes(to, &allowed))
     }
 
     fn add_group(&mut self, group: &'v ClusterResource<'c>) {
@@ -186,7 +188,7 @@ impl<'v, 'c> Crowds<'v, 'c> {
         let mut is_split = false;
         for member in cluster.members_of(group) {
             if !is_instance {
-                is_split |= self.join(group.at, member.at, ColocationLink::Group(group));
+                is_split |= self.merge(group.at, member.at, ColocationLink::Group(group));
             }
         }
         if is_split {
@@ -199,27 +201,30 @@ impl<'v, 'c> Crowds<'v, 'c> {
     fn add_pair(&mut self, pair: &ColocatedPair<'v, 'c>) {
         let cluster = self.cluster;
         let (one, other) = (pair.dependent, pair.primary);
-        if !counts(cluster, &one) || !counts(cluster, &other) {
+        if !can_take_effect(cluster, &one) || !can_take_effect(cluster, &other) {
             return;
         }
-        let is_split = match (is_single(one.resource), is_single(other.resource)) {
+        let is_split = match (
+            runs_on_one_node(one.resource),
+            runs_on_one_node(other.resource),
+        ) {
             (true, true) => {
                 let tie = ColocationLink::Colocation(pair.colocation);
-                self.join(one.resource.at, other.resource.at, tie)
+                self.merge(one.resource.at, other.resource.at, tie)
             }
             (true, false) => {
-                let reach = self.reach.get(&other.resource.at).cloned();
-                let crowd = self.crowd(one.resource.at);
-                let is_other_stranded = self.stranded.contains(&other.resource.at);
-                let is_split = reach.is_some_and(|reach| self.limit(crowd, &reach));
+                let allowed = self.allowed.get(&other.resource.at).cloned();
+                let root = self.find_root(one.resource.at);
+                let is_other_stranded = self.unplaceable.contains(&other.resource.at);
+                let is_split = allowed.is_some_and(|allowed| self.restrict_nodes(root, &allowed));
                 is_split && !is_other_stranded
             }
-            // Looked at when all crowds are known.
+            // A clone or bundle as the dependent is checked later, when all components are complete.
             (false, _) => false,
         };
         if is_split {
             let mut bans = self.bans(one.resource.at);
-            if !is_single(other.resource) {
+            if !runs_on_one_node(other.resource) {
                 self.add_bans_of(other.resource, &mut bans);
             }
             let pair = *pair;
@@ -228,25 +233,26 @@ impl<'v, 'c> Crowds<'v, 'c> {
         }
     }
 
-    /// Clones that must be with something that runs on no node that they may run on.
-    fn find_stranded_clones(&mut self, pairs: &[ColocatedPair<'v, 'c>]) {
+    /// Finds clones that are colocated with a resource that can run on none of the clone's allowed nodes.
+    fn find_unplaceable_clones(&mut self, pairs: &[ColocatedPair<'v, 'c>]) {
         for pair in pairs.iter().filter(|pair| pair.is_together()) {
             let (one, other) = (pair.dependent, pair.primary);
-            let is_heeded = counts(self.cluster, &one) && counts(self.cluster, &other);
-            if is_single(one.resource) || !is_heeded {
+            let is_effective =
+                can_take_effect(self.cluster, &one) && can_take_effect(self.cluster, &other);
+            if runs_on_one_node(one.resource) || !is_effective {
                 continue;
             }
-            let crowd = self.crowd(other.resource.at);
-            if self.stranded.contains(&crowd) || self.stranded.contains(&one.resource.at) {
+            let root = self.find_root(other.resource.at);
+            if self.unplaceable.contains(&root) || self.unplaceable.contains(&one.resource.at) {
                 continue;
             }
-            let (Some(reach), Some(needed)) =
-                (self.reach.get(&one.resource.at), self.reach.get(&crowd))
+            let (Some(allowed), Some(needed)) =
+                (self.allowed.get(&one.resource.at), self.allowed.get(&root))
             else {
                 continue;
             };
-            let mut left = reach.clone();
-            left.keep(needed);
+            let mut left = allowed.clone();
+            left.intersect_with(needed);
             if left.is_empty() {
                 let mut bans = self.bans(other.resource.at);
                 self.add_bans_of(one.resource, &mut bans);
@@ -257,25 +263,29 @@ impl<'v, 'c> Crowds<'v, 'c> {
         }
     }
 
-    fn find_opposites(&mut self, pairs: &[ColocatedPair<'v, 'c>]) {
+    fn find_anti_colocation_conflicts(&mut self, pairs: &[ColocatedPair<'v, 'c>]) {
         let cluster = self.cluster;
-        let branches = self.branches();
+        let spanning_forest = self.spanning_forest();
         let mut together = HashMap::default();
         for pair in pairs.iter().filter(|pair| pair.is_together()) {
-            together.insert(ends(pair), pair.colocation);
+            together.insert(unordered_key(pair), pair.colocation);
         }
         for pair in pairs.iter().filter(|pair| pair.is_apart()) {
             let (one, other) = (pair.dependent, pair.primary);
-            let is_heeded = counts(cluster, &one) && counts(cluster, &other);
-            if !is_heeded || is_within(cluster, one.resource, other.resource) {
+            let is_effective = can_take_effect(cluster, &one) && can_take_effect(cluster, &other);
+            if !is_effective || are_same_or_nested(cluster, one.resource, other.resource) {
                 continue;
             }
-            let direct = together.get(&ends(pair));
+            let direct = together.get(&unordered_key(pair));
             let ties = match direct {
                 Some(colocation) => vec![ColocationLink::Colocation(colocation)],
-                None if !is_single(one.resource) || !is_single(other.resource) => continue,
-                None if self.crowd(one.resource.at) != self.crowd(other.resource.at) => continue,
-                None => way(&branches, one.resource.at, other.resource.at),
+                None if !runs_on_one_node(one.resource) || !runs_on_one_node(other.resource) => {
+                    continue;
+                }
+                None if self.find_root(one.resource.at) != self.find_root(other.resource.at) => {
+                    continue;
+                }
+                None => path_between(&spanning_forest, one.resource.at, other.resource.at),
             };
             let pair = *pair;
             let found = ColocationConflict::Opposite(AntiColocationConflict { pair, ties });
@@ -283,29 +293,30 @@ impl<'v, 'c> Crowds<'v, 'c> {
         }
     }
 
-    /// Every resource in a crowd with how far it is from the first of the crowd, and the tie that leads there. Ties join
-    /// only what was not together before, so that there is one way between any two.
-    fn branches(&self) -> HashMap<usize, Branch<'v, 'c>> {
-        let mut branches = HashMap::default();
-        for root in 0..self.towards.len() {
-            if !self.ties.contains_key(&root) || branches.contains_key(&root) {
+    /// Builds a spanning tree of each component, with the depth and parent link of every resource.
+    ///
+    /// Links only join separate components, so there is exactly one path between any two resources.
+    fn spanning_forest(&self) -> HashMap<usize, TreeEntry<'v, 'c>> {
+        let mut spanning_forest = HashMap::default();
+        for root in 0..self.parents.len() {
+            if !self.ties.contains_key(&root) || spanning_forest.contains_key(&root) {
                 continue;
             }
-            branches.insert(root, (0, None));
+            spanning_forest.insert(root, (0, None));
             let mut queue = VecDeque::from([(root, 0)]);
-            while let Some((at, far)) = queue.pop_front() {
+            while let Some((at, depth)) = queue.pop_front() {
                 for (next, tie) in self.ties.get(&at).into_iter().flatten() {
-                    branches.entry(*next).or_insert_with(|| {
-                        queue.push_back((*next, far + 1));
-                        (far + 1, Some((at, *tie)))
+                    spanning_forest.entry(*next).or_insert_with(|| {
+                        queue.push_back((*next, depth + 1));
+                        (depth + 1, Some((at, *tie)))
                     });
                 }
             }
         }
-        branches
+        spanning_forest
     }
 
-    /// For each node something that keeps a member of the crowd off it.
+    /// Collects the bans that exclude the resources of a component from nodes.
     fn bans(&self, of: usize) -> Vec<(&'c str, &'c Location<'c>)> {
         let mut seen = HashSet::from_iter([of]);
         let mut queue = VecDeque::from([of]);
@@ -319,57 +330,57 @@ impl<'v, 'c> Crowds<'v, 'c> {
                     queue.push_back(*next);
                 }
             }
-            if bans.len() >= MOST_REASONS {
+            if bans.len() >= MAX_REASONS {
                 break;
             }
         }
         bans
     }
 
-    /// The bans of a resource, or of the first primitive in a clone or bundle.
+    /// Adds the bans of a primitive, or of the first primitive in a clone or bundle, to `bans`.
     fn add_bans_of(
         &self,
         resource: &ClusterResource<'c>,
         bans: &mut Vec<(&'c str, &'c Location<'c>)>,
     ) {
         let cluster = self.cluster;
-        // The members of a group are in its crowd themselves.
+        // Skip groups: their members are in the same component, and add their own bans.
         let primitive = cluster.first_primitive(resource);
         let Some(primitive) = primitive.filter(|_| !resource.is_group()) else {
             return;
         };
-        let Some(reach) = cluster.reach(primitive) else {
+        let Some(allowed) = cluster.allowed_nodes(primitive) else {
             return;
         };
-        let places = 0..cluster.nodes().map_or(0, <[_]>::len);
-        for place in places.filter(|place| !reach.contains(*place)) {
-            let Some(ban) = cluster.ban_at(primitive, place) else {
+        let indexes = 0..cluster.nodes().map_or(0, <[_]>::len);
+        for index in indexes.filter(|index| !allowed.contains(*index)) {
+            let Some(ban) = cluster.ban_at(primitive, index) else {
                 continue;
             };
             let is_new = !bans.iter().any(|(_, known)| std::ptr::eq(*known, ban));
-            if is_new && bans.len() < MOST_REASONS {
+            if is_new && bans.len() < MAX_REASONS {
                 bans.push((resource.id(), ban));
             }
         }
     }
 }
 
-/// The ties that lead from one resource to another in the same crowd; nothing where the way is very long.
-fn way<'v, 'c>(
-    branches: &HashMap<usize, Branch<'v, 'c>>,
+/// Returns the links from one resource to another in the same component, or an empty list if the path is too long.
+fn path_between<'v, 'c>(
+    spanning_forest: &HashMap<usize, TreeEntry<'v, 'c>>,
     from: usize,
     to: usize,
 ) -> Vec<ColocationLink<'v, 'c>> {
     let (mut ends, mut ways) = ([from, to], [Vec::new(), Vec::new()]);
     while ends[0] != ends[1] {
-        let far = ends.map(|end| branches.get(&end).map_or(0, |(far, _)| *far));
-        let deeper = usize::from(far[1] > far[0]);
-        let Some((_, Some((next, tie)))) = branches.get(&ends[deeper]) else {
+        let depth = ends.map(|end| spanning_forest.get(&end).map_or(0, |(depth, _)| *depth));
+        let deeper = usize::from(depth[1] > depth[0]);
+        let Some((_, Some((next, tie)))) = spanning_forest.get(&ends[deeper]) else {
             return Vec::new();
         };
         ends[deeper] = *next;
         ways[deeper].push(*tie);
-        if ways[deeper].len() > MOST_STEPS {
+        if ways[deeper].len() > MAX_STEPS {
             return Vec::new();
         }
     }
@@ -378,8 +389,8 @@ fn way<'v, 'c>(
     way
 }
 
-/// A pair that means the same whichever end comes first.
-fn ends(pair: &ColocatedPair<'_, '_>) -> [(usize, u8); 2] {
+/// Returns a key for a colocated pair that does not depend on which side is the dependent.
+fn unordered_key(pair: &ColocatedPair<'_, '_>) -> [(usize, u8); 2] {
     let end = |end: &Colocated<'_, '_>| {
         let role = match end.role {
             None => 0,
@@ -393,16 +404,16 @@ fn ends(pair: &ColocatedPair<'_, '_>) -> [(usize, u8); 2] {
     ends
 }
 
-/// Whether it runs on one node as a whole: no clone, no bundle.
-fn is_single(resource: &ClusterResource<'_>) -> bool {
+/// Returns whether the resource runs on a single node, unlike a clone or bundle.
+fn runs_on_one_node(resource: &ClusterResource<'_>) -> bool {
     matches!(
         resource.element,
         ResourceElement::Primitive(_) | ResourceElement::Group(_)
     )
 }
 
-/// Whether one is the other, or in it.
-fn is_within<'c>(
+/// Returns whether the two resources are the same, or one directly contains the other.
+fn are_same_or_nested<'c>(
     cluster: &Cluster<'c>,
     one: &ClusterResource<'c>,
     other: &ClusterResource<'c>,

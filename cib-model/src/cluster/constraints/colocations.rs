@@ -1,81 +1,82 @@
-//! Colocation constraints as Pacemaker takes them apart: one resource with another.
+//! Expands colocation constraints into pairs of a dependent and a primary resource, as Pacemaker does.
 
 use crate::cib::{Attr, Colocation, ResourceSet};
 use crate::cluster::{Cluster, ClusterResource, ConstraintTarget};
 use crate::value::{Boolean, IdRef, Role, Scalar as _, Score};
 
-/// More pairs of one constraint than anybody means; the product of two sets must not cost memory.
-const MOST_PAIRS: usize = 10_000;
+/// The maximum number of pairs for one constraint. It bounds the memory for the product of two huge sets.
+const MAX_PAIRS: usize = 10_000;
 
-/// One resource that is placed by another, by one colocation constraint.
+/// A dependent resource and the primary resource that one colocation constraint places it relative to.
 #[derive(Debug, Clone, Copy)]
 pub struct ColocatedPair<'v, 'c> {
     /// The constraint.
     pub colocation: &'c Colocation<'c>,
-    /// The one that is placed.
+    /// The dependent resource (`rsc`), which follows the primary.
     pub dependent: Colocated<'v, 'c>,
-    /// The one that it is placed by.
+    /// The primary resource (`with-rsc`), which is placed first.
     pub primary: Colocated<'v, 'c>,
-    /// How much; None where the text is no score.
+    /// The colocation score, or `None` if it is invalid.
     pub score: Option<Score>,
 }
 
-/// One end of a colocation.
+/// One side of a colocation: a resource and its role.
 #[derive(Debug, Clone, Copy)]
 pub struct Colocated<'v, 'c> {
     /// The resource.
     pub resource: &'v ClusterResource<'c>,
-    /// The role in which it is meant; None for any.
+    /// The role that the colocation applies to, or `None` for any role.
     pub role: Option<Role>,
-    /// The name that means it.
+    /// The attribute that refers to the resource, directly or through a tag or template.
     pub name: &'c Attr<'c, IdRef>,
 }
 
 impl ColocatedPair<'_, '_> {
-    /// Whether the constraint is about nodes, and holds always: not about what another attribute of nodes has in
-    /// common, and not limited in time.
+    /// Returns whether the constraint compares node names and always applies: it has no other `node-attribute` and no
+    /// `<lifetime>`.
     pub fn is_about_nodes(&self) -> bool {
         let attribute = self.colocation.node_attribute.as_ref();
         attribute.is_none_or(|name| name.as_str() == "#uname") && self.colocation.lifetime.is_none()
     }
 
-    /// Whether both must run on the same node.
+    /// Returns whether both resources must run on the same node.
     pub fn is_together(&self) -> bool {
         self.score == Some(Score::INFINITY) && self.is_about_nodes()
     }
 
-    /// Whether the dependent must not run on the node of the other.
+    /// Returns whether the dependent must not run on the primary's node.
     pub fn is_apart(&self) -> bool {
         self.score == Some(Score::MINUS_INFINITY) && self.is_about_nodes()
     }
 }
 
-/// One set of a constraint with its resources.
-struct Members<'v, 'c> {
+/// A resource set of a colocation constraint, with its references resolved.
+struct ColocationSet<'v, 'c> {
     all: Vec<Colocated<'v, 'c>>,
     is_sequential: bool,
-    /// Whether each is placed by the one after it: the old `ordering="listed"`.
+    /// Whether each member depends on the next one, as with the legacy `ordering="listed"`.
     is_listed: bool,
     score: Option<&'c Attr<'c, Score>>,
 }
 
 impl<'c> Cluster<'c> {
-    /// Every colocation that Pacemaker does not drop, as pairs: those of sets as `lib/pacemaker/
-    /// pcmk_sched_colocation.c` makes them (tried with `crm_simulate`). A constraint whose resources are not all there
-    /// is left out.
+    /// Returns all colocations that Pacemaker accepts, as pairs. Constraints that refer to a missing resource are
+    /// skipped.
+    ///
+    /// Sets are expanded as in `lib/pacemaker/pcmk_sched_colocation.c` (tested with `crm_simulate`).
     pub fn colocations(&self) -> Vec<ColocatedPair<'_, 'c>> {
         let mut pairs = Vec::new();
         for colocation in self.cib.colocations() {
             if colocation.resource_sets.is_empty() {
-                self.add_simple(colocation, &mut pairs);
+                self.add_simple_colocation(colocation, &mut pairs);
             } else {
-                self.add_sets(colocation, &mut pairs);
+                self.add_set_colocation(colocation, &mut pairs);
             }
         }
         pairs
     }
 
-    fn add_simple<'v>(
+    fn add_simple_colocation<'v>(
         &'v self,
         colocation: &'c Colocation<'c>,
         pairs: &mut Vec<ColocatedPair<'v, 'c>>,
@@ -90,24 +91,24 @@ impl<'c> Cluster<'c> {
             return;
         };
         let is_many =
-            |meant: &ConstraintTarget<'_, '_>| !matches!(meant, ConstraintTarget::Resource(_));
+            |target: &ConstraintTarget<'_, '_>| !matches!(target, ConstraintTarget::Resource(_));
         // Pacemaker ignores a constraint between two templates or tags.
         if is_many(&dependents) && is_many(&primaries) {
             return;
         }
-        let score = score_of(colocation.score.as_ref());
-        for dependent in self.named(&dependents) {
-            for primary in self.named(&primaries) {
+        let score = parse_score(colocation.score.as_ref());
+        for dependent in self.addressable_resources(&dependents) {
+            for primary in self.addressable_resources(&primaries) {
                 pairs.push(ColocatedPair {
                     colocation,
                     dependent: Colocated {
                         resource: dependent,
-                        role: role_of(colocation.rsc_role.as_ref()),
+                        role: parse_role(colocation.rsc_role.as_ref()),
                         name: rsc,
                     },
                     primary: Colocated {
                         resource: primary,
-                        role: role_of(colocation.with_rsc_role.as_ref()),
+                        role: parse_role(colocation.with_rsc_role.as_ref()),
                         name: with,
                     },
                     score,
@@ -116,25 +117,28 @@ impl<'c> Cluster<'c> {
         }
     }
 
-    /// What is meant and can be named.
-    fn named<'v>(&'v self, meant: &ConstraintTarget<'v, 'c>) -> Vec<&'v ClusterResource<'c>> {
-        let resources = meant.resources().iter().copied();
+    /// Returns the resources of a constraint target, except those inside a clone or bundle.
+    fn addressable_resources<'v>(
+        &'v self,
+        target: &ConstraintTarget<'v, 'c>,
+    ) -> Vec<&'v ClusterResource<'c>> {
+        let resources = target.resources().iter().copied();
         resources
             .filter(|resource| !self.is_instance(resource))
             .collect()
     }
 
-    fn add_sets<'v>(
+    fn add_set_colocation<'v>(
         &'v self,
         colocation: &'c Colocation<'c>,
         pairs: &mut Vec<ColocatedPair<'v, 'c>>,
     ) {
         let own = colocation.resource_sets.iter();
         let members: Option<Vec<_>> = own
-            .map(|set| self.members_of_set(self.resource_set(set)))
+            .map(|set| self.resolve_colocation_set(self.resource_set(set)))
             .collect();
         let Some(members) = members else { return };
-        let most = pairs.len() + MOST_PAIRS;
+        let most = pairs.len() + MAX_PAIRS;
         let mut add = |dependent, primary, score| {
             pairs.push(ColocatedPair {
                 colocation,
@@ -145,35 +149,39 @@ impl<'c> Cluster<'c> {
             pairs.len() < most
         };
         for set in &members {
-            let score = score_of(set.score.or(colocation.score.as_ref()));
-            add_within(set, score, &mut add);
+            let score = parse_score(set.score.or(colocation.score.as_ref()));
+            add_pairs_within_set(set, score, &mut add);
         }
-        let score = score_of(colocation.score.as_ref());
+        let score = parse_score(colocation.score.as_ref());
         for neighbours in members.windows(2) {
             if let [dependents, primaries] = neighbours {
-                add_between(dependents, primaries, score, &mut add);
+                add_pairs_between_sets(dependents, primaries, score, &mut add);
             }
         }
     }
 
-    /// The resources of a set. None where one is missing: then Pacemaker drops the constraint, or what is left of it.
-    fn members_of_set<'v>(&'v self, set: &'c ResourceSet<'c>) -> Option<Members<'v, 'c>> {
+    /// Resolves the resources of a set. Returns `None` if one is missing, because Pacemaker then drops the constraint,
+    /// or the rest of it.
+    fn resolve_colocation_set<'v>(
+        &'v self,
+        set: &'c ResourceSet<'c>,
+    ) -> Option<ColocationSet<'v, 'c>> {
         let mut all = Vec::new();
         for name in set.references.iter().filter_map(|it| it.id.as_ref()) {
-            let meant = self.meaning_of(name.as_str())?;
-            let resources = self.named(&meant);
+            let target = self.meaning_of(name.as_str())?;
+            let resources = self.addressable_resources(&target);
             if resources.is_empty() {
                 return None;
             }
             all.extend(resources.into_iter().map(|resource| Colocated {
                 resource,
-                role: role_of(set.role.as_ref()),
+                role: parse_role(set.role.as_ref()),
                 name,
             }));
         }
         let sequential = set.sequential.as_ref();
         let is_sequential = sequential.is_none_or(|it| Boolean::read(it.as_str()) == Ok(true));
-        Some(Members {
+        Some(ColocationSet {
             all,
             is_sequential,
             is_listed: set
@@ -185,9 +193,10 @@ impl<'c> Cluster<'c> {
     }
 }
 
-/// Each member with the one before it, or the other way round where the set says so; where they are kept apart, with all before it.
-fn add_within<'v, 'c>(
-    set: &Members<'v, 'c>,
+/// Pairs each member of a sequential set with the previous one (reversed for `ordering="listed"`). With a negative
+/// score, pairs it with all previous members.
+fn add_pairs_within_set<'v, 'c>(
+    set: &ColocationSet<'v, 'c>,
     score: Option<Score>,
     add: &mut impl FnMut(Colocated<'v, 'c>, Colocated<'v, 'c>, Option<Score>) -> bool,
 ) {
@@ -210,10 +219,11 @@ fn add_within<'v, 'c>(
     }
 }
 
-/// The first set with the second: the first member with the last where there is an order, else each with each.
-fn add_between<'v, 'c>(
-    dependents: &Members<'v, 'c>,
-    primaries: &Members<'v, 'c>,
+/// Pairs two adjacent sets. A sequential set contributes only its first dependent or its last primary, any other set
+/// all its members.
+fn add_pairs_between_sets<'v, 'c>(
+    dependents: &ColocationSet<'v, 'c>,
+    primaries: &ColocationSet<'v, 'c>,
     score: Option<Score>,
     add: &mut impl FnMut(Colocated<'v, 'c>, Colocated<'v, 'c>, Option<Score>) -> bool,
 ) {
@@ -238,13 +248,13 @@ fn add_between<'v, 'c>(
     }
 }
 
-/// A score that is not written is zero.
-fn score_of(score: Option<&Attr<'_, Score>>) -> Option<Score> {
+/// Parses a colocation score. A missing score is zero.
+fn parse_score(score: Option<&Attr<'_, Score>>) -> Option<Score> {
     score.map_or(Some(Score::ZERO), |score| score.get().ok())
 }
 
-/// `Started` means any role.
-fn role_of(role: Option<&Attr<'_, Role>>) -> Option<Role> {
+/// Parses a colocation role. `Started` means any role, and gives `None`.
+fn parse_role(role: Option<&Attr<'_, Role>>) -> Option<Role> {
     let role = role.and_then(|role| Role::read(role.as_str()).ok());
     role.filter(|role| *role != Role::Started)
 }

@@ -1,4 +1,4 @@
-//! What comes before what: orders with their sets, tags and templates resolved, and the loops that they close.
+//! Resolves the sets, tags and templates of order constraints, and finds ordering loops.
 
 mod graph;
 mod loops;
@@ -12,7 +12,7 @@ use crate::text::Span;
 use crate::text::hash::HashMap;
 use crate::value::{Boolean, IdRef, Scalar as _, Score};
 
-/// What a resource does in an order.
+/// An action that an order constraint can refer to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 #[expect(missing_docs, reason = "the names are those of the actions")]
 pub enum OrderAction {
@@ -23,7 +23,7 @@ pub enum OrderAction {
 }
 
 impl OrderAction {
-    /// The action of that name.
+    /// Parses an action name such as `start`.
     pub fn read(name: &str) -> Option<Self> {
         match name {
             "start" => Some(Self::Start),
@@ -34,7 +34,7 @@ impl OrderAction {
         }
     }
 
-    /// What is done in its place when things go the other way (`lib/pacemaker/pcmk_sched_ordering.c`).
+    /// Returns the opposite action, which a symmetrical order uses in reverse (`lib/pacemaker/pcmk_sched_ordering.c`).
     #[must_use]
     pub fn inverse(self) -> Self {
         match self {
@@ -45,17 +45,17 @@ impl OrderAction {
         }
     }
 
-    /// Whether it brings a resource up, and not down.
+    /// Returns `true` for `start` and `promote`.
     pub fn is_upward(self) -> bool {
         matches!(self, Self::Start | Self::Promote)
     }
 
-    /// Whether only instances that can be promoted do it.
+    /// Returns whether the action applies only to promotable clones.
     pub fn needs_promotion(self) -> bool {
         matches!(self, Self::Promote | Self::Demote)
     }
 
-    /// What the resource does, in a sentence.
+    /// Returns the action as a verb phrase for messages, such as "is promoted".
     pub fn verb(self) -> &'static str {
         match self {
             Self::Start => "starts",
@@ -66,43 +66,43 @@ impl OrderAction {
     }
 }
 
-/// How binding an order is.
+/// The `kind` of an order constraint.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum OrderKind {
-    /// The second action is done only after the first.
+    /// The second action runs only after the first.
     Mandatory,
-    /// The order counts only where both actions are to be done.
+    /// The order applies only if both actions are scheduled.
     Optional,
-    /// Only not both at a time. The scheduler lists them one behind the other all the same.
+    /// The actions must not run at the same time. The scheduler still orders them as listed.
     Serialize,
 }
 
-/// A name in an order, and what is to be done with what it means.
+/// A resource reference in an order constraint, with its action.
 #[derive(Debug, Clone, Copy)]
 pub struct OrderedName<'c> {
-    /// The name as it stands there.
+    /// The id of a resource, tag or template, as written.
     pub name: &'c Attr<'c, IdRef>,
     /// The action.
     pub action: OrderAction,
-    /// Where the action is written; nowhere for a default.
+    /// The span of the action, or `None` if the default applies.
     pub action_span: Option<Span>,
 }
 
-/// An action of a resource that an order means.
+/// An action of one resource, resolved from an order constraint.
 #[derive(Debug, Clone, Copy)]
 pub struct OrderedAction<'v, 'c> {
     /// The resource.
     pub resource: &'v ClusterResource<'c>,
-    /// What it does.
+    /// The action.
     pub action: OrderAction,
-    /// The name by which the order means it: its own, a template's or a tag's.
+    /// The span of the reference to the resource: its own id, or that of a template or tag.
     pub named: Span,
-    /// Where the action is written, else that name.
+    /// The span of the action, or of the reference if the action is the default.
     pub said: Span,
 }
 
 impl OrderedAction<'_, '_> {
-    /// Whether it is the same action of the same resource.
+    /// Returns whether both are the same action of the same resource.
     pub fn is(&self, other: &Self) -> bool {
         self.key() == other.key()
     }
@@ -112,25 +112,25 @@ impl OrderedAction<'_, '_> {
     }
 }
 
-/// Actions that an order puts before others: those of `first` before every one of `then`.
+/// One step of an order constraint: the actions in `first` run before every action in `then`.
 #[derive(Debug, Clone)]
 pub struct Ordering<'v, 'c> {
-    /// The order.
+    /// The order constraint.
     pub order: &'c Order<'c>,
-    /// How binding it is here: a set may have a kind of its own.
+    /// The kind that applies to this step. A resource set can override the constraint's kind.
     pub kind: OrderKind,
-    /// Whether all of `first` come before those of `then`, and not any of them.
+    /// Whether `then` waits for all actions in `first`, rather than for any one.
     pub needs_all: bool,
-    /// What comes first.
+    /// The actions that run first.
     pub first: Vec<OrderedAction<'v, 'c>>,
-    /// What comes then.
+    /// The actions that wait for `first`.
     pub then: Vec<OrderedAction<'v, 'c>>,
-    /// Whether this is not what is written, but what follows for the other direction from the order being symmetrical.
+    /// Whether this is the implicit reverse step of a symmetrical order.
     pub is_inverse: bool,
 }
 
 impl<'v, 'c> Ordering<'v, 'c> {
-    /// The one action before the one other, where there is only one of each.
+    /// Returns the first and the second action if each side has exactly one.
     pub fn pair(&self) -> Option<(OrderedAction<'v, 'c>, OrderedAction<'v, 'c>)> {
         match (&self.first[..], &self.then[..]) {
             ([first], [then]) if self.needs_all => Some((*first, *then)),
@@ -138,7 +138,8 @@ impl<'v, 'c> Ordering<'v, 'c> {
         }
     }
 
-    /// An action that is put before itself, which the scheduler does not survive: as it stands first and then.
+    /// Finds an action that is ordered before itself, which the scheduler does not survive. Returns its entries in
+    /// `first` and in `then`.
     pub fn with_itself(&self) -> Option<(OrderedAction<'v, 'c>, OrderedAction<'v, 'c>)> {
         if !self.needs_all {
             return None;
@@ -150,34 +151,34 @@ impl<'v, 'c> Ordering<'v, 'c> {
 }
 
 impl Order<'_> {
-    /// How binding the order is. A kind that Pacemaker does not know is mandatory, as is any score but 0.
+    /// Returns the effective kind of the order. An unknown `kind` means mandatory, as does any score other than 0.
     pub fn binding(&self) -> OrderKind {
         let by_score = || {
             let zero = self.score.as_ref()?.get() == Ok(Score::ZERO);
             zero.then_some(OrderKind::Optional)
         };
-        let kind = self.kind.as_ref().map(|kind| read_kind(kind.as_str()));
+        let kind = self.kind.as_ref().map(|kind| parse_kind(kind.as_str()));
         kind.or_else(by_score).unwrap_or(OrderKind::Mandatory)
     }
 
-    /// Whether the opposite actions are ordered the other way round.
+    /// Returns whether the order also applies to the opposite actions, in reverse.
     fn has_inverse(&self, kind: OrderKind) -> bool {
         kind != OrderKind::Serialize && self.is_symmetrical()
     }
 
-    /// Whether it says the same for the way down.
+    /// Returns whether `symmetrical` is true or unset.
     pub(crate) fn is_symmetrical(&self) -> bool {
         let symmetrical = self.symmetrical.as_ref();
         symmetrical.is_none_or(|it| it.get() == Ok(true))
     }
 
-    /// Whether it is always in force: a `<lifetime>` may say otherwise.
+    /// Returns whether the order always applies, because it has no `<lifetime>`.
     fn is_permanent(&self) -> bool {
         self.lifetime.is_none()
     }
 }
 
-fn read_kind(text: &str) -> OrderKind {
+fn parse_kind(text: &str) -> OrderKind {
     match text {
         "Optional" => OrderKind::Optional,
         "Serialize" => OrderKind::Serialize,
@@ -185,17 +186,17 @@ fn read_kind(text: &str) -> OrderKind {
     }
 }
 
-/// A set of an order with what it means.
+/// A resource set of an order constraint, resolved to actions.
 struct OrderSet<'v, 'c> {
     kind: OrderKind,
     is_sequential: bool,
-    /// Whether the next set waits for all of this one, and not for any.
+    /// Whether the next set waits for all actions of this set, rather than for any one.
     needs_all: bool,
     actions: Vec<OrderedAction<'v, 'c>>,
 }
 
 impl<'v, 'c> OrderSet<'v, 'c> {
-    /// What the next set waits for.
+    /// Returns the actions that the next set waits for.
     fn last(&self) -> &[OrderedAction<'v, 'c>] {
         match self.actions.last() {
             Some(last) if self.is_sequential => std::slice::from_ref(last),
@@ -203,7 +204,7 @@ impl<'v, 'c> OrderSet<'v, 'c> {
         }
     }
 
-    /// What waits for the set before.
+    /// Returns the actions that wait for the previous set.
     fn front(&self) -> &[OrderedAction<'v, 'c>] {
         match self.actions.first() {
             Some(first) if self.is_sequential => std::slice::from_ref(first),
@@ -213,7 +214,7 @@ impl<'v, 'c> OrderSet<'v, 'c> {
 }
 
 impl<'c> Cluster<'c> {
-    /// The names in an order with their actions, in the order of the document.
+    /// Returns the resource references of an order constraint with their actions, in document order.
     pub fn ordered_names(&self, order: &'c Order<'c>) -> Vec<OrderedName<'c>> {
         let mut names = Vec::new();
         if order.resource_sets.is_empty() {
@@ -222,7 +223,7 @@ impl<'c> Cluster<'c> {
                 Some((OrderAction::read(attr.as_str())?, attr.span()))
             };
             let first = read(&order.first_action);
-            // What comes then does by default what comes first.
+            // `then-action` defaults to `first-action`.
             let then = read(&order.then_action);
             let default = first.map_or(OrderAction::Start, |(action, _)| action);
             for (name, action) in [(&order.first, first), (&order.then, then)] {
@@ -234,18 +235,20 @@ impl<'c> Cluster<'c> {
             }
         }
         for set in &order.resource_sets {
-            names.extend(set_names(self.resource_set(set)));
+            names.extend(ordered_names_in_set(self.resource_set(set)));
         }
         names
     }
 
-    /// A set of resources in a constraint, or the one that it refers to.
+    /// Resolves the `id-ref` of a constraint's resource set. Returns the set itself if it has none.
     pub fn resource_set(&self, set: &'c ResourceSet<'c>) -> &'c ResourceSet<'c> {
         self.references.resource_set(set)
     }
 
-    /// All that the orders say, with their sets, tags and templates resolved, in the order of the document. Orders that
-    /// may not be in force, or mean what is not there or is an instance of a clone or bundle, say nothing.
+    /// Returns the steps of all order constraints in document order, with sets, tags and templates resolved.
+    ///
+    /// Orders are skipped if they have a `<lifetime>`, or refer to a missing resource or to one inside a clone or
+    /// bundle.
     pub fn orderings(&self) -> Vec<Ordering<'_, 'c>> {
         let orders = self.cib.orders().filter(|order| order.is_permanent());
         orders
@@ -253,9 +256,9 @@ impl<'c> Cluster<'c> {
             .collect()
     }
 
-    /// What one order says; none where that is not known.
+    /// Returns the steps of one order constraint, or `None` if its references cannot be resolved.
     pub fn orderings_of(&self, order: &'c Order<'c>) -> Option<Vec<Ordering<'_, 'c>>> {
-        let mut orderings = Orderings {
+        let mut orderings = OrderingsBuilder {
             order,
             all: Vec::new(),
         };
@@ -264,25 +267,27 @@ impl<'c> Cluster<'c> {
             let [first, then] = &names[..] else {
                 return None;
             };
-            // Several resources of a template or a tag are a set.
+            // A template or tag acts like a non-sequential set of its resources.
             let [first, then] =
-                [self.actions(first)?, self.actions(then)?].map(|actions| OrderSet {
-                    kind: order.binding(),
-                    is_sequential: false,
-                    needs_all: true,
-                    actions,
+                [self.resolve_actions(first)?, self.resolve_actions(then)?].map(|actions| {
+                    OrderSet {
+                        kind: order.binding(),
+                        is_sequential: false,
+                        needs_all: true,
+                        actions,
+                    }
                 });
-            orderings.add_within(&first);
-            orderings.add_within(&then);
-            orderings.add_between(&first, &then);
+            orderings.add_within_set(&first);
+            orderings.add_within_set(&then);
+            orderings.add_between_sets(&first, &then);
             return Some(orderings.all);
         }
         let mut before: Option<OrderSet<'_, 'c>> = None;
         for set in &order.resource_sets {
             let set = self.resolved_order_set(order, self.resource_set(set))?;
-            orderings.add_within(&set);
+            orderings.add_within_set(&set);
             if let Some(before) = &before {
-                orderings.add_between(before, &set);
+                orderings.add_between_sets(before, &set);
             }
             before = Some(set);
         }
@@ -295,10 +300,10 @@ impl<'c> Cluster<'c> {
         set: &'c ResourceSet<'c>,
     ) -> Option<OrderSet<'_, 'c>> {
         let mut actions = Vec::new();
-        for name in set_names(set) {
-            actions.extend(self.actions(&name)?);
+        for name in ordered_names_in_set(set) {
+            actions.extend(self.resolve_actions(&name)?);
         }
-        let kind = set.kind.as_ref().map(|kind| read_kind(kind.as_str()));
+        let kind = set.kind.as_ref().map(|kind| parse_kind(kind.as_str()));
         let is_sequential = set.sequential.as_ref();
         let needs_all = set.require_all.as_ref();
         Some(OrderSet {
@@ -309,11 +314,13 @@ impl<'c> Cluster<'c> {
         })
     }
 
-    /// What a name means. An instance of a clone or bundle has another name when it never ran, so an order that names it
-    /// is now one thing and now another (tried with `crm_simulate`).
-    fn actions(&self, name: &OrderedName<'c>) -> Option<Vec<OrderedAction<'_, 'c>>> {
-        let meant = self.meaning_of(name.name.as_str())?;
-        let actions = meant.resources().iter().map(|resource| OrderedAction {
+    /// Resolves a reference to the actions of its resources.
+    ///
+    /// Returns `None` for a resource inside a clone or bundle. Such an instance has a different name if it never ran,
+    /// so the effect of the order varies (tested with `crm_simulate`).
+    fn resolve_actions(&self, name: &OrderedName<'c>) -> Option<Vec<OrderedAction<'_, 'c>>> {
+        let target = self.meaning_of(name.name.as_str())?;
+        let actions = target.resources().iter().map(|resource| OrderedAction {
             resource,
             action: name.action,
             named: name.name.span(),
@@ -324,7 +331,7 @@ impl<'c> Cluster<'c> {
         actions.iter().all(is_whole).then_some(actions)
     }
 
-    /// The group that starts the first of two members before the second.
+    /// Returns the ordered group that contains both resources and starts `first` before `then`.
     pub fn group_order(
         &self,
         first: &ClusterResource<'c>,
@@ -336,7 +343,7 @@ impl<'c> Cluster<'c> {
     }
 }
 
-fn set_names<'c>(set: &'c ResourceSet<'c>) -> impl Iterator<Item = OrderedName<'c>> {
+fn ordered_names_in_set<'c>(set: &'c ResourceSet<'c>) -> impl Iterator<Item = OrderedName<'c>> {
     let action = set.action.as_ref();
     let read = action.and_then(|action| OrderAction::read(action.as_str()));
     let names = set.references.iter().filter_map(|it| it.id.as_ref());
@@ -347,16 +354,15 @@ fn set_names<'c>(set: &'c ResourceSet<'c>) -> impl Iterator<Item = OrderedName<'
     })
 }
 
-/// What an order says, as far as it was read.
-struct Orderings<'v, 'c> {
+/// Collects the steps of one order constraint.
+struct OrderingsBuilder<'v, 'c> {
     order: &'c Order<'c>,
     all: Vec<Ordering<'v, 'c>>,
 }
 
-impl<'v, 'c> Orderings<'v, 'c> {
-    /// What a set says of its own members. Those that must not act at a time are listed one behind the other, whatever
-    /// `sequential` says.
-    fn add_within(&mut self, set: &OrderSet<'v, 'c>) {
+impl<'v, 'c> OrderingsBuilder<'v, 'c> {
+    /// Orders the members of one set. A `Serialize` set is ordered even if it is not `sequential`.
+    fn add_within_set(&mut self, set: &OrderSet<'v, 'c>) {
         if !set.is_sequential && set.kind != OrderKind::Serialize {
             return;
         }
@@ -367,13 +373,13 @@ impl<'v, 'c> Orderings<'v, 'c> {
         }
     }
 
-    fn add_between(&mut self, before: &OrderSet<'v, 'c>, set: &OrderSet<'v, 'c>) {
+    fn add_between_sets(&mut self, before: &OrderSet<'v, 'c>, set: &OrderSet<'v, 'c>) {
         let kind = self.order.binding();
         let is_upward = before.actions.iter().any(|it| it.action.is_upward());
         if before.needs_all || !is_upward {
             self.add(kind, before.last(), set.front());
         } else {
-            // Whoever waits for any waits for no one in particular; on the way down all are waited for again.
+            // With `require-all="false"`, the next set waits for any member. The reverse order still waits for all.
             self.push(kind, false, &before.actions, &set.actions);
             if self.order.has_inverse(kind) {
                 self.push_inverse(kind, before.last(), set.front());
@@ -381,7 +387,7 @@ impl<'v, 'c> Orderings<'v, 'c> {
         }
     }
 
-    /// Keeps that one side comes before the other, and what follows from that for the opposite actions.
+    /// Adds a step, and its reverse step if the order is symmetrical.
     fn add(
         &mut self,
         kind: OrderKind,
@@ -433,7 +439,7 @@ impl<'v, 'c> Orderings<'v, 'c> {
     }
 }
 
-/// Whether the members of a group start one after the other. What is not known is not taken for an order.
+/// Returns whether the members of a group start in sequence. A conditional or invalid `ordered` counts as false.
 pub(in crate::cluster) fn is_ordered(cluster: &Cluster<'_>, group: &ClusterResource<'_>) -> bool {
     let setting = cluster.meta_of(group, "ordered");
     setting.is_none_or(|it| !it.conditional && Boolean::read(it.value.as_str()) == Ok(true))

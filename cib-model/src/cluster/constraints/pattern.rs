@@ -1,4 +1,4 @@
-//! Regular expressions as Pacemaker reads them: extended POSIX ones.
+//! POSIX extended regular expressions, as Pacemaker interprets them.
 
 use std::sync::{Mutex, PoisonError};
 
@@ -7,153 +7,165 @@ use smallvec::SmallVec;
 
 use crate::text::hash::HashMap;
 
-/// Patterns for names. Each is held against a name once, however many ask.
+/// A set of numbered patterns, with a cache of the patterns that match each name.
 #[derive(Debug, Default)]
 pub(crate) struct Patterns {
-    /// Those that stand for one name, as most do, by that name.
-    for_one: HashMap<String, Numbers>,
+    /// The patterns that match exactly one name, as most do, indexed by that name.
+    by_literal_name: HashMap<String, PatternNumbers>,
     others: Vec<(usize, Pattern)>,
-    /// Those that only Pacemaker can read.
-    unread: Vec<usize>,
-    asked: Mutex<HashMap<String, Numbers>>,
+    /// The numbers of the patterns that cannot be evaluated here.
+    unsupported: Vec<usize>,
+    cache: Mutex<HashMap<String, PatternNumbers>>,
 }
 
-/// The numbers of some patterns.
-type Numbers = SmallVec<[usize; 2]>;
+/// A list of pattern numbers.
+type PatternNumbers = SmallVec<[usize; 2]>;
 
-/// What a pattern matches.
+/// A compiled pattern for resource ids or node names.
 #[derive(Debug)]
 pub(crate) enum Pattern {
-    /// One name: `^name$`.
+    /// Matches exactly one name: `^name$`.
     Name(String),
-    /// Names that match, or with false names that do not: `!` in front turns it round.
-    Names(Expression, bool),
-    /// Only Pacemaker can tell.
-    Unread,
+    /// Matches the names that the expression matches or, if the flag is `false` (a leading `!`), all other names.
+    Names(PrefilteredRegex, bool),
+    /// An expression that is invalid or uses syntax that cannot be evaluated here.
+    Unsupported,
 }
 
-/// A regular expression that is held against many names.
+/// A regular expression with a literal prefilter, for matching many names quickly.
 #[derive(Debug)]
-pub(crate) struct Expression {
+pub(crate) struct PrefilteredRegex {
     regex: Regex,
-    /// What every match begins with: it rules out most names in a fraction of the time.
-    beginning: String,
+    /// The literal prefix of every match. It rules out most names much faster than the regex.
+    prefix: String,
 }
 
-impl Expression {
+impl PrefilteredRegex {
     fn new(text: &str) -> Option<Self> {
         let rest = text.strip_prefix('^').unwrap_or(text);
-        let plain = rest.find(|c| !is_plain_letter(c)).unwrap_or(rest.len());
+        let plain = rest.find(|c| !is_literal_char(c)).unwrap_or(rest.len());
         let end = if text.contains('|') {
             0
         } else {
-            // A repetition may leave out the letter before it.
+            // A quantifier may make the preceding character optional.
             plain.saturating_sub(usize::from(rest[plain..].starts_with(['*', '+', '?', '{'])))
         };
         Some(Self {
             regex: extended(text)?,
-            beginning: rest[..end].to_owned(),
+            prefix: rest[..end].to_owned(),
         })
     }
 
     fn is_match(&self, name: &str) -> bool {
-        name.contains(&self.beginning) && self.regex.is_match(name)
+        name.contains(&self.prefix) && self.regex.is_match(name)
     }
 }
 
 impl Pattern {
-    /// An expression alone, in which `!` is a character.
-    pub(crate) fn of_expression(expression: &str) -> Self {
-        if let Some(name) = only_name(expression) {
+    /// Compiles a plain regular expression, in which a leading `!` is a literal character.
+    pub(crate) fn from_regex(expression: &str) -> Self {
+        if let Some(name) = literal_name(expression) {
             return Self::Name(name.to_owned());
         }
-        Expression::new(expression).map_or(Self::Unread, |it| Self::Names(it, true))
+        PrefilteredRegex::new(expression).map_or(Self::Unsupported, |it| Self::Names(it, true))
     }
 
-    /// The `rsc-pattern` of a location constraint.
-    pub(crate) fn of_resources(pattern: &str) -> Self {
+    /// Compiles the `rsc-pattern` of a location constraint, in which a leading `!` negates the match.
+    pub(crate) fn from_rsc_pattern(pattern: &str) -> Self {
         match pattern.strip_prefix('!') {
-            Some(expression) => {
-                Expression::new(expression).map_or(Self::Unread, |it| Self::Names(it, false))
-            }
-            None => Self::of_expression(pattern),
+            Some(expression) => PrefilteredRegex::new(expression)
+                .map_or(Self::Unsupported, |it| Self::Names(it, false)),
+            None => Self::from_regex(pattern),
         }
     }
 
-    /// Whether it is for that name. None where only Pacemaker can tell.
-    pub(crate) fn is_for(&self, name: &str) -> Option<bool> {
+    /// Returns whether the pattern matches `name`, or `None` if it cannot be evaluated here.
+    pub(crate) fn matches(&self, name: &str) -> Option<bool> {
         match self {
             Self::Name(own) => Some(own == name),
             Self::Names(expression, wanted) => Some(expression.is_match(name) == *wanted),
-            Self::Unread => None,
+            Self::Unsupported => None,
         }
     }
 }
 
 impl Patterns {
-    /// Makes room for so many.
+    /// Reserves capacity for this many patterns.
     pub(crate) fn reserve(&mut self, patterns: usize) {
-        self.for_one.reserve(patterns);
+        self.by_literal_name.reserve(patterns);
     }
 
-    /// Adds a pattern under a number, which is greater than those before it.
+    /// Adds a pattern. Its `number` must be greater than all earlier ones.
     pub(crate) fn add(&mut self, number: usize, pattern: Pattern) {
         match pattern {
-            Pattern::Name(name) => self.for_one.entry(name).or_default().push(number),
-            Pattern::Unread => self.unread.push(number),
+            Pattern::Name(name) => self.by_literal_name.entry(name).or_default().push(number),
+            Pattern::Unsupported => self.unsupported.push(number),
             pattern @ Pattern::Names(..) => self.others.push((number, pattern)),
         }
     }
 
-    /// The numbers of those that only Pacemaker can read.
-    pub(crate) fn unread(&self) -> &[usize] {
-        &self.unread
+    /// Returns the numbers of the patterns that cannot be evaluated here.
+    pub(crate) fn unsupported(&self) -> &[usize] {
+        &self.unsupported
     }
 
-    /// The numbers of those that are for a name.
-    pub(crate) fn matching(&self, name: &str) -> Numbers {
-        let for_one = self.for_one.get(name).into_iter().flatten().copied();
+    /// Returns the numbers of the patterns that match `name`.
+    pub(crate) fn matching(&self, name: &str) -> PatternNumbers {
+        let by_literal_name = self
+            .by_literal_name
+            .get(name)
+            .into_iter()
+            .flatten()
+            .copied();
         if self.others.is_empty() {
-            return for_one.collect();
+            return by_literal_name.collect();
         }
-        // What is in it is whole after any panic: at worst an answer is missing.
-        let mut asked = self.asked.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(known) = asked.get(name) {
+        // The cache stays consistent after a panic: at worst an entry is missing.
+        let mut cache = self.cache.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(known) = cache.get(name) {
             return known.clone();
         }
         let others = self.others.iter();
-        let others = others.filter(|(_, pattern)| pattern.is_for(name) == Some(true));
-        let found: Numbers = for_one.chain(others.map(|(number, _)| *number)).collect();
-        asked.insert(name.to_owned(), found.clone());
+        let others = others.filter(|(_, pattern)| pattern.matches(name) == Some(true));
+        let found: PatternNumbers = by_literal_name
+            .chain(others.map(|(number, _)| *number))
+            .collect();
+        cache.insert(name.to_owned(), found.clone());
         found
     }
 }
 
-/// The name in `^name$`, where nothing in it means more than itself.
-fn only_name(expression: &str) -> Option<&str> {
+/// Returns the name in `^name$` if it contains no metacharacters.
+fn literal_name(expression: &str) -> Option<&str> {
     let name = expression.strip_prefix('^')?.strip_suffix('$')?;
-    (!name.is_empty() && name.chars().all(is_plain_letter)).then_some(name)
+    (!name.is_empty() && name.chars().all(is_literal_char)).then_some(name)
 }
 
-fn is_plain_letter(c: char) -> bool {
+fn is_literal_char(c: char) -> bool {
     c.is_ascii_alphanumeric() || matches!(c, '-' | '_')
 }
 
-/// The expression, if POSIX and this library read it in the same way. Otherwise, only Pacemaker knows what it matches.
+/// Compiles a POSIX extended regular expression. Returns `None` if it is invalid, or if the regex library would
+/// interpret it differently from POSIX.
 pub(crate) fn extended(expression: &str) -> Option<Regex> {
-    Regex::new(expression).ok().filter(|_| is_plain(expression))
+    Regex::new(expression)
+        .ok()
+        .filter(|_| is_portable_regex(expression))
 }
 
-/// How many capture groups a pattern for ids has, if Pacemaker and this library read it in the same way.
+/// Returns the number of capture groups in a regular expression, or `None` if it is invalid or Pacemaker might
+/// interpret it differently.
 pub fn pattern_groups(expression: &str) -> Option<usize> {
     let expression = extended(expression)?;
-    // The whole match counts as one.
+    // `captures_len` includes the whole match.
     expression.captures_len().checked_sub(1)
 }
 
-/// Whether the expression has none of the differences: POSIX has no `(?`, a backslash makes the next character literal
-/// (here `\d` is a class), and within brackets the backslash itself is literal.
-fn is_plain(expression: &str) -> bool {
+/// Returns whether the expression means the same in POSIX and in the regex library.
+///
+/// In POSIX, there is no `(?`, a backslash makes the next character literal (`\d` is not a class), and a backslash
+/// within brackets is itself literal.
+fn is_portable_regex(expression: &str) -> bool {
     let mut after_backslash = false;
     let mut in_brackets = false;
     for c in expression.chars() {
@@ -170,7 +182,7 @@ fn is_plain(expression: &str) -> bool {
     !expression.contains("(?")
 }
 
-/// Why Pacemaker refuses the `rsc-pattern` of a location constraint, if that is certain: the mistake in it, in words.
+/// Describes the syntax error for which Pacemaker rejects an `rsc-pattern`. Returns `None` if no error is certain.
 ///
 /// ```
 /// assert_eq!(cib_model::cluster::pattern_refusal("!db(1"), Some("a `(` without a `)`"));
@@ -180,9 +192,9 @@ pub fn pattern_refusal(pattern: &str) -> Option<&'static str> {
     refusal(pattern.strip_prefix('!').unwrap_or(pattern))
 }
 
-/// Why POSIX refuses the expression, if that is certain: the mistake in it, in words.
+/// Describes the syntax error in a POSIX extended regular expression. Returns `None` if no error is certain.
 ///
-/// Each case was tried with `regcomp` and `REG_EXTENDED` of glibc.
+/// Each case was tested with glibc's `regcomp` and `REG_EXTENDED`.
 pub(crate) fn refusal(expression: &str) -> Option<&'static str> {
     let mut rest = expression;
     let mut open = 0_usize;
@@ -198,7 +210,7 @@ pub(crate) fn refusal(expression: &str) -> Option<&'static str> {
                 is_start = false;
             }
             '[' => {
-                let Some(behind) = behind_bracket(rest) else {
+                let Some(behind) = skip_bracket_expression(rest) else {
                     return Some("a `[` without a `]`");
                 };
                 rest = behind;
@@ -217,7 +229,7 @@ pub(crate) fn refusal(expression: &str) -> Option<&'static str> {
                 return Some("a repetition without a character before it");
             }
             '{' => match rest.split_once('}') {
-                Some((times, behind)) if is_times(times) => rest = behind,
+                Some((times, behind)) if is_repetition_count(times) => rest = behind,
                 _ => return Some("a `{` without a valid number of repetitions"),
             },
             _ => is_start = false,
@@ -226,8 +238,8 @@ pub(crate) fn refusal(expression: &str) -> Option<&'static str> {
     (open > 0).then_some("a `(` without a `)`")
 }
 
-/// The text after a bracket expression.
-fn behind_bracket(inside: &str) -> Option<&str> {
+/// Returns the text after the `]` that closes a bracket expression. `inside` starts after the `[`.
+fn skip_bracket_expression(inside: &str) -> Option<&str> {
     let mut rest = inside.strip_prefix('^').unwrap_or(inside);
     rest = rest.strip_prefix(']').unwrap_or(rest);
     loop {
@@ -245,8 +257,8 @@ fn behind_bracket(inside: &str) -> Option<&str> {
     }
 }
 
-/// `2`, `2,` or `2,3`.
-fn is_times(text: &str) -> bool {
+/// Returns whether the text is a repetition count such as `2`, `2,` or `2,3`.
+fn is_repetition_count(text: &str) -> bool {
     text.chars().all(|c| c.is_ascii_digit() || c == ',') && text != ","
 }
 
@@ -255,12 +267,12 @@ mod tests {
     use super::{Pattern, Patterns, refusal};
 
     #[test]
-    fn the_beginning_of_an_expression_rules_out_no_match() {
+    fn prefix_filter_rejects_no_match() {
         for text in [
             "^db.*", "db", "dbx*", "dbx?1", "dbx{0,1}", "dbx+?", "web|db", "^x*db", "d(b|c)", "^",
             "db$",
         ] {
-            let expression = super::Expression::new(text).unwrap();
+            let expression = super::PrefilteredRegex::new(text).unwrap();
             for name in ["db", "db1", "my-db", "dbx1", "dc", "web", ""] {
                 assert_eq!(
                     expression.is_match(name),
@@ -272,26 +284,26 @@ mod tests {
     }
 
     #[test]
-    fn a_pattern_for_one_name_means_what_its_expression_does() {
+    fn literal_pattern_agrees_with_regex() {
         for expression in [
             "^a-1$", "^a_1$", "^$", "^a.1$", "^a", "a$", "^a|b$", "^a\\$",
         ] {
             let regex = super::extended(expression);
             for name in ["", "a", "a-1", "a_1", "xa-1", "a-11", "b", "a$"] {
                 let expected = regex.as_ref().map(|regex| regex.is_match(name));
-                let found = Pattern::of_expression(expression).is_for(name);
+                let found = Pattern::from_regex(expression).matches(name);
                 assert_eq!(found, expected, "{expression} {name}");
-                let negated = Pattern::of_resources(&format!("!{expression}")).is_for(name);
+                let negated = Pattern::from_rsc_pattern(&format!("!{expression}")).matches(name);
                 assert_eq!(negated, expected.map(|it| !it), "!{expression} {name}");
             }
         }
     }
 
     #[test]
-    fn patterns_are_found_by_the_names_that_they_are_for() {
+    fn finds_patterns_that_match_a_name() {
         let mut patterns = Patterns::default();
         for (number, pattern) in ["^a$", "a", "!a", "\\d", "^a$"].iter().enumerate() {
-            patterns.add(number, Pattern::of_resources(pattern));
+            patterns.add(number, Pattern::from_rsc_pattern(pattern));
         }
         for _ in 0..2 {
             let mut found = patterns.matching("a").to_vec();
@@ -299,11 +311,11 @@ mod tests {
             assert_eq!(found, [0, 1, 4]);
             assert_eq!(*patterns.matching("b"), [2]);
         }
-        assert_eq!(patterns.unread(), [3]);
+        assert_eq!(patterns.unsupported(), [3]);
     }
 
     #[test]
-    fn what_posix_refuses_is_known() {
+    fn detects_posix_syntax_errors() {
         for refused in [
             "A(",
             "A[",

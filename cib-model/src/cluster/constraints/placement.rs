@@ -1,83 +1,85 @@
-//! Who may run what: location constraints, as far as a file can decide them.
+//! Computes the score of a resource on a node from location constraints, as far as the document determines it.
 
 use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
 use crate::cib::{Location, Rule};
-use crate::cluster::nodes::any_case;
+use crate::cluster::nodes::lowercase_key;
 use crate::cluster::resources::ResolvedPrimitive;
-use crate::cluster::rules::evaluate::Attributes;
+use crate::cluster::rules::evaluate::AttributeScope;
 use crate::cluster::{Cluster, ClusterNode, NodeKind};
 use crate::text::hash::HashMap;
 use crate::value::{Role, Scalar as _, Score};
 
-/// How many nodes of which constraints say the same tell of one, and of several, without any one of them.
-const ALIKE: usize = 3;
-/// Up to so many constraints on a resource, it is faster to read all for each node than to sort them by nodes.
-const FEW: usize = 16;
+/// The number of nodes that represent all nodes with the same score. Three are enough to distinguish one node from
+/// several after any one is excluded.
+const SAMPLE_SIZE: usize = 3;
+/// With up to this many constraints on a resource, a linear scan per node is faster than an index by node.
+const LINEAR_SCAN_LIMIT: usize = 16;
 
-/// How much a resource likes a node.
+/// The location score of a resource on a node, with the constraints that contribute to it.
 #[derive(Debug, Clone)]
 #[doc(alias = "Placement")]
 pub struct PlacementScore<'c> {
-    /// The sum of all that was decided; None where something cannot be decided from the file.
+    /// The total score, or `None` if the document does not determine it.
     pub score: Option<Score>,
-    /// The constraints that speak of this resource on this node, and what they say.
+    /// The constraints that apply to this resource on this node, with their scores.
     pub reasons: Vec<LocationScore<'c>>,
 }
 
-/// What one constraint says.
+/// The score that one location constraint gives a resource on a node.
 #[derive(Debug, Clone, Copy)]
 pub struct LocationScore<'c> {
     /// The constraint.
     pub location: &'c Location<'c>,
-    /// Its score; None where it depends on the clock or on attributes that the file does not have.
+    /// The score, or `None` if it depends on the time or on node attributes that are not in the document.
     pub score: Option<Score>,
 }
 
-/// What speaks of where a resource may run.
+/// The location and ticket constraints on one resource.
 #[derive(Debug, Default)]
-pub(in crate::cluster) struct ConstraintsOn<'c> {
-    /// The constraints, each with whether it is certain that it is about the resource.
+pub(in crate::cluster) struct ResourceConstraints<'c> {
+    /// The location constraints, each with whether it definitely applies to the resource.
     locations: Vec<(&'c Location<'c>, bool)>,
-    /// Those of them that keep the resource for their nodes (`resource-discovery="exclusive"`).
+    /// The constraints with `resource-discovery="exclusive"`, which restrict the resource to their nodes.
     exclusive: Vec<(&'c Location<'c>, bool)>,
-    /// Their places among `locations` by the node that they name, in lower case.
+    /// The indexes into `locations`, by lowercase node name. Constraints without a node have the key `None`.
     by_node: OnceCell<HashMap<Option<Cow<'c, str>>, Vec<usize>>>,
     needs_ticket: bool,
-    attributes: Attributes,
+    attributes: AttributeScope,
 }
 
-impl<'c> ConstraintsOn<'c> {
-    /// The constraints that may speak of a node, in the order of the document.
+impl<'c> ResourceConstraints<'c> {
+    /// Returns the constraints that may apply to a node, in document order.
     fn for_node(&self, node: &ClusterNode<'_>) -> Cow<'_, [(&'c Location<'c>, bool)]> {
-        if self.locations.len() <= FEW {
+        if self.locations.len() <= LINEAR_SCAN_LIMIT {
             return Cow::Borrowed(&self.locations);
         }
         let by_node = self.by_node.get_or_init(|| {
             let mut by_node: HashMap<_, Vec<_>> = HashMap::default();
             for (at, (location, _)) in self.locations.iter().enumerate() {
-                let name = location.node.as_ref().map(|it| any_case(it.as_str()));
+                let name = location.node.as_ref().map(|it| lowercase_key(it.as_str()));
                 by_node.entry(name).or_default().push(at);
             }
             by_node
         });
-        let keys = [None, Some(any_case(&node.name))];
-        let places = keys.iter().filter_map(|key| by_node.get(key)).flatten();
-        let mut places: Vec<_> = places.copied().collect();
-        places.sort_unstable();
-        places.into_iter().map(|at| self.locations[at]).collect()
+        let keys = [None, Some(lowercase_key(&node.name))];
+        let indexes = keys.iter().filter_map(|key| by_node.get(key)).flatten();
+        let mut indexes: Vec<_> = indexes.copied().collect();
+        indexes.sort_unstable();
+        indexes.into_iter().map(|at| self.locations[at]).collect()
     }
 }
 
 impl PlacementScore<'_> {
-    /// Whether the resource may run there: its score is not negative. None where that cannot be decided.
+    /// Returns whether the score is zero or positive, so that the resource may run on the node. `None` if the score is
+    /// unknown.
     pub fn is_allowed(&self) -> Option<bool> {
         self.score.map(|score| score >= Score::ZERO)
     }
 
-    /// Whether the resource is kept off the node whatever else holds.
+    /// Returns whether a constraint gives the node `-INFINITY`, which no other score can override.
     pub fn is_banned(&self) -> bool {
         self.reasons
             .iter()
@@ -86,59 +88,62 @@ impl PlacementScore<'_> {
 }
 
 impl<'c> Cluster<'c> {
-    /// How much a resource likes a node by its location constraints and `symmetric-cluster`. Colocations, which
-    /// move it further, are not counted; that it needs a ticket, or the node's health counts, is not decided.
+    /// Returns the score of a resource on a node, from its location constraints and `symmetric-cluster`.
+    ///
+    /// Colocations are not included. The score is unknown if it depends on a ticket or on the node's health.
     pub fn placement(
         &self,
-        of: &ResolvedPrimitive<'c>,
+        primitive: &ResolvedPrimitive<'c>,
         node: &ClusterNode<'_>,
     ) -> PlacementScore<'c> {
-        // For one node, it does not pay to sort the constraints by nodes.
-        let on = self.constraints_on(of);
-        self.placement_among(&on.locations, &on, node)
+        // For a single node, indexing the constraints by node does not pay off.
+        let on = self.constraints_on(primitive);
+        self.sum_location_scores(&on.locations, &on, node)
     }
 
-    /// The location constraints that are about a resource.
+    /// Collects the location constraints that apply to a resource.
     pub(in crate::cluster) fn constraints_on(
         &self,
-        of: &ResolvedPrimitive<'c>,
-    ) -> ConstraintsOn<'c> {
-        if self.locations.are_none() {
-            return ConstraintsOn::default();
+        primitive: &ResolvedPrimitive<'c>,
+    ) -> ResourceConstraints<'c> {
+        if self.locations.is_empty() {
+            return ResourceConstraints::default();
         }
-        let names = self.names_of(of);
-        let locations = self.locations.concerning(&names, of.top_level_id());
+        let names = self.referring_ids(primitive);
+        let locations = self
+            .locations
+            .for_resource(&names, primitive.top_level_id());
         let exclusive = locations.iter().filter(|(location, _)| {
             let discovery = location.resource_discovery.as_ref();
             discovery.is_some_and(|text| text.as_str().eq_ignore_ascii_case("exclusive"))
         });
-        ConstraintsOn {
+        ResourceConstraints {
             exclusive: exclusive.copied().collect(),
             locations,
             by_node: OnceCell::new(),
             needs_ticket: self.locations.needs_ticket(&names),
             // The fencer decides which nodes can use a device.
-            attributes: match of.class() {
-                "stonith" => Attributes::Permanent,
-                _ => Attributes::All,
+            attributes: match primitive.class() {
+                "stonith" => AttributeScope::Permanent,
+                _ => AttributeScope::All,
             },
         }
     }
 
-    /// How much a resource likes a node by what is known of it.
-    pub(in crate::cluster) fn placement_by(
+    /// Returns the score of a resource on a node, given the resource's constraints.
+    pub(in crate::cluster) fn placement_with_constraints(
         &self,
-        on: &ConstraintsOn<'c>,
+        on: &ResourceConstraints<'c>,
         node: &ClusterNode<'_>,
     ) -> PlacementScore<'c> {
-        self.placement_among(&on.for_node(node), on, node)
+        self.sum_location_scores(&on.for_node(node), on, node)
     }
 
-    /// The same, where no other constraints than these speak of the node.
-    fn placement_among(
+    /// Returns the score of a resource on a node. `locations` must include all constraints that apply to the node.
+    fn sum_location_scores(
         &self,
         locations: &[(&'c Location<'c>, bool)],
-        on: &ConstraintsOn<'c>,
+        on: &ResourceConstraints<'c>,
         node: &ClusterNode<'_>,
     ) -> PlacementScore<'c> {
         let mut reasons = Vec::new();
@@ -152,86 +157,101 @@ impl<'c> Cluster<'c> {
             score: None,
             reasons,
         };
-        // A ban that is certain decides, whatever else is not known.
-        let is_excluded = self.is_excluded(on, node);
-        placement.score = if placement.is_banned() || is_excluded == Some(true) {
+        // A definite ban decides the score, even if other scores are unknown.
+        let is_exclusive_to_other_nodes = self.is_exclusive_to_other_nodes(on, node);
+        placement.score = if placement.is_banned() || is_exclusive_to_other_nodes == Some(true) {
             Some(Score::MINUS_INFINITY)
-        } else if is_excluded.is_none() || on.needs_ticket || self.is_health_counted(node) {
+        } else if is_exclusive_to_other_nodes.is_none()
+            || on.needs_ticket
+            || self.health_affects_score(node)
+        {
             None
         } else {
             let sum =
                 |sum: Option<Score>, reason: &LocationScore<'_>| Some(sum?.plus(reason.score?));
-            let base = self.asymmetric_base(&placement.reasons);
+            let base = self.starting_score(&placement.reasons);
             placement.reasons.iter().fold(base, sum)
         };
         placement
     }
 
-    /// Members that speak for all about where the resource may run: those of which constraints speak, and of the others
-    /// three, which are enough whichever one is left out. Nobody where the members are not known.
-    pub fn telling_members(&self, of: &ResolvedPrimitive<'c>) -> Vec<&ClusterNode<'c>> {
-        self.members_telling_by(&self.constraints_on(of))
+    /// Returns a sample of cluster nodes that represents all of them for the placement of a resource.
+    ///
+    /// The sample has the nodes that constraints name and three others, which is enough even if one is excluded. It is
+    /// empty if the nodes are unknown.
+    pub fn telling_members(&self, primitive: &ResolvedPrimitive<'c>) -> Vec<&ClusterNode<'c>> {
+        self.representative_members(&self.constraints_on(primitive))
     }
 
-    /// The same by what is known of the resource.
-    pub(in crate::cluster) fn members_telling_by(
+    /// Like [`Cluster::telling_members`], for constraints that are already collected.
+    pub(in crate::cluster) fn representative_members(
         &self,
-        on: &ConstraintsOn<'c>,
+        on: &ResourceConstraints<'c>,
     ) -> Vec<&ClusterNode<'c>> {
-        let Some(spoken_of) = self.places_named_by(on) else {
-            return self.runner_nodes().map(|(_, node)| node).collect();
+        let Some(named_nodes) = self.node_indexes_named_by(on) else {
+            return self.indexed_members().map(|(_, node)| node).collect();
         };
-        let alike = self.runner_nodes();
-        let alike = alike.filter(|(at, _)| !spoken_of.contains(at));
-        let alike = alike.map(|(at, _)| at).take(ALIKE);
-        let mut telling: Vec<_> = alike.chain(spoken_of.iter().copied()).collect();
-        telling.sort_unstable();
+        let alike = self.indexed_members();
+        let alike = alike.filter(|(at, _)| !named_nodes.contains(at));
+        let alike = alike.map(|(at, _)| at).take(SAMPLE_SIZE);
+        let mut sample: Vec<_> = alike.chain(named_nodes.iter().copied()).collect();
+        sample.sort_unstable();
         let nodes = self.nodes().unwrap_or_default();
-        let nodes = telling.into_iter().filter_map(|at| nodes.get(at));
+        let nodes = sample.into_iter().filter_map(|at| nodes.get(at));
         nodes.filter(|node| node.kind == NodeKind::Member).collect()
     }
 
-    /// The places of the nodes that constraints on a resource name, where these say the same of all others. None
-    /// where rules or the health of nodes may tell those apart.
-    pub(in crate::cluster) fn places_named_by(
+    /// Returns the indexes of the nodes that a resource's constraints name. All other nodes have the same score.
+    ///
+    /// Returns `None` if rules or node health may give the other nodes different scores.
+    pub(in crate::cluster) fn node_indexes_named_by(
         &self,
-        on: &ConstraintsOn<'c>,
+        on: &ResourceConstraints<'c>,
     ) -> Option<BTreeSet<usize>> {
-        let mut places = BTreeSet::new();
+        let mut indexes = BTreeSet::new();
         for (location, _) in &on.locations {
             let name = location.node.as_ref()?;
-            places.extend(self.nodes.place(name.as_str()));
+            indexes.extend(self.nodes.index_of(name.as_str()));
         }
-        (!self.has_health_strategy()).then_some(places)
+        (!self.has_health_strategy()).then_some(indexes)
     }
 
-    /// Whether other nodes have the resource for themselves (`resource-discovery="exclusive"`): it may run nowhere but
-    /// on the nodes of such constraints, if there are any of those (tried with `crm_simulate` and a live fencer).
-    fn is_excluded(&self, on: &ConstraintsOn<'c>, node: &ClusterNode<'_>) -> Option<bool> {
+    /// Returns whether `resource-discovery="exclusive"` restricts the resource to other nodes.
+    ///
+    /// If there are such constraints, the resource may run only on their nodes (tested with `crm_simulate` and a live
+    /// fencer).
+    fn is_exclusive_to_other_nodes(
+        &self,
+        on: &ResourceConstraints<'c>,
+        node: &ClusterNode<'_>,
+    ) -> Option<bool> {
         let mut for_others = Some(false);
         for (location, certain) in &on.exclusive {
             match self.location_score(location, node, on.attributes) {
-                // For the node too, or only perhaps.
+                // The constraint applies, or may apply, to this node too.
                 Some(score) => return score.filter(|_| *certain).map(|_| false),
                 None if !certain => for_others = None,
-                None => for_others = for_others.map(|other| other || self.is_for_some(location)),
+                None => {
+                    for_others =
+                        for_others.map(|other| other || self.enables_exclusive_discovery(location))
+                }
             }
         }
         for_others
     }
 
-    /// Whether the constraint keeps a resource for its nodes: a rule does even where it holds on none, a node that there
-    /// is not does nothing.
-    fn is_for_some(&self, location: &Location<'_>) -> bool {
+    /// Returns whether an exclusive constraint restricts its resource. A rule does even if it matches no node, but an
+    /// unknown node name has no effect.
+    fn enables_exclusive_discovery(&self, location: &Location<'_>) -> bool {
         match &location.node {
             Some(name) => self.node(name.as_str()).is_some() || self.nodes().is_none(),
             None => true,
         }
     }
 
-    /// Whether resources avoid nodes by their health, and the document lists health of this one.
-    fn is_health_counted(&self, node: &ClusterNode<'_>) -> bool {
-        self.has_health_strategy() && self.lists_health(node)
+    /// Returns whether `node-health-strategy` is enabled and the document has health attributes for this node.
+    fn health_affects_score(&self, node: &ClusterNode<'_>) -> bool {
+        self.has_health_strategy() && self.has_health_attribute(node)
     }
 
     fn has_health_strategy(&self) -> bool {
@@ -241,8 +261,9 @@ impl<'c> Cluster<'c> {
         })
     }
 
-    /// What counts before any preference. In a cluster that is not symmetric a positive preference opts in.
-    fn asymmetric_base(&self, reasons: &[LocationScore<'_>]) -> Option<Score> {
+    /// Returns the score that the location scores are added to. In an opt-in cluster, a score of zero or more enables
+    /// the node.
+    fn starting_score(&self, reasons: &[LocationScore<'_>]) -> Option<Score> {
         let base = self.base_score()?;
         let opted_in =
             |reason: &LocationScore<'_>| reason.score.is_some_and(|score| score >= Score::ZERO);
@@ -255,17 +276,17 @@ impl<'c> Cluster<'c> {
         Some(base)
     }
 
-    /// Every name under which a constraint can mean the resource.
-    fn names_of(&self, of: &ResolvedPrimitive<'c>) -> Vec<&'c str> {
-        let mut names: Vec<_> = of.addresses().collect();
+    /// Returns all ids by which a constraint can refer to the resource, including tags.
+    fn referring_ids(&self, primitive: &ResolvedPrimitive<'c>) -> Vec<&'c str> {
+        let mut names: Vec<_> = primitive.constraint_ids().collect();
         let tags = names.iter().flat_map(|id| self.references.tags_of(id));
         let tags: Vec<_> = tags.copied().collect();
         names.extend(tags);
         names
     }
 
-    /// The score of a constraint for a node: None where it says nothing of the node, `Some(None)` where that or the
-    /// score cannot be decided.
+    /// Returns the score that a constraint gives a node: `None` if it does not apply to the node, `Some(None)` if it is
+    /// unknown whether it applies or with which score.
     #[expect(
         clippy::option_option,
         reason = "says nothing, and cannot be decided, are two things"
@@ -274,7 +295,7 @@ impl<'c> Cluster<'c> {
         &self,
         location: &'c Location<'c>,
         node: &ClusterNode<'_>,
-        attributes: Attributes,
+        attributes: AttributeScope,
     ) -> Option<Option<Score>> {
         if location.lifetime.is_some() {
             let other = location
@@ -294,7 +315,7 @@ impl<'c> Cluster<'c> {
             if is_for_another_role(rule) {
                 continue;
             }
-            match self.rule_holds(rule, node, attributes) {
+            match self.evaluate_rule(rule, node, attributes) {
                 Some(false) => {}
                 Some(true) => {
                     let score = self.rule_score(rule, node, attributes);
@@ -316,12 +337,12 @@ impl<'c> Cluster<'c> {
         &self,
         rule: &Rule<'_>,
         node: &ClusterNode<'_>,
-        attributes: Attributes,
+        attributes: AttributeScope,
     ) -> Option<Score> {
         match (&rule.score_attribute, &rule.score, attributes) {
             (None, score, _) => read_score(score.as_ref()),
-            (Some(name), None, Attributes::Permanent) => {
-                Score::read(self.value_on(name.as_str(), node, attributes)?).ok()
+            (Some(name), None, AttributeScope::Permanent) => {
+                Score::read(self.certain_attribute_value(name.as_str(), node, attributes)?).ok()
             }
             _ => None,
         }
@@ -332,7 +353,7 @@ fn read_score(score: Option<&crate::cib::Attr<'_, Score>>) -> Option<Score> {
     score?.get().ok()
 }
 
-/// A rule may be for one role only.
+/// Returns whether a rule applies only to the `Promoted` or `Stopped` role.
 fn is_for_another_role(rule: &Rule<'_>) -> bool {
     let only_as = rule
         .role

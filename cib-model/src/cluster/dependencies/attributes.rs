@@ -1,9 +1,9 @@
-//! Node attributes that no node has, and what follows for the rules that ask for them.
+//! Finds node attributes that no node has, and evaluates the rules that test them.
 
 use std::collections::BTreeSet;
 
 use crate::cib::{Condition, Rule};
-use crate::cluster::rules::evaluate::Attributes;
+use crate::cluster::rules::evaluate::AttributeScope;
 use crate::cluster::{Cluster, ClusterNode};
 use crate::facts;
 use crate::text::hash::HashSet;
@@ -12,8 +12,8 @@ use crate::text::hash::HashSet;
 #[derive(Debug, Default)]
 pub(in crate::cluster) struct SetAttributes {
     names: HashSet<String>,
-    beginnings: BTreeSet<String>,
-    /// The ids of all primitives.
+    prefixes: BTreeSet<String>,
+    /// The ids of all primitives, which agents use in the names of their own attributes.
     ids: HashSet<String>,
     id_lengths: BTreeSet<usize>,
 }
@@ -28,9 +28,9 @@ impl SetAttributes {
             }
             let needs = facts::agent_needs(&primitive.agent_name());
             let sets = needs.into_iter().flat_map(|it| it.sets);
-            for (name, _) in sets.flat_map(|pieces| cluster.texts_of(primitive, pieces)) {
+            for (name, _) in sets.flat_map(|pieces| cluster.expand_template(primitive, pieces)) {
                 match name.strip_suffix('*') {
-                    Some(beginning) => set.beginnings.insert(beginning.to_owned()),
+                    Some(prefix) => set.prefixes.insert(prefix.to_owned()),
                     None => set.names.insert(name),
                 };
             }
@@ -40,8 +40,8 @@ impl SetAttributes {
 }
 
 impl<'c> Cluster<'c> {
-    /// Whether a node attribute is missing for sure: nodes were online when the document was written, none had it, and no
-    /// resource sets it.
+    /// Returns whether a node attribute is definitely missing: nodes were online when the document was saved, none had
+    /// the attribute, and no resource sets it.
     pub fn is_attribute_missing(&self, name: &str) -> bool {
         let states = self.cib.status.iter().flat_map(|it| &it.node_states);
         let mut online = states.filter(|state| {
@@ -60,8 +60,8 @@ impl<'c> Cluster<'c> {
             && !self.sets_attribute(name)
     }
 
-    /// Whether a resource may set a node attribute of that name: those that agents keep for themselves have the name of the
-    /// resource in theirs.
+    /// Returns whether a resource may set this node attribute. A name that contains a resource id is assumed to belong
+    /// to that resource's agent.
     fn sets_attribute(&self, name: &str) -> bool {
         let set = self.set_attributes.get_or_init(|| SetAttributes::new(self));
         let has_id = |length: &usize| {
@@ -69,13 +69,13 @@ impl<'c> Cluster<'c> {
             parts.any(|part| set.ids.contains(part))
         };
         set.names.contains(name)
-            || set.beginnings.iter().any(|it| name.starts_with(it))
+            || set.prefixes.iter().any(|it| name.starts_with(it))
             || set.id_lengths.iter().any(has_id)
     }
 
-    /// Whether a rule holds on a node that does not have an attribute. None where only the running cluster can tell.
+    /// Evaluates a rule on a node that lacks `attribute`. Returns `None` if the result depends on the running cluster.
     ///
-    /// What is not there equals nothing, and differs from everything (tried with `crm_simulate`).
+    /// A missing attribute fails every `eq` test and passes every `ne` test (tested with `crm_simulate`).
     pub fn rule_holds_without(
         &self,
         rule: &'c Rule<'c>,
@@ -102,7 +102,7 @@ impl<'c> Cluster<'c> {
                     }
                 }
                 Condition::Expression(expression) => {
-                    self.expression_holds(expression, node, Attributes::All)
+                    self.evaluate_expression(expression, node, AttributeScope::All)
                 }
                 Condition::Date(_) | Condition::Resource(_) | Condition::Operation(_) => None,
             };

@@ -1,54 +1,60 @@
-//! Who runs on the node of a resource for sure: what constraints, groups and clones say, through any chain.
+//! Finds the resources that run on the same node as a given resource, through any chain of colocations, groups and
+//! clones.
 
 use std::collections::VecDeque;
 
-use super::{MOST_STEPS, NeedPlace, is_collective, is_promoted};
+use super::{MAX_STEPS, NeedPlace, is_collective, is_promoted};
 use crate::cib::Colocation;
 use crate::cluster::{Cluster, ClusterResource, ColocatedPair, ResourceElement};
 use crate::text::hash::HashMap;
 use crate::value::{Role, Score};
 
-/// A resource with an instance on the node, and whether that is promoted.
+/// An instance on a node: the index of its resource, and whether it is promoted.
 type Instance = (usize, bool);
 
-/// The colocations of every resource.
-pub(super) struct Neighbours<'v, 'c> {
+/// The positive colocations, indexed by resource.
+pub(super) struct ColocationGraph<'v, 'c> {
     cluster: &'v Cluster<'c>,
     pairs: Vec<ColocatedPair<'v, 'c>>,
-    /// The pairs that a resource is in, on either side.
-    of: HashMap<usize, Vec<usize>>,
+    /// For each resource, the indexes of the pairs that it is part of, on either side.
+    by_resource: HashMap<usize, Vec<usize>>,
 }
 
-impl<'v, 'c> Neighbours<'v, 'c> {
-    /// A preference counts like a must: whoever wrote it knows of the need.
+impl<'v, 'c> ColocationGraph<'v, 'c> {
+    /// Indexes all positive colocations. An optional one counts like a mandatory one, because it shows that the author
+    /// knows of the dependency.
     pub(super) fn new(cluster: &'v Cluster<'c>) -> Self {
         let pairs = cluster.colocations().into_iter();
         let pairs: Vec<_> = pairs.filter(|it| it.score > Some(Score::ZERO)).collect();
-        let mut of: HashMap<usize, Vec<usize>> = HashMap::default();
+        let mut by_resource: HashMap<usize, Vec<usize>> = HashMap::default();
         for (number, pair) in pairs.iter().enumerate() {
             for end in [pair.dependent.resource.at, pair.primary.resource.at] {
-                of.entry(end).or_default().push(number);
+                by_resource.entry(end).or_default().push(number);
             }
         }
-        Self { cluster, pairs, of }
+        Self {
+            cluster,
+            pairs,
+            by_resource,
+        }
     }
 
-    /// Whether one primitive runs only where another does, or where that is promoted.
-    pub(super) fn place(
+    /// Checks whether `taker` runs only on a node with `giver`, or with its promoted instance if `as_promoted` is set.
+    pub(super) fn check_colocation(
         &self,
         taker: &ClusterResource<'c>,
         giver: &ClusterResource<'c>,
         as_promoted: bool,
     ) -> NeedPlace<'c> {
         let (cluster, searched) = (self.cluster, (giver.at, as_promoted));
-        // In one instance of a clone all have the same role.
+        // All resources in one clone instance have the same role.
         if cluster.outermost(taker).is(&cluster.outermost(giver)) {
             return NeedPlace::Ensured;
         }
-        let Some(there) = self.there_with(taker, searched) else {
+        let Some(there) = self.instances_on_same_node(taker, searched) else {
             return NeedPlace::Ensured;
         };
-        if there.contains_key(&searched) || cluster.have_one_common_node(taker, giver) {
+        if there.contains_key(&searched) || cluster.are_pinned_to_same_node(taker, giver) {
             return NeedPlace::Ensured;
         }
         match there.get(&(giver.at, !as_promoted)) {
@@ -58,13 +64,13 @@ impl<'v, 'c> Neighbours<'v, 'c> {
         }
     }
 
-    /// Whether one resource is meant to run with another that is not promoted.
+    /// Returns whether `one` is colocated with the unpromoted role of `other`.
     pub(super) fn follows_unpromoted(
         &self,
         one: &ClusterResource<'c>,
         other: &ClusterResource<'c>,
     ) -> bool {
-        let pairs = self.of.get(&one.at).into_iter().flatten();
+        let pairs = self.by_resource.get(&one.at).into_iter().flatten();
         let mut pairs = pairs.filter_map(|number| self.pairs.get(*number));
         pairs.any(|pair| {
             let (dependent, primary) = (&pair.dependent, &pair.primary);
@@ -73,9 +79,10 @@ impl<'v, 'c> Neighbours<'v, 'c> {
         })
     }
 
-    /// All that has an instance on the node of a resource, each with the last colocation on the way there; only as far as
-    /// one that is searched. None where that is very far away.
-    fn there_with(
+    /// Returns the instances that run on the same node as `taker`, each with the last colocation that leads to it.
+    ///
+    /// Stops early once `searched` is found. Returns `None` if the search reaches its limit.
+    fn instances_on_same_node(
         &self,
         taker: &ClusterResource<'c>,
         searched: Instance,
@@ -101,16 +108,16 @@ impl<'v, 'c> Neighbours<'v, 'c> {
                     add((member.at, promoted), by);
                 }
             }
-            let pairs = self.of.get(&at).into_iter().flatten();
+            let pairs = self.by_resource.get(&at).into_iter().flatten();
             for pair in pairs.filter_map(|number| self.pairs.get(*number)) {
-                for instance in other_ends(pair, resource, promoted) {
+                for instance in colocated_instances(pair, resource, promoted) {
                     add(instance, Some(pair.colocation));
                 }
             }
             if there.contains_key(&searched) {
                 break;
             }
-            if there.len() > MOST_STEPS {
+            if there.len() > MAX_STEPS {
                 return None;
             }
         }
@@ -118,8 +125,8 @@ impl<'v, 'c> Neighbours<'v, 'c> {
     }
 }
 
-/// What a colocation puts on the node of an instance.
-fn other_ends<'c>(
+/// Returns the instances that a colocation places on the same node as the given instance.
+fn colocated_instances<'c>(
     pair: &ColocatedPair<'_, 'c>,
     resource: &ClusterResource<'c>,
     promoted: bool,
@@ -131,7 +138,7 @@ fn other_ends<'c>(
         Some(_) => !promoted,
     };
     let follows = dependent.resource.is(resource) && plays(dependent.role);
-    // One of several instances is enough for who is placed by them, except for another clone.
+    // A dependent follows only one instance of a clone, unless it is a clone itself.
     let is_one = !is_collective(resource) || promoted || is_collective(dependent.resource);
     let leads = primary.resource.is(resource) && plays(primary.role) && is_one;
     let of = |end: &crate::cluster::Colocated<'_, 'c>| (end.resource.at, is_promoted(end.role));
@@ -141,9 +148,13 @@ fn other_ends<'c>(
 }
 
 impl<'c> Cluster<'c> {
-    /// Whether location constraints leave one node for two resources, and the same for both.
-    fn have_one_common_node(&self, one: &ClusterResource<'c>, other: &ClusterResource<'c>) -> bool {
-        let reach = |it| self.reach(self.resolved(it)?);
+    /// Returns whether location constraints restrict both resources to the same single node.
+    fn are_pinned_to_same_node(
+        &self,
+        one: &ClusterResource<'c>,
+        other: &ClusterResource<'c>,
+    ) -> bool {
+        let reach = |it| self.allowed_nodes(self.resolved(it)?);
         match (reach(one), reach(other)) {
             (Some(one), Some(other)) => one.len() == 1 && one == other,
             _ => self.has_one_node(),

@@ -1,50 +1,50 @@
-//! What is over before a resource starts or stops: what orders, groups and clones say, through any chain.
+//! Finds the actions that complete before a resource starts or stops, through any chain of orders, groups and clones.
 
 use std::collections::{BTreeSet, VecDeque};
 
-use super::MOST_STEPS;
+use super::MAX_STEPS;
 use crate::cluster::constraints::ordering::is_ordered;
 use crate::cluster::{Cluster, ClusterResource, OrderAction, OrderKind, OrderedAction, Ordering};
 use crate::text::hash::{HashMap, HashSet};
 
-/// An action of a resource.
-pub(super) type Step = (usize, OrderAction);
+/// An action with the index of its resource.
+pub(super) type ResourceAction = (usize, OrderAction);
 
-/// The orders of every action.
-pub(super) struct Earlier<'v, 'c> {
+/// The orderings, indexed by the action that waits.
+pub(super) struct OrderGraph<'v, 'c> {
     cluster: &'v Cluster<'c>,
     orderings: Vec<Ordering<'v, 'c>>,
-    /// The orderings that put something before an action.
-    before: HashMap<Step, Vec<usize>>,
-    /// Of members of ordered groups, the member before them and the one behind them.
-    beside: HashMap<usize, [Option<usize>; 2]>,
+    /// For each action, the indexes of the orderings that make it wait.
+    before: HashMap<ResourceAction, Vec<usize>>,
+    /// For each member of an ordered group, the previous and the next member.
+    group_neighbours: HashMap<usize, [Option<usize>; 2]>,
 }
 
-/// What is looked at on the way from an action to those before it.
+/// The state of a breadth-first search from an action to its predecessors.
 #[derive(Default)]
 struct Search {
-    /// What is over.
-    over: HashSet<Step>,
-    /// What is to be looked at, or was: also what only begins.
-    seen: HashSet<Step>,
-    queue: VecDeque<Step>,
+    /// The actions that are known to complete earlier.
+    completed: HashSet<ResourceAction>,
+    /// The actions that are queued or visited, including those that only begin earlier.
+    seen: HashSet<ResourceAction>,
+    queue: VecDeque<ResourceAction>,
 }
 
 impl Search {
-    fn look_at(&mut self, step: Step) {
+    fn enqueue(&mut self, step: ResourceAction) {
         if self.seen.insert(step) {
             self.queue.push_back(step);
         }
     }
 }
 
-impl<'v, 'c> Earlier<'v, 'c> {
+impl<'v, 'c> OrderGraph<'v, 'c> {
     pub(super) fn new(cluster: &'v Cluster<'c>) -> Self {
         let orderings = cluster.orderings().into_iter();
         let orderings: Vec<_> = orderings
             .filter(|it| it.kind != OrderKind::Serialize)
             .collect();
-        let mut before: HashMap<Step, Vec<usize>> = HashMap::default();
+        let mut before: HashMap<ResourceAction, Vec<usize>> = HashMap::default();
         for (number, ordering) in orderings.iter().enumerate() {
             for then in &ordering.then {
                 let step = (then.resource.at, then.action);
@@ -55,71 +55,81 @@ impl<'v, 'c> Earlier<'v, 'c> {
             cluster,
             orderings,
             before,
-            beside: neighbours_in_groups(cluster),
+            group_neighbours: neighbours_in_groups(cluster),
         }
     }
 
-    /// Whether an action is over before another one begins, if both are to be done; with `always`, only by orders that are
-    /// mandatory. None where that is very far to see.
-    pub(super) fn is_before(&self, first: Step, then: Step, always: bool) -> Option<bool> {
-        let over = self.over_before(then, Some(first), always)?;
-        Some(over.contains(&first))
-    }
-
-    /// The places of the resources of which some action is over before this one starts. None where that is very far to see.
-    pub(super) fn resources_before(&self, then: &ClusterResource<'c>) -> Option<BTreeSet<usize>> {
-        let over = self.over_before((then.at, OrderAction::Start), None, false)?;
-        Some(over.into_iter().map(|(at, _)| at).collect())
-    }
-
-    /// The actions that are over before one begins; only as far as one that is searched.
-    fn over_before(
+    /// Returns whether `first` completes before `then` begins if both are scheduled, or `None` if the search reaches
+    /// its limit.
+    ///
+    /// With `mandatory_only`, optional orders are ignored.
+    pub(super) fn is_before(
         &self,
-        then: Step,
-        searched: Option<Step>,
-        always: bool,
-    ) -> Option<HashSet<Step>> {
+        first: ResourceAction,
+        then: ResourceAction,
+        mandatory_only: bool,
+    ) -> Option<bool> {
+        let completed = self.completed_before(then, Some(first), mandatory_only)?;
+        Some(completed.contains(&first))
+    }
+
+    /// Returns the indexes of the resources with an action that completes before `then` starts, or `None` if the search
+    /// reaches its limit.
+    pub(super) fn resources_before(&self, then: &ClusterResource<'c>) -> Option<BTreeSet<usize>> {
+        let completed = self.completed_before((then.at, OrderAction::Start), None, false)?;
+        Some(completed.into_iter().map(|(at, _)| at).collect())
+    }
+
+    /// Returns the actions that complete before `then` begins. Stops early once `searched` is found.
+    fn completed_before(
+        &self,
+        then: ResourceAction,
+        searched: Option<ResourceAction>,
+        mandatory_only: bool,
+    ) -> Option<HashSet<ResourceAction>> {
         let mut search = Search::default();
-        search.look_at(then);
+        search.enqueue(then);
         while let Some((at, action)) = search.queue.pop_front() {
             let Some(resource) = self.cluster.resources().get(at) else {
                 continue;
             };
-            // What is before the action of a group or clone is before that of each member.
+            // The members of a group or clone wait for everything that their parent waits for.
             if let Some(container) = self.cluster.container_of(resource) {
-                search.look_at((container.at, action));
+                search.enqueue((container.at, action));
             }
-            let beside = self.beside.get(&at).copied().unwrap_or_default();
-            let member = beside[usize::from(!action.is_upward())];
-            self.add(member.map(|it| (it, action)), &mut search);
+            let group_neighbours = self.group_neighbours.get(&at).copied().unwrap_or_default();
+            let member = group_neighbours[usize::from(!action.is_upward())];
+            self.mark_completed(member.map(|it| (it, action)), &mut search);
             if action == OrderAction::Promote {
-                self.add([(at, OrderAction::Start)], &mut search);
+                self.mark_completed([(at, OrderAction::Start)], &mut search);
             }
             let orderings = self.before.get(&(at, action)).into_iter().flatten();
             let orderings = orderings.filter_map(|number| self.orderings.get(*number));
-            for ordering in orderings.filter(|it| !always || it.kind == OrderKind::Mandatory) {
+            for ordering in
+                orderings.filter(|it| !mandatory_only || it.kind == OrderKind::Mandatory)
+            {
                 let first = ordering.first.iter();
                 let first = first.map(|it| (it.resource.at, it.action));
-                self.add(first, &mut search);
+                self.mark_completed(first, &mut search);
             }
-            if searched.is_some_and(|it| search.over.contains(&it)) {
+            if searched.is_some_and(|it| search.completed.contains(&it)) {
                 break;
             }
-            if search.seen.len() > MOST_STEPS {
+            if search.seen.len() > MAX_STEPS {
                 return None;
             }
         }
-        Some(search.over)
+        Some(search.completed)
     }
 
-    /// Keeps actions that are over, with those of all that is in their resources.
-    fn add(&self, steps: impl IntoIterator<Item = Step>, search: &mut Search) {
+    /// Marks actions as completed, along with the same actions of all nested resources.
+    fn mark_completed(&self, steps: impl IntoIterator<Item = ResourceAction>, search: &mut Search) {
         let mut steps: Vec<_> = steps.into_iter().collect();
         while let Some((at, action)) = steps.pop() {
-            if !search.over.insert((at, action)) {
+            if !search.completed.insert((at, action)) {
                 continue;
             }
-            search.look_at((at, action));
+            search.enqueue((at, action));
             if let Some(resource) = self.cluster.resources().get(at) {
                 let members = self.cluster.members_of(resource);
                 steps.extend(members.map(|it| (it.at, action)));
@@ -127,14 +137,14 @@ impl<'v, 'c> Earlier<'v, 'c> {
         }
     }
 
-    /// What an order that starts one resource before another says first, if there is one of the two themselves, or of what
-    /// they are in.
-    pub(super) fn start_of(
+    /// Finds an order that starts `first` before `then`, directly or through their parents, and returns its first
+    /// action.
+    pub(super) fn find_start_order(
         &self,
         first: &ClusterResource<'c>,
         then: &ClusterResource<'c>,
     ) -> Option<OrderedAction<'v, 'c>> {
-        let (first, then) = (self.with_containers(first), self.with_containers(then));
+        let (first, then) = (self.ancestor_indexes(first), self.ancestor_indexes(then));
         let starts = |it: &&OrderedAction<'v, 'c>, of: &[usize]| {
             it.action == OrderAction::Start && of.contains(&it.resource.at)
         };
@@ -144,25 +154,25 @@ impl<'v, 'c> Earlier<'v, 'c> {
         orderings.find_map(|it| it.first.iter().find(|it| starts(it, &first)).copied())
     }
 
-    fn with_containers(&self, of: &ClusterResource<'c>) -> Vec<usize> {
+    fn ancestor_indexes(&self, of: &ClusterResource<'c>) -> Vec<usize> {
         let next = |it: &ClusterResource<'c>| self.cluster.container_of(it).copied();
         let all = std::iter::successors(Some(*of), next);
         all.map(|it| it.at).collect()
     }
 }
 
-/// Of members of ordered groups, the member before them and the one behind them.
+/// Returns the previous and the next member for each member of an ordered group.
 fn neighbours_in_groups(cluster: &Cluster<'_>) -> HashMap<usize, [Option<usize>; 2]> {
-    let mut beside: HashMap<usize, [Option<usize>; 2]> = HashMap::default();
+    let mut group_neighbours: HashMap<usize, [Option<usize>; 2]> = HashMap::default();
     let groups = cluster.resources().iter().filter(|it| it.is_group());
     for group in groups.filter(|group| is_ordered(cluster, group)) {
         let members: Vec<_> = cluster.members_of(group).map(|it| it.at).collect();
         for pair in members.windows(2) {
             if let [one, other] = *pair {
-                beside.entry(other).or_default()[0] = Some(one);
-                beside.entry(one).or_default()[1] = Some(other);
+                group_neighbours.entry(other).or_default()[0] = Some(one);
+                group_neighbours.entry(one).or_default()[1] = Some(other);
             }
         }
     }
-    beside
+    group_neighbours
 }

@@ -1,10 +1,11 @@
-//! Paths that mean the same, and paths below others.
+//! Normalizes and compares file and device paths.
 
-/// The folder in which udev names the devices of DRBD by their resources.
+/// The directory in which udev names DRBD devices by their DRBD resource.
 const DRBD_BY_RESOURCE: &str = "/dev/drbd/by-res/";
 
-/// A path without what means nothing; none for what is no path, or the root of all.
-pub(super) fn tidy(path: &str) -> Option<String> {
+/// Normalizes an absolute path by removing empty and `.` components. Returns `None` for `/`, a relative path, or a path
+/// with `..`.
+pub(super) fn normalize(path: &str) -> Option<String> {
     let parts: Vec<_> = path
         .strip_prefix('/')?
         .split('/')
@@ -14,16 +15,16 @@ pub(super) fn tidy(path: &str) -> Option<String> {
     is_plain.then(|| format!("/{}", parts.join("/")))
 }
 
-/// A path, and all folders that it is in, the innermost first.
-pub(super) fn folders(path: &str) -> impl Iterator<Item = &str> {
+/// Returns a path and its parent directories, innermost first.
+pub(super) fn ancestors(path: &str) -> impl Iterator<Item = &str> {
     std::iter::successors(Some(path), |path| {
         let (folder, _) = path.rsplit_once('/')?;
         (!folder.is_empty()).then_some(folder)
     })
 }
 
-/// How a logical volume is called in its volume group, where it is named by the device mapper: `/dev/mapper/vg-lv`, with
-/// every hyphen of a name doubled.
+/// Converts a device mapper path `/dev/mapper/vg-lv` to `/dev/vg/lv`. The device mapper doubles each hyphen within a
+/// name.
 pub(super) fn logical_volume(device: &str) -> Option<String> {
     let name = device.strip_prefix("/dev/mapper/")?;
     let bytes = name.as_bytes();
@@ -43,48 +44,49 @@ pub(super) fn logical_volume(device: &str) -> Option<String> {
     None
 }
 
-/// Whether a device belongs to DRBD, and its name does not tell to which resource. `/dev/drbd-vg/lv` is in a volume group.
+/// Returns whether a path is a DRBD device that does not name its DRBD resource, such as `/dev/drbd0`.
+/// `/dev/drbd-vg/lv` is a logical volume instead.
 pub(super) fn is_numbered_drbd(device: &str) -> bool {
     let name = device.strip_prefix("/dev/drbd");
     let is_of_drbd = name.is_some_and(|name| name.starts_with('/') || !name.contains('/'));
     is_of_drbd && !is_named_drbd(device)
 }
 
-/// Whether a device is named by its resource of DRBD.
+/// Returns whether a path is under `/dev/drbd/by-res/`.
 pub(super) fn is_named_drbd(device: &str) -> bool {
     device.starts_with(DRBD_BY_RESOURCE)
 }
 
-/// The resource of DRBD by which a device is named, whichever volume it is.
+/// Returns the DRBD resource in a path such as `/dev/drbd/by-res/db/0`, ignoring the volume.
 pub(super) fn drbd_resource(device: &str) -> Option<&str> {
     device.strip_prefix(DRBD_BY_RESOURCE)?.split('/').next()
 }
 
-/// The number of a device of DRBD.
+/// Returns the minor number in a path such as `/dev/drbd7`.
 pub(super) fn drbd_number(device: &str) -> Option<u32> {
     device.strip_prefix("/dev/drbd")?.parse().ok()
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{drbd_number, drbd_resource, folders, logical_volume, tidy};
+    use super::{ancestors, drbd_number, drbd_resource, logical_volume, normalize};
 
     #[test]
-    fn a_path_is_in_folders_by_whole_names() {
-        let folders: Vec<_> = folders("/srv/pg/data").collect();
-        assert_eq!(folders, ["/srv/pg/data", "/srv/pg", "/srv"]);
+    fn lists_ancestors_innermost_first() {
+        let ancestors: Vec<_> = ancestors("/srv/pg/data").collect();
+        assert_eq!(ancestors, ["/srv/pg/data", "/srv/pg", "/srv"]);
     }
 
     #[test]
-    fn a_path_is_tidied_and_what_is_none_is_left_out() {
-        assert_eq!(tidy("/srv//pg/"), Some("/srv/pg".to_owned()));
+    fn normalizes_paths_and_rejects_non_paths() {
+        assert_eq!(normalize("/srv//pg/"), Some("/srv/pg".to_owned()));
         for other in ["/", "LABEL=data", "nas:/srv", "/srv/../etc", "****"] {
-            assert_eq!(tidy(other), None, "{other}");
+            assert_eq!(normalize(other), None, "{other}");
         }
     }
 
     #[test]
-    fn a_device_of_drbd_has_a_resource_or_a_number() {
+    fn parses_drbd_resource_and_minor_number() {
         let devices = [
             ("/dev/drbd/by-res/db/0", Some("db"), None),
             ("/dev/drbd/by-res/db", Some("db"), None),
@@ -99,7 +101,7 @@ mod tests {
     }
 
     #[test]
-    fn the_device_mapper_doubles_hyphens() {
+    fn converts_device_mapper_paths() {
         let names = [
             ("/dev/mapper/vg_db-data", Some("/dev/vg_db/data")),
             ("/dev/mapper/vg--db-data--1", Some("/dev/vg-db/data-1")),

@@ -1,4 +1,4 @@
-//! What resources provide, what they need, and who provides what is needed.
+//! Collects what resources provide and need, and matches each need with its providers.
 
 use super::paths;
 use crate::cib::Setting;
@@ -6,7 +6,7 @@ use crate::cluster::{Cluster, ClusterResource, ResolvedPrimitive, ResourceElemen
 use crate::facts::{self, Piece, Thing, ThingSource};
 use crate::text::hash::{HashMap, HashSet};
 
-/// Something that a resource provides.
+/// A thing that a resource provides, such as a mount or an address.
 pub(super) struct Supply<'v, 'c> {
     pub(super) giver: &'v ClusterResource<'c>,
     pub(super) is_promoted: bool,
@@ -14,8 +14,8 @@ pub(super) struct Supply<'v, 'c> {
     thing: Thing,
 }
 
-/// Something that a resource needs.
-pub(super) struct Wish<'v, 'c> {
+/// A thing that a resource needs, before it is matched with a provider.
+pub(super) struct Requirement<'v, 'c> {
     pub(super) taker: &'v ClusterResource<'c>,
     pub(super) thing: Thing,
     pub(super) value: String,
@@ -25,12 +25,13 @@ pub(super) struct Wish<'v, 'c> {
 }
 
 impl<'c> Cluster<'c> {
-    /// All that resources provide. What runs in a bundle has a file system of its own.
+    /// Returns everything that resources provide. Resources in bundles are skipped, because they have their own file
+    /// system.
     pub(super) fn supplies(&self) -> Vec<Supply<'_, 'c>> {
         let mut supplies = Vec::new();
         for (giver, primitive, needs) in self.resources_with_needs() {
             for it in needs.gives {
-                let values = self.values_of(primitive, &it.source);
+                let values = self.thing_values(primitive, &it.source);
                 supplies.extend(values.into_iter().map(|(value, _)| Supply {
                     giver,
                     is_promoted: it.promoted,
@@ -42,26 +43,26 @@ impl<'c> Cluster<'c> {
         supplies
     }
 
-    /// All that resources need.
-    pub(super) fn wishes(&self) -> Vec<Wish<'_, 'c>> {
-        let mut wishes = Vec::new();
+    /// Returns everything that resources need.
+    pub(super) fn requirements(&self) -> Vec<Requirement<'_, 'c>> {
+        let mut requirements = Vec::new();
         for (taker, primitive, needs) in self.resources_with_needs() {
-            if self.outermost(taker).is_clone() && self.waits(primitive) {
+            if self.outermost(taker).is_clone() && self.waits_for_dependencies(primitive) {
                 continue;
             }
             for it in needs.takes {
-                let values = self.values_of(primitive, &it.source);
-                wishes.extend(values.into_iter().map(|(value, named)| Wish {
+                let values = self.thing_values(primitive, &it.source);
+                requirements.extend(values.into_iter().map(|(value, named)| Requirement {
                     taker,
                     thing: it.source.thing,
                     value,
                     named,
                     is_anywhere_enough: it.anywhere,
-                    is_needed_in_migration: it.in_migration && self.migrates(primitive),
+                    is_needed_in_migration: it.in_migration && self.allows_migration(primitive),
                 }));
             }
         }
-        wishes
+        requirements
     }
 
     fn resources_with_needs(
@@ -85,8 +86,8 @@ impl<'c> Cluster<'c> {
         })
     }
 
-    /// Whether a resource is told to start without what it needs, and to wait for it.
-    fn waits(&self, primitive: &ResolvedPrimitive<'c>) -> bool {
+    /// Returns whether a resource is configured to start without its dependencies and wait for them.
+    fn waits_for_dependencies(&self, primitive: &ResolvedPrimitive<'c>) -> bool {
         let told = facts::waits(&primitive.agent_name()).and_then(|waits| {
             let setting = self.parameter(primitive, waits.parameter)?;
             Some((waits.words, setting.value.as_str()))
@@ -97,13 +98,14 @@ impl<'c> Cluster<'c> {
         })
     }
 
-    fn migrates(&self, primitive: &ResolvedPrimitive<'c>) -> bool {
+    fn allows_migration(&self, primitive: &ResolvedPrimitive<'c>) -> bool {
         let setting = self.meta(primitive, "allow-migrate");
         crate::cluster::read::<crate::value::Boolean>(setting) == Some(true)
     }
 
-    /// The values of a thing, each with the parameter that names it. None where a parameter is not set, or not known.
-    fn values_of(
+    /// Returns the names of the things that a primitive provides or needs, each with the parameter that it comes from.
+    /// Empty if a parameter is unset or unknown.
+    fn thing_values(
         &self,
         primitive: &ResolvedPrimitive<'c>,
         source: &ThingSource,
@@ -117,18 +119,22 @@ impl<'c> Cluster<'c> {
         if !counts || source.unless.is_some_and(is_replaced) {
             return Vec::new();
         }
-        let values = self.texts_of(primitive, source.value);
+        let values = self.expand_template(primitive, source.value);
         let is_path = source.thing.nested;
         let tidied = values.into_iter().filter_map(|(value, named)| {
-            let value = if is_path { paths::tidy(&value)? } else { value };
+            let value = if is_path {
+                paths::normalize(&value)?
+            } else {
+                value
+            };
             Some((value, named))
         });
         tidied.collect()
     }
 
-    /// All texts that pieces stand for, each with the first parameter in it. None where a parameter is not set, or not
-    /// known.
-    pub(super) fn texts_of(
+    /// Expands a template with a primitive's parameters. Returns each result with the first parameter that it uses, or
+    /// an empty list if a parameter is unset or unknown.
+    pub(super) fn expand_template(
         &self,
         primitive: &ResolvedPrimitive<'c>,
         pieces: &[Piece],
@@ -146,7 +152,7 @@ impl<'c> Cluster<'c> {
                     }
                     vec![*otherwise]
                 }
-                (_, Some(setting)) => parts_of(piece, setting.value.as_str()),
+                (_, Some(setting)) => extract_parts(piece, setting.value.as_str()),
                 (_, None) => return Vec::new(),
             };
             let mut longer = Vec::new();
@@ -159,7 +165,7 @@ impl<'c> Cluster<'c> {
         texts
     }
 
-    /// The value of a parameter that is set for sure, and shown.
+    /// Returns a parameter if its value is unconditional, not hidden and not empty.
     fn certain_parameter(
         &self,
         primitive: &ResolvedPrimitive<'c>,
@@ -171,8 +177,8 @@ impl<'c> Cluster<'c> {
     }
 }
 
-/// What a piece takes of the value of its parameter.
-fn parts_of<'t>(piece: &Piece, value: &'t str) -> Vec<&'t str> {
+/// Extracts the parts of a parameter value that a template piece uses.
+fn extract_parts<'t>(piece: &Piece, value: &'t str) -> Vec<&'t str> {
     match piece {
         Piece::Part(_, part) => value.split('_').nth(*part).into_iter().collect(),
         Piece::EachOf(_) => value
@@ -183,15 +189,18 @@ fn parts_of<'t>(piece: &Piece, value: &'t str) -> Vec<&'t str> {
     }
 }
 
-/// All that resources provide, by what and which it is.
-pub(super) struct Supplies<'s, 'v, 'c> {
+/// An index of everything that resources provide, by kind and value.
+pub(super) struct SupplyIndex<'s, 'v, 'c> {
     by_value: HashMap<&'static str, HashMap<&'s str, Vec<&'s Supply<'v, 'c>>>>,
-    /// The devices of DRBD that may be meant by a number.
-    of_drbd: Vec<&'s Supply<'v, 'c>>,
+    /// The DRBD devices that a numbered path such as `/dev/drbd0` may refer to.
+    numbered_drbd: Vec<&'s Supply<'v, 'c>>,
 }
 
-impl<'s, 'v, 'c> Supplies<'s, 'v, 'c> {
-    pub(super) fn new(supplies: &'s [Supply<'v, 'c>], wishes: &[Wish<'v, 'c>]) -> Self {
+impl<'s, 'v, 'c> SupplyIndex<'s, 'v, 'c> {
+    pub(super) fn new(
+        supplies: &'s [Supply<'v, 'c>],
+        requirements: &[Requirement<'v, 'c>],
+    ) -> Self {
         let mut by_value: HashMap<_, HashMap<_, Vec<_>>> = HashMap::default();
         for supply in supplies {
             let of_thing = by_value.entry(supply.thing.name).or_default();
@@ -202,37 +211,38 @@ impl<'s, 'v, 'c> Supplies<'s, 'v, 'c> {
         }
         Self {
             by_value,
-            of_drbd: drbd_by_number(supplies, wishes),
+            numbered_drbd: drbd_by_number(supplies, requirements),
         }
     }
 
-    /// Who provides what is needed: of folders in folders the innermost. In the order of the document.
-    pub(super) fn givers(&self, wish: &Wish<'v, 'c>) -> &[&'s Supply<'v, 'c>] {
+    /// Returns the providers for a requirement in document order. For a path, only the innermost provided directory
+    /// counts.
+    pub(super) fn providers(&self, requirement: &Requirement<'v, 'c>) -> &[&'s Supply<'v, 'c>] {
         let of = |value: &str| {
-            let givers = self
+            let providers = self
                 .by_value
-                .get(wish.thing.name)
+                .get(requirement.thing.name)
                 .and_then(|it| it.get(value));
-            let givers = givers.map_or(&[][..], Vec::as_slice);
-            // Who mounts something on a folder does not need what is mounted there as well.
-            let is_own = !given_by(givers, wish.taker.at).is_empty();
-            if is_own { &[] } else { givers }
+            let providers = providers.map_or(&[][..], Vec::as_slice);
+            // A resource that mounts on a directory does not depend on other mounts on that directory.
+            let is_own = !supplies_of_resource(providers, requirement.taker.at).is_empty();
+            if is_own { &[] } else { providers }
         };
-        if !wish.thing.nested {
-            return of(&wish.value);
+        if !requirement.thing.nested {
+            return of(&requirement.value);
         }
-        if paths::is_numbered_drbd(&wish.value) {
-            return &self.of_drbd;
+        if paths::is_numbered_drbd(&requirement.value) {
+            return &self.numbered_drbd;
         }
-        let volume = paths::logical_volume(&wish.value);
-        let names = std::iter::once(wish.value.as_str()).chain(volume.as_deref());
-        let mut givers = names.flat_map(paths::folders).map(of);
-        givers.find(|it| !it.is_empty()).unwrap_or_default()
+        let volume = paths::logical_volume(&requirement.value);
+        let names = std::iter::once(requirement.value.as_str()).chain(volume.as_deref());
+        let mut providers = names.flat_map(paths::ancestors).map(of);
+        providers.find(|it| !it.is_empty()).unwrap_or_default()
     }
 }
 
-/// Of supplies in the order of the document, those of the resource at that place.
-pub(super) fn given_by<'l, 's, 'v, 'c>(
+/// Returns the supplies of the resource with index `at`. `supplies` must be in document order.
+pub(super) fn supplies_of_resource<'l, 's, 'v, 'c>(
     supplies: &'l [&'s Supply<'v, 'c>],
     at: usize,
 ) -> &'l [&'s Supply<'v, 'c>] {
@@ -240,23 +250,24 @@ pub(super) fn given_by<'l, 's, 'v, 'c>(
     &supplies[start..supplies.partition_point(|it| it.giver.at <= at)]
 }
 
-/// The devices of DRBD that may be meant by a number. None where some of the numbers are for devices from outside the
-/// cluster, because nothing tells which.
+/// Returns the DRBD devices that a numbered path may refer to.
+///
+/// The list is empty if some numbers must belong to devices outside the cluster, because it is unknown which ones.
 fn drbd_by_number<'s, 'v, 'c>(
     supplies: &'s [Supply<'v, 'c>],
-    wishes: &[Wish<'v, 'c>],
+    requirements: &[Requirement<'v, 'c>],
 ) -> Vec<&'s Supply<'v, 'c>> {
     let devices = supplies.iter().filter(|it| it.thing.nested);
     let devices: Vec<_> = devices
         .filter(|it| paths::is_named_drbd(&it.value))
         .collect();
-    let wanted = || wishes.iter().filter(|it| it.thing.nested);
+    let wanted = || requirements.iter().filter(|it| it.thing.nested);
     let names = wanted().filter_map(|it| paths::drbd_resource(&it.value));
     let names: HashSet<_> = names.collect();
     let is_free = |supply: &&&Supply<'_, '_>| {
         paths::drbd_resource(&supply.value).is_some_and(|name| !names.contains(name))
     };
-    // The volumes of one resource have numbers in a row.
+    // The volumes of one DRBD resource have consecutive numbers.
     let numbers = wanted().filter_map(|it| paths::drbd_number(&it.value));
     let numbers: HashSet<_> = numbers.collect();
     let is_first = |number: &&u32| {

@@ -1,8 +1,8 @@
-//! What may be used only once: devices, and addresses that belong to a promoted instance.
+//! Finds devices that may be mounted twice, and addresses that are not colocated with their promoted instance.
 
 use std::cell::LazyCell;
 
-use super::colocated::Neighbours;
+use super::colocated::ColocationGraph;
 use super::{NeedPlace, paths};
 use crate::cib::{Location, Setting};
 use crate::cluster::{Cluster, ClusterResource, OrderAction, OrderedAction, ResolvedPrimitive};
@@ -11,23 +11,23 @@ use crate::facts;
 /// A device that two resources may mount at the same time.
 #[derive(Debug, Clone, Copy)]
 pub struct MountedTwice<'v, 'c> {
-    /// The resource that stands first, with the parameter that names the device.
+    /// The resource that comes first in the document, with the parameter that names the device.
     pub first: (&'v ClusterResource<'c>, Setting<'c>),
-    /// The other one.
+    /// The second resource, with the parameter that names the device.
     pub second: (&'v ClusterResource<'c>, Setting<'c>),
 }
 
-/// An address that starts when an instance was promoted, and may be somewhere else.
+/// An IP address that is ordered after a promotion, but not colocated with the promoted instance.
 #[derive(Debug, Clone, Copy)]
 pub struct AddressApart<'v, 'c> {
-    /// What has the address: a primitive, or a group of nothing but addresses.
+    /// The address resource: a primitive, or a group that contains only addresses.
     pub address: &'v ClusterResource<'c>,
-    /// The promotion that it waits for.
+    /// The promotion that the address waits for.
     pub promotion: OrderedAction<'v, 'c>,
 }
 
 impl<'c> Cluster<'c> {
-    /// The type of the file system that a primitive mounts, if that may be mounted on one node at a time only.
+    /// Returns the `fstype` of a `Filesystem` resource if only one node at a time may mount that type.
     pub fn local_filesystem(&self, of: &ResolvedPrimitive<'c>) -> Option<Setting<'c>> {
         let is_mount = of.is_agent("ocf", Some("heartbeat"), "Filesystem");
         let kind = self.parameter(of, "fstype").filter(|_| is_mount)?;
@@ -35,7 +35,7 @@ impl<'c> Cluster<'c> {
         (is_local && !kind.conditional).then_some(kind)
     }
 
-    /// Devices with a local file system that two resources may mount on different nodes.
+    /// Returns the devices with a local file system that two resources may mount on different nodes.
     pub fn devices_mounted_twice(&self) -> Vec<MountedTwice<'_, 'c>> {
         if !self.knows_constraints() || self.has_one_node() {
             return Vec::new();
@@ -45,22 +45,26 @@ impl<'c> Cluster<'c> {
             self.local_filesystem(primitive)?;
             let device = self.parameter(primitive, "device")?;
             let is_known = !device.conditional && !device.is_hidden();
-            let path = paths::tidy(device.value.as_str()).filter(|_| is_known)?;
+            let path = paths::normalize(device.value.as_str()).filter(|_| is_known)?;
             let path = paths::logical_volume(&path).unwrap_or(path);
             path.starts_with("/dev/")
                 .then_some((path, (resource, device)))
         });
         let mut mounts: Vec<_> = mounts.collect();
-        // The sort keeps the order of the document among equals.
+        // The sort is stable, so mounts of the same device stay in document order.
         mounts.sort_by(|one, other| one.0.cmp(&other.0));
-        let neighbours = Neighbours::new(self);
-        let is_together =
-            |one, other| matches!(neighbours.place(one, other, false), NeedPlace::Ensured);
+        let colocations = ColocationGraph::new(self);
+        let is_together = |one, other| {
+            matches!(
+                colocations.check_colocation(one, other, false),
+                NeedPlace::Ensured
+            )
+        };
         let pairs = mounts.windows(2).filter_map(|pair| match pair {
             [(path, first), (other, second)] if path == other => {
                 let are_apart = !is_together(first.0, second.0)
                     && !is_together(second.0, first.0)
-                    && self.may_meet(first.0, second.0);
+                    && self.share_allowed_node(first.0, second.0);
                 are_apart.then_some(MountedTwice {
                     first: *first,
                     second: *second,
@@ -71,25 +75,25 @@ impl<'c> Cluster<'c> {
         pairs.collect()
     }
 
-    /// Whether location constraints leave a node that both resources may run on. Where there is none, a device of the same
-    /// name is another one.
-    fn may_meet(&self, one: &ClusterResource<'c>, other: &ClusterResource<'c>) -> bool {
-        let reach = |it| self.reach(self.resolved(it)?);
+    /// Returns whether location constraints allow both resources on a common node. If not, the same path names
+    /// different devices.
+    fn share_allowed_node(&self, one: &ClusterResource<'c>, other: &ClusterResource<'c>) -> bool {
+        let reach = |it| self.allowed_nodes(self.resolved(it)?);
         match (reach(one), reach(other)) {
             (Some(mut one), Some(other)) => {
-                one.keep(&other);
+                one.intersect_with(&other);
                 !one.is_empty()
             }
             _ => true,
         }
     }
 
-    /// Addresses that wait for a promotion, and need not run where the promoted instance does.
+    /// Returns the addresses that wait for a promotion but are not colocated with the promoted instance.
     pub fn addresses_apart(&self) -> Vec<AddressApart<'_, 'c>> {
         if !self.knows_constraints() || self.has_one_node() {
             return Vec::new();
         }
-        let neighbours = LazyCell::new(|| Neighbours::new(self));
+        let colocations = LazyCell::new(|| ColocationGraph::new(self));
         let orderings = self.orderings().into_iter();
         let pairs = orderings.filter_map(|ordering| {
             let (promotion, then) = ordering.pair().filter(|_| !ordering.is_inverse)?;
@@ -98,22 +102,22 @@ impl<'c> Cluster<'c> {
                 && self.is_promotable(promotion.resource) == Some(true);
             let address = then.resource;
             let is_there = || {
-                let place = neighbours.place(address, promotion.resource, true);
+                let place = colocations.check_colocation(address, promotion.resource, true);
                 matches!(place, NeedPlace::Ensured)
             };
             let is_apart = is_meant
                 && self.is_address(address)
-                && !self.follows_attribute(address)
-                && !neighbours.follows_unpromoted(address, promotion.resource)
+                && !self.has_location_rule(address)
+                && !colocations.follows_unpromoted(address, promotion.resource)
                 && !is_there();
             is_apart.then_some(AddressApart { address, promotion })
         });
         pairs.collect()
     }
 
-    /// Whether a location constraint places a resource by an attribute of nodes, as addresses for readers are: agents of
-    /// databases mark the nodes that may have them.
-    fn follows_attribute(&self, resource: &ClusterResource<'c>) -> bool {
+    /// Returns whether a location rule places the resource. This is usual for read-only addresses: database agents mark
+    /// the eligible nodes with an attribute.
+    fn has_location_rule(&self, resource: &ClusterResource<'c>) -> bool {
         let names = |location: &Location<'c>| {
             let meant = location.rsc.as_ref();
             let meant = meant.and_then(|rsc| self.meaning_of(rsc.as_str()));
@@ -123,7 +127,7 @@ impl<'c> Cluster<'c> {
         rules.any(names)
     }
 
-    /// Whether all that is in a resource is addresses.
+    /// Returns whether all primitives in a resource are IP addresses.
     fn is_address(&self, resource: &ClusterResource<'c>) -> bool {
         let mut within = self.primitives_within(resource).into_iter().peekable();
         within.peek().is_some()

@@ -1,8 +1,8 @@
-//! One way to fence a node: a level of its topology, or all devices together where it has none.
+//! One attempt to fence a node: a topology level, or all its devices if the node has no topology.
 
 use smallvec::SmallVec;
 
-use super::executors::Party;
+use super::executors::MemberSubset;
 use super::{Connection, Endpoint, FenceDevice};
 use crate::cib::FencingLevel;
 use crate::cluster::{Cluster, ClusterNode};
@@ -11,98 +11,102 @@ use crate::input::Companions;
 use crate::text::Span;
 use crate::value::Duration;
 
-/// What stands in a level for the watchdog of the node itself; no device may be called so.
+/// The reserved device name that refers to the target's own watchdog in a fencing level.
 pub const WATCHDOG: &str = "watchdog";
 
-/// One way to fence a node.
+/// One attempt to fence a node: a topology level, or all its devices if the node has no topology.
 #[derive(Debug, Clone)]
 pub struct FencingStep<'v, 'c> {
-    /// The level of the fencing topology; none where there is no topology for the node.
+    /// The fencing level, or `None` if the node has no topology.
     pub level: Option<&'c FencingLevel<'c>>,
     /// The index of the level.
     pub index: Option<u8>,
-    /// The devices. In a level all have to succeed; without topology any one is enough.
+    /// The devices. In a level, all must succeed; without a topology, any one is enough.
     pub devices: Vec<StepDevice<'v, 'c>>,
 }
 
-/// A device as it stands to one node that it is to fence.
+/// A fence device in a [`FencingStep`], evaluated for one target node.
 #[derive(Debug, Clone)]
 pub struct StepDevice<'v, 'c> {
-    /// The name in the level, else the device's id.
+    /// The device name as the level lists it, or else the device's id.
     pub name: &'c str,
-    /// Where the level names it, else the device's id.
+    /// The span of the name in the level, or else of the device's id.
     pub span: Span,
-    /// The device; none where there is no fence device of that name.
+    /// The device, or `None` if no fence device has this name.
     pub device: Option<&'v FenceDevice<'c>>,
-    /// Whether this is not a device but the watchdog of the node.
+    /// Whether this entry is the target's watchdog rather than a device.
     pub is_watchdog: bool,
-    /// Whether it can fence the node. None where only the agent can tell.
+    /// Whether the device can fence the target, or `None` if that depends on querying the agent.
     pub can_fence: Option<bool>,
-    /// Whether it is told to stay stopped, so that nobody can use it.
+    /// Whether the device is configured to be stopped, so that no node can use it.
     pub is_stopped: bool,
-    /// How long it waits first, at least and at most, its agent included. None where a rule decides.
+    /// The minimum and maximum delay, including the agent's own, or `None` if it depends on a rule.
     pub delay: Option<(Duration, Duration)>,
-    /// The action that its agent is given. None where a rule decides.
+    /// The action passed to the agent, or `None` if it depends on a rule.
     pub action: Option<String>,
-    /// How long that may take.
+    /// The timeout of the action.
     pub timeout: Option<Duration>,
-    /// What it fences through, where that is known.
+    /// The host or disk that the device connects to, if known.
     pub endpoint: Option<Endpoint<'c>>,
-    /// What it reaches by its parameters.
+    /// Whether the device's parameters allow it to connect.
     pub connection: Connection,
-    /// Whether it can be used by the node itself alone, or by another member, in that order.
+    /// Whether the device is usable by the target itself (index 0) and by another cluster node (index 1).
     usable: [Option<bool>; 2],
 }
 
 impl<'c> StepDevice<'_, 'c> {
-    /// Whether it works when the node is gone: the device is there and not stopped, can fence the node, is not refused
-    /// a connection, and another member may use it.
+    /// Returns whether the device works after the target has failed: it exists, is not stopped, can fence the target,
+    /// can connect, and another cluster node may use it.
     pub fn is_usable(&self) -> Option<bool> {
         self.usable[1]
     }
 
-    /// Whether its agent stops nothing, and only finds something out or tells others.
+    /// Returns whether the agent only runs a check or sends a notification, and does not fence.
     pub fn is_heuristic(&self) -> bool {
         let known = self.device.and_then(|device| device.known);
         known.is_some_and(|agent| agent.heuristic)
     }
 
-    /// Whether it stops nothing: by its agent, because that is told to do something after which a node runs as before,
-    /// to `monitor` for example, or because it only pretends to reach a hypervisor.
+    /// Returns whether the device leaves the target running: its agent is a heuristic, its action is one such as
+    /// `monitor`, or it uses libvirt's `test` driver.
     pub fn stops_nothing(&self) -> bool {
-        self.is_heuristic() || self.succeeds_idly()
+        self.is_heuristic() || self.succeeds_without_fencing()
     }
 
-    /// Whether it stops nothing, and yet may succeed where the node lives.
-    fn pretends(&self) -> bool {
+    /// Returns whether the device may report success while the target keeps running.
+    fn may_succeed_falsely(&self) -> bool {
         let known = self.device.and_then(|device| device.known);
         match known.filter(|agent| agent.heuristic) {
             Some(agent) => !agent.confirms,
-            None => self.succeeds_idly(),
+            None => self.succeeds_without_fencing(),
         }
     }
 
-    fn succeeds_idly(&self) -> bool {
+    fn succeeds_without_fencing(&self) -> bool {
         let action = self.action.as_deref();
         self.connection == Connection::Pretended || action.is_some_and(facts::leaves_node_running)
     }
 
-    /// As [`StepDevice::is_usable`], if none but these members are there to use it.
+    /// Like [`StepDevice::is_usable`], but only `members` are available to use the device.
     pub fn is_usable_by(
         &self,
         members: &[&ClusterNode<'_>],
         cluster: &Cluster<'c>,
     ) -> Option<bool> {
-        self.is_usable_by_party(&cluster.party(members), cluster)
+        self.is_usable_by_subset(&cluster.member_subset(members), cluster)
     }
 
-    pub(super) fn is_usable_by_party(&self, party: &Party, cluster: &Cluster<'c>) -> Option<bool> {
+    pub(super) fn is_usable_by_subset(
+        &self,
+        member_subset: &MemberSubset,
+        cluster: &Cluster<'c>,
+    ) -> Option<bool> {
         if self.is_watchdog {
             return Some(true);
         }
-        let may = self
-            .device
-            .map_or(Some(false), |it| cluster.may_be_used_by_any(it, party));
+        let may = self.device.map_or(Some(false), |it| {
+            cluster.may_be_used_by_any(it, member_subset)
+        });
         all([self.is_usable(), may])
     }
 
@@ -113,47 +117,57 @@ impl<'c> StepDevice<'_, 'c> {
         })
     }
 
-    /// Whether the node itself is the only one that may use it, which it cannot when it has failed.
+    /// Returns whether only the target may use the device, which is useless once the target has failed.
     pub fn runs_only_on_target(&self) -> bool {
         self.usable[0] == Some(true) && self.usable[1] == Some(false)
     }
 }
 
 impl<'v, 'c> FencingStep<'v, 'c> {
-    /// Whether this way works when the node is gone. None where the document cannot tell.
+    /// Returns whether this step succeeds after the target has failed, or `None` if that is unknown.
     pub fn works(&self) -> Option<bool> {
         self.combine(StepDevice::is_usable)
     }
 
-    /// Whether this way works and stops the node: devices that only find something out stop nothing.
-    pub(super) fn stops(&self) -> Option<bool> {
+    /// Returns whether this step succeeds and actually stops the target. Heuristic devices do not stop it.
+    pub(super) fn stops_target(&self) -> Option<bool> {
         let stopping = self.devices.iter().filter(|device| !device.stops_nothing());
         let stops = any(stopping.map(StepDevice::is_usable));
-        // Without a level any device may be taken, and no other after one that pretends.
-        let pretends =
-            |device: &StepDevice<'_, '_>| device.pretends() && device.is_usable() != Some(false);
+        // Without a topology, the fencer may pick any device, and tries no other after a false success.
+        let pretends = |device: &StepDevice<'_, '_>| {
+            device.may_succeed_falsely() && device.is_usable() != Some(false)
+        };
         if self.level.is_none() && stops != Some(false) && self.devices.iter().any(pretends) {
             return None;
         }
         all([self.works(), stops])
     }
 
-    /// Whether it is known to stop nothing, and yet may succeed where the node lives, so that no later way is tried.
+    /// Returns whether this step may report success while the target keeps running, so that the fencer tries no later
+    /// level.
     pub fn only_pretends(&self) -> bool {
-        self.devices.iter().all(StepDevice::pretends) && self.works() != Some(false)
+        self.devices.iter().all(StepDevice::may_succeed_falsely) && self.works() != Some(false)
     }
 
-    /// Whether this way works if none but these members are there.
+    /// Returns whether this step succeeds if only `members` are available to use its devices.
     pub fn works_for(&self, members: &[&ClusterNode<'_>], cluster: &Cluster<'c>) -> Option<bool> {
-        self.works_for_party(&cluster.party(members), cluster)
+        self.works_for_subset(&cluster.member_subset(members), cluster)
     }
 
-    pub(super) fn works_for_party(&self, party: &Party, cluster: &Cluster<'c>) -> Option<bool> {
-        self.combine(|device| device.is_usable_by_party(party, cluster))
+    pub(super) fn works_for_subset(
+        &self,
+        member_subset: &MemberSubset,
+        cluster: &Cluster<'c>,
+    ) -> Option<bool> {
+        self.combine(|device| device.is_usable_by_subset(member_subset, cluster))
     }
 
-    /// Returns the step with the devices marked unusable whose hypervisor is this node.
-    pub(super) fn without_host(&self, node: &ClusterNode<'_>, companions: &Companions<'_>) -> Self {
+    /// Returns a copy of the step in which the devices whose hypervisor is `node` are unusable.
+    pub(super) fn without_devices_hosted_on(
+        &self,
+        node: &ClusterNode<'_>,
+        companions: &Companions<'_>,
+    ) -> Self {
         let mut step = self.clone();
         for device in &mut step.devices {
             if device.connects_to(node, companions) {
@@ -163,8 +177,8 @@ impl<'v, 'c> FencingStep<'v, 'c> {
         step
     }
 
-    /// Whether this way would work if the node could fence itself.
-    pub(super) fn works_by_target(&self) -> Option<bool> {
+    /// Returns whether this step would succeed if the target could fence itself.
+    pub(super) fn works_with_self_fencing(&self) -> Option<bool> {
         self.combine(|device| any(device.usable))
     }
 
@@ -178,16 +192,18 @@ impl<'v, 'c> FencingStep<'v, 'c> {
     }
 }
 
-/// The ways of these that stop a node that lives. One that only finds something out stops nothing: it fails if one of
-/// its devices confirms that the node has stopped, and else succeeds, so that no later one is tried.
-pub(super) fn shooting<'s, 'v, 'c>(
+/// Returns the steps that can stop a running node.
+///
+/// A heuristic step stops nothing. If one of its devices confirms that a node is down, it fails on a running node and
+/// is skipped. Otherwise it succeeds, and the fencer tries no later step.
+pub(super) fn stopping_steps<'s, 'v, 'c>(
     steps: &'s [FencingStep<'v, 'c>],
 ) -> impl Iterator<Item = &'s FencingStep<'v, 'c>> {
     let steps = steps.iter().take_while(|step| !step.only_pretends());
     steps.filter(|step| !step.devices.iter().all(StepDevice::stops_nothing))
 }
 
-/// Whether one is true, as far as that is known.
+/// Three-valued OR: true if any value is true, otherwise `None` if any is unknown.
 pub(super) fn any(all: impl IntoIterator<Item = Option<bool>>) -> Option<bool> {
     let mut known = Some(false);
     for one in all {
@@ -200,14 +216,16 @@ pub(super) fn any(all: impl IntoIterator<Item = Option<bool>>) -> Option<bool> {
     known
 }
 
-/// Whether none is false, as far as that is known.
+/// Three-valued AND: false if any value is false, otherwise `None` if any is unknown.
 pub(super) fn all(all: impl IntoIterator<Item = Option<bool>>) -> Option<bool> {
     any(all.into_iter().map(|one| one.map(|one| !one))).map(|some_false| !some_false)
 }
 
 impl<'c> Cluster<'c> {
-    /// The ways to fence a node in the order in which the fencer tries them. None where the topology of the node is
-    /// not known. Those of a guest node are never used: see [`Cluster::fencing_of`].
+    /// Returns the steps to fence a node in the order in which the fencer tries them, or `None` if its topology is
+    /// unknown.
+    ///
+    /// The steps of a guest node are never used: see [`Cluster::fencing_of`].
     pub fn fencing_steps(&self, node: &ClusterNode<'c>) -> Option<Vec<FencingStep<'_, 'c>>> {
         let levels = self.levels_for(node)?;
         let steps: Vec<_> = levels
@@ -225,18 +243,18 @@ impl<'c> Cluster<'c> {
         Some(Vec::from_iter((!step.devices.is_empty()).then_some(step)))
     }
 
-    /// What the first device fences through that works for a node or might. None for a node with levels.
+    /// Returns the endpoint of the first device that may work for a node, or `None` if the node has fencing levels.
     pub(super) fn first_endpoint_for(&self, node: &ClusterNode<'c>) -> Option<Endpoint<'c>> {
         self.levels_for(node).filter(Vec::is_empty)?;
-        let mut devices = self.devices_meant_for(&node.name).into_iter();
-        self.endpoint(devices.find(|it| !self.fitness(it.id(), Some(it), node).fails())?)
+        let mut devices = self.possible_devices_for(&node.name).into_iter();
+        self.endpoint(devices.find(|it| !self.eligibility(it.id(), Some(it), node).is_unusable())?)
     }
 
     fn devices_without_level(
         &self,
         node: &ClusterNode<'c>,
     ) -> impl Iterator<Item = StepDevice<'_, 'c>> {
-        let devices = self.devices_meant_for(&node.name).into_iter();
+        let devices = self.possible_devices_for(&node.name).into_iter();
         devices.map(|it| self.step_device(it.id(), it.span(), Some(it), node, false))
     }
 
@@ -266,24 +284,24 @@ impl<'c> Cluster<'c> {
         node: &ClusterNode<'c>,
         together: bool,
     ) -> StepDevice<'v, 'c> {
-        let told = self.told(device, together);
-        let fitness = self.fitness(name, device, node);
+        let requested = self.requested_action(device, together);
+        let eligibility = self.eligibility(name, device, node);
         StepDevice {
             name,
             span,
             device,
-            is_watchdog: fitness.is_watchdog,
-            can_fence: fitness.can_fence,
-            is_stopped: fitness.is_stopped,
+            is_watchdog: eligibility.is_watchdog,
+            can_fence: eligibility.can_fence,
+            is_stopped: eligibility.is_stopped,
             delay: match device {
                 Some(device) => self.delay_with_agent(device, &node.name),
                 None => Some((Duration::ZERO, Duration::ZERO)),
             },
-            timeout: told.as_ref().and_then(|told| told.timeout),
-            action: told.map(|told| told.action),
+            timeout: requested.as_ref().and_then(|requested| requested.timeout),
+            action: requested.map(|requested| requested.action),
             endpoint: device.and_then(|device| self.endpoint(device)),
-            connection: fitness.connection,
-            usable: fitness.usable,
+            connection: eligibility.connection,
+            usable: eligibility.usable,
         }
     }
 }

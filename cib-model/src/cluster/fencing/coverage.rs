@@ -1,47 +1,49 @@
-//! How every node is fenced, by whom, and what would stop that.
+//! Decides for each node whether it can be fenced, and by which devices.
 
-use super::attempt::{FencingStep, StepDevice, any, shooting};
-use super::weakness::{Weakness, only_board};
+use super::attempt::{FencingStep, StepDevice, any, stopping_steps};
+use super::weakness::{Weakness, required_bmc};
 use super::{Endpoint, FenceDevice};
 use crate::cluster::{Cluster, ClusterNode, NodeKind};
 use crate::input::Companions;
 
-/// How one node is fenced.
+/// The fencing analysis of one node: its steps, verdict and weaknesses.
 #[derive(Debug, Clone)]
 pub struct NodeFencing<'v, 'c> {
     /// The node.
     pub node: ClusterNode<'c>,
-    /// The ways, in the order in which the fencer tries them: the levels of its topology. Without one, a single step
-    /// with every device that can or might fence it. None for a guest node, which no device fences.
+    /// The topology levels, in the order in which the fencer tries them.
+    ///
+    /// Without a topology, there is a single step with every device that may fence the node. Empty for a guest node,
+    /// which no device fences.
     pub steps: Vec<FencingStep<'v, 'c>>,
-    /// What comes of them.
+    /// Whether the node can be fenced.
     pub verdict: FencingVerdict,
-    /// What would stop it although the verdict is good, the worst first.
+    /// Conditions that could prevent fencing despite a positive verdict, the worst first.
     pub weaknesses: Vec<Weakness<'v, 'c>>,
 }
 
-/// Whether a node is fenced when it has failed.
+/// The verdict on whether a failed node can be fenced.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[doc(alias = "Verdict")]
 pub enum FencingVerdict {
-    /// The cluster fences nobody.
+    /// Fencing is disabled for the whole cluster.
     Disabled,
-    /// Nothing can fence it: no device works, or those that do stop nothing.
+    /// The node cannot be fenced: no device works, or those that work leave it running.
     Uncovered,
-    /// What can fence it may be used by the node itself alone, which it cannot when it has failed.
+    /// Only the node itself may use the devices that fence it, which is useless once it has failed.
     OnlyByItself,
-    /// At least one way works and stops the node, possibly on a condition: see [`Cluster::fencing_condition`].
+    /// At least one step works and stops the node, possibly on a condition: see [`Cluster::fencing_condition`].
     Covered,
-    /// A guest node: the resource that it runs in is stopped.
+    /// The node is a guest node, which is fenced by stopping its container resource.
     WithItsHost,
-    /// No device can, but its own watchdog does (SBD).
+    /// No device can fence the node, but its own watchdog does (SBD).
     ByWatchdog,
-    /// The document does not tell.
+    /// The document does not have enough information.
     Undecided,
 }
 
 impl FencingVerdict {
-    /// Whether the node can be fenced, or `None` if the document does not tell. The lint, the fencing report, the drill
+    /// Returns whether the node can be fenced, or `None` if that is unknown. The lint, the fencing report, the drill
     /// and cib-gen all use this answer.
     pub fn can_be_fenced(self) -> Option<bool> {
         match self {
@@ -53,9 +55,11 @@ impl FencingVerdict {
 }
 
 impl<'v, 'c> NodeFencing<'v, 'c> {
-    /// The devices that stop the node first where it lives: those of the first level that may work and does not only
-    /// find something out; without topology all that can fence the node, of which any may be taken. None where only
-    /// an agent can tell.
+    /// Returns the devices that the fencer tries first to stop a running node, or `None` if that depends on querying an
+    /// agent.
+    ///
+    /// These are the devices of the first level that may work and is not only a heuristic. Without a topology, they are
+    /// all devices that can fence the node, and the fencer may pick any.
     pub fn tried_first(&self) -> Option<Vec<&StepDevice<'v, 'c>>> {
         let mut devices = self.first_step().into_iter().flat_map(|step| &step.devices);
         let is_certain =
@@ -64,10 +68,10 @@ impl<'v, 'c> NodeFencing<'v, 'c> {
     }
 
     fn first_step(&self) -> Option<&FencingStep<'v, 'c>> {
-        shooting(&self.steps).find(|step| step.works() != Some(false))
+        stopping_steps(&self.steps).find(|step| step.works() != Some(false))
     }
 
-    /// The same where fencing works for sure: what only an agent can tell counts as said.
+    /// Like [`NodeFencing::tried_first`], but assumes that devices with unknown targets can fence the node.
     pub(crate) fn expected_first(&self) -> Vec<&StepDevice<'v, 'c>> {
         let devices = self.first_step().into_iter().flat_map(|step| &step.devices);
         let devices = devices.filter(|device| device.is_usable() != Some(false));
@@ -75,13 +79,14 @@ impl<'v, 'c> NodeFencing<'v, 'c> {
     }
 }
 
-/// Whether one of the ways may stop the node if it is tried.
-fn stops_by_any(steps: &[FencingStep<'_, '_>]) -> bool {
-    any(steps.iter().map(FencingStep::stops)) != Some(false)
+/// Returns whether any step may stop the node if the fencer reaches it.
+fn any_step_may_stop_target(steps: &[FencingStep<'_, '_>]) -> bool {
+    any(steps.iter().map(FencingStep::stops_target)) != Some(false)
 }
 
 impl<'c> Cluster<'c> {
-    /// How every node is fenced, in the order of [`Cluster::nodes`]. None where the nodes are not known.
+    /// Returns the fencing analysis of every node in the order of [`Cluster::nodes`], or `None` if the nodes are
+    /// unknown.
     pub fn fencing(&self) -> Option<impl Iterator<Item = NodeFencing<'_, 'c>>> {
         let nodes = self.nodes()?.iter();
         Some(nodes.map(|node| self.fencing_of(node)))
@@ -96,7 +101,7 @@ impl<'c> Cluster<'c> {
         nodes.filter_map(|node| self.unfenceable_unless(node, companions, |_| false))
     }
 
-    /// Returns how a node is fenced, if it cannot be fenced and `skip` is false for all its devices.
+    /// Returns the fencing analysis of a node if it cannot be fenced and `skip` is false for all its devices.
     ///
     /// Without levels, every device with unknown targets is a candidate for every node. To keep the work linear, the
     /// search ends at the first device that works or for which `skip` is true.
@@ -128,12 +133,12 @@ impl<'c> Cluster<'c> {
         is_unfenceable.then_some(fencing)
     }
 
-    /// How this node is fenced.
+    /// Analyzes how a node is fenced.
     pub fn fencing_of(&self, node: &ClusterNode<'c>) -> NodeFencing<'_, 'c> {
         self.fencing_with(node, &Companions::default())
     }
 
-    /// Returns how a node is fenced, and also uses its addresses from `corosync.conf`.
+    /// Like [`Cluster::fencing_of`], but also uses the node's addresses from `corosync.conf`.
     pub fn fencing_with(
         &self,
         node: &ClusterNode<'c>,
@@ -161,11 +166,11 @@ impl<'c> Cluster<'c> {
         }
     }
 
-    /// The board of a node whose verdict is [`FencingVerdict::Covered`], with [`Weakness::OnlyOnboard`]. This takes less time than
-    /// all of [`Cluster::fencing_of`].
+    /// Returns the BMC of a node that is [`FencingVerdict::Covered`] but has [`Weakness::OnlyOnboard`]. This is faster
+    /// than [`Cluster::fencing_of`].
     pub fn only_board_of(&self, node: &ClusterNode<'c>) -> Option<Endpoint<'c>> {
         let is_fenced = node.kind != NodeKind::Guest && self.fencing_enabled() != Some(false);
-        // Without levels, each device of unknown targets is a way for each node, and none of them covers it.
+        // Without levels, every device with unknown targets is a candidate for every node, but none of them covers it.
         let has_way = self.devices_known_for(&node.name).next().is_some()
             || !self.levels_for(node)?.is_empty();
         if !is_fenced || !has_way {
@@ -173,7 +178,7 @@ impl<'c> Cluster<'c> {
         }
         let steps = self.fencing_steps(node)?;
         let verdict = || self.verdict(Some(&steps), node, &Companions::default());
-        only_board(&steps).filter(|_| verdict() == FencingVerdict::Covered)
+        required_bmc(&steps).filter(|_| verdict() == FencingVerdict::Covered)
     }
 
     fn verdict(
@@ -189,14 +194,14 @@ impl<'c> Cluster<'c> {
         // A hypervisor that is the node itself fails with it.
         let steps: Vec<_> = steps
             .iter()
-            .map(|step| step.without_host(node, companions))
+            .map(|step| step.without_devices_hosted_on(node, companions))
             .collect();
         let steps = &steps[..];
-        match any(shooting(steps).map(FencingStep::stops)) {
+        match any(stopping_steps(steps).map(FencingStep::stops_target)) {
             Some(true) => FencingVerdict::Covered,
             None => FencingVerdict::Undecided,
-            // A way behind one that may end the search.
-            Some(false) if steps.iter().any(unsure) && stops_by_any(steps) => {
+            // A working step follows one that may end fencing with a false success.
+            Some(false) if steps.iter().any(unsure) && any_step_may_stop_target(steps) => {
                 FencingVerdict::Undecided
             }
             // Pacemaker does not wait for the watchdog after a device has reported success.
@@ -206,9 +211,10 @@ impl<'c> Cluster<'c> {
             {
                 FencingVerdict::ByWatchdog
             }
-            // Whether it can be fenced at all may not be known; that nobody else may do it is.
+            // It may be unknown whether the devices can fence the node, but no other node may use them.
             Some(false)
-                if any(shooting(steps).map(FencingStep::works_by_target)) != Some(false) =>
+                if any(stopping_steps(steps).map(FencingStep::works_with_self_fencing))
+                    != Some(false) =>
             {
                 FencingVerdict::OnlyByItself
             }
@@ -220,8 +226,9 @@ impl<'c> Cluster<'c> {
         }
     }
 
-    /// Whether the node's own watchdog stops it where no device does. A device of the agent `fence_watchdog` says for
-    /// which nodes that is so; without one it is so for all.
+    /// Returns whether the node's own watchdog fences it if no device does.
+    ///
+    /// A `fence_watchdog` device limits watchdog fencing to its targets. Without one, it applies to all nodes.
     pub fn is_fenced_by_watchdog(&self, node: &ClusterNode<'_>) -> bool {
         if !self.has_watchdog_fencing() {
             return false;

@@ -1,12 +1,12 @@
-//! Whether a device can be used against a node at all, whatever it is told and however long it takes.
+//! Checks whether a device is usable against a node, regardless of its action and timing.
 
 use super::attempt::all;
 use super::{Connection, FenceDevice, WATCHDOG};
 use crate::cib::FencingLevel;
 use crate::cluster::{Cluster, ClusterNode};
 
-/// What [`StepDevice`](super::StepDevice) has under the same names.
-pub(super) struct Fitness {
+/// The usability of a device against one node. The fields match those of [`StepDevice`](super::StepDevice).
+pub(super) struct Eligibility {
     pub(super) is_watchdog: bool,
     pub(super) can_fence: Option<bool>,
     pub(super) is_stopped: bool,
@@ -14,36 +14,39 @@ pub(super) struct Fitness {
     pub(super) usable: [Option<bool>; 2],
 }
 
-impl Fitness {
-    /// Whether it is known not to work when the node is gone.
-    pub(super) fn fails(&self) -> bool {
+impl Eligibility {
+    /// Returns whether the device is known not to work after the target has failed.
+    pub(super) fn is_unusable(&self) -> bool {
         self.usable[1] == Some(false)
     }
 }
 
 impl<'c> Cluster<'c> {
-    /// Whether one of these levels of a node has a device that is known not to work when the node is gone. This takes less time
-    /// than [`Cluster::fencing_steps`].
+    /// Returns whether any of these levels has a device that is known not to work after `node` has failed. This is
+    /// faster than [`Cluster::fencing_steps`].
     pub fn has_failing_level(
         &self,
         node: &ClusterNode<'c>,
         levels: &[&'c FencingLevel<'c>],
     ) -> bool {
         let mut names = levels.iter().flat_map(|level| level.device_names());
-        names.any(|(name, _)| self.fitness(name, self.fence_device(name), node).fails())
+        names.any(|(name, _)| {
+            self.eligibility(name, self.fence_device(name), node)
+                .is_unusable()
+        })
     }
 
-    /// `device` is the one of that name, if there is one.
-    pub(super) fn fitness(
+    /// Checks whether the device called `name` is usable against `node`. `device` is `None` if there is no such device.
+    pub(super) fn eligibility(
         &self,
         name: &str,
         device: Option<&FenceDevice<'c>>,
         node: &ClusterNode<'c>,
-    ) -> Fitness {
+    ) -> Eligibility {
         let Some(device) = device else {
             let is_watchdog = name == WATCHDOG && self.has_watchdog_fencing();
             let is_known = is_watchdog || self.knows_resources();
-            return Fitness {
+            return Eligibility {
                 is_watchdog,
                 can_fence: Some(is_watchdog),
                 is_stopped: false,
@@ -62,12 +65,14 @@ impl<'c> Cluster<'c> {
         let is_presumed = can_fence.is_none() && self.target_condition(device).is_some();
         let is_target = can_fence.or(is_presumed.then_some(true));
         let able = all([Some(!is_stopped), is_target, reaches]);
-        Fitness {
+        Eligibility {
             is_watchdog: false,
             can_fence,
             is_stopped,
             connection,
-            usable: self.may_be_used_by(device, node).map(|by| all([able, by])),
+            usable: self
+                .usable_by_target_and_others(device, node)
+                .map(|by| all([able, by])),
         }
     }
 }

@@ -1,6 +1,7 @@
-//! Who may run a fence device, which is who may use it: the fencer of a node knows a device if the scores of the
-//! location constraints for that node are not negative. It need not be started there, and colocations do not count
-//! (`daemons/fenced/fenced_cib.c`; tried with a live fencer).
+//! Determines which nodes can execute a fence device.
+//!
+//! A node's fencer registers a device unless the device's location score on that node is negative. The device need not
+//! be started there, and colocations do not count (`daemons/fenced/fenced_cib.c`; tested with a live fencer).
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -10,25 +11,25 @@ use super::attempt::any;
 use crate::cluster::constraints::allowed_nodes::NodeSet;
 use crate::cluster::{Cluster, ClusterNode, NodeKind};
 
-/// Which members may use a device: worked out once, since every node that it fences asks.
+/// The cluster nodes that may execute a fence device. It is cached, because every target of the device queries it.
 #[derive(Debug, Clone)]
-pub(crate) struct Runners {
-    /// Those that constraints tell apart, by their places among the nodes.
-    told_apart: BTreeMap<usize, Option<bool>>,
-    /// What holds for each of the others.
-    of_others: Option<bool>,
-    /// How many members may, how many may not, and of how many the document cannot tell.
+pub(crate) struct Executors {
+    /// The answer for each node that constraints treat individually, by node index.
+    by_node: BTreeMap<usize, Option<bool>>,
+    /// The answer for all other nodes.
+    default: Option<bool>,
+    /// The number of cluster nodes for which the answer is yes, no and unknown.
     tally: [usize; 3],
 }
 
-/// Some of the members.
-pub(super) struct Party {
-    places: NodeSet,
+/// A subset of the cluster nodes, such as one partition.
+pub(super) struct MemberSubset {
+    indexes: NodeSet,
     count: usize,
 }
 
-/// The place of an answer in a tally.
-fn column(may: Option<bool>) -> usize {
+/// Returns the index of an answer in `Executors::tally`.
+fn tally_index(may: Option<bool>) -> usize {
     match may {
         Some(true) => 0,
         Some(false) => 1,
@@ -36,46 +37,48 @@ fn column(may: Option<bool>) -> usize {
     }
 }
 
-impl Runners {
-    fn may(&self, place: usize) -> Option<bool> {
-        let told_apart = self.told_apart.get(&place);
-        told_apart.copied().unwrap_or(self.of_others)
+impl Executors {
+    fn may_execute(&self, index: usize) -> Option<bool> {
+        let by_node = self.by_node.get(&index);
+        by_node.copied().unwrap_or(self.default)
     }
 
-    /// How many members beside this one give that answer.
-    fn count_beside(&self, place: Option<usize>, answer: Option<bool>) -> usize {
-        let is_it = place.is_some_and(|place| self.may(place) == answer);
-        self.tally[column(answer)] - usize::from(is_it)
+    /// Counts the cluster nodes with this answer, except the node with the given index.
+    fn count_except(&self, index: Option<usize>, answer: Option<bool>) -> usize {
+        let is_it = index.is_some_and(|index| self.may_execute(index) == answer);
+        self.tally[tally_index(answer)] - usize::from(is_it)
     }
 
-    /// Whether any of these members may.
-    fn any_of(&self, party: &Party) -> Option<bool> {
-        let told_apart = self.told_apart.iter();
-        let told_apart = told_apart.filter(|(place, _)| party.places.contains(**place));
-        let told_apart: Vec<_> = told_apart.map(|(_, may)| *may).collect();
-        let has_others = party.count > told_apart.len();
-        any(told_apart
+    /// Returns whether any node of the subset may execute the device.
+    fn any_may_execute(&self, member_subset: &MemberSubset) -> Option<bool> {
+        let by_node = self.by_node.iter();
+        let by_node = by_node.filter(|(index, _)| member_subset.indexes.contains(**index));
+        let by_node: Vec<_> = by_node.map(|(_, may)| *may).collect();
+        let has_others = member_subset.count > by_node.len();
+        any(by_node
             .into_iter()
-            .chain(has_others.then_some(self.of_others)))
+            .chain(has_others.then_some(self.default)))
     }
 }
 
 impl<'c> Cluster<'c> {
-    /// The members, each with whether it may use the device; None where the document cannot tell. Nobody where the
-    /// members are not known. Remote and guest nodes never run fence devices.
+    /// Returns each cluster node with whether it may execute the device (`None` if that is unknown).
+    ///
+    /// The iterator is empty if the nodes are unknown. Remote and guest nodes never execute fence devices.
     pub fn runners(
         &self,
         device: &FenceDevice<'c>,
     ) -> impl Iterator<Item = (&ClusterNode<'c>, Option<bool>)> {
-        let runners = self.runners_of(device);
-        self.runner_nodes()
-            .map(move |(place, node)| (node, runners.may(place)))
+        let runners = self.cached_executors(device);
+        self.indexed_members()
+            .map(move |(index, node)| (node, runners.may_execute(index)))
     }
 
-    /// Whether a device can be used by the node itself, and by another member. None where the members are not known.
+    /// Returns whether `node` itself, and whether another cluster node, may execute a device. Both are `None` if the
+    /// nodes are unknown.
     ///
-    /// The only member of a cluster counts as both: it is fenced only after a failed stop, and then fences itself.
-    pub(super) fn may_be_used_by(
+    /// The node of a single-node cluster counts as both: it is fenced only after a failed stop, and then fences itself.
+    pub(super) fn usable_by_target_and_others(
         &self,
         device: &FenceDevice<'c>,
         node: &ClusterNode<'_>,
@@ -83,129 +86,132 @@ impl<'c> Cluster<'c> {
         if self.nodes().is_none() {
             return [None; 2];
         }
-        let runners = self.runners_of(device);
-        let itself = self.member_place(node);
-        if let Some(place) = itself.filter(|_| self.member_places().len() == 1) {
-            return [runners.may(place); 2];
+        let runners = self.cached_executors(device);
+        let itself = self.member_index(node);
+        if let Some(index) = itself.filter(|_| self.member_indexes().len() == 1) {
+            return [runners.may_execute(index); 2];
         }
         let others = [Some(true), None]
             .into_iter()
-            .find(|answer| runners.count_beside(itself, *answer) > 0);
+            .find(|answer| runners.count_except(itself, *answer) > 0);
         [
-            itself.map_or(Some(false), |place| runners.may(place)),
+            itself.map_or(Some(false), |index| runners.may_execute(index)),
             others.unwrap_or(Some(false)),
         ]
     }
 
-    /// The one member beside this node that may use the device, or perhaps may, if there is just one.
+    /// Returns the only cluster node other than `node` that may possibly execute the device, if there is exactly one.
     pub fn only_runner_beside(
         &self,
         device: &FenceDevice<'c>,
         node: &ClusterNode<'_>,
     ) -> Option<&ClusterNode<'c>> {
-        let runners = self.runners_of(device);
-        let itself = self.member_place(node);
-        let count = |answer| runners.count_beside(itself, answer);
+        let runners = self.cached_executors(device);
+        let itself = self.member_index(node);
+        let count = |answer| runners.count_except(itself, answer);
         if count(Some(true)) + count(None) != 1 {
             return None;
         }
-        let mut others = self.runner_nodes();
-        let other =
-            others.find(|(place, _)| Some(*place) != itself && runners.may(*place) != Some(false));
+        let mut others = self.indexed_members();
+        let other = others.find(|(index, _)| {
+            Some(*index) != itself && runners.may_execute(*index) != Some(false)
+        });
         other.map(|(_, other)| other)
     }
 
-    /// Whether a node may use the device: never one that is no member. None where the document cannot tell.
+    /// Returns whether a node may execute the device, or `None` if that is unknown. Only cluster nodes can.
     pub fn may_use(&self, device: &FenceDevice<'c>, node: &ClusterNode<'_>) -> Option<bool> {
-        let place = self.member_place(node);
-        place.map_or(Some(false), |place| self.runners_of(device).may(place))
+        let index = self.member_index(node);
+        index.map_or(Some(false), |index| {
+            self.cached_executors(device).may_execute(index)
+        })
     }
 
-    /// Whether every member beside this one may use the device for sure.
+    /// Returns whether every cluster node other than `node` may definitely execute the device.
     pub fn may_all_others_use(&self, device: &FenceDevice<'c>, node: &ClusterNode<'_>) -> bool {
-        let runners = self.runners_of(device);
-        let itself = self.member_place(node);
+        let runners = self.cached_executors(device);
+        let itself = self.member_index(node);
         let mut doubts = [Some(false), None].into_iter();
-        doubts.all(|answer| runners.count_beside(itself, answer) == 0)
+        doubts.all(|answer| runners.count_except(itself, answer) == 0)
     }
 
-    /// Whether any of these members may use the device.
+    /// Returns whether any node of the subset may execute the device.
     pub(super) fn may_be_used_by_any(
         &self,
         device: &FenceDevice<'c>,
-        party: &Party,
+        member_subset: &MemberSubset,
     ) -> Option<bool> {
-        self.runners_of(device).any_of(party)
+        self.cached_executors(device).any_may_execute(member_subset)
     }
 
-    /// Those of these nodes that are members.
-    pub(super) fn party(&self, members: &[&ClusterNode<'_>]) -> Party {
+    /// Builds a subset from these nodes, ignoring any that are not cluster nodes.
+    pub(super) fn member_subset(&self, members: &[&ClusterNode<'_>]) -> MemberSubset {
         let all = self.nodes().unwrap_or_default();
-        let mut places = NodeSet::none(all.len());
+        let mut indexes = NodeSet::empty(all.len());
         for member in members {
-            if let Some(place) = self.member_place(member) {
-                places.insert(place);
+            if let Some(index) = self.member_index(member) {
+                indexes.insert(index);
             }
         }
-        let count = places.len() as usize;
-        Party { places, count }
+        let count = indexes.len() as usize;
+        MemberSubset { indexes, count }
     }
 
-    /// The place of a member among the nodes.
-    fn member_place(&self, node: &ClusterNode<'_>) -> Option<usize> {
-        let place = self.nodes.place(&node.name)?;
-        let known = self.nodes()?.get(place)?;
-        (known.kind == NodeKind::Member).then_some(place)
+    /// Returns the index of a node in the node list if it is a cluster node.
+    fn member_index(&self, node: &ClusterNode<'_>) -> Option<usize> {
+        let index = self.nodes.index_of(&node.name)?;
+        let known = self.nodes()?.get(index)?;
+        (known.kind == NodeKind::Member).then_some(index)
     }
 
-    fn runners_of(&self, device: &FenceDevice<'c>) -> Cow<'_, Runners> {
-        let known = self.place_of_device(device);
-        match known.and_then(|at| self.runners.get(at)) {
-            Some(known) => Cow::Borrowed(known.get_or_init(|| self.find_runners(device))),
-            None => Cow::Owned(self.find_runners(device)),
+    fn cached_executors(&self, device: &FenceDevice<'c>) -> Cow<'_, Executors> {
+        let known = self.index_of_device(device);
+        match known.and_then(|at| self.executors.get(at)) {
+            Some(known) => Cow::Borrowed(known.get_or_init(|| self.find_executors(device))),
+            None => Cow::Owned(self.find_executors(device)),
         }
     }
 
-    fn find_runners(&self, device: &FenceDevice<'c>) -> Runners {
+    fn find_executors(&self, device: &FenceDevice<'c>) -> Executors {
         let constraints = self.constraints_on(&device.resource);
-        let members = self.member_places();
-        let ask = |place: &usize| self.placement_at(&constraints, *place).is_allowed();
-        let told_apart: BTreeMap<_, _> = match self.places_named_by(&constraints) {
+        let members = self.member_indexes();
+        let ask = |index: &usize| self.placement_at(&constraints, *index).is_allowed();
+        let by_node: BTreeMap<_, _> = match self.node_indexes_named_by(&constraints) {
             Some(named) => {
-                let named = named.iter().filter(|place| self.is_member(**place));
-                named.map(|place| (*place, ask(place))).collect()
+                let named = named.iter().filter(|index| self.is_member(**index));
+                named.map(|index| (*index, ask(index))).collect()
             }
-            None => members.iter().map(|place| (*place, ask(place))).collect(),
+            None => members.iter().map(|index| (*index, ask(index))).collect(),
         };
-        // One of the others speaks for all of them.
+        // All nodes that no constraint names have the same score, so one represents them all.
         let mut others = members.iter();
-        let other = others.find(|place| !told_apart.contains_key(place));
-        let of_others = other.and_then(ask);
+        let other = others.find(|index| !by_node.contains_key(index));
+        let default = other.and_then(ask);
         let mut tally = [0; 3];
-        tally[column(of_others)] = members.len() - told_apart.len();
-        for may in told_apart.values() {
-            tally[column(*may)] += 1;
+        tally[tally_index(default)] = members.len() - by_node.len();
+        for may in by_node.values() {
+            tally[tally_index(*may)] += 1;
         }
-        Runners {
-            told_apart,
-            of_others,
+        Executors {
+            by_node,
+            default,
             tally,
         }
     }
 
-    fn is_member(&self, place: usize) -> bool {
-        let node = self.nodes().and_then(|nodes| nodes.get(place));
+    fn is_member(&self, index: usize) -> bool {
+        let node = self.nodes().and_then(|nodes| nodes.get(index));
         node.is_some_and(|node| node.kind == NodeKind::Member)
     }
 
-    /// The places of the members among the nodes, where they are known.
-    fn member_places(&self) -> &[usize] {
+    /// Returns the indexes of the cluster nodes in the node list, or an empty slice if the nodes are unknown.
+    fn member_indexes(&self) -> &[usize] {
         let known = self.nodes().is_some();
         if known { self.nodes.members() } else { &[] }
     }
 
-    /// The members with their places among the nodes, where they are known.
-    pub(in crate::cluster) fn runner_nodes(
+    /// Returns the cluster nodes with their indexes in the node list. Empty if the nodes are unknown.
+    pub(in crate::cluster) fn indexed_members(
         &self,
     ) -> impl Iterator<Item = (usize, &ClusterNode<'c>)> {
         let nodes = self.nodes().unwrap_or_default().iter().enumerate();

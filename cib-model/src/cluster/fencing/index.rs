@@ -1,126 +1,127 @@
-//! Devices found by their names and their targets.
+//! Looks up fence devices by id and by target.
 
 mod by_target;
 
 use std::sync::OnceLock;
 
-use by_target::ByTarget;
+use by_target::DevicesByTarget;
 
 use super::{Connection, FenceDevice, Targets};
 use crate::cluster::Cluster;
 use crate::text::hash::{HashMap, HashSet};
 
-/// Which devices can be used against whom.
+/// An index of the fence devices by id, target and state. Its values are indexes into the device list.
 #[derive(Debug, Default)]
-pub(crate) struct Usable<'c> {
+pub(crate) struct DeviceIndex<'c> {
     by_id: HashMap<&'c str, usize>,
-    by_target: ByTarget<'c>,
-    against_any: Vec<usize>,
-    /// Those of which only the agent can tell.
+    by_target: DevicesByTarget<'c>,
+    targeting_any: Vec<usize>,
+    /// The devices whose targets are known only at run time.
     unknown: Vec<usize>,
     stopped: HashSet<usize>,
-    /// The first of the agent `fence_watchdog`.
+    /// The first device that uses the agent `fence_watchdog`.
     watchdog: Option<usize>,
     /// The cached result of [`Cluster::connection`] for each device.
     pub(super) connections: Vec<OnceLock<Connection>>,
 }
 
-impl<'c> Usable<'c> {
+impl<'c> DeviceIndex<'c> {
     pub(crate) fn new(cluster: &Cluster<'c>) -> Self {
-        let mut usable = Self {
-            by_target: ByTarget::new(&cluster.devices, cluster.nodes.all().len()),
+        let mut device_index = Self {
+            by_target: DevicesByTarget::new(&cluster.devices, cluster.nodes.all().len()),
             connections: vec![OnceLock::new(); cluster.devices.len()],
             ..Self::default()
         };
-        usable.by_id.reserve(cluster.devices.len());
+        device_index.by_id.reserve(cluster.devices.len());
         for (at, device) in cluster.devices.iter().enumerate() {
-            usable.by_id.entry(device.id()).or_insert(at);
+            device_index.by_id.entry(device.id()).or_insert(at);
             if cluster.is_stopped(&device.resource).is_some() {
-                usable.stopped.insert(at);
+                device_index.stopped.insert(at);
             }
             if device.agent() == "fence_watchdog" {
-                usable.watchdog.get_or_insert(at);
+                device_index.watchdog.get_or_insert(at);
             }
             match &device.targets {
                 Targets::Known(_) => {}
-                Targets::Any => usable.against_any.push(at),
-                Targets::Unknown => usable.unknown.push(at),
+                Targets::Any => device_index.targeting_any.push(at),
+                Targets::Unknown => device_index.unknown.push(at),
             }
         }
-        usable
+        device_index
     }
 
-    /// The places of the devices that are known to be for this node.
-    fn against(&self, node: &str) -> impl Iterator<Item = usize> {
-        let against_any = self.against_any.iter().copied();
-        self.by_target.devices(node).chain(against_any)
+    /// Returns the indexes of the devices that are known to target this node.
+    fn targeting(&self, node: &str) -> impl Iterator<Item = usize> {
+        let targeting_any = self.targeting_any.iter().copied();
+        self.by_target.devices(node).chain(targeting_any)
     }
 
-    /// Those of them that are not told to stay stopped. None where the targets of such a device are not known.
-    fn started_against(&self, node: &str) -> Option<impl Iterator<Item = usize>> {
+    /// Returns the indexes of the enabled devices that target this node, or `None` if an enabled device has unknown
+    /// targets.
+    fn enabled_targeting(&self, node: &str) -> Option<impl Iterator<Item = usize>> {
         let is_started = |at: &usize| !self.stopped.contains(at);
         let are_known = !self.unknown.iter().any(is_started);
-        are_known.then(|| self.against(node).filter(is_started))
+        are_known.then(|| self.targeting(node).filter(is_started))
     }
 }
 
 impl<'c> Cluster<'c> {
-    /// The devices that can be used against this node: it is a target of theirs, and they are not told to stay
-    /// stopped. None where some device's targets are not known.
+    /// Returns the devices that target this node and are not configured to be stopped, or `None` if an enabled device
+    /// has unknown targets.
     pub fn devices_for(&self, node: &str) -> Option<Vec<&FenceDevice<'c>>> {
-        Some(self.devices_at(self.usable.started_against(node)?.collect()))
+        Some(self.devices_at(self.device_index.enabled_targeting(node)?.collect()))
     }
 
-    /// Whether [`Cluster::devices_for`] has any.
+    /// Returns whether [`Cluster::devices_for`] would find any device.
     pub fn has_device_for(&self, node: &str) -> Option<bool> {
-        Some(self.usable.started_against(node)?.next().is_some())
+        Some(self.device_index.enabled_targeting(node)?.next().is_some())
     }
 
-    /// Whether all known targets of devices, and all plugs of `pcmk_host_map`, are nodes. Each name is looked up once, however many
-    /// devices have it.
+    /// Returns whether all known device targets, and all plugs in `pcmk_host_map`, are node names. Each distinct name
+    /// is looked up once.
     pub fn devices_name_only_nodes(&self) -> bool {
-        let mut names = self.usable.by_target.names();
+        let mut names = self.device_index.by_target.names();
         names.all(|name| self.node(name).is_some())
     }
 
-    /// The devices that can fence this node or might, those that are told to stay stopped included.
-    pub(super) fn devices_meant_for(&self, node: &str) -> Vec<&FenceDevice<'c>> {
-        let unknown = self.usable.unknown.iter().copied();
-        self.devices_at(self.usable.against(node).chain(unknown).collect())
+    /// Returns the devices that target this node or have unknown targets, including stopped ones.
+    pub(super) fn possible_devices_for(&self, node: &str) -> Vec<&FenceDevice<'c>> {
+        let unknown = self.device_index.unknown.iter().copied();
+        self.devices_at(self.device_index.targeting(node).chain(unknown).collect())
     }
 
-    /// The devices of [`Cluster::devices_meant_for`] in any order, for callers that stop at the first match.
+    /// Like [`Cluster::possible_devices_for`], but lazy and unsorted, for callers that stop at the first match.
     pub(super) fn candidates_for(&self, node: &str) -> impl Iterator<Item = &FenceDevice<'c>> {
-        let unknown = self.usable.unknown.iter();
+        let unknown = self.device_index.unknown.iter();
         let unknown = unknown.filter_map(|index| self.devices.get(*index));
         self.devices_known_for(node).chain(unknown)
     }
 
-    /// The devices that can fence this node for sure, those that are told to stay stopped included.
+    /// Returns the devices that are known to target this node, including stopped ones.
     pub(super) fn devices_known_for(&self, node: &str) -> impl Iterator<Item = &FenceDevice<'c>> {
-        let places = self.usable.against(node);
-        places.filter_map(|at| self.devices.get(at))
+        let indexes = self.device_index.targeting(node);
+        indexes.filter_map(|at| self.devices.get(at))
     }
 
-    /// The device that limits watchdog fencing to its targets.
+    /// Returns the `fence_watchdog` device, which limits watchdog fencing to its targets.
     pub(super) fn watchdog_device(&self) -> Option<&FenceDevice<'c>> {
-        self.devices.get(self.usable.watchdog?)
+        self.devices.get(self.device_index.watchdog?)
     }
 
-    /// The devices at these places, in the order of the document.
-    fn devices_at(&self, mut places: Vec<usize>) -> Vec<&FenceDevice<'c>> {
-        places.sort_unstable();
-        let devices = places.into_iter().filter_map(|at| self.devices.get(at));
+    /// Returns the devices with these indexes, in document order.
+    fn devices_at(&self, mut indexes: Vec<usize>) -> Vec<&FenceDevice<'c>> {
+        indexes.sort_unstable();
+        let devices = indexes.into_iter().filter_map(|at| self.devices.get(at));
         devices.collect()
     }
 
-    /// The place of the device of that id among all devices.
-    pub(super) fn device_at(&self, id: &str) -> Option<usize> {
-        self.usable.by_id.get(id).copied()
+    /// Returns the index of the device with this id.
+    pub(super) fn device_index_by_id(&self, id: &str) -> Option<usize> {
+        self.device_index.by_id.get(id).copied()
     }
 
-    /// The place of this very device among all devices; none for a copy.
-    pub(super) fn place_of_device(&self, device: &FenceDevice<'c>) -> Option<usize> {
+    /// Returns the index of a device from its address, or `None` if the reference points to a clone of it.
+    pub(super) fn index_of_device(&self, device: &FenceDevice<'c>) -> Option<usize> {
         let offset = std::ptr::from_ref(device)
             .addr()
             .checked_sub(self.devices.as_ptr().addr())?;
@@ -128,11 +129,11 @@ impl<'c> Cluster<'c> {
         std::ptr::eq(self.devices.get(at)?, device).then_some(at)
     }
 
-    /// [`FenceDevice::can_fence`], without a look at every target of the device.
+    /// Like [`FenceDevice::can_fence`], but uses the index instead of scanning the device's targets.
     pub(super) fn can_be_fenced_by(&self, node: &str, device: &FenceDevice<'c>) -> Option<bool> {
-        let at = self.place_of_device(device);
+        let at = self.index_of_device(device);
         match (&device.targets, at) {
-            (Targets::Known(_), Some(at)) => Some(self.usable.by_target.has(node, at)),
+            (Targets::Known(_), Some(at)) => Some(self.device_index.by_target.has(node, at)),
             _ => device.can_fence(node),
         }
     }

@@ -1,58 +1,61 @@
-//! What happens when the members fall into two halves that do not see each other.
+//! Predicts the outcome of a network split of the cluster into two partitions.
 
-use super::attempt::{all, any, shooting};
-use super::executors::Party;
+use super::attempt::{all, any, stopping_steps};
+use super::executors::MemberSubset;
 use crate::cluster::{Cluster, ClusterNode, NoQuorumPolicy};
 use crate::text::hash::HashSet;
 use crate::value::Duration;
 
-/// The two halves of a split, and what comes of it.
+/// A split of the cluster into two partitions, with its outcome.
 #[derive(Debug, Clone)]
 pub struct Split<'v, 'c> {
-    /// The halves.
+    /// The two partitions.
     pub halves: [Partition<'v, 'c>; 2],
-    /// Who survives.
+    /// The partition that survives.
     pub outcome: SplitOutcome,
 }
 
-/// One half of a split.
+/// One partition of a split cluster.
 #[derive(Debug, Clone)]
 #[doc(alias = "Half")]
 pub struct Partition<'v, 'c> {
-    /// Its members.
+    /// The cluster nodes in the partition.
     pub nodes: Vec<&'v ClusterNode<'c>>,
-    /// Whether corosync, counting one vote each, gives it quorum. None for half of all votes: that hangs on
-    /// `two_node`, `auto_tie_breaker` or a quorum device in `corosync.conf`.
+    /// Whether the partition has quorum, with one vote per node.
+    ///
+    /// `None` for exactly half of the votes, where the result depends on `two_node`, `auto_tie_breaker` or a quorum
+    /// device in `corosync.conf`.
     pub has_quorum: Option<bool>,
-    /// Whether it fences the other half: it has quorum, or needs none (`no-quorum-policy=ignore`). A lone half of
-    /// two nodes is taken to have it, as `two_node` gives it.
+    /// Whether the partition is allowed to fence: it has quorum, or needs none (`no-quorum-policy=ignore`). A two-node
+    /// cluster is assumed to use `two_node`, which gives each node quorum.
     pub may_fence: Option<bool>,
-    /// Whether it is able to fence every node of the other half with none but its own members.
+    /// Whether the partition's own nodes are able to fence every node of the other partition.
     pub can_fence_other: Option<bool>,
-    /// How long it waits at least and at most before all of the other half is shot. None where that is not known.
+    /// The minimum and maximum delay until all nodes of the other partition are fenced, or `None` if it is unknown.
     pub delay: Option<(Duration, Duration)>,
 }
 
-/// Who survives a split.
+/// The result of the fence race between two partitions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SplitOutcome {
-    /// Both halves shoot, and the delays let this one be first: 0 or 1.
+    /// Both partitions fence, and the delays make the one with this index (0 or 1) win.
     FirstWins(usize),
-    /// Both halves shoot, and whoever is first wins; both may die.
+    /// Both partitions fence, and either may win. Both may be fenced.
     Either,
-    /// Both halves shoot, and the one with the less important resources waits (`priority-fencing-delay`).
+    /// Both partitions fence, and the one with the lower resource priority waits (`priority-fencing-delay`).
     ByPriority,
-    /// Only this half shoots: 0 or 1.
+    /// Only the partition with this index (0 or 1) fences.
     OnlyOne(usize),
-    /// Neither half can or may shoot: resources stay where they cannot be recovered.
+    /// Neither partition is able and allowed to fence, so resources cannot be recovered.
     NobodyFences,
-    /// The documents do not tell.
+    /// The configuration does not have enough information.
     Undecided,
 }
 
 impl<'c> Cluster<'c> {
-    /// What happens when these members do not see the others any more. None where the members are not known, or there
-    /// are no others.
+    /// Predicts what happens when the nodes in `one` lose contact with the other cluster nodes.
+    ///
+    /// Returns `None` if the nodes are unknown, or one partition would be empty.
     pub fn split(&self, one: &[&ClusterNode<'_>]) -> Option<Split<'_, 'c>> {
         let members = self.members()?;
         let total = members.len();
@@ -66,14 +69,14 @@ impl<'c> Cluster<'c> {
             return None;
         }
         let halves = [
-            self.half(&first, &second, total),
-            self.half(&second, &first, total),
+            self.analyze_partition(&first, &second, total),
+            self.analyze_partition(&second, &first, total),
         ];
         let outcome = self.outcome(&halves);
         Some(Split { halves, outcome })
     }
 
-    fn half<'v>(
+    fn analyze_partition<'v>(
         &'v self,
         own: &[&'v ClusterNode<'c>],
         other: &[&'v ClusterNode<'c>],
@@ -92,8 +95,10 @@ impl<'c> Cluster<'c> {
             _ if ignores || total == 2 => Some(true),
             known => known,
         };
-        let party = self.party(own);
-        let shots = other.iter().map(|target| self.shot(&party, target));
+        let member_subset = self.member_subset(own);
+        let shots = other
+            .iter()
+            .map(|target| self.fencing_ability_and_delay(&member_subset, target));
         let shots: Vec<_> = shots.collect();
         Partition {
             nodes: own.to_vec(),
@@ -110,24 +115,25 @@ impl<'c> Cluster<'c> {
         }
     }
 
-    /// Whether these members can fence the node, and after what delay.
-    fn shot(
+    /// Returns whether a subset of the nodes can fence `target`, and the minimum and maximum delay.
+    fn fencing_ability_and_delay(
         &self,
-        by: &Party,
+        by: &MemberSubset,
         target: &ClusterNode<'c>,
     ) -> (Option<bool>, Option<(Duration, Duration)>) {
         let Some(steps) = self.fencing_steps(target) else {
             return (None, None);
         };
-        let can = any(shooting(&steps).map(|step| step.works_for_party(by, self)));
-        let first = shooting(&steps).find(|step| step.works_for_party(by, self) == Some(true));
+        let can = any(stopping_steps(&steps).map(|step| step.works_for_subset(by, self)));
+        let first =
+            stopping_steps(&steps).find(|step| step.works_for_subset(by, self) == Some(true));
         let delay = first.and_then(|step| {
             let devices = step.devices.iter();
-            let used = devices.filter(|device| device.is_usable_by_party(by, self) == Some(true));
+            let used = devices.filter(|device| device.is_usable_by_subset(by, self) == Some(true));
             let delays: Option<Vec<_>> = used.map(|device| device.delay).collect();
             let delays = delays?.into_iter();
-            // The devices of a level wait one after the other; without topology any one is enough, and which is tried
-            // first is not known (tried with a live fencer).
+            // The delays of a level's devices add up. Without a topology any one device is enough, and it is unknown
+            // which is tried first (tested with a live fencer).
             delays.reduce(|(least, most), (own_least, own_most)| {
                 if step.level.is_some() {
                     (least.plus(own_least), most.plus(own_most))
@@ -144,7 +150,7 @@ impl<'c> Cluster<'c> {
             .each_ref()
             .map(|half| all([half.may_fence, half.can_fence_other]));
         match shoots {
-            [Some(true), Some(true)] => self.race(halves),
+            [Some(true), Some(true)] => self.race_outcome(halves),
             [Some(true), Some(false)] => SplitOutcome::OnlyOne(0),
             [Some(false), Some(true)] => SplitOutcome::OnlyOne(1),
             [Some(false), Some(false)] => SplitOutcome::NobodyFences,
@@ -152,11 +158,11 @@ impl<'c> Cluster<'c> {
         }
     }
 
-    /// Who is first where both halves shoot.
-    fn race(&self, halves: &[Partition<'_, 'c>; 2]) -> SplitOutcome {
+    /// Decides the fence race when both partitions fence.
+    fn race_outcome(&self, halves: &[Partition<'_, 'c>; 2]) -> SplitOutcome {
         if self.priority_fencing_delay() > Duration::ZERO {
             let [one, other] = halves.each_ref().map(|half| half.nodes.len());
-            // A part that has the majority does not wait (`node_priority_fencing_delay`).
+            // A partition with the majority does not wait (`node_priority_fencing_delay`).
             return if one == other {
                 SplitOutcome::ByPriority
             } else {

@@ -1,4 +1,4 @@
-//! What would stop fencing that looks as if it worked.
+//! Finds weaknesses that could make fencing fail although it appears to work.
 
 mod bmc;
 
@@ -10,25 +10,27 @@ use crate::facts::Through;
 use crate::input::Companions;
 use crate::text::hash::HashMap;
 
-/// What would stop the fencing of a node, or make it a lie; in the order of how bad that is.
+/// A condition that could make fencing fail or falsely succeed. The variants are ordered from most to least severe.
 #[derive(Debug, Clone)]
 pub enum Weakness<'v, 'c> {
-    /// Every way that works consists of devices that stop nothing.
+    /// Every working path consists of devices that do not stop the node.
     FencesNothing(&'v FenceDevice<'c>),
-    /// Every way that works needs the node's or a person's help, or only pretends.
+    /// Every working path uses a test device, which needs the help of the node or a person, or only simulates fencing.
     ForTestsOnly(&'v FenceDevice<'c>),
-    /// Every way that works leads through the node itself: the endpoint has its name or address.
+    /// Every working path connects to the target itself: the endpoint has its name or address.
     EndpointIsTarget(Endpoint<'c>),
-    /// Every way that works leads through an address that this resource of the cluster holds.
+    /// Every working path connects to an address that this cluster resource manages.
     EndpointIsClusterResource(Endpoint<'c>, &'v ResolvedPrimitive<'c>),
-    /// A level that never works, because of this device: there is none of that name, it is told to stay stopped, cannot
-    /// fence the node or connect, may be used by nobody else, or reports success and stops nothing, as do all with it.
+    /// A level never works because of this device.
+    ///
+    /// The device is missing or stopped, cannot fence the node or connect, or no other node may use it. Or it reports
+    /// success without stopping the node, as do all other devices in its level.
     StepFails(StepDevice<'v, 'c>),
-    /// No other member but this one can fence the node.
+    /// This is the only other cluster node that can fence the target.
     OnlyOneNodeMayRun(&'v ClusterNode<'c>),
-    /// Every way that works leads through a board in the node itself, which has no power when the node has none.
+    /// Every working path uses the target's own BMC, which loses power when the node does.
     OnlyOnboard(Endpoint<'c>),
-    /// Every way that works leads through this, and so does every way to fence any other member.
+    /// Every working path for every cluster node depends on this one endpoint.
     SharedEndpoint(Endpoint<'c>),
 }
 
@@ -39,24 +41,26 @@ impl<'c> Cluster<'c> {
         steps: &[FencingStep<'v, 'c>],
         companions: &Companions<'_>,
     ) -> Vec<Weakness<'v, 'c>> {
-        let working = working(steps);
-        // Most nodes have one at most, and a list by itself makes room for four.
+        let working = working_paths(steps);
+        // Most nodes have at most one weakness, and an empty `Vec` would grow to a capacity of four.
         let mut found = Vec::with_capacity(1);
-        found.extend(only(&working, StepDevice::stops_nothing).map(Weakness::FencesNothing));
+        found.extend(
+            first_device_if_all(&working, StepDevice::stops_nothing).map(Weakness::FencesNothing),
+        );
         let is_for_tests = |device: &StepDevice<'_, '_>| {
             let known = device.device.and_then(|device| device.known);
             known.is_some_and(|agent| agent.testing)
         };
         found.extend(
-            only(&working, |device| {
+            first_device_if_all(&working, |device| {
                 is_for_tests(device) || device.stops_nothing()
             })
             .filter(|_| found.is_empty())
             .map(Weakness::ForTestsOnly),
         );
         let stops_nothing = !found.is_empty();
-        let working = stopping(steps);
-        let through = |leads: &dyn Fn(&Endpoint<'c>) -> bool| needed(&working, leads);
+        let working = stopping_paths(steps);
+        let through = |leads: &dyn Fn(&Endpoint<'c>) -> bool| required_endpoint(&working, leads);
         found.extend(
             through(&|endpoint| endpoint.is_node(&node.name, companions))
                 .map(Weakness::EndpointIsTarget),
@@ -66,12 +70,12 @@ impl<'c> Cluster<'c> {
             let holder = self.holder_of(&endpoint)?;
             Some(Weakness::EndpointIsClusterResource(endpoint, holder))
         }));
-        let failing = failing(steps).filter(|device| {
-            // That all of them stop nothing has been said.
+        let failing = level_breaking_devices(steps).filter(|device| {
+            // Skip devices that stop nothing if that is already reported for the whole node.
             device.is_usable() == Some(false) || !stops_nothing
         });
         found.extend(failing.map(Weakness::StepFails));
-        found.extend(self.only_runner(node, &working));
+        found.extend(self.single_executor_weakness(node, &working));
         found.extend(through(&is_onboard).map(Weakness::OnlyOnboard));
         found.extend(
             self.shared_endpoint(node, &working)
@@ -80,13 +84,13 @@ impl<'c> Cluster<'c> {
         found
     }
 
-    /// The one other member that has a part in every way that works.
-    fn only_runner<'v>(
+    /// Detects when only one other cluster node may execute the devices of all working paths.
+    fn single_executor_weakness<'v>(
         &'v self,
         node: &ClusterNode<'c>,
-        working: &[Way<'_, 'v, 'c>],
+        working: &[FencingPath<'_, 'v, 'c>],
     ) -> Option<Weakness<'v, 'c>> {
-        let others = self.runner_nodes();
+        let others = self.indexed_members();
         let mut others = others.filter(|(_, other)| !other.is_named(&node.name));
         if working.is_empty() || others.nth(1).is_none() {
             return None;
@@ -101,7 +105,7 @@ impl<'c> Cluster<'c> {
             .then_some(Weakness::OnlyOneNodeMayRun(first))
     }
 
-    /// The primitive that holds the address which an endpoint has: an `ip` of `IPaddr2` or its like.
+    /// Returns the primitive that manages the endpoint's address, as the `ip` of `IPaddr2` or a similar agent.
     pub fn holder_of(&self, endpoint: &Endpoint<'_>) -> Option<&ResolvedPrimitive<'c>> {
         let at = self
             .address_holders
@@ -109,7 +113,7 @@ impl<'c> Cluster<'c> {
         self.primitives.get(*at.get(&endpoint.host)?)
     }
 
-    /// The addresses that primitives hold, each with the place of the first of these.
+    /// Maps each IP address that a primitive manages to the index of the first such primitive.
     fn find_address_holders(&self) -> HashMap<String, usize> {
         let primitives = self.primitives().iter().enumerate();
         let addresses = primitives.filter(|(_, primitive)| {
@@ -119,7 +123,7 @@ impl<'c> Cluster<'c> {
         let mut holders = HashMap::default();
         for (at, primitive) in addresses {
             if let Some(ip) = self.parameter(primitive, "ip") {
-                // As endpoints are written: an IPv6 address has letters.
+                // Use lowercase as endpoints do, because IPv6 addresses contain letters.
                 let ip = ip.value.as_str().trim().to_ascii_lowercase();
                 holders.entry(ip).or_insert(at);
             }
@@ -127,25 +131,25 @@ impl<'c> Cluster<'c> {
         holders
     }
 
-    /// What every way to fence the node leads through, if every way to fence any member does.
+    /// Returns the endpoint that all fencing of `node` depends on, if all fencing of every cluster node does too.
     fn shared_endpoint(
         &self,
         node: &ClusterNode<'c>,
-        working: &[Way<'_, '_, 'c>],
+        working: &[FencingPath<'_, '_, 'c>],
     ) -> Option<Endpoint<'c>> {
         let shared = self
-            .endpoint_of_all
-            .get_or_init(|| self.find_endpoint_of_all());
+            .common_endpoint
+            .get_or_init(|| self.find_common_endpoint());
         let (through, host) = shared.as_ref()?;
-        let mut members = self.runner_nodes();
+        let mut members = self.indexed_members();
         members.find(|(_, other)| !other.is_named(&node.name))?;
-        needed(working, &|endpoint| {
+        required_endpoint(working, &|endpoint| {
             endpoint.through == *through && endpoint.host == *host
         })
     }
 
-    /// What every way to fence any member leads through.
-    fn find_endpoint_of_all(&self) -> Option<(Through, String)> {
+    /// Finds an endpoint that every fencing path of every cluster node depends on.
+    fn find_common_endpoint(&self) -> Option<(Through, String)> {
         let mut found: Option<Endpoint<'c>> = None;
         for member in self.members()? {
             let steps = self.fencing_steps(member)?;
@@ -154,58 +158,59 @@ impl<'c> Cluster<'c> {
                     .as_ref()
                     .is_none_or(|found| found.is_same_as(endpoint))
             };
-            found = Some(needed(&stopping(&steps), &same)?);
+            found = Some(required_endpoint(&stopping_paths(&steps), &same)?);
         }
         found.map(|found| (found.through, found.host))
     }
 }
 
-/// Devices that together are one way: all of a level, or a single one where there is no topology.
-type Way<'s, 'v, 'c> = &'s [StepDevice<'v, 'c>];
+/// A set of devices that fence a node together: a whole level, or a single device if there is no topology.
+type FencingPath<'s, 'v, 'c> = &'s [StepDevice<'v, 'c>];
 
-/// The ways that work or might, and stop the node; where there are none, those that only seem to.
-fn stopping<'s, 'v, 'c>(steps: &'s [FencingStep<'v, 'c>]) -> Vec<Way<'s, 'v, 'c>> {
-    let mut stopping = working(steps.iter().filter(|step| !step.only_pretends()));
+/// Returns the paths that may work and stop the node. If there are none, returns all paths that may report success.
+fn stopping_paths<'s, 'v, 'c>(steps: &'s [FencingStep<'v, 'c>]) -> Vec<FencingPath<'s, 'v, 'c>> {
+    let mut stopping = working_paths(steps.iter().filter(|step| !step.only_pretends()));
     // `fence_kdump` confirms a crash, but does not help if the node hangs or has no power.
-    stopping.retain(|way| !way.iter().all(StepDevice::is_heuristic));
+    stopping.retain(|path| !path.iter().all(StepDevice::is_heuristic));
     if stopping.is_empty() {
-        working(steps)
+        working_paths(steps)
     } else {
         stopping
     }
 }
 
-/// The ways that work or might.
-fn working<'s, 'v: 's, 'c: 's>(
+/// Returns the paths in which no device is known to be unusable.
+fn working_paths<'s, 'v: 's, 'c: 's>(
     steps: impl IntoIterator<Item = &'s FencingStep<'v, 'c>>,
-) -> Vec<Way<'s, 'v, 'c>> {
-    let ways = steps.into_iter().flat_map(|step| {
+) -> Vec<FencingPath<'s, 'v, 'c>> {
+    let paths = steps.into_iter().flat_map(|step| {
         let together = step.level.map_or(1, |_| step.devices.len());
-        // A level without devices is a way too.
+        // A level without devices counts as a path too.
         let empty = (together == 0).then_some(&step.devices[..]);
         step.devices.chunks(together.max(1)).chain(empty)
     });
-    ways.filter(|way| way.iter().all(|device| device.is_usable() != Some(false)))
+    paths
+        .filter(|path| path.iter().all(|device| device.is_usable() != Some(false)))
         .collect()
 }
 
-/// A device of the first way, if every way has nothing but such devices.
-fn only<'v, 'c>(
-    working: &[Way<'_, 'v, 'c>],
-    such: impl Fn(&StepDevice<'v, 'c>) -> bool,
+/// Returns the first device of the first path if all devices of all paths satisfy the predicate.
+fn first_device_if_all<'v, 'c>(
+    working: &[FencingPath<'_, 'v, 'c>],
+    predicate: impl Fn(&StepDevice<'v, 'c>) -> bool,
 ) -> Option<&'v FenceDevice<'c>> {
-    let all = working.iter().copied().flatten().all(such);
+    let all = working.iter().copied().flatten().all(predicate);
     working.first()?.first()?.device.filter(|_| all)
 }
 
-/// The endpoint of the first way, if every way needs one of which this is true.
-fn needed<'c>(
-    working: &[Way<'_, '_, 'c>],
-    such: &dyn Fn(&Endpoint<'c>) -> bool,
+/// Returns the first path's matching endpoint if every path has an endpoint that satisfies the predicate.
+fn required_endpoint<'c>(
+    working: &[FencingPath<'_, '_, 'c>],
+    predicate: &dyn Fn(&Endpoint<'c>) -> bool,
 ) -> Option<Endpoint<'c>> {
-    let mut endpoints = working.iter().map(|way| {
-        let mut endpoints = way.iter().filter_map(|device| device.endpoint.as_ref());
-        endpoints.find(|endpoint| such(endpoint))
+    let mut endpoints = working.iter().map(|path| {
+        let mut endpoints = path.iter().filter_map(|device| device.endpoint.as_ref());
+        endpoints.find(|endpoint| predicate(endpoint))
     });
     let first = endpoints.next()??;
     endpoints.all(|it| it.is_some()).then(|| first.clone())
@@ -215,13 +220,15 @@ fn is_onboard(endpoint: &Endpoint<'_>) -> bool {
     endpoint.through == Through::Board
 }
 
-/// The board of [`Weakness::OnlyOnboard`].
-pub(super) fn only_board<'c>(steps: &[FencingStep<'_, 'c>]) -> Option<Endpoint<'c>> {
-    needed(&stopping(steps), &is_onboard)
+/// Returns the BMC that all paths depend on, for [`Weakness::OnlyOnboard`].
+pub(super) fn required_bmc<'c>(steps: &[FencingStep<'_, 'c>]) -> Option<Endpoint<'c>> {
+    required_endpoint(&stopping_paths(steps), &is_onboard)
 }
 
-/// The first device of each level that keeps it from working: one that cannot be used, else one that only pretends.
-fn failing<'v, 'c>(steps: &[FencingStep<'v, 'c>]) -> impl Iterator<Item = StepDevice<'v, 'c>> {
+/// Returns the device that breaks each failing level: the first unusable one, or else one that reports a false success.
+fn level_breaking_devices<'v, 'c>(
+    steps: &[FencingStep<'v, 'c>],
+) -> impl Iterator<Item = StepDevice<'v, 'c>> {
     let levels = steps.iter().filter(|step| step.level.is_some());
     levels.filter_map(|step| {
         let mut devices = step.devices.iter();

@@ -1,7 +1,7 @@
-//! The agents of a configuration and the names of their parameters, each once.
+//! Indexes the distinct agents of a configuration and their parameter names.
 //!
-//! A large configuration has few of them, and each many times. Who looks for a certain name asks here first, and mostly need not go
-//! through all primitives.
+//! A large configuration uses few distinct agents and names, each many times. A search checks this index first, and can
+//! usually skip scanning all primitives.
 
 use foldhash::HashSetExt as _;
 
@@ -10,16 +10,16 @@ use crate::cluster::{Cluster, ResolvedPrimitive};
 use crate::facts::FenceAgent;
 use crate::text::hash::{HashMap, HashSet};
 
-/// Where each name stands first.
+/// The first occurrence of each agent, and of each of its parameter names.
 #[derive(Debug, Default)]
-pub(crate) struct NamesInUse {
-    /// The place of the first primitive of each agent.
+pub(crate) struct AgentIndex {
+    /// For each agent, the index of the first primitive that uses it.
     agents: Vec<usize>,
-    /// For each agent and each name, the place of a primitive and that of the parameter in it.
+    /// For each agent and parameter name, the index of a primitive and the index of the parameter in it.
     parameters: Vec<(usize, usize)>,
 }
 
-impl NamesInUse {
+impl AgentIndex {
     fn new(primitives: &[ResolvedPrimitive<'_>]) -> Self {
         let mut first = Self::default();
         let mut seen: HashMap<(AgentName<'_>, bool), HashSet<&str>> = HashMap::default();
@@ -30,9 +30,9 @@ impl NamesInUse {
                 first.agents.push(at);
                 HashSet::with_capacity(settings.len())
             });
-            for (place, setting) in settings.iter().enumerate() {
+            for (index, setting) in settings.iter().enumerate() {
                 if names.insert(setting.name) {
-                    first.parameters.push((at, place));
+                    first.parameters.push((at, index));
                 }
             }
         }
@@ -41,36 +41,39 @@ impl NamesInUse {
 }
 
 impl<'c> Cluster<'c> {
-    /// Whether this is true of some primitive. It may depend on nothing but the agent: only one primitive of each is asked.
-    pub fn has_agent(&self, is_meant: &dyn Fn(&ResolvedPrimitive<'c>) -> bool) -> bool {
-        let first = self.names_in_use().agents.iter();
+    /// Returns whether any primitive satisfies the predicate. The predicate must depend only on the agent, because it
+    /// runs once per agent.
+    pub fn has_agent(&self, predicate: &dyn Fn(&ResolvedPrimitive<'c>) -> bool) -> bool {
+        let first = self.agent_index().agents.iter();
         first
             .filter_map(|at| self.primitives.get(*at))
-            .any(is_meant)
+            .any(predicate)
     }
 
-    /// Whether this is true of what is known of the agent of some fence device.
-    pub fn has_fence_agent(&self, is_meant: fn(&FenceAgent) -> bool) -> bool {
+    /// Returns whether the built-in facts about any fence device's agent satisfy the predicate.
+    pub fn has_fence_agent(&self, predicate: fn(&FenceAgent) -> bool) -> bool {
         let mut agents = self.fence_devices().iter().filter_map(|it| it.known);
-        agents.any(is_meant)
+        agents.any(predicate)
     }
 
-    /// Whether this is true of some primitive and the name of a parameter that may be in force for it. It may depend on nothing
-    /// but the agent and the name: each name is asked once for each agent.
+    /// Returns whether the predicate is true for any primitive and the name of one of its parameters, including
+    /// conditional ones.
+    ///
+    /// The predicate must depend only on the agent and the name, because it runs once for each such pair.
     pub fn has_parameter(
         &self,
-        is_meant: &dyn Fn(&ResolvedPrimitive<'c>, &'c str) -> bool,
+        predicate: &dyn Fn(&ResolvedPrimitive<'c>, &'c str) -> bool,
     ) -> bool {
-        self.names_in_use().parameters.iter().any(|(at, place)| {
+        self.agent_index().parameters.iter().any(|(at, index)| {
             self.primitives.get(*at).is_some_and(|primitive| {
-                let setting = primitive.all_parameters().get(*place);
-                setting.is_some_and(|setting| is_meant(primitive, setting.name))
+                let setting = primitive.all_parameters().get(*index);
+                setting.is_some_and(|setting| predicate(primitive, setting.name))
             })
         })
     }
 
-    fn names_in_use(&self) -> &NamesInUse {
-        let find = || NamesInUse::new(&self.primitives);
-        self.names_in_use.get_or_init(find)
+    fn agent_index(&self) -> &AgentIndex {
+        let find = || AgentIndex::new(&self.primitives);
+        self.agent_index.get_or_init(find)
     }
 }

@@ -1,32 +1,32 @@
-//! Operations that are the same but for their ids, of primitives with the same agent.
+//! Groups the operations that differ only in their ids and belong to primitives with the same agent.
 //!
-//! A large configuration has few kinds of operations, and each many times. A search tests one operation of each kind, and does not
-//! read the others.
+//! A large configuration has few kinds of operation, each repeated many times. A search tests one operation of each
+//! kind and skips the rest.
 
 use crate::cib::{Attr, Operation};
 use crate::cluster::resources::AgentName;
 use crate::cluster::{Cluster, OperationValue, ResolvedPrimitive};
 use crate::text::hash::HashMap;
 
-/// The kinds of the operations in use.
+/// The operations in use, grouped into kinds of equivalent operations.
 #[derive(Debug, Default)]
-pub(crate) struct AlikeOperations {
-    /// The place of the first operation of each kind.
+pub(crate) struct OperationKinds {
+    /// The index of the first operation of each kind.
     firsts: Vec<usize>,
-    /// For each operation, the number of its kind.
+    /// For each operation, the index of its kind.
     kinds: Vec<usize>,
 }
 
-/// The agent, whether the primitive names one, and the attributes of the operation.
-type Kind<'c> = (AgentName<'c>, bool, [Option<&'c str>; 10]);
+/// The key of equivalent operations: the agent, whether the primitive names one, and the operation's attributes.
+type OperationKey<'c> = (AgentName<'c>, bool, [Option<&'c str>; 10]);
 
-impl AlikeOperations {
+impl OperationKinds {
     fn new(cluster: &Cluster<'_>) -> Self {
         let mut alike = Self::default();
         let mut numbers = HashMap::default();
         for (at, (primitive, operation)) in cluster.operations_in_use().enumerate() {
             let new = alike.firsts.len();
-            let kind = kind(primitive, operation);
+            let kind = operation_key(primitive, operation);
             let number = kind.map_or(new, |kind| *numbers.entry(kind).or_insert(new));
             if number == new {
                 alike.firsts.push(at);
@@ -37,8 +37,11 @@ impl AlikeOperations {
     }
 }
 
-/// None for an operation with sets: no other is like it.
-fn kind<'c>(primitive: &ResolvedPrimitive<'c>, operation: &'c Operation<'c>) -> Option<Kind<'c>> {
+/// Returns an operation's grouping key, or `None` if it has attribute sets and is therefore treated as unique.
+fn operation_key<'c>(
+    primitive: &ResolvedPrimitive<'c>,
+    operation: &'c Operation<'c>,
+) -> Option<OperationKey<'c>> {
     fn text<'c, T>(attribute: Option<&'c Attr<'c, T>>) -> Option<&'c str> {
         attribute.map(Attr::as_str)
     }
@@ -59,19 +62,21 @@ fn kind<'c>(primitive: &ResolvedPrimitive<'c>, operation: &'c Operation<'c>) -> 
 }
 
 impl<'c> Cluster<'c> {
-    /// The [`Cluster::operations_in_use`] that pass a test. The test may read only the agent and the settings of the operation, not
-    /// its id or description: it runs once for all operations that agree in these.
+    /// Returns the [`Cluster::operations_in_use`] that satisfy the predicate.
+    ///
+    /// The predicate may read only the agent and the operation's settings, not its id or description, because it runs
+    /// once for all equivalent operations.
     pub fn operations_where(
         &self,
-        is_meant: &dyn Fn(&ResolvedPrimitive<'c>, &'c Operation<'c>) -> bool,
+        predicate: &dyn Fn(&ResolvedPrimitive<'c>, &'c Operation<'c>) -> bool,
     ) -> Vec<(&ResolvedPrimitive<'c>, &'c Operation<'c>)> {
-        let find = || AlikeOperations::new(self);
-        let alike = self.alike_operations.get_or_init(find);
+        let find = || OperationKinds::new(self);
+        let alike = self.operation_kinds.get_or_init(find);
         let in_use = |at: usize| {
             let (primitive, operation) = self.operations_in_use.get(at)?;
             Some((self.primitives.get(*primitive)?, *operation))
         };
-        let ask = |at: &usize| in_use(*at).is_some_and(|(of, operation)| is_meant(of, operation));
+        let ask = |at: &usize| in_use(*at).is_some_and(|(of, operation)| predicate(of, operation));
         let answers: Vec<bool> = alike.firsts.iter().map(ask).collect();
         if !answers.contains(&true) {
             return Vec::new();
@@ -81,7 +86,8 @@ impl<'c> Cluster<'c> {
         meant.filter_map(|(at, _)| in_use(at)).collect()
     }
 
-    /// The operations in use that have an [`operation_value`](Self::operation_value) of this name, each with that value.
+    /// Returns the operations in use that have an [`operation_value`](Self::operation_value) with this name, each with
+    /// that value.
     pub fn operations_with(
         &self,
         name: &str,

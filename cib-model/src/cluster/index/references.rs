@@ -1,9 +1,9 @@
-//! What an id stands for.
+//! Resolves `id-ref` attributes and other references by id.
 
 use crate::cib::{AttributeSet, Cib, NvPair, Operations, Resource, ResourceSet, Rule, Template};
 use crate::text::hash::HashMap;
 
-/// The elements that others refer to by id. Of two with the same id the first counts.
+/// An index by id of the elements that others can refer to. If two have the same id, the first wins.
 #[derive(Debug, Default)]
 pub(crate) struct References<'c> {
     sets: HashMap<&'c str, &'c AttributeSet<'c>>,
@@ -12,7 +12,7 @@ pub(crate) struct References<'c> {
     operations: HashMap<&'c str, &'c Operations<'c>>,
     rules: HashMap<&'c str, &'c Rule<'c>>,
     resource_sets: HashMap<&'c str, &'c ResourceSet<'c>>,
-    /// For each member of a tag the tags that it is in. A template in a tag stands for nothing (tried with `crm_verify`).
+    /// For each tagged id, the tags that contain it. A template in a tag has no effect (tested with `crm_verify`).
     tags: HashMap<&'c str, Vec<&'c str>>,
 }
 
@@ -80,8 +80,8 @@ impl<'c> References<'c> {
         references
     }
 
-    /// Adds the sets and pairs of a document, in its order. Few documents have some that refer to others, and in those that
-    /// have none nobody looks for any: there are more pairs than anything else.
+    /// Indexes attribute sets and nvpairs in document order, but only if some `id-ref` needs them. Few documents have
+    /// one, and nvpairs are the most numerous elements.
     fn add_sets(&mut self, sets: &[&'c AttributeSet<'c>]) {
         if sets.iter().any(|set| set.id_ref.is_some()) {
             for set in sets {
@@ -100,7 +100,7 @@ impl<'c> References<'c> {
         }
     }
 
-    /// Adds lists of operations, and their sets to those of the document.
+    /// Indexes `<operations>` elements, and appends their attribute sets to `sets`.
     fn add_operations(
         &mut self,
         operations: &'c [Operations<'c>],
@@ -121,12 +121,12 @@ impl<'c> References<'c> {
         self.templates.get(id).copied()
     }
 
-    /// The tags that have a member of that id.
+    /// Returns the ids of the tags that contain this id.
     pub(crate) fn tags_of(&self, id: &str) -> &[&'c str] {
         self.tags.get(id).map_or(&[], Vec::as_slice)
     }
 
-    /// The set itself, or the one that it refers to.
+    /// Resolves the `id-ref` of an attribute set, or returns the set itself.
     pub(crate) fn set(&self, set: &'c AttributeSet<'c>) -> &'c AttributeSet<'c> {
         let referred = set
             .id_ref
@@ -135,7 +135,7 @@ impl<'c> References<'c> {
         referred.copied().unwrap_or(set)
     }
 
-    /// The pair itself, or the one that it refers to.
+    /// Resolves the `id-ref` of an nvpair, or returns the nvpair itself.
     pub(crate) fn pair(&self, pair: &'c NvPair<'c>) -> &'c NvPair<'c> {
         let referred = pair
             .id_ref
@@ -144,7 +144,7 @@ impl<'c> References<'c> {
         referred.copied().unwrap_or(pair)
     }
 
-    /// The list of operations itself, or the one that it refers to.
+    /// Resolves the `id-ref` of an `<operations>` element, or returns the element itself.
     pub(crate) fn operations(&self, operations: &'c Operations<'c>) -> &'c Operations<'c> {
         let referred = operations
             .id_ref
@@ -153,7 +153,7 @@ impl<'c> References<'c> {
         referred.copied().unwrap_or(operations)
     }
 
-    /// The set of resources itself, or the one that it refers to.
+    /// Resolves the `id-ref` of a resource set, or returns the set itself.
     pub(crate) fn resource_set(&self, set: &'c ResourceSet<'c>) -> &'c ResourceSet<'c> {
         let referred = set
             .id_ref
@@ -162,7 +162,7 @@ impl<'c> References<'c> {
         referred.copied().unwrap_or(set)
     }
 
-    /// The rule itself, or the one that it refers to.
+    /// Resolves the `id-ref` of a rule, or returns the rule itself.
     pub(crate) fn rule(&self, rule: &'c Rule<'c>) -> &'c Rule<'c> {
         let referred = rule
             .id_ref

@@ -1,29 +1,29 @@
-//! The attributes of nodes that last: those in `<nodes>`.
+//! Permanent node attributes, which are stored in `<nodes>`.
 
 use crate::cib::query::setting::is_hidden;
 use crate::cib::{NvPair, Setting};
-use crate::cluster::settings::Layers;
+use crate::cluster::settings::LayeredSets;
 use crate::cluster::{Cluster, ClusterNode};
 use crate::facts::{SpecialAttributeKind, special_attribute};
 
 impl<'c> Cluster<'c> {
-    /// The value of an attribute that `<nodes>` lists for the node.
+    /// Returns the value of a permanent node attribute.
     pub fn node_attribute(&self, node: &ClusterNode<'_>, name: &str) -> Option<Setting<'c>> {
         let element = self.nodes.element(&node.name)?;
-        Layers::new(&element.instance_attributes, None, &self.references)
+        LayeredSets::new(&element.instance_attributes, None, &self.references)
             .get(name, &self.references)
     }
 
-    /// Every value of an attribute that `<nodes>` lists for the node and that may be in force.
+    /// Returns every permanent attribute value of a node that may take effect, including conditional ones.
     pub fn node_attributes(&self, node: &ClusterNode<'_>) -> Vec<Setting<'c>> {
         let Some(element) = self.nodes.element(&node.name) else {
             return Vec::new();
         };
-        Layers::new(&element.instance_attributes, None, &self.references).all(&self.references)
+        LayeredSets::new(&element.instance_attributes, None, &self.references).all(&self.references)
     }
 
-    /// Every value of node attributes that mean something to Pacemaker, of one kind, with its node; without those that are
-    /// hidden.
+    /// Returns the permanent node attributes of one kind that Pacemaker itself interprets, each with its node. Hidden
+    /// values are skipped.
     pub fn special_attributes(
         &self,
         kind: SpecialAttributeKind,
@@ -39,42 +39,43 @@ impl<'c> Cluster<'c> {
         })
     }
 
-    /// Whether `<nodes>` lists the attribute with this value, in any set and whatever wins: what the fencer looks for
-    /// when a level of its topology is for an attribute (`daemons/fenced/fenced_cib.c`, `node_has_attr`). None where a
-    /// value is hidden.
-    pub(crate) fn node_lists(
+    /// Returns whether any permanent attribute set of the node has this name and value, regardless of precedence.
+    /// `None` if the value is hidden.
+    ///
+    /// The fencer matches a level's `target-attribute` this way (`node_has_attr` in `daemons/fenced/fenced_cib.c`).
+    pub(crate) fn has_permanent_attribute(
         &self,
         node: &ClusterNode<'_>,
         name: &str,
         value: &str,
     ) -> Option<bool> {
-        let mut listed = self.listed_attributes(node);
+        let mut listed = self.permanent_attributes(node);
         if listed.any(|listed| listed == (name, value)) {
             return Some(true);
         }
-        let mut listed = self.listed_attributes(node);
+        let mut listed = self.permanent_attributes(node);
         let is_hidden = listed.any(|(known, value)| known == name && is_hidden(value));
         (!is_hidden).then_some(false)
     }
 
-    /// The names and values of the attributes that `<nodes>` lists for the node, in any set and whatever wins.
-    pub(crate) fn listed_attributes(
+    /// Returns the names and values in all permanent attribute sets of a node, regardless of precedence.
+    pub(crate) fn permanent_attributes(
         &self,
         node: &ClusterNode<'_>,
     ) -> impl Iterator<Item = (&'c str, &'c str)> {
-        self.listed(node)
+        self.permanent_nvpairs(node)
             .filter_map(|pair| Some((pair.name.as_ref()?.as_str(), pair.value.as_ref()?.as_str())))
     }
 
-    /// Whether `<nodes>` lists any health of the node.
-    pub(crate) fn lists_health(&self, node: &ClusterNode<'_>) -> bool {
-        self.listed(node).any(|pair| {
+    /// Returns whether the node has a permanent `#health` attribute.
+    pub(crate) fn has_health_attribute(&self, node: &ClusterNode<'_>) -> bool {
+        self.permanent_nvpairs(node).any(|pair| {
             let name = pair.name.as_ref();
             name.is_some_and(|name| name.as_str().starts_with("#health"))
         })
     }
 
-    fn listed(&self, node: &ClusterNode<'_>) -> impl Iterator<Item = &'c NvPair<'c>> {
+    fn permanent_nvpairs(&self, node: &ClusterNode<'_>) -> impl Iterator<Item = &'c NvPair<'c>> {
         let element = self.nodes.element(&node.name).into_iter();
         let sets = element.flat_map(|element| &element.instance_attributes);
         sets.flat_map(|set| &set.pairs)

@@ -1,4 +1,4 @@
-//! The hosts that run `pacemaker-remoted`, as resources describe them.
+//! Remote and guest nodes, with the addresses that their resources specify.
 
 use crate::cib::Setting;
 use crate::cluster::{Cluster, ClusterResource};
@@ -6,27 +6,27 @@ use crate::facts;
 use crate::text::Span;
 use crate::value::{Integer, Scalar as _};
 
-/// A remote node or a guest node, and where the cluster reaches it.
+/// A remote node or guest node, with the address that the cluster connects to.
 #[derive(Debug, Clone, Copy)]
 pub struct RemoteHost<'v, 'c> {
-    /// The resource that connects to it, or that it runs in.
+    /// The connection resource of a remote node, or the resource that contains a guest node.
     pub resource: &'v ClusterResource<'c>,
-    /// Its name.
+    /// The node name.
     pub name: &'c str,
-    /// Where the name stands.
+    /// The span of the node name.
     pub span: Span,
-    /// Whether it runs in the resource.
+    /// Whether this is a guest node rather than a remote node.
     pub is_guest: bool,
     /// The host to connect to.
     pub address: &'c str,
-    /// Where that stands.
+    /// The span of the address, or of the node name if that serves as the address.
     pub address_span: Span,
-    /// The port to connect to; none where it is no number.
+    /// The port to connect to, or `None` if it is not a number.
     pub port: Option<i64>,
 }
 
 impl<'c> Cluster<'c> {
-    /// The primitives that connect to remote nodes.
+    /// Returns the `ocf:pacemaker:remote` primitives, which connect to remote nodes.
     pub fn remote_connections(&self) -> impl Iterator<Item = &ClusterResource<'c>> {
         self.resources().iter().filter(|resource| {
             let primitive = self.resolved(resource);
@@ -34,7 +34,7 @@ impl<'c> Cluster<'c> {
         })
     }
 
-    /// The primitives that guest nodes run in, each with the name of the guest.
+    /// Returns the primitives that contain a guest node, each with its `remote-node` meta-attribute.
     pub fn guests(&self) -> impl Iterator<Item = (&ClusterResource<'c>, Setting<'c>)> {
         self.resources().iter().filter_map(|resource| {
             let primitive = self.resolved(resource)?;
@@ -43,8 +43,7 @@ impl<'c> Cluster<'c> {
         })
     }
 
-    /// All remote and guest nodes that resources make, with their addresses. Containers of bundles are not among them,
-    /// nor those whose address is not known.
+    /// Returns all remote and guest nodes with their addresses, except bundle nodes and nodes whose address is unknown.
     pub fn remote_hosts(&self) -> Vec<RemoteHost<'_, 'c>> {
         let remotes = self.remote_connections().filter_map(|resource| {
             let primitive = self.resolved(resource)?;
@@ -52,20 +51,20 @@ impl<'c> Cluster<'c> {
             let address = parameters.find_map(|name| self.parameter(primitive, name));
             let port = self.parameter(primitive, facts::remote_port());
             let name = (resource.id(), resource.span());
-            host(resource, name, false, address, port)
+            remote_host(resource, name, false, address, port)
         });
         let guests = self.guests().filter_map(|(resource, name)| {
             let primitive = self.resolved(resource)?;
             let address = self.own_meta(primitive, "remote-addr");
             let port = self.own_meta(primitive, "remote-port");
             let name = (name.value.as_str(), name.value.span());
-            host(resource, name, true, address, port)
+            remote_host(resource, name, true, address, port)
         });
         remotes.chain(guests).collect()
     }
 }
 
-fn host<'v, 'c>(
+fn remote_host<'v, 'c>(
     resource: &'v ClusterResource<'c>,
     (name, span): (&'c str, Span),
     is_guest: bool,

@@ -1,19 +1,23 @@
-//! Clusters of one node.
+//! Detects single-node clusters.
 
 use crate::cib::Attr;
 use crate::cluster::{Cluster, NodeKind, Targets};
 
 impl Cluster<'_> {
-    /// Whether the cluster has one node, which nobody can fence or take over from: a member, with no remote node beside it.
-    /// Guest nodes and the containers of bundles run on the member itself, and are fenced by stopping what they run in,
-    /// also where fencing is off.
+    /// Returns whether the cluster has one cluster node and no remote node, so that no other node can fence it or take
+    /// over.
+    ///
+    /// Guest and bundle nodes do not count. They run on the cluster node, and are recovered by stopping their resource
+    /// even if fencing is disabled.
     pub fn has_one_node(&self) -> bool {
         let mut nodes = self.nodes().unwrap_or_default().iter();
         self.has_one_member() && !nodes.any(|node| node.kind == NodeKind::Remote)
     }
 
-    /// Whether one node alone has a vote, so that nothing can split. A configuration that names a node which is not known
-    /// was written for more than it lists.
+    /// Returns whether exactly one node has a vote, so that the cluster cannot split.
+    ///
+    /// A reference to an unknown node shows that the configuration is meant for more nodes than it lists, and gives
+    /// `false`.
     pub fn has_one_member(&self) -> bool {
         let is_known = |name: &str| self.node(name).is_some();
         let constraints = self.cib.locations();

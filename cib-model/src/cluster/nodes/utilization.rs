@@ -1,25 +1,25 @@
-//! What resources need and nodes have.
+//! Utilization: the capacity that resources require and nodes provide.
 
 use crate::cib::Setting;
 use crate::cluster::resources::ResolvedPrimitive;
-use crate::cluster::settings::Layers;
+use crate::cluster::settings::LayeredSets;
 use crate::cluster::{Cluster, ClusterNode};
 use crate::facts;
 
 impl<'c> Cluster<'c> {
-    /// Whether the cluster places resources by what they need (`placement-strategy`). None where a rule decides, or the
-    /// document has no options.
+    /// Returns whether `placement-strategy` enables placement by utilization. `None` if that depends on a rule or the
+    /// options are unknown.
     pub fn counts_utilization(&self) -> Option<bool> {
         self.has_strategy("placement-strategy", "default")
     }
 
-    /// Whether the cluster moves resources off nodes that are not healthy (`node-health-strategy`). None as for
-    /// [`Cluster::counts_utilization`].
+    /// Returns whether `node-health-strategy` moves resources off unhealthy nodes. `None` if that depends on a rule or
+    /// the options are unknown.
     pub fn heeds_health(&self) -> Option<bool> {
         self.has_strategy("node-health-strategy", "none")
     }
 
-    /// Whether an option has another value than the word that means nothing is done, which is the default.
+    /// Returns whether a strategy option has a valid value other than `idle`, the default that disables it.
     fn has_strategy(&self, name: &str, idle: &str) -> Option<bool> {
         match self.option(name) {
             Some(setting) if setting.conditional => None,
@@ -32,19 +32,19 @@ impl<'c> Cluster<'c> {
         }
     }
 
-    /// What a primitive needs of the node that runs it.
+    /// Returns the utilization that a primitive requires, including that of its template.
     pub fn demands(&self, of: &ResolvedPrimitive<'c>) -> Vec<Setting<'c>> {
         let template = of.template.into_iter();
         let sets = template
             .flat_map(|template| &template.utilization)
             .chain(&of.primitive.utilization);
-        Layers::new(sets, None, &self.references).all(&self.references)
+        LayeredSets::new(sets, None, &self.references).all(&self.references)
     }
 
-    /// What a node has.
+    /// Returns the utilization capacity that a node provides.
     pub fn capacities(&self, node: &ClusterNode<'_>) -> Vec<Setting<'c>> {
         let element = self.nodes.element(&node.name).into_iter();
         let sets = element.flat_map(|element| &element.utilization);
-        Layers::new(sets, None, &self.references).all(&self.references)
+        LayeredSets::new(sets, None, &self.references).all(&self.references)
     }
 }

@@ -1,18 +1,18 @@
-//! What somebody meant who wrote a name among cluster options or meta-attributes that Pacemaker does not know.
+//! Suggests the intended name for an unknown cluster option or meta-attribute.
 
 use crate::cluster::{Cluster, ClusterResource};
 use crate::facts::{self, ClusterOption, MetaAttribute, MetaKind};
 use crate::text::suggest;
 
 impl Cluster<'_> {
-    /// The option that was probably meant by a name that no release reads: one that needs few changes, or the only one
-    /// of which the name is a part.
+    /// Suggests the cluster option for a name that no release reads: one with a small edit distance, or the only one
+    /// that contains the name.
     pub fn option_meant(&self, name: &str) -> Option<&'static ClusterOption> {
         let is_known = facts::cluster_option(name).is_some();
         if is_known || facts::retired_option(name, "").is_some() {
             return None;
         }
-        // Nobody means a name that went away.
+        // Never suggest a removed option.
         let is_gone = |name: &str| {
             facts::retired_option(name, "").is_some_and(|retired| retired.removed.is_some())
         };
@@ -23,16 +23,16 @@ impl Cluster<'_> {
                 is_read && !option.by_cluster && !is_gone(option.name)
             })
         };
-        let dashed = dashed(name);
+        let dashed = normalize_name(name);
         let near = suggest(&dashed, known().map(|option| option.name));
         near.and_then(|near| self.known_option(near)).or_else(|| {
-            let mut longer = known().filter(|option| is_part(&dashed, option.name));
+            let mut longer = known().filter(|option| is_word_sequence_in(&dashed, option.name));
             longer.next().filter(|_| longer.next().is_none())
         })
     }
 
-    /// Whether an option was written so that Pacemaker cannot read it: with a value that it does not take, or under a name
-    /// that is almost its own.
+    /// Returns whether an option is set in a way that Pacemaker ignores: with an invalid value, or under a misspelled
+    /// name.
     pub fn garbles_option(&self, name: &str) -> bool {
         let option = facts::cluster_option(name);
         let value = self.option(name).map(|setting| setting.value.as_str());
@@ -48,7 +48,8 @@ impl Cluster<'_> {
             })
     }
 
-    /// The meta-attribute that a name was probably meant to be. None for one that means something, if only elsewhere.
+    /// Suggests the meta-attribute for an unknown name. Returns `None` if the name is valid as a meta-attribute,
+    /// operation option or cluster option.
     pub fn meta_meant(&self, name: &str) -> Option<&'static MetaAttribute> {
         if facts::meta_attribute(name).is_some()
             || facts::is_option_of_operations(name)
@@ -62,7 +63,7 @@ impl Cluster<'_> {
         facts::meta_attribute(facts::former_meta_attribute(name).or_else(closest)?)
     }
 
-    /// Whether a resource itself has a meta-attribute whose name was probably meant to be this one.
+    /// Returns whether one of a resource's own meta-attributes is probably a misspelling of `name`.
     pub fn misspells_meta(&self, of: &ClusterResource<'_>, name: &str) -> bool {
         let pairs = of.meta_attributes().iter().flat_map(|set| &set.pairs);
         let mut names = pairs.filter_map(|pair| pair.name.as_ref());
@@ -72,14 +73,15 @@ impl Cluster<'_> {
         })
     }
 
-    /// The meta-attribute of resources that a name among the options is, or is the only one to be part of, if it can
-    /// be a default of all resources and no option was meant.
+    /// Suggests the resource default that was intended by an unknown name among the cluster options.
+    ///
+    /// The name must equal a meta-attribute, or be part of exactly one, and must not resemble a cluster option.
     pub fn default_meant(&self, name: &str) -> Option<&'static MetaAttribute> {
         let is_option = facts::cluster_option(name).is_some();
         if is_option || facts::retired_option(name, "").is_some() {
             return None;
         }
-        let dashed = dashed(name);
+        let dashed = normalize_name(name);
         let metas = || {
             let metas = facts::meta_attributes().iter();
             let read = metas.filter(|meta| meta.is_read_by(self.version));
@@ -87,21 +89,22 @@ impl Cluster<'_> {
         };
         let whole = metas().find(|meta| meta.name == dashed);
         let meant = whole.or_else(|| {
-            let mut longer = metas().filter(|meta| is_part(&dashed, meta.name));
+            let mut longer = metas().filter(|meta| is_word_sequence_in(&dashed, meta.name));
             longer.next().filter(|_| longer.next().is_none())
         });
-        // `maintenance` is both, and stands for the option here.
+        // `maintenance` is a meta-attribute, but here it more likely means `maintenance-mode`.
         meant.filter(|_| self.option_meant(name).is_none())
     }
 }
 
-/// A name in lower case and with minus signs, as those of Pacemaker are.
-fn dashed(name: &str) -> String {
+/// Converts a name to Pacemaker's style: lowercase, with hyphens instead of underscores.
+fn normalize_name(name: &str) -> String {
     name.to_ascii_lowercase().replace('_', "-")
 }
 
-/// Whether a name is some of the words of another, but more than a short one.
-fn is_part(name: &str, of: &str) -> bool {
+/// Returns whether `name` is a sequence of whole words in the hyphenated name `of`, and is long enough to be
+/// distinctive.
+fn is_word_sequence_in(name: &str, of: &str) -> bool {
     const SHORTEST: usize = 8;
     name.len() >= SHORTEST && format!("-{of}-").contains(&format!("-{name}-"))
 }
@@ -114,7 +117,7 @@ mod tests {
     use crate::value::Version;
 
     #[test]
-    fn a_name_is_known_by_its_likeness() {
+    fn suggests_similar_names() {
         let source = SourceFile::new("cib.xml", "<crm_config/>");
         let parsed = parse(&source).unwrap();
         let cluster = Cluster::new(&parsed, Some(Version::new(2, 1, 5)));

@@ -1,34 +1,34 @@
-//! What a release makes of the text of a cluster option.
+//! Parses the values of cluster options as a given release does.
 
 use std::fmt;
 
 use crate::facts::{ClusterOption, OptionKind};
 use crate::value::{Boolean, Duration, Integer, Percentage, Scalar as _, Version};
 
-/// What the text of a cluster option means.
+/// The parsed value of a cluster option.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum OptionValue {
-    /// Yes or no.
+    /// A boolean.
     Boolean(bool),
-    /// A number; INFINITY is 1,000,000.
+    /// An integer or score. `INFINITY` is 1,000,000.
     Number(i64),
-    /// So many percent.
+    /// A percentage.
     Percent(u32),
-    /// A length of time.
+    /// A duration.
     Time(Duration),
-    /// One of the words of the option.
+    /// One of the option's allowed keywords.
     Word(&'static str),
-    /// Any text.
+    /// Free-form text.
     Text(String),
 }
 
 impl ClusterOption {
-    /// What a release reads. None where it takes the default instead, and says so in its log.
+    /// Parses a value as `release` does. Returns `None` if Pacemaker logs it as invalid and uses the default.
     pub fn read(&self, text: &str, release: Version) -> Option<OptionValue> {
         match self.kind {
             OptionKind::Boolean => Some(OptionValue::Boolean(Boolean::read(text).ok()?)),
             OptionKind::Duration => Some(OptionValue::Time(Duration::read(text).ok()?)),
-            // As in `lib/common/watchdog.c`: what is no time is -1.
+            // As in `lib/common/watchdog.c`, an invalid duration counts as -1.
             OptionKind::Timeout => {
                 Some(Duration::read(text).map_or(OptionValue::Number(-1), OptionValue::Time))
             }
@@ -50,7 +50,8 @@ impl ClusterOption {
         }
     }
 
-    /// Whether a text that is read says nothing but what is read: `10abc` is read as 10, `5month` as five minutes.
+    /// Returns whether Pacemaker parses all of an accepted value. It does not for `10abc`, read as 10, or `5month`,
+    /// read as five minutes.
     pub fn is_literal(&self, text: &str) -> bool {
         let text = text.trim_ascii();
         let is_number = |text: &str| !text.is_empty() && text.bytes().all(|c| c.is_ascii_digit());
@@ -94,7 +95,7 @@ mod tests {
     }
 
     #[test]
-    fn values_are_read_as_leniently_as_pacemaker_reads_them() {
+    fn parses_values_as_leniently_as_pacemaker() {
         assert_eq!(read("stonith-enabled", "On").as_deref(), Some("true"));
         assert_eq!(read("stonith-enabled", "T"), None);
         assert_eq!(read("batch-limit", "10abc").as_deref(), Some("10"));
@@ -117,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn what_stands_behind_a_value_is_noticed() {
+    fn detects_trailing_text_in_values() {
         let literal = |option: &str, text| facts::cluster_option(option).unwrap().is_literal(text);
         assert!(literal("batch-limit", " -1"));
         assert!(!literal("batch-limit", "1e3"));

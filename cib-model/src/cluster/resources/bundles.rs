@@ -1,11 +1,11 @@
-//! Bundles: how their containers are reached, and how many there are.
+//! Bundles: their network settings and replica counts.
 
 use crate::cib::{Bundle, Container};
 use crate::cluster::{Cluster, ClusterResource, ResourceElement};
 use crate::facts;
 
 impl<'c> Cluster<'c> {
-    /// All bundles, in the order of the document.
+    /// Returns all bundles in document order.
     pub fn bundles(&self) -> impl Iterator<Item = (&ClusterResource<'c>, &'c Bundle<'c>)> {
         self.resources()
             .iter()
@@ -17,13 +17,13 @@ impl<'c> Cluster<'c> {
 }
 
 impl<'a> Bundle<'a> {
-    /// How its containers are made, whatever makes them.
+    /// Returns the bundle's `<docker>`, `<podman>` or `<rkt>` element.
     pub fn container(&self) -> Option<&Container<'a>> {
         let containers = [&self.docker, &self.podman, &self.rkt];
         containers.into_iter().flatten().next()
     }
 
-    /// Whether the cluster can reach what runs in its containers: they have addresses, or a port.
+    /// Returns whether the cluster can connect to the containers, because the bundle has an IP range or a control port.
     pub fn is_reached(&self) -> bool {
         let network = self.network.as_ref();
         network.is_some_and(|network| {
@@ -31,7 +31,7 @@ impl<'a> Bundle<'a> {
         })
     }
 
-    /// The port that its containers listen on.
+    /// Returns the Pacemaker Remote port of the containers: `control-port`, or else the default.
     pub fn control_port(&self) -> i64 {
         let port = self
             .network
@@ -41,14 +41,14 @@ impl<'a> Bundle<'a> {
         port.unwrap_or(i64::from(facts::control_port()))
     }
 
-    /// How many containers may be promoted, where it says so.
+    /// Returns the number of replicas that may be promoted, if `promoted-max` or `masters` is set.
     pub fn promoted(&self) -> Option<i64> {
         let container = self.container()?;
         let promoted = container.promoted_max.as_ref();
         promoted.or(container.masters.as_ref())?.get().ok()
     }
 
-    /// How many containers there are: `replicas`, else as many as may be promoted, and at least one.
+    /// Returns the number of containers: `replicas`, or else `promoted-max`, and at least one.
     pub fn replicas(&self) -> i64 {
         let container = self.container();
         let replicas = container.and_then(|container| container.replicas.as_ref()?.get().ok());

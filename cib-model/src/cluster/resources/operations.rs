@@ -1,27 +1,27 @@
-//! Operations as Pacemaker reads them.
+//! Resolves resource operations and their defaults as Pacemaker does.
 
 use super::DEFAULT_TIMEOUT;
 use crate::cib::{Attr, Cib, Operation, Setting};
 use crate::cluster::index::references::References;
-use crate::cluster::settings::{Defaults, Layers};
+use crate::cluster::settings::{LayeredSets, SettingsByName};
 use crate::cluster::{Cluster, ResolvedPrimitive};
 use crate::text::Span;
 use crate::text::hash::HashSet;
 use crate::value::{Boolean, Duration, Role, Scalar as _, Timeout};
 
-/// The value of an option of an operation, and where it stands.
+/// The value of an operation option such as `timeout`, with its span.
 #[derive(Debug, Clone, Copy)]
 pub struct OperationValue<'c> {
-    /// The text.
+    /// The value as written.
     pub text: &'c str,
-    /// Where it stands.
+    /// The span of the value.
     pub span: Span,
-    /// Whether it stands in a set with a rule, so that it may not be in force.
+    /// Whether the value is in a set with a rule, and so may not apply.
     pub conditional: bool,
 }
 
 impl<'c> OperationValue<'c> {
-    fn of_attribute<T>(attr: Option<&'c Attr<'c, T>>) -> Option<Self> {
+    fn from_attribute<T>(attr: Option<&'c Attr<'c, T>>) -> Option<Self> {
         attr.map(|attr| Self {
             text: attr.as_str(),
             span: attr.span(),
@@ -29,7 +29,7 @@ impl<'c> OperationValue<'c> {
         })
     }
 
-    fn of_setting(setting: Setting<'c>) -> Option<Self> {
+    fn from_setting(setting: Setting<'c>) -> Option<Self> {
         (!setting.is_hidden()).then(|| Self {
             text: setting.value.as_str(),
             span: setting.value.span(),
@@ -38,17 +38,17 @@ impl<'c> OperationValue<'c> {
     }
 }
 
-/// The options that hold for operations which do not say otherwise.
-pub(crate) fn defaults<'c>(cib: &'c Cib<'c>, references: &References<'c>) -> Defaults<'c> {
+/// Collects the operation defaults from `op_defaults`.
+pub(crate) fn defaults<'c>(cib: &'c Cib<'c>, references: &References<'c>) -> SettingsByName<'c> {
     let configuration = cib.configuration.iter();
     let sections = configuration.filter_map(|it| it.op_defaults.as_ref());
     let sets = sections.flat_map(|section| &section.meta_attributes);
-    Defaults::new(&Layers::new(sets, None, references), references)
+    SettingsByName::new(&LayeredSets::new(sets, None, references), references)
 }
 
 impl<'c> Cluster<'c> {
-    /// Every operation that a primitive has, its own or its template's, with that primitive. An operation of a template
-    /// is there for each primitive that it holds for.
+    /// Returns every primitive paired with each of its operations. A template's operation appears once for each
+    /// primitive that inherits it.
     pub fn operations_of_all(
         &self,
     ) -> impl Iterator<Item = (&ResolvedPrimitive<'c>, &'c Operation<'c>)> {
@@ -58,8 +58,8 @@ impl<'c> Cluster<'c> {
         })
     }
 
-    /// The operation whose failure blocks the resource, so that nothing forgets it. After a stop that failed that is so
-    /// anyway, and better.
+    /// Returns an operation with `on-fail="block"`, whose failure leaves the resource blocked. `stop` is ignored,
+    /// because blocking is normal and safer there.
     pub fn blocking_operation(&self, of: &ResolvedPrimitive<'c>) -> Option<&'c Operation<'c>> {
         let is =
             |attr: &Option<Attr<'_>>, text| attr.as_ref().is_some_and(|it| it.as_str() == text);
@@ -67,7 +67,7 @@ impl<'c> Cluster<'c> {
         operations.find(|operation| is(&operation.on_fail, "block") && !is(&operation.name, "stop"))
     }
 
-    /// Every operation that some primitive has, once, with the first that has it.
+    /// Returns each distinct operation once, with the first primitive that has it.
     pub fn operations_in_use(
         &self,
     ) -> impl Iterator<Item = (&ResolvedPrimitive<'c>, &'c Operation<'c>)> {
@@ -86,31 +86,31 @@ impl<'c> Cluster<'c> {
         found
     }
 
-    /// The value of an option that the operation has itself: an attribute, else a meta-attribute. The defaults of the
-    /// cluster do not count, and neither does a value that is not shown.
+    /// Returns an option of the operation itself: its attribute, or else its meta-attribute. Ignores `op_defaults` and
+    /// hidden values.
     pub fn operation_value(&self, of: &'c Operation<'c>, name: &str) -> Option<OperationValue<'c>> {
         let own = match name {
-            "timeout" => OperationValue::of_attribute(of.timeout.as_ref()),
-            "start-delay" => OperationValue::of_attribute(of.start_delay.as_ref()),
-            "interval-origin" => OperationValue::of_attribute(of.interval_origin.as_ref()),
-            "on-fail" => OperationValue::of_attribute(of.on_fail.as_ref()),
+            "timeout" => OperationValue::from_attribute(of.timeout.as_ref()),
+            "start-delay" => OperationValue::from_attribute(of.start_delay.as_ref()),
+            "interval-origin" => OperationValue::from_attribute(of.interval_origin.as_ref()),
+            "on-fail" => OperationValue::from_attribute(of.on_fail.as_ref()),
             _ => None,
         };
         own.or_else(|| {
-            let sets = Layers::new(&of.meta_attributes, None, &self.references);
-            OperationValue::of_setting(sets.get(name, &self.references)?)
+            let sets = LayeredSets::new(&of.meta_attributes, None, &self.references);
+            OperationValue::from_setting(sets.get(name, &self.references)?)
         })
     }
 
-    /// How closely a monitor is told to look (`OCF_CHECK_LEVEL`), where the file shows it and no rule decides.
+    /// Returns a monitor's `OCF_CHECK_LEVEL`, unless it is conditional or hidden.
     pub fn monitor_depth(&self, of: &'c Operation<'c>) -> Option<&'c str> {
-        let sets = Layers::new(&of.instance_attributes, None, &self.references);
+        let sets = LayeredSets::new(&of.instance_attributes, None, &self.references);
         let level = sets.get("OCF_CHECK_LEVEL", &self.references)?;
         (!level.conditional && !level.is_hidden()).then_some(level.value.as_str())
     }
 
-    /// How long an operation may take that does not say so itself, and the setting that says that. None where a rule
-    /// decides.
+    /// Returns the timeout of operations that set none, with its `op_defaults` setting if there is one. `None` if that
+    /// setting is conditional or hidden.
     pub fn default_timeout(&self) -> Option<(Duration, Option<Setting<'c>>)> {
         let Some(setting) = self.default_operation_meta("timeout") else {
             return Some((DEFAULT_TIMEOUT, None));
@@ -122,42 +122,44 @@ impl<'c> Cluster<'c> {
         Some((timeout.unwrap_or(DEFAULT_TIMEOUT), Some(setting)))
     }
 
-    /// The meta-attribute that holds for operations which do not say otherwise (`op_defaults`).
+    /// Returns the default value of an operation option from `op_defaults`.
     pub fn default_operation_meta(&self, name: &str) -> Option<Setting<'c>> {
         self.operation_defaults.get(name)
     }
 
-    /// The value of an option that holds for operations which do not say otherwise.
+    /// Returns an option from `op_defaults` as an [`OperationValue`], unless it is hidden.
     pub fn operation_default(&self, name: &str) -> Option<OperationValue<'c>> {
-        OperationValue::of_setting(self.default_operation_meta(name)?)
+        OperationValue::from_setting(self.default_operation_meta(name)?)
     }
 }
 
 impl Operation<'_> {
-    /// The id, or nothing for an operation without one.
+    /// Returns the operation's id, or an empty string if it has none.
     pub fn id(&self) -> &str {
         self.id.as_ref().map_or("", Attr::as_str)
     }
 
-    /// The name of the action, or nothing for an operation without one.
+    /// Returns the action name, such as `monitor`, or an empty string if it is missing.
     pub fn action(&self) -> &str {
         self.name.as_ref().map_or("", Attr::as_str)
     }
 
-    /// How often it is done, as Pacemaker reads it: a text that is no time is none, and the operation does not repeat.
+    /// Returns the operation's interval. As in Pacemaker, a missing or invalid interval is zero, and the operation does
+    /// not recur.
     pub fn period(&self) -> Duration {
         let interval = self.interval.as_ref();
         let interval = interval.and_then(|interval| interval.get().ok());
         interval.unwrap_or(Duration::ZERO)
     }
 
-    /// Whether it is switched off by its attribute, the only place that counts (tried with `crm_simulate`).
+    /// Returns whether the operation's `enabled` attribute is false. A meta-attribute of that name has no effect
+    /// (tested with `crm_simulate`).
     pub fn is_off(&self) -> bool {
         let enabled = self.enabled.as_ref();
         enabled.is_some_and(|enabled| Boolean::read(enabled.as_str()) == Ok(false))
     }
 
-    /// The role that it is for, if one is given that Pacemaker knows.
+    /// Returns the operation's `role` if it is set and valid.
     pub fn for_role(&self) -> Option<Role> {
         self.role.as_ref()?.get().ok()
     }

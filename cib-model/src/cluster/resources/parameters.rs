@@ -1,42 +1,42 @@
-//! The parameters of agents: who is given them, and what the agents make of them.
+//! Agent parameters: the primitives that they apply to, and their match with the agent's metadata.
 
 use std::collections::HashSet;
 
 use crate::cib::gap::Gap;
 use crate::cib::{Attr, NvPair, Operation, Setting};
-use crate::cluster::settings::Layers;
+use crate::cluster::settings::LayeredSets;
 use crate::cluster::{Cluster, ResolvedPrimitive};
 use crate::facts::{self, AgentParameter};
 use crate::text::Span;
 use crate::text::hash::HashMap;
 
-/// A value of a parameter that may be in force, and for whom.
+/// A parameter value that may take effect, with the primitives that receive it.
 #[derive(Debug, Clone)]
 pub struct GivenParameter<'v, 'c> {
     /// The name and the value.
     pub setting: Setting<'c>,
-    /// The primitives that it may be in force for, in the order of the document: one at least, and more where it stands
-    /// on a template or on what they are in, or in a set that is shared.
+    /// The primitives that may receive the value, in document order. There is at least one, and more if it is set on a
+    /// template, a parent or a shared set.
     pub to: Vec<&'v ResolvedPrimitive<'c>>,
 }
 
-/// A parameter of a primitive's agent that is set, under whatever name.
+/// A parameter from an agent's metadata that a primitive sets, under any of its names.
 #[derive(Debug, Clone)]
 pub struct KnownParameter<'v, 'c> {
-    /// The parameter, under its present name.
+    /// The parameter's definition under its current name.
     pub parameter: &'v AgentParameter,
-    /// Every value that may be in force, with the parameter of that name.
+    /// Every value that may take effect, with the definition of the name that it uses.
     pub settings: Vec<(Setting<'c>, &'v AgentParameter)>,
 }
 
 impl<'c> Cluster<'c> {
-    /// Every value of every parameter that may be in force for some primitive.
+    /// Returns every parameter value that may take effect for any primitive.
     pub fn given_parameters(&self) -> Vec<GivenParameter<'_, 'c>> {
-        self.given_parameters_that(|_| true)
+        self.collect_given_parameters(|_| true)
     }
 
-    /// Those of [`Cluster::given_parameters`] of which this is true for some primitive. Where they are few, this takes far less
-    /// time and memory.
+    /// Returns the [`Cluster::given_parameters`] that satisfy the predicate for at least one primitive. With few
+    /// matches, this takes far less time and memory than filtering.
     pub fn given_parameters_where(
         &self,
         is_true: impl Fn(&ResolvedPrimitive<'c>, Setting<'c>) -> bool,
@@ -44,15 +44,19 @@ impl<'c> Cluster<'c> {
         let mut wanted = crate::text::hash::HashSet::default();
         for primitive in self.primitives() {
             let settings = primitive.all_parameters().iter();
-            wanted.extend(settings.filter(|it| is_true(primitive, **it)).map(identity));
+            wanted.extend(
+                settings
+                    .filter(|it| is_true(primitive, **it))
+                    .map(setting_key),
+            );
         }
         if wanted.is_empty() {
             return Vec::new();
         }
-        self.given_parameters_that(|setting| wanted.contains(&identity(setting)))
+        self.collect_given_parameters(|setting| wanted.contains(&setting_key(setting)))
     }
 
-    fn given_parameters_that(
+    fn collect_given_parameters(
         &self,
         counts: impl Fn(&Setting<'c>) -> bool,
     ) -> Vec<GivenParameter<'_, 'c>> {
@@ -61,7 +65,7 @@ impl<'c> Cluster<'c> {
         for primitive in self.primitives() {
             for setting in primitive.all_parameters().iter().filter(|it| counts(it)) {
                 let next = all.len();
-                match all.get_mut(*known.entry(identity(setting)).or_insert(next)) {
+                match all.get_mut(*known.entry(setting_key(setting)).or_insert(next)) {
                     Some(given) => given.to.push(primitive),
                     None => all.push(GivenParameter {
                         setting: *setting,
@@ -73,17 +77,18 @@ impl<'c> Cluster<'c> {
         all
     }
 
-    /// Every value of every parameter that may be in force for a primitive.
+    /// Returns every parameter value that may take effect for a primitive.
     pub fn parameters_given_to(&self, of: &ResolvedPrimitive<'c>) -> Vec<Setting<'c>> {
         of.all_parameters().to_vec()
     }
 
-    /// Every value of every parameter that an operation alone has, and that may be in force.
+    /// Returns every value in an operation's own instance attributes that may take effect.
     pub fn parameters_of_operation(&self, of: &'c Operation<'c>) -> Vec<Setting<'c>> {
-        Layers::new(&of.instance_attributes, None, &self.references).all(&self.references)
+        LayeredSets::new(&of.instance_attributes, None, &self.references).all(&self.references)
     }
 
-    /// The parameters of a primitive that its agent knows, in the order of its agent; none where that is not known.
+    /// Returns a primitive's parameters that its agent's metadata lists, in metadata order. Empty if the agent is
+    /// unknown.
     pub fn known_parameters<'v>(
         &self,
         of: &'v ResolvedPrimitive<'c>,
@@ -106,13 +111,14 @@ impl<'c> Cluster<'c> {
                 }),
             }
         }
-        // They all stand in the one list of the agent.
+        // The definitions are all in one slice, so their addresses give the metadata order.
         known.sort_by_key(|it| std::ptr::from_ref(it.parameter));
         known
     }
 
-    /// The groups of parameters of which the agent of a primitive needs one, and none is set under any of its names; the
-    /// new names. None where the agent is not known, or the primitive may have more sets than the document.
+    /// Returns the required parameters that a primitive lacks, as groups of alternatives under their current names.
+    ///
+    /// The list is empty if the agent is unknown, or the document may omit some of the primitive's attribute sets.
     pub fn missing_parameters<'v>(&self, of: &'v ResolvedPrimitive<'c>) -> Vec<Vec<&'v str>> {
         let Some(agent) = of.known_agent() else {
             return Vec::new();
@@ -123,7 +129,8 @@ impl<'c> Cluster<'c> {
         agent.missing(of.all_parameters().iter().map(|setting| setting.name))
     }
 
-    /// The parameters that rules compare node attributes with, so that the cluster reads them whatever the agent does.
+    /// Returns the parameters that rules read with `value-source="param"`. Pacemaker uses these even if the agent does
+    /// not.
     pub fn parameters_in_rules(&self) -> HashSet<&'c str> {
         let rules = self.held_rules();
         let expressions = rules.flat_map(|held| held.rule().node_expressions());
@@ -138,21 +145,22 @@ impl<'c> Cluster<'c> {
     }
 }
 
-/// What tells values apart: one pair may be given under several names.
-fn identity<'c>(setting: &Setting<'c>) -> (*const NvPair<'c>, &'c str) {
+/// Returns a key that identifies a setting. It includes the name, because one nvpair can be referenced under several
+/// names.
+fn setting_key<'c>(setting: &Setting<'c>) -> (*const NvPair<'c>, &'c str) {
     (std::ptr::from_ref(setting.pair), setting.name)
 }
 
 impl ResolvedPrimitive<'_> {
-    /// Whether anybody reads a parameter of that name: the agent, Pacemaker, or the library that the agent is made with.
-    /// None where the agent is not known.
+    /// Returns whether the agent, its library or Pacemaker reads a parameter with this name, or `None` if the agent is
+    /// unknown.
     pub fn reads(&self, name: &str) -> Option<bool> {
         let agent = self.known_agent()?;
         let by_any = facts::read_by_any_agent(self.class(), name).is_some();
         Some(by_any || agent.parameter_for(name).is_some())
     }
 
-    /// The place to point at when the primitive as a whole is meant: its id, else its tag.
+    /// Returns the span for findings about the whole primitive: its id, or else its tag.
     pub fn span(&self) -> Span {
         let id = self.primitive.id.as_ref();
         id.map_or(self.primitive.place.tag, Attr::span)

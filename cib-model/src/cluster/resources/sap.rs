@@ -1,19 +1,21 @@
-//! The central services of SAP systems and what replicates their locks.
+//! Recognizes SAP central services and their enqueue replication servers.
 
 use crate::cluster::{Cluster, ClusterResource};
 
-/// What an instance that `ocf:heartbeat:SAPInstance` runs is.
+/// The role of an `ocf:heartbeat:SAPInstance` resource in an SAP system.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SapRole {
-    /// The central services, whose locks must survive.
+    /// The central services (ASCS or SCS), whose lock table must survive a failover.
     CentralServices,
-    /// The replication of these locks.
+    /// The enqueue replication server (ERS), which keeps a copy of the lock table.
     Replication,
 }
 
 impl<'c> Cluster<'c> {
-    /// What a resource runs for a SAP system. None where it runs nothing of the kind, or its `InstanceName` does not say:
-    /// that is the system, the instance with its number, and a host name (`EN2_ASCS00_sapen2as`).
+    /// Returns the SAP role of a resource, or `None` if it is not an `SAPInstance` with such a role.
+    ///
+    /// The role comes from `InstanceName`, which consists of the system id, the numbered instance and a host name:
+    /// `EN2_ASCS00_sapen2as`.
     pub fn sap_role(&self, of: &ClusterResource<'c>) -> Option<SapRole> {
         let primitive = self.resolved(of)?;
         if !primitive.is_agent("ocf", None, "SAPInstance") {
@@ -38,7 +40,7 @@ mod tests {
     use crate::text::SourceFile;
 
     #[test]
-    fn the_name_of_the_instance_says_what_it_is() {
+    fn derives_role_from_instance_name() {
         for (name, role) in [
             ("EN2_ASCS00_sapen2as", Some(SapRole::CentralServices)),
             ("EN2_SCS01_host", Some(SapRole::CentralServices)),

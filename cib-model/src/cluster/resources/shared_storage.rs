@@ -1,27 +1,27 @@
-//! Who writes to storage that several nodes use at once.
+//! Finds resources that use storage which several nodes write to concurrently.
 
 use crate::cluster::{Cluster, ResolvedPrimitive, read};
 use crate::value::Integer;
 
-/// What makes a primitive need fencing on every node, since several nodes write to the same storage at once.
+/// A kind of concurrent storage access, which requires fencing on every node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SharedStorage {
-    /// It is the distributed lock manager.
+    /// The distributed lock manager (DLM).
     LockManager,
-    /// It mounts a file system that several nodes mount at once.
+    /// A cluster file system: GFS2 or OCFS2.
     FileSystem,
-    /// It is DRBD that is promoted on more than one node.
+    /// DRBD promoted on more than one node.
     DualPrimary,
 }
 
 impl<'c> Cluster<'c> {
-    /// The primitives that are about storage which several nodes write to at once.
+    /// Returns the primitives that manage storage which several nodes write to concurrently.
     pub fn shared_storage(&self) -> impl Iterator<Item = (&ResolvedPrimitive<'c>, SharedStorage)> {
         let primitives = self.primitives().iter();
-        primitives.filter_map(|primitive| Some((primitive, self.shares_storage(primitive)?)))
+        primitives.filter_map(|primitive| Some((primitive, self.shared_storage_kind(primitive)?)))
     }
 
-    fn shares_storage(&self, primitive: &ResolvedPrimitive<'c>) -> Option<SharedStorage> {
+    fn shared_storage_kind(&self, primitive: &ResolvedPrimitive<'c>) -> Option<SharedStorage> {
         let is = |provider, name| primitive.is_agent("ocf", Some(provider), name);
         if is("pacemaker", "controld") {
             return Some(SharedStorage::LockManager);

@@ -1,18 +1,19 @@
-//! What tags may name, and which of them count in constraints.
+//! Looks up the ids that tags and constraints refer to.
 
 use std::collections::{BTreeSet, HashSet};
 
 use crate::cluster::Cluster;
 
 impl<'c> Cluster<'c> {
-    /// The ids of what is configured, nodes included: not those by which an element refers to another.
+    /// Returns the ids of all configured elements, including nodes. An `id` that only refers to another element does
+    /// not count.
     pub fn configured_ids(&self) -> BTreeSet<String> {
         self.parsed.configured_ids()
     }
 
-    /// Whether anything that is configured has that id: whether [`Cluster::configured_ids`] has it.
+    /// Returns whether [`Cluster::configured_ids`] contains this id.
     pub fn is_configured_id(&self, id: &str) -> bool {
-        // Most who ask mean a resource.
+        // Fast path: most callers look for a resource.
         self.resource(id).is_some()
             || self
                 .configured_ids
@@ -20,7 +21,7 @@ impl<'c> Cluster<'c> {
                 .contains(id)
     }
 
-    /// The names of resources, templates and tags that constraints mention.
+    /// Returns the ids of the resources, templates and tags that constraints refer to.
     pub fn named_in_constraints(&self) -> HashSet<&'c str> {
         let named = self.cib.named_by_constraints().into_iter();
         named.map(|named| named.name.as_str()).collect()

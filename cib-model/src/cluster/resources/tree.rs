@@ -1,26 +1,26 @@
-//! Every resource of the document with what it is in, and what a constraint means by a name.
+//! The resource hierarchy, and the resolution of resource references in constraints.
 
 use crate::cib::{
     Attr, AttributeSet, Bundle, Cib, CloneResource, ElementSpans, Group, Primitive, Resource,
     Scope, SetKind, Setting, Tag, Template,
 };
-use crate::cluster::settings::Layers;
+use crate::cluster::settings::LayeredSets;
 use crate::cluster::{Cluster, ResolvedPrimitive};
 use crate::text::Span;
 use crate::text::hash::HashMap;
 use crate::value::{Boolean, Id, Scalar as _};
 
-/// A resource, wherever it stands.
+/// A primitive, group, clone or bundle at any level of the resource hierarchy.
 #[derive(Debug, Clone, Copy)]
 pub struct ClusterResource<'c> {
-    /// The element.
+    /// The XML element that defines the resource.
     pub element: ResourceElement<'c>,
-    /// Its place among all resources.
+    /// The index of the resource in [`Cluster::resources`].
     pub(in crate::cluster) at: usize,
     container: Option<usize>,
 }
 
-/// The element of a resource.
+/// The XML element that defines a resource.
 #[derive(Debug, Clone, Copy)]
 pub enum ResourceElement<'c> {
     /// A primitive.
@@ -29,29 +29,29 @@ pub enum ResourceElement<'c> {
     Group(&'c Group<'c>),
     /// A clone, promotable or not, or a `<master>`.
     Clone {
-        /// The element.
+        /// The `<clone>` or `<master>` element.
         clone: &'c CloneResource<'c>,
-        /// Whether it is written in the old way, which makes it promotable.
+        /// Whether it uses the legacy `<master>` syntax, which is always promotable.
         is_master: bool,
     },
     /// A bundle.
     Bundle(&'c Bundle<'c>),
 }
 
-/// What a constraint means by a name.
+/// The resource, template or tag that an id in a constraint refers to.
 #[derive(Debug, Clone)]
 #[doc(alias = "Meant")]
 pub enum ConstraintTarget<'v, 'c> {
     /// One resource.
     Resource(&'v ClusterResource<'c>),
-    /// The resources that are made from a template.
+    /// A template, with the resources that use it.
     Template(&'c Template<'c>, Vec<&'v ClusterResource<'c>>),
-    /// The resources that a tag names, as far as there are any.
+    /// A tag, with those of its members that are existing resources.
     Tag(&'c Tag<'c>, Vec<&'v ClusterResource<'c>>),
 }
 
 impl<'v, 'c> ConstraintTarget<'v, 'c> {
-    /// All resources that are meant.
+    /// Returns all resources that the constraint applies to through this target.
     pub fn resources(&self) -> &[&'v ClusterResource<'c>] {
         match self {
             Self::Resource(resource) => std::slice::from_ref(resource),
@@ -61,7 +61,7 @@ impl<'v, 'c> ConstraintTarget<'v, 'c> {
 }
 
 impl<'c> ClusterResource<'c> {
-    /// The attribute with the id.
+    /// Returns the resource's `id` attribute.
     pub fn id_attr(&self) -> Option<&'c Attr<'c, Id>> {
         match self.element {
             ResourceElement::Primitive(primitive) => primitive.id.as_ref(),
@@ -71,12 +71,12 @@ impl<'c> ClusterResource<'c> {
         }
     }
 
-    /// The id, or nothing for a resource without one.
+    /// Returns the resource's id, or an empty string if it has none.
     pub fn id(&self) -> &'c str {
         self.id_attr().map_or("", Attr::as_str)
     }
 
-    /// Where the element stands.
+    /// Returns the spans of the resource's element.
     pub fn place(&self) -> ElementSpans {
         match self.element {
             ResourceElement::Primitive(primitive) => primitive.place,
@@ -86,12 +86,12 @@ impl<'c> ClusterResource<'c> {
         }
     }
 
-    /// Its id, else its tag: what a finding about the resource as such points at.
+    /// Returns the span for findings about the whole resource: its id, or else its tag.
     pub fn span(&self) -> Span {
         self.id_attr().map_or(self.place().tag, Attr::span)
     }
 
-    /// Its own sets of meta-attributes; those of a template do not count.
+    /// Returns the resource's own meta-attribute sets, without those of its template.
     pub fn meta_attributes(&self) -> &'c [AttributeSet<'c>] {
         match self.element {
             ResourceElement::Primitive(primitive) => &primitive.meta_attributes,
@@ -101,7 +101,7 @@ impl<'c> ClusterResource<'c> {
         }
     }
 
-    /// The name of its element.
+    /// Returns the XML element name, such as `primitive` or `master`.
     pub fn tag(&self) -> &'static str {
         match self.element {
             ResourceElement::Primitive(_) => "primitive",
@@ -114,12 +114,12 @@ impl<'c> ClusterResource<'c> {
         }
     }
 
-    /// Its place among all resources.
+    /// Returns the index of the resource in [`Cluster::resources`].
     pub(crate) fn at(&self) -> usize {
         self.at
     }
 
-    /// What it is called in a sentence.
+    /// Returns the noun for this resource in messages: "resource", "group", "clone" or "bundle".
     pub fn kind(&self) -> &'static str {
         match self.element {
             ResourceElement::Primitive(_) => "resource",
@@ -129,42 +129,42 @@ impl<'c> ClusterResource<'c> {
         }
     }
 
-    /// Whether it is a clone, promotable or not.
+    /// Returns whether the resource is a clone, promotable or not.
     pub fn is_clone(&self) -> bool {
         matches!(self.element, ResourceElement::Clone { .. })
     }
 
-    /// Whether it is a group.
+    /// Returns whether the resource is a group.
     pub fn is_group(&self) -> bool {
         matches!(self.element, ResourceElement::Group(_))
     }
 
-    /// Whether it is the same element.
+    /// Returns whether both are the same resource, by index rather than by id.
     pub fn is(&self, other: &Self) -> bool {
         self.at == other.at
     }
 
-    /// Its place among [`Cluster::resources`], which tells resources apart even where ids are repeated.
+    /// Returns the index of the resource in [`Cluster::resources`], which is unique even if ids are duplicated.
     pub fn number(&self) -> usize {
         self.at
     }
 }
 
-/// All resources, each before what is in it, in the order of the document.
+/// The resource hierarchy, flattened in document order with each parent before its children.
 #[derive(Debug, Default)]
-pub(crate) struct Tree<'c> {
+pub(crate) struct ResourceTree<'c> {
     all: Vec<ClusterResource<'c>>,
     by_id: HashMap<&'c str, usize>,
-    /// The places of those whose id an earlier one has.
-    of_repeated_id: HashMap<&'c str, Vec<usize>>,
+    /// For each duplicated id, the indexes of all resources after the first.
+    duplicates_by_id: HashMap<&'c str, Vec<usize>>,
     by_template: HashMap<&'c str, Vec<usize>>,
-    /// For each resource that is a primitive its place among these.
+    /// For each resource that is a primitive, its index in [`Cluster::primitives`].
     resolved: Vec<Option<usize>>,
     primitives: usize,
     tags: HashMap<&'c str, &'c Tag<'c>>,
 }
 
-impl<'c> Tree<'c> {
+impl<'c> ResourceTree<'c> {
     pub(crate) fn new(cib: &'c Cib<'c>) -> Self {
         let mut tree = Self::default();
         for resource in cib.resources() {
@@ -228,7 +228,7 @@ impl<'c> Tree<'c> {
         if let Some(id) = resource.id_attr() {
             let first = *self.by_id.entry(id.as_str()).or_insert(at);
             if first != at {
-                let repeated = self.of_repeated_id.entry(id.as_str()).or_default();
+                let repeated = self.duplicates_by_id.entry(id.as_str()).or_default();
                 repeated.push(at);
             }
         }
@@ -239,46 +239,52 @@ impl<'c> Tree<'c> {
 }
 
 impl<'c> Cluster<'c> {
-    /// All resources, each before what is in it, in the order of the document.
+    /// Returns all resources in document order, with each parent before its children.
     pub fn resources(&self) -> &[ClusterResource<'c>] {
         &self.tree.all
     }
 
-    /// The resource of that id. Of two with the same id the first counts.
+    /// Looks up a resource by id. If the id is duplicated, returns the first.
     pub fn resource(&self, id: &str) -> Option<&ClusterResource<'c>> {
         self.tree.all.get(*self.tree.by_id.get(id)?)
     }
 
-    /// All resources of that id, in the order of the document.
-    pub(in crate::cluster) fn resources_of_id(&self, id: &str) -> Vec<&ClusterResource<'c>> {
-        let repeated = self.tree.of_repeated_id.get(id).into_iter().flatten();
+    /// Returns all resources with this id, in document order.
+    pub(in crate::cluster) fn resources_with_id(&self, id: &str) -> Vec<&ClusterResource<'c>> {
+        let repeated = self.tree.duplicates_by_id.get(id).into_iter().flatten();
         let repeated = repeated.filter_map(|at| self.tree.all.get(*at));
         self.resource(id).into_iter().chain(repeated).collect()
     }
 
-    /// What a resource is in: a group, clone or bundle.
+    /// Returns the group, clone or bundle that directly contains a resource.
     pub fn container_of(&self, of: &ClusterResource<'c>) -> Option<&ClusterResource<'c>> {
         self.tree.all.get(of.container?)
     }
 
-    /// A resource and all that is in it, however deep, in the order of the document.
-    fn within(&self, of: &ClusterResource<'c>) -> impl Iterator<Item = &ClusterResource<'c>> {
+    /// Returns a resource and all its descendants, in document order.
+    fn self_and_descendants(
+        &self,
+        of: &ClusterResource<'c>,
+    ) -> impl Iterator<Item = &ClusterResource<'c>> {
         let top = of.at;
         let from_it = self.tree.all.get(top..).unwrap_or_default().iter();
         from_it.take_while(move |it| it.at == top || it.container >= Some(top))
     }
 
-    /// What is in a resource itself, in the order of the document; not what is in that.
+    /// Returns the direct children of a resource, in document order.
     pub fn members_of(
         &self,
         of: &ClusterResource<'c>,
     ) -> impl Iterator<Item = &ClusterResource<'c>> {
         let container = Some(of.at);
-        self.within(of).filter(move |it| it.container == container)
+        self.self_and_descendants(of)
+            .filter(move |it| it.container == container)
     }
 
-    /// Whether constraints that name the resource are dropped: it is in a clone or bundle, whose instances have other
-    /// names (tried with `crm_verify`, whatever the constraint).
+    /// Returns whether the resource is inside a clone or bundle.
+    ///
+    /// Its instances have other names, so Pacemaker drops constraints that refer to it (tested with `crm_verify` for
+    /// every kind of constraint).
     pub fn is_instance(&self, of: &ClusterResource<'c>) -> bool {
         let outermost = self.outermost(of);
         !outermost.is(of)
@@ -288,14 +294,14 @@ impl<'c> Cluster<'c> {
             )
     }
 
-    /// All primitives in a resource, however deep; the resource itself if it is one.
+    /// Returns all primitives nested in a resource, or the resource itself if it is a primitive.
     pub fn primitives_within(&self, of: &ClusterResource<'c>) -> Vec<&ClusterResource<'c>> {
         let is_primitive =
             |it: &&ClusterResource<'c>| matches!(it.element, ResourceElement::Primitive(_));
-        self.within(of).filter(is_primitive).collect()
+        self.self_and_descendants(of).filter(is_primitive).collect()
     }
 
-    /// The resource at the top level that a resource is in, or itself.
+    /// Returns the top-level ancestor of a resource, or the resource itself if it has no parent.
     pub fn outermost(&self, of: &ClusterResource<'c>) -> ClusterResource<'c> {
         let mut outermost = *of;
         while let Some(container) = self.container_of(&outermost) {
@@ -304,32 +310,34 @@ impl<'c> Cluster<'c> {
         outermost
     }
 
-    /// The first primitive in a resource, or itself.
+    /// Returns the first primitive nested in a resource, or the resource itself if it is a primitive.
     pub fn first_primitive(&self, of: &ClusterResource<'c>) -> Option<&ResolvedPrimitive<'c>> {
-        let mut within = self.within(of);
+        let mut within = self.self_and_descendants(of);
         within.find_map(|resource| self.resolved(resource))
     }
 
-    /// A primitive with what its template and containers add.
+    /// Returns a resource as a [`ResolvedPrimitive`], or `None` if it is not a primitive.
     pub fn resolved(&self, of: &ClusterResource<'c>) -> Option<&ResolvedPrimitive<'c>> {
-        self.primitives.get(self.place_of_primitive(of)?)
+        self.primitives.get(self.primitive_index(of)?)
     }
 
-    /// The place among the primitives of a resource that is one.
-    fn place_of_primitive(&self, of: &ClusterResource<'c>) -> Option<usize> {
+    /// Returns the index of a resource in [`Cluster::primitives`], if it is a primitive.
+    fn primitive_index(&self, of: &ClusterResource<'c>) -> Option<usize> {
         *self.tree.resolved.get(of.at)?
     }
 
-    /// The values of a meta-attribute that hold for a resource of the document and for which the question is answered
-    /// with yes, in the order of the document; each once, with what it is written on.
+    /// Returns the unconditional values of a meta-attribute that take effect for some resource and satisfy the
+    /// predicate.
+    ///
+    /// Each value appears once, in document order, with the element that sets it.
     pub fn metas_that_hold(
         &self,
         name: &str,
-        is_asked_for: impl Fn(&ClusterResource<'c>, &str) -> bool,
+        predicate: impl Fn(&ClusterResource<'c>, &str) -> bool,
     ) -> Vec<(Scope<'c>, Setting<'c>)> {
         let settings = self.resources().iter().filter_map(|resource| {
             let setting = self.meta_of(resource, name)?;
-            let holds = !setting.conditional && is_asked_for(resource, setting.value.as_str());
+            let holds = !setting.conditional && predicate(resource, setting.value.as_str());
             holds.then_some((std::ptr::from_ref(setting.pair), setting))
         });
         let mut in_force: HashMap<_, _> = settings.collect();
@@ -348,27 +356,27 @@ impl<'c> Cluster<'c> {
             .collect()
     }
 
-    /// The value of a meta-attribute: the resource's own, else its template's, else that of what it is in, else the
-    /// default of the cluster.
+    /// Returns the effective value of a meta-attribute: the resource's own, or else its template's, its parent's, or
+    /// the resource default.
     pub fn meta_of(&self, of: &ClusterResource<'c>, name: &str) -> Option<Setting<'c>> {
         self.own_meta_of(of, name)
             .or_else(|| self.default_meta(name))
     }
 
-    /// The value of a meta-attribute that the resource or what it is in has; the defaults of the cluster do not count.
+    /// Returns a meta-attribute of the resource or its parents, ignoring `rsc_defaults`.
     pub fn own_meta_of(&self, of: &ClusterResource<'c>, name: &str) -> Option<Setting<'c>> {
         if let Some(primitive) = self.resolved(of) {
             return self.own_meta(primitive, name);
         }
-        let own = Layers::new(of.meta_attributes(), None, &self.references);
+        let own = LayeredSets::new(of.meta_attributes(), None, &self.references);
         let inherited = || self.own_meta_of(self.container_of(of)?, name);
         own.get(name, &self.references).or_else(inherited)
     }
 
-    /// Whether instances of the resource can be promoted: it is a promotable clone, or a bundle that promotes, or in
-    /// one of these. None where a rule decides, or the value is hidden.
+    /// Returns whether the resource is, or is inside, a promotable clone or bundle. `None` if the setting is
+    /// conditional or hidden.
     ///
-    /// `lib/pengine/complex.c`: the outermost resource decides.
+    /// The top-level resource decides (`lib/pengine/complex.c`).
     pub fn is_promotable(&self, of: &ClusterResource<'c>) -> Option<bool> {
         let outermost = self.outermost(of);
         match outermost.element {
@@ -376,20 +384,20 @@ impl<'c> Cluster<'c> {
             ResourceElement::Clone {
                 is_master: true, ..
             } => Some(true),
-            ResourceElement::Clone { .. } => self.says_promotable(&outermost),
+            ResourceElement::Clone { .. } => self.promotable_meta(&outermost),
             ResourceElement::Bundle(bundle) => {
                 let number = bundle.promoted();
                 if number.is_some_and(|number| number > 0) {
                     return Some(true);
                 }
-                // What is in it inherits its meta-attributes (tried with `crm_simulate`).
-                self.says_promotable(&outermost)
+                // A bundle's primitive inherits the bundle's meta-attributes (tested with `crm_simulate`).
+                self.promotable_meta(&outermost)
             }
         }
     }
 
-    /// The meta-attribute `promotable`. None where a rule decides, or the value is hidden.
-    fn says_promotable(&self, of: &ClusterResource<'c>) -> Option<bool> {
+    /// Returns the value of the `promotable` meta-attribute, or `None` if it is conditional or hidden.
+    fn promotable_meta(&self, of: &ClusterResource<'c>) -> Option<bool> {
         let Some(setting) = self.meta_of(of, "promotable") else {
             return Some(false);
         };
@@ -397,8 +405,9 @@ impl<'c> Cluster<'c> {
         known.then(|| Boolean::read(setting.value.as_str()) == Ok(true))
     }
 
-    /// What a constraint means by a name: a resource, the resources made from a template, or those of a tag. None where
-    /// there is nothing of that name. A template in a tag stands for nothing (tried with `crm_verify`).
+    /// Resolves an id in a constraint to a resource, template or tag, or returns `None` if there is no such id.
+    ///
+    /// A template inside a tag has no effect (tested with `crm_verify`).
     pub fn meaning_of(&self, name: &str) -> Option<ConstraintTarget<'_, 'c>> {
         if let Some(resource) = self.resource(name) {
             return Some(ConstraintTarget::Resource(resource));
@@ -412,7 +421,7 @@ impl<'c> Cluster<'c> {
         Some(ConstraintTarget::Tag(tag, members.collect()))
     }
 
-    /// The primitives that are made from a template.
+    /// Returns the primitives that use the template with this id.
     pub fn made_from(&self, template: &str) -> Vec<&ClusterResource<'c>> {
         let made = self.tree.by_template.get(template).into_iter().flatten();
         made.filter_map(|at| self.tree.all.get(*at)).collect()

@@ -1,25 +1,25 @@
-//! Rules that hold never, always, or only until some time: what can be said of them without asking the cluster.
+//! Static analysis of rules: finds those that are always false, always true, or limited in time.
 
 use crate::cib::{Attr, Condition, Expression, Rule, Scope, ScopedRule, SetKind};
 use crate::cluster::{Cluster, TimeSpan};
 use crate::text::hash::HashMap;
 
-/// Two conditions of a rule that decide it, whatever the nodes and the clock are.
+/// Two conditions that make a rule always true or always false, on any node and at any time.
 #[derive(Debug, Clone, Copy)]
 #[doc(alias = "Decided")]
 pub struct DecidingConditions<'c> {
-    /// The rule: the outermost one, or one of the alternatives in it.
+    /// The affected rule: the top-level rule or a nested one.
     pub rule: &'c Rule<'c>,
-    /// What it always is.
+    /// The constant result of the rule.
     pub holds: bool,
-    /// The one that stands first.
+    /// The condition that comes first in the document.
     pub first: &'c Condition<'c>,
-    /// The one that decides together with it.
+    /// The condition that contradicts or complements `first`.
     pub second: &'c Condition<'c>,
 }
 
 impl Cluster<'_> {
-    /// From when until when a rule can hold, in whatever zone the nodes are.
+    /// Returns the period in which a rule can be true, allowing for any time zone on the nodes.
     pub fn span_of_rule(&self, rule: &Rule<'_>) -> TimeSpan {
         let spans = rule.conditions.iter().map(|condition| match condition {
             Condition::Date(expression) => self.span_of_date(expression),
@@ -35,21 +35,26 @@ impl Cluster<'_> {
         }
     }
 
-    /// Conditions that exclude each other where all have to hold, and that leave nothing out where any is enough.
+    /// Finds pairs of conditions that make a rule constant: contradictions in an `and` rule, and complements in an `or`
+    /// rule.
     pub fn decided<'c>(&self, rule: &'c Rule<'c>) -> Vec<DecidingConditions<'c>> {
         let mut found = Vec::new();
-        self.decide(rule, &mut found);
+        self.find_deciding_conditions(rule, &mut found);
         found
     }
 
-    fn decide<'c>(&self, rule: &'c Rule<'c>, found: &mut Vec<DecidingConditions<'c>>) {
+    fn find_deciding_conditions<'c>(
+        &self,
+        rule: &'c Rule<'c>,
+        found: &mut Vec<DecidingConditions<'c>>,
+    ) {
         let mut group = Vec::new();
         let any = rule.is_any();
-        self.gather(rule, any, &mut group, found);
+        self.flatten_conditions(rule, any, &mut group, found);
         let pair = if any {
-            exhausting(&group)
+            find_tautology(&group)
         } else {
-            excluding(&group).or_else(|| self.apart(&group))
+            find_contradiction(&group).or_else(|| self.find_disjoint_dates(&group))
         };
         found.extend(pair.map(|(first, second)| DecidingConditions {
             rule,
@@ -59,8 +64,9 @@ impl Cluster<'_> {
         }));
     }
 
-    /// The conditions of a rule and of those rules in it that are joined alike. The others are judged alone.
-    fn gather<'c>(
+    /// Collects the conditions of a rule and of nested rules with the same `boolean-op`. Other nested rules are
+    /// analyzed separately.
+    fn flatten_conditions<'c>(
         &self,
         rule: &'c Rule<'c>,
         any: bool,
@@ -70,16 +76,16 @@ impl Cluster<'_> {
         for condition in &rule.conditions {
             match condition {
                 Condition::Rule(inner) if inner.is_any() == any => {
-                    self.gather(inner, any, group, found);
+                    self.flatten_conditions(inner, any, group, found);
                 }
-                Condition::Rule(inner) => self.decide(inner, found),
+                Condition::Rule(inner) => self.find_deciding_conditions(inner, found),
                 _ => group.push(condition),
             }
         }
     }
 
-    /// Two comparisons with the clock of which one cannot hold before the other has ended.
-    fn apart<'c>(
+    /// Finds two date expressions whose periods do not overlap.
+    fn find_disjoint_dates<'c>(
         &self,
         group: &[&'c Condition<'c>],
     ) -> Option<(&'c Condition<'c>, &'c Condition<'c>)> {
@@ -87,7 +93,7 @@ impl Cluster<'_> {
             Condition::Date(expression) => Some((*condition, self.span_of_date(expression))),
             _ => None,
         });
-        // What is never alone is not the fault of two.
+        // An expression that is never true by itself is not a conflict between two.
         let spans: Vec<_> = spans.filter(|(_, span)| !span.is_never()).collect();
         let (last, latest) = spans.iter().max_by_key(|(_, span)| span.from)?;
         let (first, earliest) = spans.iter().min_by_key(|(_, span)| span.until)?;
@@ -100,13 +106,15 @@ impl Cluster<'_> {
 }
 
 impl<'c> Cluster<'c> {
-    /// The rule that counts: itself, or the one of a location constraint that it refers to.
+    /// Resolves a rule's `id-ref` to the rule of a location constraint, or returns the rule itself.
     pub fn resolved_rule(&self, rule: &'c Rule<'c>) -> &'c Rule<'c> {
         self.references.rule(rule)
     }
 
-    /// Whether a condition can hold where the rule stands. What is not known there, such as the node when options of
-    /// the cluster are read, never does (`lib/pengine/rules.c`, Pacemaker's `xml/rule-3.10.rng`).
+    /// Returns whether Pacemaker can evaluate a condition in the context of its rule.
+    ///
+    /// A condition is never true if its input is unavailable there, such as a node attribute in the cluster options
+    /// (`lib/pengine/rules.c`, Pacemaker's `xml/rule-3.10.rng`).
     pub fn is_evaluated(&self, held: ScopedRule<'_>, condition: &Condition<'_>) -> bool {
         let ScopedRule::Set(_, set) = held else {
             return !matches!(condition, Condition::Resource(_) | Condition::Operation(_));
@@ -119,7 +127,7 @@ impl<'c> Cluster<'c> {
             Condition::Date(_) | Condition::Rule(_) => true,
             Condition::Expression(_) => match set.kind {
                 SetKind::Instance => !is_outside,
-                // Not since meta-attributes are read without a node.
+                // Pacemaker 3.0 and later evaluate meta-attributes without a node.
                 SetKind::Meta => set.holder.is_operation() && !self.is_strict_with_rules(),
                 SetKind::Property | SetKind::Utilization => false,
             },
@@ -130,7 +138,7 @@ impl<'c> Cluster<'c> {
 }
 
 impl Rule<'_> {
-    /// Whether one condition that holds is enough.
+    /// Returns whether the rule has `boolean-op="or"`, so that one true condition is enough.
     pub fn is_any(&self) -> bool {
         let op = self.boolean_op.as_ref();
         op.is_some_and(|op| op.as_str().eq_ignore_ascii_case("or"))
@@ -141,22 +149,22 @@ fn starts_before(one: &Condition<'_>, other: &Condition<'_>) -> bool {
     one.place().tag.start() < other.place().tag.start()
 }
 
-/// What a comparison says of an attribute.
+/// The test that an expression applies to a node attribute.
 #[derive(Debug, Clone, Copy)]
-enum Says<'c> {
+enum Predicate<'c> {
     Present,
     Absent,
     Is(&'c str),
     IsNot(&'c str),
-    /// Above the number, or with true at least the number.
-    From(f64, bool),
-    /// Below the number, or with true at most the number.
-    Until(f64, bool),
+    /// A lower bound, which is inclusive if the flag is true.
+    LowerBound(f64, bool),
+    /// An upper bound, which is inclusive if the flag is true.
+    UpperBound(f64, bool),
 }
 
-impl<'c> Says<'c> {
-    /// What an expression says, where that can be told from the document.
-    fn read(expression: &'c Expression<'c>) -> Option<Self> {
+impl<'c> Predicate<'c> {
+    /// Converts an expression to a predicate, or returns `None` if it cannot be analyzed statically.
+    fn from_expression(expression: &'c Expression<'c>) -> Option<Self> {
         let operation = expression.operation.as_ref()?.as_str().to_ascii_lowercase();
         match operation.as_str() {
             "defined" => return Some(Self::Present),
@@ -165,7 +173,7 @@ impl<'c> Says<'c> {
         }
         let value = expression.literal().filter(|value| !value.is_empty())?;
         let kind = expression.kind.as_ref().map(Attr::as_str);
-        // As an integer, 3.4 is the same as 3.6: there, a bound with a fraction excludes less than it says.
+        // As integers, 3.4 and 3.6 are equal, so a fractional bound excludes less than it appears to.
         let is_number = match kind {
             None | Some("number") => true,
             Some("integer") => !value.contains('.'),
@@ -175,29 +183,30 @@ impl<'c> Says<'c> {
         match operation.as_str() {
             "eq" if matches!(kind, None | Some("string")) => Some(Self::Is(value)),
             "ne" if matches!(kind, None | Some("string")) => Some(Self::IsNot(value)),
-            "gt" => Some(Self::From(number()?, false)),
-            "gte" => Some(Self::From(number()?, true)),
-            "lt" => Some(Self::Until(number()?, false)),
-            "lte" => Some(Self::Until(number()?, true)),
+            "gt" => Some(Self::LowerBound(number()?, false)),
+            "gte" => Some(Self::LowerBound(number()?, true)),
+            "lt" => Some(Self::UpperBound(number()?, false)),
+            "lte" => Some(Self::UpperBound(number()?, true)),
             _ => None,
         }
     }
 
-    /// What is so where this is not. Nothing where that depends on whether the attribute is there.
-    fn denied(self) -> Option<Self> {
+    /// Returns the opposite predicate. Bounds have none, because the result depends on whether the attribute is
+    /// defined.
+    fn negated(self) -> Option<Self> {
         match self {
             Self::Present => Some(Self::Absent),
             Self::Absent => Some(Self::Present),
             Self::IsNot(value) => Some(Self::Is(value)),
             Self::Is(value) => Some(Self::IsNot(value)),
-            Self::From(..) | Self::Until(..) => None,
+            Self::LowerBound(..) | Self::UpperBound(..) => None,
         }
     }
 }
 
-/// All that the conditions seen so far say of one attribute, each with the first that says so.
+/// The accumulated predicates on one attribute, each with the condition that established it.
 #[derive(Debug, Default)]
-struct Known<'c> {
+struct AttributeFacts<'c> {
     present: Option<&'c Condition<'c>>,
     absent: Option<&'c Condition<'c>>,
     is: Option<(&'c str, &'c Condition<'c>)>,
@@ -206,132 +215,136 @@ struct Known<'c> {
     until: Option<(f64, bool, &'c Condition<'c>)>,
 }
 
-impl<'c> Known<'c> {
-    /// Adds what a condition says; gives the one that excludes it.
-    fn add(&mut self, says: Says<'c>, by: &'c Condition<'c>) -> Option<&'c Condition<'c>> {
-        let other = match says {
-            Says::Absent => self.present,
-            // A value other than this is no value, too.
-            Says::IsNot(value) => self
+impl<'c> AttributeFacts<'c> {
+    /// Adds a predicate, and returns an earlier condition that contradicts it.
+    fn add(
+        &mut self,
+        predicate: Predicate<'c>,
+        by: &'c Condition<'c>,
+    ) -> Option<&'c Condition<'c>> {
+        let other = match predicate {
+            Predicate::Absent => self.present,
+            // `ne` is also true for an undefined attribute, so it does not contradict `not_defined`.
+            Predicate::IsNot(value) => self
                 .is
                 .filter(|(is, _)| is.eq_ignore_ascii_case(value))
                 .map(|(_, by)| by),
-            Says::Present => self.absent,
-            Says::Is(value) => self.absent.or_else(|| self.excluding(value)),
-            Says::From(from, closed) => self.absent.or_else(|| {
+            Predicate::Present => self.absent,
+            Predicate::Is(value) => self.absent.or_else(|| self.condition_excluding(value)),
+            Predicate::LowerBound(from, closed) => self.absent.or_else(|| {
                 let is = self
                     .is
-                    .filter(|(is, _)| !is_from(is, from, closed))
+                    .filter(|(is, _)| !satisfies_lower_bound(is, from, closed))
                     .map(|(_, by)| by);
                 let until = self
                     .until
-                    .filter(|(until, with, _)| is_empty(from, *until, closed && *with));
+                    .filter(|(until, with, _)| is_empty_interval(from, *until, closed && *with));
                 is.or(until.map(|(_, _, by)| by))
             }),
-            Says::Until(until, closed) => self.absent.or_else(|| {
+            Predicate::UpperBound(until, closed) => self.absent.or_else(|| {
                 let is = self
                     .is
-                    .filter(|(is, _)| !is_until(is, until, closed))
+                    .filter(|(is, _)| !satisfies_upper_bound(is, until, closed))
                     .map(|(_, by)| by);
                 let from = self
                     .from
-                    .filter(|(from, with, _)| is_empty(*from, until, closed && *with));
+                    .filter(|(from, with, _)| is_empty_interval(*from, until, closed && *with));
                 is.or(from.map(|(_, _, by)| by))
             }),
         };
-        self.keep(says, by);
+        self.record(predicate, by);
         other
     }
 
-    /// What excludes that the attribute is this.
-    fn excluding(&self, value: &str) -> Option<&'c Condition<'c>> {
+    /// Returns an earlier condition that prevents the attribute from having this value.
+    fn condition_excluding(&self, value: &str) -> Option<&'c Condition<'c>> {
         let is = self
             .is
             .filter(|(is, _)| !is.eq_ignore_ascii_case(value))
             .map(|(_, by)| by);
         let from = self
             .from
-            .filter(|(from, closed, _)| !is_from(value, *from, *closed));
+            .filter(|(from, closed, _)| !satisfies_lower_bound(value, *from, *closed));
         let until = self
             .until
-            .filter(|(until, closed, _)| !is_until(value, *until, *closed));
+            .filter(|(until, closed, _)| !satisfies_upper_bound(value, *until, *closed));
         is.or_else(|| self.is_not.get(&value.to_ascii_lowercase()).copied())
             .or(from.map(|(_, _, by)| by))
             .or(until.map(|(_, _, by)| by))
     }
 
-    fn keep(&mut self, says: Says<'c>, by: &'c Condition<'c>) {
-        match says {
-            Says::Absent => self.absent = self.absent.or(Some(by)),
-            Says::IsNot(value) => {
+    fn record(&mut self, predicate: Predicate<'c>, by: &'c Condition<'c>) {
+        match predicate {
+            Predicate::Absent => self.absent = self.absent.or(Some(by)),
+            Predicate::IsNot(value) => {
                 self.is_not.entry(value.to_ascii_lowercase()).or_insert(by);
                 return;
             }
-            Says::Present => {}
-            Says::Is(value) => self.is = self.is.or(Some((value, by))),
-            Says::From(from, closed) => {
+            Predicate::Present => {}
+            Predicate::Is(value) => self.is = self.is.or(Some((value, by))),
+            Predicate::LowerBound(from, closed) => {
                 if self.from.is_none_or(|(known, _, _)| from > known) {
                     self.from = Some((from, closed, by));
                 }
             }
-            Says::Until(until, closed) => {
+            Predicate::UpperBound(until, closed) => {
                 if self.until.is_none_or(|(known, _, _)| until < known) {
                     self.until = Some((until, closed, by));
                 }
             }
         }
-        if !matches!(says, Says::Absent) {
+        if !matches!(predicate, Predicate::Absent) {
             self.present = self.present.or(Some(by));
         }
     }
 }
 
-/// Whether no number lies between.
-fn is_empty(from: f64, until: f64, with_ends: bool) -> bool {
+/// Returns whether no number lies between the two bounds.
+fn is_empty_interval(from: f64, until: f64, with_ends: bool) -> bool {
     from > until || from >= until && !with_ends
 }
 
-/// Whether a value is above the number; what is none is for Pacemaker to compare.
-fn is_from(value: &str, from: f64, closed: bool) -> bool {
+/// Returns whether a value satisfies a lower bound. A non-numeric value is assumed to.
+fn satisfies_lower_bound(value: &str, from: f64, closed: bool) -> bool {
     value
         .parse::<f64>()
         .map_or(true, |value| value > from || closed && value >= from)
 }
 
-/// Whether a value is below the number; what is none is for Pacemaker to compare.
-fn is_until(value: &str, until: f64, closed: bool) -> bool {
+/// Returns whether a value satisfies an upper bound. A non-numeric value is assumed to.
+fn satisfies_upper_bound(value: &str, until: f64, closed: bool) -> bool {
     value
         .parse::<f64>()
         .map_or(true, |value| value < until || closed && value <= until)
 }
 
-type Pair<'c> = (&'c Condition<'c>, &'c Condition<'c>);
+type ConditionPair<'c> = (&'c Condition<'c>, &'c Condition<'c>);
 
-/// The first two conditions that cannot both hold on a node.
-fn excluding<'c>(group: &[&'c Condition<'c>]) -> Option<Pair<'c>> {
-    clash(group, Some)
+/// Returns the first two conditions that cannot both be true on any node.
+fn find_contradiction<'c>(group: &[&'c Condition<'c>]) -> Option<ConditionPair<'c>> {
+    find_conflicting_pair(group, Some)
 }
 
-/// The first two conditions of which one holds on every node: where neither did, they would exclude each other.
-fn exhausting<'c>(group: &[&'c Condition<'c>]) -> Option<Pair<'c>> {
-    clash(group, Says::denied)
+/// Returns the first two conditions of which one is true on every node, because their negations contradict each other.
+fn find_tautology<'c>(group: &[&'c Condition<'c>]) -> Option<ConditionPair<'c>> {
+    find_conflicting_pair(group, Predicate::negated)
 }
 
-fn clash<'c>(
+fn find_conflicting_pair<'c>(
     group: &[&'c Condition<'c>],
-    read: impl Fn(Says<'c>) -> Option<Says<'c>>,
-) -> Option<Pair<'c>> {
-    let mut known: HashMap<&str, Known<'c>> = HashMap::default();
+    read: impl Fn(Predicate<'c>) -> Option<Predicate<'c>>,
+) -> Option<ConditionPair<'c>> {
+    let mut known: HashMap<&str, AttributeFacts<'c>> = HashMap::default();
     for condition in group {
         let Condition::Expression(expression) = condition else {
             continue;
         };
-        let says = Says::read(expression).and_then(&read);
-        let (Some(attribute), Some(says)) = (&expression.attribute, says) else {
+        let predicate = Predicate::from_expression(expression).and_then(&read);
+        let (Some(attribute), Some(predicate)) = (&expression.attribute, predicate) else {
             continue;
         };
         let known = known.entry(attribute.as_str()).or_default();
-        if let Some(other) = known.add(says, condition) {
+        if let Some(other) = known.add(predicate, condition) {
             return Some((other, condition));
         }
     }
@@ -339,7 +352,7 @@ fn clash<'c>(
 }
 
 impl Expression<'_> {
-    /// The value that an attribute is compared with, where it stands in the document.
+    /// Returns the value that the attribute is compared with, unless `value-source` takes it from elsewhere.
     pub fn literal(&self) -> Option<&str> {
         let source = self.value_source.as_ref().map(Attr::as_str);
         let is_literal = source.is_none_or(|source| source.eq_ignore_ascii_case("literal"));

@@ -1,4 +1,4 @@
-//! When comparisons with the clock hold.
+//! Evaluates the date expressions of rules.
 
 use crate::cib::{Attr, DateExpression, DateParts};
 use crate::cluster::Cluster;
@@ -8,58 +8,58 @@ use crate::value::{
     Version, WrittenDate, days_in_month, days_in_year, days_to,
 };
 
-/// From when until when something can hold, both included. It need not hold all that time.
+/// The inclusive period outside which a condition is never true. It need not be true for the whole period.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct TimeSpan {
-    /// The first second.
+    /// The first second of the period.
     pub from: DateTime,
-    /// The last second.
+    /// The last second of the period.
     pub until: DateTime,
 }
 
-/// A part of a `<date_spec>` that Pacemaker reads.
+/// One attribute of a `<date_spec>`, such as `hours` or `weekdays`.
 #[derive(Debug, Clone, Copy)]
 pub struct SpecPart<'p, 'a> {
-    /// Which part.
+    /// The definition of the attribute, with its name and valid range.
     pub fact: &'static DatePart,
-    /// As it is written.
+    /// The attribute as written.
     pub attr: &'p Attr<'a>,
-    /// The values for which it holds; none where Pacemaker reads no range.
+    /// The range of matching values, or `None` if Pacemaker cannot parse it.
     pub range: Option<NumberRange>,
 }
 
-/// What a comparison with the clock compares, which it does not do where that is not given.
+/// The `operation` of a date expression.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Operation {
+enum DateOperation {
     InRange,
     Later,
     Earlier,
     Spec,
 }
 
-/// The first release for which what it cannot read never holds; older ones pass over it.
-const STRICT: Version = Version::new(3, 0, 0);
-/// The first release that finds an offset from UTC right behind the time.
-const GLUED_OFFSETS: Version = Version::new(3, 0, 2);
+/// The first release in which an expression with an invalid part is false. Older releases ignore that part.
+const STRICT_RULES_SINCE: Version = Version::new(3, 0, 0);
+/// The first release that recognizes a UTC offset directly after the time, without a space.
+const ATTACHED_OFFSETS_SINCE: Version = Version::new(3, 0, 2);
 
 impl TimeSpan {
-    /// At any time.
+    /// The period that contains all times.
     pub const EVER: Self = Self {
         from: DateTime::EARLIEST,
         until: DateTime::LATEST,
     };
-    /// At no time.
+    /// The empty period.
     pub const NEVER: Self = Self {
         from: DateTime::LATEST,
         until: DateTime::EARLIEST,
     };
 
-    /// Whether there is no time in it.
+    /// Returns whether the period is empty.
     pub fn is_never(self) -> bool {
         self.from > self.until
     }
 
-    /// When both can hold.
+    /// Returns the intersection of two periods.
     #[must_use]
     pub fn and(self, other: Self) -> Self {
         Self {
@@ -68,7 +68,7 @@ impl TimeSpan {
         }
     }
 
-    /// When either can hold.
+    /// Returns the smallest period that contains both.
     #[must_use]
     pub fn or(self, other: Self) -> Self {
         match (self.is_never(), other.is_never()) {
@@ -83,7 +83,7 @@ impl TimeSpan {
 }
 
 impl SpecPart<'_, '_> {
-    /// Whether no time has such a part, though the range is one.
+    /// Returns whether the range is well-formed but contains no possible value, as in `months="13"`.
     pub fn is_out_of_range(&self) -> bool {
         self.range.is_some_and(|range| {
             range.high.is_some_and(|high| high < self.fact.low)
@@ -95,13 +95,13 @@ impl SpecPart<'_, '_> {
         })
     }
 
-    fn holds(&self, value: i64) -> bool {
+    fn matches(&self, value: i64) -> bool {
         self.range.is_none_or(|range| range.contains(value))
     }
 }
 
 impl<'a> DateParts<'a> {
-    /// The parts that a `<date_spec>` says, from the longest to the shortest.
+    /// Returns the attributes that a `<date_spec>` sets, from the longest unit to the shortest.
     pub fn spec_parts(&self) -> Vec<SpecPart<'_, 'a>> {
         let all = facts::date_parts().iter();
         let said = all.filter_map(|fact| Some((fact, self.part(fact.name)?)));
@@ -113,7 +113,7 @@ impl<'a> DateParts<'a> {
         .collect()
     }
 
-    /// The parts that a `<duration>` says, each with its name.
+    /// Returns the attributes that a `<duration>` sets, each with its name.
     pub fn length_parts(&self) -> impl Iterator<Item = (&'static str, &Attr<'a>)> {
         let names = [
             "years", "months", "weeks", "days", "hours", "minutes", "seconds",
@@ -123,7 +123,7 @@ impl<'a> DateParts<'a> {
             .filter_map(|name| Some((name, self.part(name)?)))
     }
 
-    /// The length of a `<duration>`, with what is no number left out.
+    /// Returns the length of a `<duration>`, ignoring attributes that are not valid numbers.
     fn length(&self) -> CalendarLength {
         const MOST: i64 = i32::MAX as i64;
         let number = |name| {
@@ -141,16 +141,17 @@ impl<'a> DateParts<'a> {
         }
     }
 
-    /// Whether there is a day that all parts of a `<date_spec>` allow, as there is none for the 31st of February.
+    /// Returns whether any calendar day matches all attributes of a `<date_spec>`. February 31, for example, does not
+    /// exist.
     pub fn has_possible_day(&self) -> bool {
         let parts = self.spec_parts();
         let allows = |name: &str, value: i64| {
             let part = parts.iter().find(|part| part.fact.name == name);
-            part.is_none_or(|part| part.holds(value))
+            part.is_none_or(|part| part.matches(value))
         };
         let counted = ["years", "weekyears", "weeks", "yeardays"];
         if !parts.iter().any(|part| counted.contains(&part.fact.name)) {
-            // In some leap year every day of a month is every day of the week.
+            // Every day of a month falls on every weekday in some leap year.
             const LEAP: i64 = 2024;
             let mut months = (1..=12).filter(|month| allows("months", *month));
             return months.any(|month| {
@@ -159,7 +160,7 @@ impl<'a> DateParts<'a> {
             });
         }
         let years = self.years();
-        // These many years in a row have every length, and start on every day of the week.
+        // Forty consecutive years include every combination of year length and first weekday.
         let last = years.1.min(years.0.saturating_add(40));
         let mut days = (years.0..=last).flat_map(|year| {
             let first = days_to(year, 1, 1);
@@ -170,13 +171,14 @@ impl<'a> DateParts<'a> {
             let mut parts = parts.iter();
             parts.all(|part| {
                 day.part(part.fact.name)
-                    .is_none_or(|value| part.holds(value))
+                    .is_none_or(|value| part.matches(value))
             })
         })
     }
 
-    /// How long a `<date_spec>` holds at least when it begins to hold: the range of its shortest part. None where that has
-    /// no two ends, or no part is read.
+    /// Returns the minimum time for which a `<date_spec>` stays true: the range of its shortest unit.
+    ///
+    /// Returns `None` if that range is unbounded or invalid, or there are no attributes.
     pub fn shortest_stretch(&self) -> Option<Duration> {
         let parts = self.spec_parts();
         let part = parts.last()?;
@@ -190,7 +192,7 @@ impl<'a> DateParts<'a> {
         Some(Duration::from_seconds(u64::try_from(length).ok()?))
     }
 
-    /// The first and the last year that a `<date_spec>` allows.
+    /// Returns the first and the last year that a `<date_spec>` allows.
     fn years(&self) -> (i64, i64) {
         const LAST: i64 = 9999;
         let range = |name, slack: i64| {
@@ -206,7 +208,7 @@ impl<'a> DateParts<'a> {
         (first, years.1.min(weekyears.1).min(LAST))
     }
 
-    /// From when until when a `<date_spec>` can hold, in whatever zone.
+    /// Returns the period in which a `<date_spec>` can be true, in any time zone.
     fn span(&self) -> TimeSpan {
         let (first, last) = self.years();
         if first > last {
@@ -226,47 +228,47 @@ impl<'a> DateParts<'a> {
 }
 
 impl<'a> DateExpression<'a> {
-    /// The start and the end, where the comparison reads them.
+    /// Returns the `start` and `end` attributes, each only if the expression's operation uses it.
     pub fn dates(&self) -> [Option<&Attr<'a>>; 2] {
         let (start, end) = (self.start.as_ref(), self.end.as_ref());
-        match operation(self) {
-            Some(Operation::InRange) => [start, end],
-            Some(Operation::Later) => [start, None],
-            Some(Operation::Earlier) => [None, end],
-            Some(Operation::Spec) | None => [None, None],
+        match parse_operation(self) {
+            Some(DateOperation::InRange) => [start, end],
+            Some(DateOperation::Later) => [start, None],
+            Some(DateOperation::Earlier) => [None, end],
+            Some(DateOperation::Spec) | None => [None, None],
         }
     }
 
-    /// Whether it compares parts of the time, and not the time as a whole.
+    /// Returns whether the operation is `date_spec`, which matches parts of the date such as the weekday.
     pub fn is_date_spec(&self) -> bool {
-        operation(self) == Some(Operation::Spec)
+        parse_operation(self) == Some(DateOperation::Spec)
     }
 
-    /// Whether it compares with a start and an end, or a start and a duration.
+    /// Returns whether the operation is `in_range`, which uses a start and an end or duration.
     pub fn is_in_range(&self) -> bool {
-        operation(self) == Some(Operation::InRange)
+        parse_operation(self) == Some(DateOperation::InRange)
     }
 }
 
 impl Cluster<'_> {
-    /// A date as the release reads it.
+    /// Parses a date as the cluster's release does.
     pub fn date(&self, text: &str) -> Option<WrittenDate> {
         let date = Date::read(text).ok()?;
-        Some(if self.version < GLUED_OFFSETS {
+        Some(if self.version < ATTACHED_OFFSETS_SINCE {
             date.without_glued_offset()
         } else {
             date
         })
     }
 
-    /// Whether the release takes a comparison for never true where it cannot read a part of it. Older ones pass over
-    /// that part.
+    /// Returns whether this release treats an expression with an invalid part as false. Older releases ignore that
+    /// part.
     pub fn is_strict_with_rules(&self) -> bool {
-        self.version >= STRICT
+        self.version >= STRICT_RULES_SINCE
     }
 
-    /// The last second of a comparison `in_range`, where it has one that can be read.
-    fn end_of(&self, expression: &DateExpression<'_>) -> Option<WrittenDate> {
+    /// Returns the end of an `in_range` expression: its valid `end`, or else its start plus its duration.
+    fn range_end(&self, expression: &DateExpression<'_>) -> Option<WrittenDate> {
         let end = expression
             .end
             .as_ref()
@@ -277,31 +279,31 @@ impl Cluster<'_> {
         })
     }
 
-    /// From when until when a comparison with the clock can hold, in whatever zone the nodes are. A time without a day
-    /// may be any.
+    /// Returns the period in which a date expression can be true, in any time zone. A time without a date can be on any
+    /// day.
     pub fn span_of_date(&self, expression: &DateExpression<'_>) -> TimeSpan {
         let date = |attr: &Option<Attr<'_>>| self.date(attr.as_ref()?.as_str());
         let mut span = TimeSpan::EVER;
-        match operation(expression) {
-            Some(Operation::InRange) => {
+        match parse_operation(expression) {
+            Some(DateOperation::InRange) => {
                 if let Some(start) = date(&expression.start) {
                     span.from = start.earliest();
                 }
-                if let Some(end) = self.end_of(expression) {
+                if let Some(end) = self.range_end(expression) {
                     span.until = end.latest();
                 }
             }
-            Some(Operation::Later) => {
+            Some(DateOperation::Later) => {
                 if let Some(start) = date(&expression.start) {
-                    span.from = next(start.earliest(), 1);
+                    span.from = add_seconds(start.earliest(), 1);
                 }
             }
-            Some(Operation::Earlier) => {
+            Some(DateOperation::Earlier) => {
                 if let Some(end) = date(&expression.end) {
-                    span.until = next(end.latest(), -1);
+                    span.until = add_seconds(end.latest(), -1);
                 }
             }
-            Some(Operation::Spec) => {
+            Some(DateOperation::Spec) => {
                 if let Some(spec) = expression.date_specs.first() {
                     span = spec.span();
                 }
@@ -311,8 +313,7 @@ impl Cluster<'_> {
         span
     }
 
-    /// Whether a comparison with the clock holds at a time, where the local time of the nodes is so many seconds ahead
-    /// of UTC.
+    /// Evaluates a date expression at the time `now`. `zone` is the nodes' offset from UTC in seconds.
     pub fn date_holds(&self, expression: &DateExpression<'_>, now: DateTime, zone: i64) -> bool {
         let strict = self.is_strict_with_rules();
         let read = |attr: &Option<Attr<'_>>| {
@@ -320,25 +321,25 @@ impl Cluster<'_> {
             Some(date.map(|date| date.in_zone(zone)))
         };
         let (start, end) = (read(&expression.start), read(&expression.end));
-        match operation(expression) {
-            Some(Operation::InRange) => {
+        match parse_operation(expression) {
+            Some(DateOperation::InRange) => {
                 if strict && (start == Some(None) || end == Some(None)) {
                     return false;
                 }
-                let (start, end) = (start.flatten(), self.end_of(expression));
+                let (start, end) = (start.flatten(), self.range_end(expression));
                 let end = end.map(|end| end.in_zone(zone));
                 (start.is_some() || end.is_some())
                     && start.is_none_or(|start| start <= now)
                     && end.is_none_or(|end| now <= end)
             }
-            Some(Operation::Later) => start.flatten().is_some_and(|start| start < now),
-            Some(Operation::Earlier) => end.flatten().is_some_and(|end| now < end),
-            Some(Operation::Spec) => {
+            Some(DateOperation::Later) => start.flatten().is_some_and(|start| start < now),
+            Some(DateOperation::Earlier) => end.flatten().is_some_and(|end| now < end),
+            Some(DateOperation::Spec) => {
                 let time = now.in_zone(zone);
                 expression.date_specs.first().is_some_and(|spec| {
                     spec.spec_parts().iter().all(|part| {
                         let value = time.part(part.fact.name);
-                        value.is_some_and(|value| part.holds(value))
+                        value.is_some_and(|value| part.matches(value))
                             && !(strict && part.range.is_none())
                     })
                 })
@@ -348,23 +349,23 @@ impl Cluster<'_> {
     }
 }
 
-fn operation(expression: &DateExpression<'_>) -> Option<Operation> {
+fn parse_operation(expression: &DateExpression<'_>) -> Option<DateOperation> {
     let Some(operation) = &expression.operation else {
-        return Some(Operation::InRange);
+        return Some(DateOperation::InRange);
     };
     let known = [
-        ("in_range", Operation::InRange),
-        ("gt", Operation::Later),
-        ("lt", Operation::Earlier),
-        ("date_spec", Operation::Spec),
+        ("in_range", DateOperation::InRange),
+        ("gt", DateOperation::Later),
+        ("lt", DateOperation::Earlier),
+        ("date_spec", DateOperation::Spec),
     ];
     let mut known = known.into_iter();
     let found = known.find(|(name, _)| operation.as_str().eq_ignore_ascii_case(name));
     found.map(|(_, operation)| operation)
 }
 
-/// So many seconds later. What has no second stays what it is.
-fn next(time: DateTime, seconds: i64) -> DateTime {
+/// Adds seconds to a time, except to the sentinels `EARLIEST` and `LATEST`.
+fn add_seconds(time: DateTime, seconds: i64) -> DateTime {
     if time == DateTime::EARLIEST || time == DateTime::LATEST {
         return time;
     }

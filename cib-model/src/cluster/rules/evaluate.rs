@@ -1,11 +1,11 @@
-//! Whether a rule holds on a node, with everything undecided that only the running cluster knows.
+//! Evaluates rules on a node. The result is unknown if it depends on the running cluster.
 
 use crate::cib::{Attr, Condition, Expression, NodeState, Rule};
 use crate::cluster::{Cluster, ClusterNode, NodeKind};
 
 /// The node attributes that a rule is evaluated with.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(in crate::cluster) enum Attributes {
+pub(in crate::cluster) enum AttributeScope {
     /// Permanent and transient attributes, as in the scheduler. The running cluster may have more than the document.
     #[default]
     All,
@@ -14,26 +14,26 @@ pub(in crate::cluster) enum Attributes {
 }
 
 impl<'c> Cluster<'c> {
-    /// Whether a rule of a location constraint holds on a node; None where only the running cluster can tell.
+    /// Evaluates a location constraint's rule on a node. Returns `None` if the result depends on the running cluster.
     pub fn rule_holds_on(&self, rule: &'c Rule<'c>, node: &ClusterNode<'_>) -> Option<bool> {
-        self.rule_holds(self.references.rule(rule), node, Attributes::All)
+        self.evaluate_rule(self.references.rule(rule), node, AttributeScope::All)
     }
 
-    /// Whether a rule holds on a node.
-    pub(in crate::cluster) fn rule_holds(
+    /// Evaluates a rule on a node, using the given kinds of attribute.
+    pub(in crate::cluster) fn evaluate_rule(
         &self,
         rule: &Rule<'_>,
         node: &ClusterNode<'_>,
-        attributes: Attributes,
+        attributes: AttributeScope,
     ) -> Option<bool> {
         let any = rule.is_any();
         let mut undecided = rule.conditions.is_empty();
         for condition in &rule.conditions {
             let holds = match condition {
                 Condition::Expression(expression) => {
-                    self.expression_holds(expression, node, attributes)
+                    self.evaluate_expression(expression, node, attributes)
                 }
-                Condition::Rule(rule) => self.rule_holds(rule, node, attributes),
+                Condition::Rule(rule) => self.evaluate_rule(rule, node, attributes),
                 Condition::Date(_) | Condition::Resource(_) | Condition::Operation(_) => None,
             };
             match holds {
@@ -45,22 +45,24 @@ impl<'c> Cluster<'c> {
         (!undecided).then_some(!any)
     }
 
-    pub(in crate::cluster) fn expression_holds(
+    pub(in crate::cluster) fn evaluate_expression(
         &self,
         expression: &Expression<'_>,
         node: &ClusterNode<'_>,
-        attributes: Attributes,
+        attributes: AttributeScope,
     ) -> Option<bool> {
         let attribute = text(expression.attribute.as_ref())?;
         let operation = text(expression.operation.as_ref())?;
-        if attributes == Attributes::Permanent && self.lacks_permanent(attribute, node) {
+        if attributes == AttributeScope::Permanent
+            && self.lacks_permanent_attribute(attribute, node)
+        {
             return match operation {
                 "not_defined" => Some(true),
                 "defined" => Some(false),
                 _ => expression.literal().map(|_| operation == "ne"),
             };
         }
-        let actual = self.value_on(attribute, node, attributes)?;
+        let actual = self.certain_attribute_value(attribute, node, attributes)?;
         match operation {
             "defined" => return Some(true),
             "not_defined" => return Some(false),
@@ -70,18 +72,20 @@ impl<'c> Cluster<'c> {
         match (operation, text(expression.kind.as_ref())) {
             ("eq", None | Some("string")) => Some(actual.eq_ignore_ascii_case(wanted)),
             ("ne", None | Some("string")) => Some(!actual.eq_ignore_ascii_case(wanted)),
-            (_, None | Some("integer" | "number")) => compare(operation, actual, wanted),
+            (_, None | Some("integer" | "number")) => compare_integers(operation, actual, wanted),
             _ => None,
         }
     }
 
-    /// The value of an attribute on a node, if it has one for sure: a node's name and kind, and what `<nodes>` lists.
-    /// The running cluster may set attributes that the document does not have, and set others for a while.
-    pub(in crate::cluster) fn value_on<'s>(
+    /// Returns the value of a node attribute if it is certain: `#uname`, `#kind`, or a permanent attribute.
+    ///
+    /// The running cluster may have attributes that the document lacks, and may override permanent ones with transient
+    /// ones.
+    pub(in crate::cluster) fn certain_attribute_value<'s>(
         &'s self,
         attribute: &str,
         node: &'s ClusterNode<'_>,
-        attributes: Attributes,
+        attributes: AttributeScope,
     ) -> Option<&'s str> {
         match attribute {
             "#uname" => return Some(node.name.as_ref()),
@@ -94,22 +98,22 @@ impl<'c> Cluster<'c> {
             }
             _ => {}
         }
-        let lasting = self.node_attribute(node, attribute)?;
-        let is_certain = !lasting.conditional
-            && !lasting.is_hidden()
-            && (attributes == Attributes::Permanent || !self.is_transient(attribute, node))
+        let permanent = self.node_attribute(node, attribute)?;
+        let is_certain = !permanent.conditional
+            && !permanent.is_hidden()
+            && (attributes == AttributeScope::Permanent || !self.is_transient(attribute, node))
             && !attribute.starts_with('#');
-        is_certain.then(|| lasting.value.as_str())
+        is_certain.then(|| permanent.value.as_str())
     }
 
-    /// Whether the document lists the node, but not this attribute for it.
-    fn lacks_permanent(&self, attribute: &str, node: &ClusterNode<'_>) -> bool {
+    /// Returns whether the nodes are known and this one has no permanent attribute with this name.
+    fn lacks_permanent_attribute(&self, attribute: &str, node: &ClusterNode<'_>) -> bool {
         self.nodes().is_some()
             && !attribute.starts_with('#')
             && self.node_attribute(node, attribute).is_none()
     }
 
-    /// Whether any node was last seen with a transient attribute of that name.
+    /// Returns whether the status section has this transient attribute for any node.
     pub fn is_transient_somewhere(&self, attribute: &str) -> bool {
         let names = self.transient_names.get_or_init(|| {
             let states = self.cib.status.iter().flat_map(|it| &it.node_states);
@@ -122,9 +126,9 @@ impl<'c> Cluster<'c> {
         names.contains(attribute)
     }
 
-    /// Whether the node was last seen with a transient attribute of that name, which wins over a lasting one.
+    /// Returns whether the status section has this transient attribute for the node. It overrides a permanent one.
     fn is_transient(&self, attribute: &str, node: &ClusterNode<'_>) -> bool {
-        // Most are not, and there may be many nodes.
+        // Fast path: few attributes are transient, and there may be many nodes.
         if !self.is_transient_somewhere(attribute) {
             return false;
         }
@@ -149,8 +153,8 @@ fn text<'a>(attr: Option<&'a Attr<'_>>) -> Option<&'a str> {
     attr.map(Attr::as_str)
 }
 
-/// A comparison of whole numbers; what is none is for Pacemaker to read.
-fn compare(operation: &str, actual: &str, wanted: &str) -> Option<bool> {
+/// Compares two integers. Returns `None` for other values, which only Pacemaker can interpret.
+fn compare_integers(operation: &str, actual: &str, wanted: &str) -> Option<bool> {
     let (actual, wanted): (i64, i64) = (actual.parse().ok()?, wanted.parse().ok()?);
     match operation {
         "eq" => Some(actual == wanted),

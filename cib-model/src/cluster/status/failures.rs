@@ -1,34 +1,39 @@
-//! How often resources have failed on nodes.
+//! Reads the fail counts of resources from the status section.
 
 use super::NodeStatus;
-use super::history::instance_of;
+use super::history::strip_instance_number;
 use crate::cib::{NodeState, NvPair};
 use crate::cluster::Cluster;
 use crate::text::hash::HashMap;
 use crate::value::{DateTime, Scalar as _, Score, Version};
 
-/// The failures that were counted of a resource on a node, over all its operations.
+/// The fail count of a resource on a node, summed over all its operations.
 #[derive(Debug, Clone)]
 pub struct FailCount<'c> {
     /// The node.
     pub node: NodeStatus<'c>,
-    /// The resource: of a clone that is not unique, what is in it.
+    /// The resource id. For an anonymous clone, this is the primitive's id without an instance number.
     pub resource: &'c str,
-    /// The counters, at least one.
+    /// The `fail-count-*` attributes, of which there is at least one.
     pub pairs: Vec<&'c NvPair<'c>>,
-    /// Their sum.
+    /// The sum of the counters.
     pub total: Score,
-    /// When the last failure was, in seconds since the epoch.
+    /// The time of the last failure, in seconds since the epoch.
     pub last: Option<i64>,
 }
 
-/// The first feature set whose counters name the operation: `fail-count-RESOURCE#OPERATION_INTERVAL`. A document of an
-/// older one, or of none, has one counter for all operations, and the scheduler looks for no other
-/// (`lib/pengine/failcounts.c`; tried with `crm_simulate`).
-const BY_OPERATION: Version = Version::new(3, 0, 13);
+/// The first feature set with one counter per operation: `fail-count-RESOURCE#OPERATION_INTERVAL`.
+///
+/// With an older or missing feature set, the scheduler reads only a single counter per resource
+/// (`lib/pengine/failcounts.c`; tested with `crm_simulate`).
+const PER_OPERATION_COUNTS_SINCE: Version = Version::new(3, 0, 13);
 
-/// The resource that a node attribute of that prefix is about.
-fn counted<'n>(name: &'n str, prefix: &str, by_operation: bool) -> Option<&'n str> {
+/// Extracts the resource id from an attribute name such as `fail-count-db#monitor_10000`.
+fn resource_in_counter_name<'n>(
+    name: &'n str,
+    prefix: &str,
+    by_operation: bool,
+) -> Option<&'n str> {
     let counted = name.strip_prefix(prefix)?;
     match counted.split_once('#') {
         Some((resource, _)) if by_operation => Some(resource),
@@ -41,10 +46,10 @@ impl<'c> Cluster<'c> {
     fn counts_by_operation(&self) -> bool {
         let feature_set = self.cib.crm_feature_set.as_ref();
         let version = feature_set.and_then(|version| version.get().ok());
-        version.is_some_and(|version| version >= BY_OPERATION)
+        version.is_some_and(|version| version >= PER_OPERATION_COUNTS_SINCE)
     }
 
-    /// All counters of failures that the scheduler reads, with the node that they are of.
+    /// Returns all `fail-count-*` attributes that the scheduler reads, each with its node.
     pub fn failure_counters(&self) -> Vec<(NodeStatus<'c>, &'c NvPair<'c>)> {
         let by_operation = self.counts_by_operation();
         let statuses = self.node_statuses().into_iter();
@@ -53,7 +58,7 @@ impl<'c> Cluster<'c> {
             let counters = pairs.filter(|pair| {
                 let name = pair.name.as_ref();
                 name.is_some_and(|name| {
-                    counted(name.as_str(), "fail-count-", by_operation).is_some()
+                    resource_in_counter_name(name.as_str(), "fail-count-", by_operation).is_some()
                 })
             });
             counters.map(move |pair| (status, pair)).collect::<Vec<_>>()
@@ -61,8 +66,8 @@ impl<'c> Cluster<'c> {
         counters.collect()
     }
 
-    /// How often each resource has failed on each node, in the order of the document. A counter that is no number counts
-    /// nothing.
+    /// Returns the fail count of each resource on each node, in document order. Counters that are not numbers are
+    /// ignored.
     pub fn fail_counts(&self) -> Vec<FailCount<'c>> {
         let by_operation = self.counts_by_operation();
         let mut counts: Vec<FailCount<'c>> = Vec::new();
@@ -73,12 +78,12 @@ impl<'c> Cluster<'c> {
                 continue;
             };
             let (Some(resource), Ok(count)) = (
-                counted(name.as_str(), "fail-count-", by_operation),
+                resource_in_counter_name(name.as_str(), "fail-count-", by_operation),
                 Score::read(value.as_str()),
             ) else {
                 continue;
             };
-            let resource = self.counted_together(resource);
+            let resource = self.fail_count_id(resource);
             let key = (std::ptr::from_ref(node.state), resource);
             let place = *places.entry(key).or_insert(counts.len());
             match counts.get_mut(place) {
@@ -98,10 +103,10 @@ impl<'c> Cluster<'c> {
         counts
     }
 
-    /// The resource under which the failures of an instance are counted: where instances do not differ, what is in the clone
-    /// (tried with `crm_simulate`).
-    fn counted_together<'n>(&self, instance: &'n str) -> &'n str {
-        let name = instance_of(instance);
+    /// Returns the id under which an instance's failures are counted. The instances of an anonymous clone share their
+    /// primitive's id (tested with `crm_simulate`).
+    fn fail_count_id<'n>(&self, instance: &'n str) -> &'n str {
+        let name = strip_instance_number(instance);
         let mut around = self.resource(name).filter(|_| name != instance);
         while let Some(resource) = around {
             if resource.is_clone() {
@@ -113,7 +118,7 @@ impl<'c> Cluster<'c> {
         instance
     }
 
-    /// When each resource has failed on each node for the last time.
+    /// Returns the time of the last failure of each resource on each node.
     fn last_failures(&self, by_operation: bool) -> HashMap<(*const NodeState<'c>, &'c str), i64> {
         let mut last: HashMap<_, i64> = HashMap::default();
         for node in self.node_statuses() {
@@ -121,11 +126,12 @@ impl<'c> Cluster<'c> {
                 let (Some(name), Some(value)) = (&pair.name, &pair.value) else {
                     continue;
                 };
-                let resource = counted(name.as_str(), "last-failure-", by_operation);
+                let resource =
+                    resource_in_counter_name(name.as_str(), "last-failure-", by_operation);
                 let (Some(resource), Ok(time)) = (resource, value.as_str().parse()) else {
                     continue;
                 };
-                let resource = self.counted_together(resource);
+                let resource = self.fail_count_id(resource);
                 let known = last.entry((std::ptr::from_ref(node.state), resource));
                 let known = known.or_insert(time);
                 *known = time.max(*known);
@@ -134,13 +140,15 @@ impl<'c> Cluster<'c> {
         last
     }
 
-    /// Whether so many failures keep the resource off the node where they happened, until they are forgotten: the
-    /// threshold that is reached (`lib/pacemaker/pcmk_sched_primitive.c`; tried with `crm_simulate`). None also where
-    /// the threshold is not known.
+    /// Returns the resource's `migration-threshold` if this fail count reaches it, which bans the resource from the
+    /// node until the failures are cleared.
+    ///
+    /// Also returns `None` if the threshold is unknown. Source: `lib/pacemaker/pcmk_sched_primitive.c`; tested with
+    /// `crm_simulate`.
     pub fn reached_threshold(&self, count: &FailCount<'c>, now: Option<DateTime>) -> Option<Score> {
-        let resource = self.resource(instance_of(count.resource))?;
+        let resource = self.resource(strip_instance_number(count.resource))?;
         let resolved = self.resolved(resource)?;
-        if self.may_be_forgotten(Some(resolved), count.last, now) {
+        if self.may_have_expired(Some(resolved), count.last, now) {
             return None;
         }
         let setting = self.meta(resolved, "migration-threshold");
@@ -149,7 +157,7 @@ impl<'c> Cluster<'c> {
         }
         let written = setting.and_then(|setting| Score::read(setting.value.as_str()).ok());
         let threshold = written.unwrap_or(Score::INFINITY);
-        // A counter says by its name which operation failed, if not that of an old release.
+        // A counter's name contains the failed operation, except in old releases.
         let has_failed = |action: &str| {
             let mut names = count.pairs.iter().filter_map(|pair| pair.name.as_ref());
             names.any(|name| {

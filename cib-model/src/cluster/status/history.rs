@@ -1,4 +1,4 @@
-//! What was done to resources, and what came of it.
+//! Interprets the operation history of resources in the status section.
 
 use super::NodeStatus;
 use crate::cib::{Attr, LrmOperation, LrmResource, Operation, Setting};
@@ -7,28 +7,28 @@ use crate::facts;
 use crate::text::hash::{HashMap, HashSet};
 use crate::value::{Boolean, DateTime, Duration, Scalar as _};
 
-/// What was done to one resource on one node.
+/// The operation history of one resource on one node.
 #[derive(Debug, Clone)]
 pub struct History<'v, 'c> {
     /// The node.
     pub node: NodeStatus<'c>,
-    /// The element.
+    /// The `<lrm_resource>` element.
     pub resource: &'c LrmResource<'c>,
-    /// The id of the instance.
+    /// The id of the resource instance, such as `db:0`.
     pub id: &'c str,
-    /// What it is an instance of, where the configuration has it.
+    /// The primitive that the history belongs to, if it is still in the configuration.
     pub of: Option<&'v ResolvedPrimitive<'c>>,
-    /// The results in the order in which they were reached.
+    /// The operation results in chronological order.
     operations: Vec<&'c LrmOperation<'c>>,
     is_managed: bool,
 }
 
-/// An operation that has failed.
+/// A failed operation in a resource's history.
 #[derive(Debug, Clone, Copy)]
 pub struct Failure<'c> {
-    /// Its result.
+    /// The history entry with the result.
     pub operation: &'c LrmOperation<'c>,
-    /// The name of the operation.
+    /// The action name, such as `monitor`.
     pub task: &'c str,
 }
 
@@ -37,10 +37,10 @@ impl<'c> Failure<'c> {
         (self.task, self.operation.interval_ms())
     }
 
-    /// What became of the operation, in a few words.
+    /// Describes the failure in a few words, from its execution status or exit status.
     pub fn words(&self) -> String {
-        let status = number(self.operation.op_status.as_ref()).and_then(facts::op_status);
-        let code = number(self.operation.rc_code.as_ref());
+        let status = parse_integer(self.operation.op_status.as_ref()).and_then(facts::op_status);
+        let code = parse_integer(self.operation.rc_code.as_ref());
         let said = code.and_then(facts::exit_status);
         match (status.filter(|words| !words.is_empty()).or(said), code) {
             (Some(words), _) => words.to_owned(),
@@ -50,31 +50,31 @@ impl<'c> Failure<'c> {
     }
 }
 
-/// The primitive that an instance is one of: its id without the number.
-pub(super) fn instance_of(id: &str) -> &str {
+/// Strips the instance number from a resource id: `db:0` becomes `db`.
+pub(super) fn strip_instance_number(id: &str) -> &str {
     let numbered = id.rsplit_once(':').filter(|(_, number)| {
         !number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit())
     });
     numbered.map_or(id, |(of, _)| of)
 }
 
-fn number(attr: Option<&Attr<'_, crate::value::Integer>>) -> Option<i64> {
+fn parse_integer(attr: Option<&Attr<'_, crate::value::Integer>>) -> Option<i64> {
     attr?.get().ok()
 }
 
 impl LrmOperation<'_> {
-    /// The name of the operation.
+    /// Returns the action name, such as `monitor`.
     pub fn task(&self) -> &str {
         self.operation.as_ref().map_or("", Attr::as_str)
     }
 
-    /// How often it is repeated, in milliseconds; 0 for once.
+    /// Returns the interval in milliseconds, or 0 if the operation does not recur.
     fn interval_ms(&self) -> u64 {
         let text = self.interval.as_ref().map_or("0", Attr::as_str);
         text.trim().parse().unwrap_or_default()
     }
 
-    /// The exit status that was expected: the third part of `transition-key`.
+    /// Returns the expected exit status, which is the third field of `transition-key`.
     pub fn expected(&self) -> Option<i64> {
         let key = self.transition_key.as_ref()?.as_str();
         let expected = key.split(':').nth(2)?.parse().ok()?;
@@ -82,21 +82,21 @@ impl LrmOperation<'_> {
     }
 
     fn is_pending(&self) -> bool {
-        number(self.op_status.as_ref()).is_some_and(|status| status < 0)
+        parse_integer(self.op_status.as_ref()).is_some_and(|status| status < 0)
     }
 
-    /// Whether it looks for the first time whether the resource runs.
+    /// Returns whether this is a probe: a one-time monitor that checks whether the resource is running.
     fn is_probe(&self) -> bool {
         self.task() == "monitor" && self.interval_ms() == 0
     }
 
-    /// Whether it has failed, as the scheduler decides it (`lib/pengine/unpack.c`, `remap_operation`).
+    /// Returns whether the scheduler treats this result as a failure (`remap_operation` in `lib/pengine/unpack.c`).
     fn has_failed(&self, is_managed: bool) -> bool {
-        let status = number(self.op_status.as_ref());
-        let Some(code) = number(self.rc_code.as_ref()) else {
+        let status = parse_integer(self.op_status.as_ref());
+        let Some(code) = parse_integer(self.rc_code.as_ref()) else {
             return false;
         };
-        // Degraded is a way of being well.
+        // The "degraded" exit statuses count as running or promoted.
         let code = match code {
             190 => 0,
             191 => 8,
@@ -105,7 +105,7 @@ impl LrmOperation<'_> {
         if self.is_pending() || status == Some(1) {
             return false;
         }
-        // Other ways to fail than by an exit status.
+        // The execution itself failed, for example with a timeout.
         if status.is_some_and(|status| status > 1 && status != 4) {
             return !(self.is_probe() && code == 7);
         }
@@ -120,7 +120,7 @@ impl LrmOperation<'_> {
 }
 
 impl<'c> History<'_, 'c> {
-    /// All results that are failures, the oldest first.
+    /// Returns all failed operations, oldest first.
     fn failures(&self) -> impl DoubleEndedIterator<Item = Failure<'c>> {
         let failed = self
             .operations
@@ -132,15 +132,15 @@ impl<'c> History<'_, 'c> {
         })
     }
 
-    /// Whether the resource runs there, or might, as it has failed.
+    /// Returns whether the resource is running on the node, or may be because it failed.
     pub fn is_active(&self) -> bool {
         let mut is_active = false;
         for operation in self.operations.iter().filter(|it| !it.is_pending()) {
-            let stopped = number(operation.rc_code.as_ref()) == Some(7);
-            let cancelled = number(operation.op_status.as_ref()) == Some(1);
-            let missing = number(operation.rc_code.as_ref()) == Some(5);
+            let stopped = parse_integer(operation.rc_code.as_ref()) == Some(7);
+            let cancelled = parse_integer(operation.op_status.as_ref()) == Some(1);
+            let missing = parse_integer(operation.rc_code.as_ref()) == Some(5);
             match operation.task() {
-                // What is not installed does not run.
+                // A resource whose software is not installed is not running.
                 _ if operation.is_probe() && missing => is_active = false,
                 _ if operation.has_failed(self.is_managed) => is_active = true,
                 _ if cancelled => {}
@@ -153,11 +153,11 @@ impl<'c> History<'_, 'c> {
         is_active
     }
 
-    /// Whether it was promoted there, and not demoted.
+    /// Returns whether the resource is currently promoted on the node.
     pub(crate) fn is_promoted(&self) -> bool {
         let mut is_promoted = false;
         for operation in self.operations.iter().filter(|it| !it.is_pending()) {
-            match (operation.task(), number(operation.rc_code.as_ref())) {
+            match (operation.task(), parse_integer(operation.rc_code.as_ref())) {
                 ("promote", _) | ("monitor", Some(8 | 191)) => is_promoted = true,
                 ("demote" | "stop" | "start", _) | ("monitor", Some(0 | 7 | 190)) => {
                     is_promoted = false;
@@ -168,39 +168,40 @@ impl<'c> History<'_, 'c> {
         is_promoted
     }
 
-    /// Whether the cluster has started it there and not stopped it.
+    /// Returns whether the resource is managed and still active on the node.
     pub(crate) fn is_left_running(&self) -> bool {
         self.is_managed && self.is_active()
     }
 
-    /// Whether it was moved alive, which one node alone cannot tell the end of.
+    /// Returns whether the history includes a live migration, whose outcome cannot be determined from one node alone.
     pub fn has_migrated(&self) -> bool {
         let mut tasks = self.operations.iter().map(|operation| operation.task());
         tasks.any(|task| matches!(task, "migrate_to" | "migrate_from"))
     }
 
-    /// What has failed, and the cluster has done nothing about it yet.
-    fn open_failures(&self) -> impl Iterator<Item = Failure<'c>> {
-        let since = self.since_recovery();
+    /// Returns the failures that the cluster has not recovered from yet.
+    fn unrecovered_failures(&self) -> impl Iterator<Item = Failure<'c>> {
+        let since = self.results_since_recovery();
         self.failures()
             .filter(move |failure| since.contains(&std::ptr::from_ref(failure.operation)))
     }
 
-    /// Whether it has failed, and the cluster has done nothing about it yet.
+    /// Returns whether the resource has a failure that the cluster has not recovered from yet.
     pub(crate) fn is_broken(&self) -> bool {
-        self.open_failures().next().is_some()
+        self.unrecovered_failures().next().is_some()
     }
 
-    /// Whether it is only known to be broken by a recurring monitor, whose answer lets it start again on that node.
+    /// Returns whether all unrecovered failures are soft errors of a recurring monitor, which allow a restart on the
+    /// same node.
     pub(crate) fn can_restart(&self) -> bool {
-        self.open_failures().all(|failure| {
-            let code = number(failure.operation.rc_code.as_ref());
+        self.unrecovered_failures().all(|failure| {
+            let code = parse_integer(failure.operation.rc_code.as_ref());
             matches!(failure.key(), ("monitor", 1..)) && matches!(code, Some(1 | 7))
         })
     }
 
-    /// The results after the last success that makes the cluster go on with the resource.
-    fn since_recovery(&self) -> HashSet<*const LrmOperation<'c>> {
+    /// Returns the results after the last successful start, stop, promote or demote.
+    fn results_since_recovery(&self) -> HashSet<*const LrmOperation<'c>> {
         let goes_on = |operation: &LrmOperation<'_>| {
             matches!(operation.task(), "start" | "stop" | "promote" | "demote")
                 && !operation.is_pending()
@@ -215,7 +216,7 @@ impl<'c> History<'_, 'c> {
 }
 
 impl<'c> Cluster<'c> {
-    /// What was done to each resource on each node, in the order of the document.
+    /// Returns the operation history of each resource on each node, in document order.
     pub fn histories(&self) -> Vec<History<'_, 'c>> {
         let statuses = self.node_statuses().into_iter();
         let resources = statuses.flat_map(|node| {
@@ -226,19 +227,20 @@ impl<'c> Cluster<'c> {
         let (mut managed, mut looked_after) = (HashMap::default(), HashMap::default());
         let histories = resources.filter_map(|(node, resource)| {
             let id = resource.id.as_ref()?.as_str();
-            let configured = self.resource(instance_of(id));
+            let configured = self.resource(strip_instance_number(id));
             let of = configured.and_then(|resource| self.resolved(resource));
             let is_managed = of.is_none_or(|of| {
                 let key = std::ptr::from_ref(of.primitive);
                 *managed.entry(key).or_insert_with(|| self.is_managed(of))
             });
             let state = std::ptr::from_ref(node.state);
-            let looks_after = looked_after.entry(state);
-            let is_managed = *looks_after.or_insert_with(|| self.looks_after(&node)) && is_managed;
+            let manages_node = looked_after.entry(state);
+            let is_managed =
+                *manages_node.or_insert_with(|| self.manages_node(&node)) && is_managed;
             let mut operations: Vec<_> = resource.operations.iter().collect();
-            // One that is pending has no number yet, and is the last.
+            // A pending operation has no call id yet, and sorts last.
             operations.sort_by_key(|operation| {
-                let call = number(operation.call_id.as_ref()).unwrap_or_default();
+                let call = parse_integer(operation.call_id.as_ref()).unwrap_or_default();
                 if call < 0 { i64::MAX } else { call }
             });
             Some(History {
@@ -253,18 +255,19 @@ impl<'c> Cluster<'c> {
         histories.collect()
     }
 
-    /// Whether the cluster looks after what runs on a node: neither it nor the node is in maintenance.
-    fn looks_after(&self, node: &NodeStatus<'c>) -> bool {
+    /// Returns whether the cluster manages the resources on a node: neither the cluster nor the node is in maintenance
+    /// mode.
+    fn manages_node(&self, node: &NodeStatus<'c>) -> bool {
         let is_on = |setting: Option<Setting<'c>>| {
             setting.is_some_and(|setting| Boolean::read(setting.value.as_str()) == Ok(true))
         };
-        let lasting = self.node(node.name);
-        let lasting = lasting.and_then(|node| self.node_attribute(node, "maintenance"));
+        let permanent = self.node(node.name);
+        let permanent = permanent.and_then(|node| self.node_attribute(node, "maintenance"));
         let transient = || self.transient_attribute(node, "maintenance");
-        !is_on(self.option("maintenance-mode")) && !is_on(lasting.or_else(transient))
+        !is_on(self.option("maintenance-mode")) && !is_on(permanent.or_else(transient))
     }
 
-    /// Whether the cluster starts and stops the resource. Where a rule decides, it may.
+    /// Returns whether the cluster starts and stops the resource. Conditional settings are ignored.
     fn is_managed(&self, of: &ResolvedPrimitive<'c>) -> bool {
         let says = |name, word| {
             let setting = self.meta(of, name).filter(|setting| !setting.conditional);
@@ -273,13 +276,13 @@ impl<'c> Cluster<'c> {
         !says("is-managed", false) && !says("maintenance", true)
     }
 
-    /// Whether the configuration has what a history is of: a primitive, an instance of one, or what Pacemaker makes for
-    /// guest nodes and bundles.
+    /// Returns whether a history belongs to a configured resource: a primitive, a clone instance, or an implicit
+    /// resource of a guest node or bundle.
     pub fn is_configured(&self, history: &History<'_, 'c>) -> bool {
         if history.of.is_some() || self.node(history.id).is_some() {
             return true;
         }
-        // BUNDLE-0, BUNDLE-docker-0, BUNDLE-ip-192.0.2.1.
+        // A bundle's implicit resources have ids such as `BUNDLE-0`, `BUNDLE-docker-0` and `BUNDLE-ip-192.0.2.1`.
         let front = |id: &'c str| id.rsplit_once('-').map(|(front, _)| front);
         let fronts = [front(history.id), front(history.id).and_then(front)];
         let mut resources = fronts
@@ -289,8 +292,9 @@ impl<'c> Cluster<'c> {
         resources.any(|resource| resource.kind() == "bundle")
     }
 
-    /// What has failed of a resource and counts, the oldest first: what is neither to be ignored nor forgotten after
-    /// `failure-timeout`. What may have been forgotten where the time is not known is left out.
+    /// Returns the failures in a history that are neither ignored nor expired (`failure-timeout`), oldest first.
+    ///
+    /// If `now` is unknown, failures that may have expired are omitted.
     pub fn failures_of(
         &self,
         history: &History<'_, 'c>,
@@ -300,22 +304,22 @@ impl<'c> Cluster<'c> {
         if failures.is_empty() {
             return failures;
         }
-        let configured = self.operations_of(history);
+        let configured = self.configured_operations(history);
         failures.retain(|failure| {
             let when = failure.operation.last_rc_change.as_ref();
             let when = when.and_then(|attr| attr.as_str().parse().ok());
             let operation = configured.get(&failure.key());
-            // An agent that is not there is no failure of the resource that could be passed over.
-            let missing = number(failure.operation.op_status.as_ref()) == Some(7);
+            // A missing agent is not a resource failure, so it cannot be ignored.
+            let missing = parse_integer(failure.operation.op_status.as_ref()) == Some(7);
             let ignored = operation.is_some_and(|operation| is_ignored(operation));
-            (!ignored || missing) && !self.may_be_forgotten(history.of, when, now)
+            (!ignored || missing) && !self.may_have_expired(history.of, when, now)
         });
         failures
     }
 
-    /// Whether failures of a resource that happened then may be forgotten by now (`failure-timeout`). One that happened
-    /// at no time is never forgotten.
-    pub(crate) fn may_be_forgotten(
+    /// Returns whether a failure at the time `when` may have expired by `now` (`failure-timeout`). A failure without a
+    /// time never expires.
+    pub(crate) fn may_have_expired(
         &self,
         of: Option<&ResolvedPrimitive<'c>>,
         when: Option<i64>,
@@ -333,8 +337,8 @@ impl<'c> Cluster<'c> {
         setting.conditional || now.is_none_or(|now| now.epoch_seconds() >= end)
     }
 
-    /// The operations that the configuration has for a resource, by their names and intervals in milliseconds.
-    fn operations_of(
+    /// Returns the configured operations of a history's resource, by name and interval in milliseconds.
+    fn configured_operations(
         &self,
         history: &History<'_, 'c>,
     ) -> HashMap<(&'c str, u64), &'c Operation<'c>> {
@@ -348,26 +352,33 @@ impl<'c> Cluster<'c> {
         all
     }
 
-    /// The last failure of those, where it blocks the resource: nothing is done with it until somebody cleans up. That is
-    /// what `on-fail="block"` asks for, and what a failed stop means where nobody can be fenced.
+    /// Returns the last of `failures` that blocks the resource until an administrator cleans it up.
+    ///
+    /// This happens with `on-fail="block"`, and after a failed stop if fencing is disabled.
     pub fn blocking(
         &self,
         history: &History<'_, 'c>,
         failures: &[Failure<'c>],
     ) -> Option<Failure<'c>> {
         history.of.filter(|_| !failures.is_empty())?;
-        let since = history.since_recovery();
-        let configured = self.operations_of(history);
+        let since = history.results_since_recovery();
+        let configured = self.configured_operations(history);
         let mut open = failures.iter().rev();
         open.find(|failure| {
             since.contains(&std::ptr::from_ref(failure.operation))
-                && self.blocks(configured.get(&failure.key()).copied(), failure.task) == Some(true)
+                && self
+                    .failure_blocks_resource(configured.get(&failure.key()).copied(), failure.task)
+                    == Some(true)
         })
         .copied()
     }
 
-    /// Whether a failure blocks the resource. None where the document does not tell.
-    fn blocks(&self, configured: Option<&Operation<'_>>, task: &str) -> Option<bool> {
+    /// Returns whether a failure of this operation blocks the resource, or `None` if that is unknown.
+    fn failure_blocks_resource(
+        &self,
+        configured: Option<&Operation<'_>>,
+        task: &str,
+    ) -> Option<bool> {
         let own = configured.and_then(|operation| operation.on_fail.as_ref());
         let in_sets = configured.is_some_and(|operation| !operation.meta_attributes.is_empty());
         let configuration = self.cib.configuration.as_ref();
@@ -385,7 +396,7 @@ impl<'c> Cluster<'c> {
     }
 }
 
-/// Whether the cluster takes a failure for a success: it is told to, or to do the operation no more.
+/// Returns whether the cluster treats a failure of this operation as success: it has `on-fail="ignore"` or is disabled.
 fn is_ignored(operation: &Operation<'_>) -> bool {
     let on_fail = operation.on_fail.as_ref();
     on_fail.is_some_and(|attr| attr.as_str().eq_ignore_ascii_case("ignore")) || operation.is_off()

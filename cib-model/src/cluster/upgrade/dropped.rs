@@ -1,4 +1,4 @@
-//! What the upgrade to schema 4.0 takes out of a configuration, and what goes with it.
+//! Finds the elements that the upgrade to schema 4.0 removes along with unsupported resources.
 
 use std::collections::BTreeSet;
 
@@ -10,58 +10,60 @@ use crate::value::{IdRef, Version};
 /// The schema whose upgrade drops resources.
 const SCHEMA: Version = Version::new(4, 0, 0);
 
-/// Something that the upgrade drops because of what it drops elsewhere.
+/// An element that the upgrade removes because it depends on a removed resource.
 #[derive(Debug, Clone)]
 pub struct DroppedWith<'c> {
-    /// The element's name.
+    /// The XML element name.
     pub tag: &'static str,
-    /// Its id, of a member that of its set; nothing where there is none.
+    /// The element's id, or the id of its set for a `resource_ref`. Empty if there is none.
     pub id: &'c str,
-    /// What makes it go.
+    /// The reason why the element is removed.
     pub reason: DropReason<'c>,
 }
 
-/// Why something is dropped with something else.
+/// The reason why an upgrade removes a dependent element.
 #[derive(Debug, Clone, Copy)]
 #[doc(alias = "Reason")]
 pub enum DropReason<'c> {
-    /// It refers to this resource, or is made from this template, which is dropped.
+    /// The element refers to this removed resource or template.
     Refers(&'c Attr<'c, IdRef>),
-    /// All that is in it is dropped.
+    /// All children of the element are removed.
     Empty(ElementSpans),
 }
 
 impl<'c> Cluster<'c> {
-    /// What the upgrade drops because the resources, templates and bundles that it is about are dropped: constraints,
-    /// their sets and members, primitives made from a template, and groups and clones that nothing is left of.
+    /// Returns the elements that the upgrade removes along with unsupported resources, templates and bundles.
+    ///
+    /// These are constraints, members of their sets, primitives that use a removed template, and groups and clones that
+    /// become empty.
     ///
     /// Source: Pacemaker's `xml/upgrade-3.10-4.xsl`.
     pub fn dropped_with_resources(&self, upgrade: Upgrade) -> Vec<DroppedWith<'c>> {
         if !upgrade.transforms(SCHEMA) {
             return Vec::new();
         }
-        let mut drop = Drop {
+        let mut collector = RemovalCollector {
             dropped: BTreeSet::new(),
             found: Vec::new(),
         };
-        drop.templates(self, upgrade);
+        collector.visit_templates(self, upgrade);
         for resource in self.cib.resources() {
-            drop.resource(resource, upgrade);
+            collector.visit_resource(resource, upgrade);
         }
-        drop.constraints(self);
-        drop.found
+        collector.visit_constraints(self);
+        collector.found
     }
 }
 
-/// The walk through a configuration.
-struct Drop<'c> {
-    /// The ids of all that is dropped so far.
+/// Walks a configuration and collects the elements that an upgrade removes.
+struct RemovalCollector<'c> {
+    /// The ids of all elements removed so far.
     dropped: BTreeSet<&'c str>,
     found: Vec<DroppedWith<'c>>,
 }
 
-impl<'c> Drop<'c> {
-    fn templates(&mut self, cluster: &Cluster<'c>, upgrade: Upgrade) {
+impl<'c> RemovalCollector<'c> {
+    fn visit_templates(&mut self, cluster: &Cluster<'c>, upgrade: Upgrade) {
         for template in cluster.cib.templates() {
             if is_dropped_class(template.class.as_ref(), upgrade) {
                 self.dropped.extend(template.id.as_ref().map(Attr::as_str));
@@ -69,45 +71,49 @@ impl<'c> Drop<'c> {
         }
     }
 
-    fn resource(&mut self, resource: &'c Resource<'c>, upgrade: Upgrade) {
+    fn visit_resource(&mut self, resource: &'c Resource<'c>, upgrade: Upgrade) {
         match resource {
             Resource::Primitive(primitive) => {
-                self.primitive(primitive, upgrade);
+                self.visit_primitive(primitive, upgrade);
             }
             Resource::Group(group) => {
                 let id = group.id.as_ref().map(Attr::as_str);
-                self.container("group", id, group.place, &group.primitives, upgrade);
+                self.visit_container("group", id, group.place, &group.primitives, upgrade);
             }
             Resource::Clone(clone) | Resource::Master(clone) => {
                 let mut left = 0;
                 for group in &clone.groups {
                     let id = group.id.as_ref().map(Attr::as_str);
                     let dropped =
-                        self.container("group", id, group.place, &group.primitives, upgrade);
+                        self.visit_container("group", id, group.place, &group.primitives, upgrade);
                     left += usize::from(!dropped);
                 }
                 for primitive in &clone.primitives {
-                    left += usize::from(!self.primitive(primitive, upgrade));
+                    left += usize::from(!self.visit_primitive(primitive, upgrade));
                 }
                 if left == 0 && resource.primitives().next().is_some() {
                     let tag = match resource {
                         Resource::Master(_) => "master",
                         _ => "clone",
                     };
-                    self.empty(tag, clone.id.as_ref().map(Attr::as_str), clone.place);
+                    self.drop_empty_container(
+                        tag,
+                        clone.id.as_ref().map(Attr::as_str),
+                        clone.place,
+                    );
                 }
             }
             Resource::Bundle(bundle) => {
                 if bundle.rkt.is_some() {
                     self.dropped.extend(bundle.id.as_ref().map(Attr::as_str));
                 } else if let Some(primitive) = &bundle.primitive {
-                    self.primitive(primitive, upgrade);
+                    self.visit_primitive(primitive, upgrade);
                 }
             }
         }
     }
 
-    fn primitive(&mut self, primitive: &'c Primitive<'c>, upgrade: Upgrade) -> bool {
+    fn visit_primitive(&mut self, primitive: &'c Primitive<'c>, upgrade: Upgrade) -> bool {
         let id = primitive.id.as_ref().map_or("", Attr::as_str);
         let template = primitive.template.as_ref();
         let template = template.filter(|template| self.dropped.contains(template.as_str()));
@@ -125,7 +131,7 @@ impl<'c> Drop<'c> {
         is_dropped
     }
 
-    fn container(
+    fn visit_container(
         &mut self,
         tag: &'static str,
         id: Option<&'c str>,
@@ -135,16 +141,21 @@ impl<'c> Drop<'c> {
     ) -> bool {
         let mut left = 0;
         for primitive in primitives {
-            left += usize::from(!self.primitive(primitive, upgrade));
+            left += usize::from(!self.visit_primitive(primitive, upgrade));
         }
         let is_empty = left == 0 && !primitives.is_empty();
         if is_empty {
-            self.empty(tag, id, place);
+            self.drop_empty_container(tag, id, place);
         }
         is_empty
     }
 
-    fn empty(&mut self, tag: &'static str, id: Option<&'c str>, place: ElementSpans) {
+    fn drop_empty_container(
+        &mut self,
+        tag: &'static str,
+        id: Option<&'c str>,
+        place: ElementSpans,
+    ) {
         self.dropped.extend(id);
         self.found.push(DroppedWith {
             tag,
@@ -153,7 +164,7 @@ impl<'c> Drop<'c> {
         });
     }
 
-    fn constraints(&mut self, cluster: &Cluster<'c>) {
+    fn visit_constraints(&mut self, cluster: &Cluster<'c>) {
         let configuration = cluster.cib.configuration.as_ref();
         let Some(constraints) = configuration.and_then(|c| c.constraints.as_ref()) else {
             return;
@@ -161,7 +172,7 @@ impl<'c> Drop<'c> {
         for location in &constraints.locations {
             let id = location.id.as_ref().map_or("", Attr::as_str);
             let references = [location.rsc.as_ref(), None];
-            self.constraint(
+            self.visit_constraint(
                 "rsc_location",
                 id,
                 location.place,
@@ -173,12 +184,12 @@ impl<'c> Drop<'c> {
             let id = colocation.id.as_ref().map_or("", Attr::as_str);
             let references = [colocation.rsc.as_ref(), colocation.with_rsc.as_ref()];
             let sets = &colocation.resource_sets;
-            self.constraint("rsc_colocation", id, colocation.place, references, sets);
+            self.visit_constraint("rsc_colocation", id, colocation.place, references, sets);
         }
         for order in &constraints.orders {
             let id = order.id.as_ref().map_or("", Attr::as_str);
             let references = [order.first.as_ref(), order.then.as_ref()];
-            self.constraint(
+            self.visit_constraint(
                 "rsc_order",
                 id,
                 order.place,
@@ -189,7 +200,7 @@ impl<'c> Drop<'c> {
         for ticket in &constraints.tickets {
             let id = ticket.id.as_ref().map_or("", Attr::as_str);
             let references = [ticket.rsc.as_ref(), None];
-            self.constraint(
+            self.visit_constraint(
                 "rsc_ticket",
                 id,
                 ticket.place,
@@ -199,7 +210,7 @@ impl<'c> Drop<'c> {
         }
     }
 
-    fn constraint(
+    fn visit_constraint(
         &mut self,
         tag: &'static str,
         id: &'c str,

@@ -1,4 +1,4 @@
-//! What of a configuration an upgrade does away with.
+//! Finds the deprecated, removed and rewritten settings that an upgrade affects.
 
 use crate::cib::{Attr, AttributeSet, NvPair};
 use crate::cluster::{Cluster, Upgrade};
@@ -6,35 +6,36 @@ use crate::facts::{self, Retired};
 use crate::value::Version;
 use crate::xml::Root;
 
-/// What an upgrade does to something that is retired.
+/// The effect of an upgrade on a retired setting.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[doc(alias = "Fate")]
 pub enum UpgradeEffect {
-    /// It is rewritten on the way to this schema: in memory at every start, and for good by `cibadmin --upgrade`.
+    /// The transformation to this schema rewrites the setting: in memory at every start, and permanently with `cibadmin
+    /// --upgrade`.
     Rewritten(Version),
-    /// It stays as it is, and no release from this one on reads it.
+    /// The setting stays in the document, but this release and later ones ignore it.
     Unread(Version),
-    /// It stays as it is and is read; from this release on with a warning.
+    /// The setting still works, but this release and later ones log a warning.
     Deprecated(Version),
 }
 
-/// A cluster option that an upgrade does something to.
+/// A cluster option that an upgrade deprecates, ignores or rewrites.
 #[derive(Debug, Clone, Copy)]
 pub struct RetiredOption<'c> {
-    /// The set that it is in.
+    /// The property set that contains the option.
     pub set: &'c AttributeSet<'c>,
-    /// The pair.
+    /// The option's `<nvpair>`.
     pub pair: &'c NvPair<'c>,
-    /// Its name.
+    /// The option's `name` attribute.
     pub name: &'c Attr<'c>,
-    /// What takes its place.
+    /// The facts about the retirement, including any replacement.
     pub retired: &'static Retired,
-    /// What is done to it.
+    /// The effect of the upgrade on the option.
     pub fate: UpgradeEffect,
 }
 
 impl Upgrade {
-    /// What the upgrade does to something that is retired; nothing where the target is older than that.
+    /// Returns the effect of the upgrade on a retired setting, or `None` if the target release predates its retirement.
     pub fn fate(self, retired: &Retired) -> Option<UpgradeEffect> {
         let reached = |release: &Version| self.reaches(*release);
         let rewritten = retired.schema.filter(|schema| self.transforms(*schema));
@@ -50,8 +51,8 @@ impl Upgrade {
     }
 }
 
-/// What becomes of a cluster option in the end: one that is first renamed and then dropped is dropped.
-fn end_of_option(
+/// Returns the final effect on a cluster option. An option that is first renamed and later removed counts as removed.
+fn final_effect_on_option(
     name: &str,
     value: &str,
     fate: impl Fn(&Retired) -> Option<UpgradeEffect>,
@@ -70,10 +71,11 @@ fn end_of_option(
 }
 
 impl<'c> Cluster<'c> {
-    /// What the release that the cluster runs for sure already does to something that is retired. What it rewrites in
-    /// memory has its effect, so that nothing is said of it.
+    /// Returns how the cluster's current release treats a retired setting, or `None` if that release is unknown.
+    ///
+    /// A setting that the release rewrites in memory still takes effect, so it also gives `None`.
     pub fn fate(&self, retired: &Retired) -> Option<UpgradeEffect> {
-        let running = self.known?;
+        let running = self.known_version?;
         let newest = facts::newest_schema(running);
         let named = self.cib.validate_with.as_ref();
         let own = named.and_then(|name| facts::schema(name.as_str()));
@@ -95,8 +97,8 @@ impl<'c> Cluster<'c> {
         })
     }
 
-    /// The cluster options that the upgrade does something to; without an upgrade, those to which the release that
-    /// runs already does.
+    /// Returns the cluster options that the upgrade affects or, without an upgrade, those that the current release
+    /// already deprecates or ignores.
     pub fn retired_options(&self, upgrade: Option<Upgrade>) -> Vec<RetiredOption<'c>> {
         let fate = |retired: &Retired| match upgrade {
             Some(upgrade) => upgrade.fate(retired),
@@ -109,7 +111,7 @@ impl<'c> Cluster<'c> {
         let retired = pairs.filter_map(|(set, pair)| {
             let name = pair.name.as_ref()?;
             let value = pair.value.as_ref().map_or("", Attr::as_str);
-            let (retired, fate) = end_of_option(name.as_str(), value, fate)?;
+            let (retired, fate) = final_effect_on_option(name.as_str(), value, fate)?;
             Some(RetiredOption {
                 set,
                 pair,

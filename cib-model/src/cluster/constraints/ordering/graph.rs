@@ -1,36 +1,36 @@
-//! What has to be over before what can begin, as a graph.
+//! The graph of ordering dependencies between resource actions.
 //!
-//! A vertex is an action of a resource. Those of a group begin and are done, and its members' come in between; what a
-//! constraint puts before a group's action is before its beginning, what it puts behind is behind its end. That of
-//! several one is before each of others is a vertex of its own, so that the graph grows with the document and not with
-//! the square of a set.
+//! A vertex is an action of a resource. A group action has a begin and a done vertex, with the actions of the members
+//! in between. Constraints lead to the begin vertex and from the done vertex. A many-to-many ordering goes through an
+//! extra junction vertex, so the graph is linear, not quadratic, in the size of a set.
 
 use super::{OrderAction, OrderedAction, Ordering};
 use crate::cluster::{Cluster, ClusterResource};
 use crate::text::hash::{HashMap, HashSet};
 
-/// The number of a vertex.
+/// The index of a vertex.
 pub(super) type Vertex = usize;
 
-/// What a vertex is.
+/// The event that a vertex represents.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) enum Event {
-    /// The action of a resource begins; of anything but a group, it is done as well.
+    /// A resource's action begins. Except for groups, this also represents its completion.
     Begins(usize, OrderAction),
-    /// The action of a group is done.
+    /// A group's action is complete.
     Done(usize, OrderAction),
-    /// All that an ordering puts first is done.
-    Joint(usize),
+    /// All `first` actions of the ordering with this index are complete.
+    Junction(usize),
 }
 
-/// An edge: what it leads to, and the ordering that it comes from. Without one it lies in the nature of the resources.
+/// An edge, with its target and the index of the ordering that causes it. Implicit edges, such as those within a group,
+/// have no ordering.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Edge {
     pub(super) to: Vertex,
     pub(super) by: Option<usize>,
 }
 
-/// The graph of some orderings.
+/// A directed graph of actions, built from orderings.
 #[derive(Debug, Default)]
 pub(super) struct Graph {
     pub(super) events: Vec<Event>,
@@ -44,18 +44,18 @@ impl Graph {
         let mut known = HashSet::default();
         for (at, ordering) in orderings.iter().enumerate() {
             let sides = || ordering.first.iter().chain(&ordering.then);
-            // An action that never comes holds up what waits for it, but closes no loop.
+            // An action that is never scheduled blocks the actions that wait for it, but cannot close a loop.
             let happens = |it: &OrderedAction<'_, '_>| {
                 !it.action.needs_promotion() || cluster.is_promotable(it.resource) == Some(true)
             };
-            // Neither does what waits for the opposite direction, as no resource goes both ways at the same time.
+            // Nor can an order that mixes starting and stopping, because no resource does both at the same time.
             let is_upward = |it: &OrderedAction<'_, '_>| it.action.is_upward();
             let turns = sides().any(is_upward) && !sides().all(is_upward);
             if ordering.with_itself().is_some() || turns || !sides().all(happens) {
                 continue;
             }
             for side in sides() {
-                graph.add_nature(cluster, side.resource, &mut known);
+                graph.add_implicit_edges(cluster, side.resource, &mut known);
             }
             graph.add_ordering(cluster, at, ordering);
         }
@@ -64,34 +64,35 @@ impl Graph {
 
     fn add_ordering(&mut self, cluster: &Cluster<'_>, at: usize, ordering: &Ordering<'_, '_>) {
         if let Some((first, then)) = ordering.pair() {
-            // Before what is in it, a group's action is not over, but begins (`lib/pacemaker/pcmk_sched_actions.c`).
+            // A group that is ordered before its own member only has to begin its action, not complete it
+            // (`lib/pacemaker/pcmk_sched_actions.c`).
             let container = cluster.container_of(then.resource);
             let first = if container.is_some_and(|container| container.is(first.resource)) {
                 Event::Begins(first.resource.at, first.action)
             } else {
-                end(first.resource, first.action)
+                completion_event(first.resource, first.action)
             };
             let then = Event::Begins(then.resource.at, then.action);
             self.add(first, then, Some(at));
             return;
         }
         for first in &ordering.first {
-            // Any of several counts as soon as it begins.
+            // With `require-all="false"`, an action counts as soon as it begins.
             let first = if ordering.needs_all {
-                end(first.resource, first.action)
+                completion_event(first.resource, first.action)
             } else {
                 Event::Begins(first.resource.at, first.action)
             };
-            self.add(first, Event::Joint(at), Some(at));
+            self.add(first, Event::Junction(at), Some(at));
         }
         for then in &ordering.then {
             let then = Event::Begins(then.resource.at, then.action);
-            self.add(Event::Joint(at), then, Some(at));
+            self.add(Event::Junction(at), then, Some(at));
         }
     }
 
-    /// What the actions of a resource, of the group that it is in, and of that one's members wait for anyway.
-    fn add_nature(
+    /// Adds the implicit edges of a resource, or of its group and all members of that group.
+    fn add_implicit_edges(
         &mut self,
         cluster: &Cluster<'_>,
         resource: &ClusterResource<'_>,
@@ -102,7 +103,7 @@ impl Graph {
             return;
         }
         if !resource.is_group() {
-            self.add_phases(cluster, resource);
+            self.add_promotion_edges(cluster, resource);
             return;
         }
         let ordered = super::is_ordered(cluster, resource);
@@ -124,14 +125,15 @@ impl Graph {
         }
     }
 
-    /// A resource is demoted before it stops, and started before it is promoted. That it stops before it starts again
-    /// closes no loop with orders of one direction.
-    fn add_phases(&mut self, cluster: &Cluster<'_>, resource: &ClusterResource<'_>) {
+    /// Adds the edges "demote before stop" and "start before promote" of a promotable clone.
+    ///
+    /// "Stop before restart" is omitted, because it cannot close a loop with orders in one direction.
+    fn add_promotion_edges(&mut self, cluster: &Cluster<'_>, resource: &ClusterResource<'_>) {
         use OrderAction::{Demote, Promote, Start, Stop};
         if cluster.is_promotable(resource) == Some(true) {
             for (first, then) in [(Demote, Stop), (Start, Promote)] {
                 let then = Event::Begins(resource.at, then);
-                self.add(end(resource, first), then, None);
+                self.add(completion_event(resource, first), then, None);
             }
         }
     }
@@ -155,7 +157,7 @@ impl Graph {
     }
 }
 
-fn end(resource: &ClusterResource<'_>, action: OrderAction) -> Event {
+fn completion_event(resource: &ClusterResource<'_>, action: OrderAction) -> Event {
     if resource.is_group() {
         Event::Done(resource.at, action)
     } else {

@@ -1,4 +1,4 @@
-//! Loops of orders: actions each of which waits for the next.
+//! Finds ordering loops: cycles of actions that wait for each other.
 
 use std::collections::VecDeque;
 use std::collections::hash_map::Entry;
@@ -10,70 +10,72 @@ use crate::cluster::{Cluster, ClusterResource};
 use crate::text::Span;
 use crate::text::hash::{HashMap, HashSet};
 
-/// How often loops are looked for, each time without the orders that closed one. What has more is told of the rest when
-/// the first are mended.
-const ROUNDS: usize = 8;
+/// The maximum number of search passes. Each pass ignores the orders that closed a loop in earlier passes. Any further
+/// loops are reported once the user has fixed these.
+const MAX_ROUNDS: usize = 8;
 
-/// A loop: the last step ends where the first begins.
+/// A cycle of ordered actions: the last step ends where the first begins.
 #[derive(Debug, Clone)]
 pub struct OrderingLoop<'v, 'c> {
-    /// The order that closes it: the last of the document that has a part in it.
+    /// The order constraint that closes the loop: the last one in the document that is part of it.
     pub closed_by: &'c Order<'c>,
-    /// The shortest way around with that order, which is the first step.
+    /// The shortest cycle through `closed_by`, starting with the step of that constraint.
     pub steps: Vec<OrderingStep<'v, 'c>>,
 }
 
-/// One action before another.
+/// One step of an ordering loop: an action that must run before another.
 #[derive(Debug, Clone, Copy)]
 pub struct OrderingStep<'v, 'c> {
-    /// What has to be over.
+    /// The action that must complete first, with its resource.
     pub first: (&'v ClusterResource<'c>, OrderAction),
-    /// What waits for that.
+    /// The action that waits for `first`, with its resource.
     pub then: (&'v ClusterResource<'c>, OrderAction),
-    /// Why it does.
+    /// The reason why `then` waits for `first`.
     pub by: OrderingCause<'v, 'c>,
 }
 
-/// Why one action waits for another.
+/// The reason why one action waits for another.
 #[derive(Debug, Clone, Copy)]
 #[doc(alias = "StepBy")]
 pub enum OrderingCause<'v, 'c> {
-    /// An order says so, at that place.
+    /// An order constraint, with the span to report.
     Order(&'c Order<'c>, Span),
-    /// Both are in this group, which starts its members one after the other.
+    /// Both resources are members of this group, which starts them in sequence.
     Group(&'v ClusterResource<'c>),
-    /// One is in the other.
+    /// One resource contains the other.
     Member,
     /// Both are actions of the same resource.
     Itself,
 }
 
 impl<'c> Cluster<'c> {
-    /// The loops that orders close, alone or with the order within groups. A transition with all actions of a loop never
-    /// ends: each waits for another (tried with `crm_simulate`, which the test `ordering` does at random).
+    /// Returns the loops that order constraints form, alone or with the implicit order of groups.
     ///
-    /// The time is linear in what the orders say.
+    /// A transition that contains all actions of a loop never completes. The test `ordering` checks this against
+    /// `crm_simulate` with random input.
+    ///
+    /// Runs in time linear in the size of the order constraints.
     pub fn ordering_loops(&self) -> Vec<OrderingLoop<'_, 'c>> {
         let orderings = self.orderings();
         if orderings.is_empty() {
             return Vec::new();
         }
-        Search::new(self, &orderings).loops()
+        LoopFinder::new(self, &orderings).loops()
     }
 }
 
-struct Search<'o, 'v, 'c> {
+struct LoopFinder<'o, 'v, 'c> {
     cluster: &'v Cluster<'c>,
     orderings: &'o [Ordering<'v, 'c>],
-    /// For each ordering the number of its order.
+    /// For each ordering, the index of its order constraint.
     orders: Vec<usize>,
     graph: Graph,
 }
 
-/// The way around a loop: each vertex with the edge to the next.
-type Way = Vec<(Vertex, Edge)>;
+/// A cycle in the graph: each vertex with the edge to the next.
+type Cycle = Vec<(Vertex, Edge)>;
 
-impl<'o, 'v, 'c> Search<'o, 'v, 'c> {
+impl<'o, 'v, 'c> LoopFinder<'o, 'v, 'c> {
     fn new(cluster: &'v Cluster<'c>, orderings: &'o [Ordering<'v, 'c>]) -> Self {
         let mut orders = Vec::with_capacity(orderings.len());
         let mut last = None;
@@ -97,27 +99,29 @@ impl<'o, 'v, 'c> Search<'o, 'v, 'c> {
     fn loops(&self) -> Vec<OrderingLoop<'v, 'c>> {
         let mut loops = Vec::new();
         let mut broken = HashSet::default();
-        for _ in 0..ROUNDS {
+        for _ in 0..MAX_ROUNDS {
             let known = broken.clone();
             let count = self.graph.events.len();
-            let mut knots = tarjan::knots(count, |of| {
+            let mut components = tarjan::strongly_connected_components(count, |of| {
                 self.edges(of, &known).map(|edge| edge.to).collect()
             });
-            // What keeps a cluster from starting keeps it from stopping as well, and is told once.
-            knots.sort_by_key(|knot| !self.starts(knot));
+            // A loop of starts usually implies a loop of stops. Report it once, for the starts.
+            components.sort_by_key(|component| !self.has_start_action(component));
             let found = loops.len();
-            for knot in &knots {
-                let Some((closing, way)) = self.way_around(knot, &known) else {
+            for component in &components {
+                let Some((closing, cycle)) = self.shortest_cycle(component, &known) else {
                     continue;
                 };
-                let mut orders = way.iter().filter_map(|(_, edge)| self.order(edge.by));
+                let mut orders = cycle
+                    .iter()
+                    .filter_map(|(_, edge)| self.order_index(edge.by));
                 if orders.any(|order| broken.contains(&order)) {
                     continue;
                 }
-                broken.extend(self.order(Some(closing)));
+                broken.extend(self.order_index(Some(closing)));
                 loops.extend(self.orderings.get(closing).map(|ordering| OrderingLoop {
                     closed_by: ordering.order,
-                    steps: self.steps(way),
+                    steps: self.steps(cycle),
                 }));
             }
             if loops.len() == found {
@@ -127,12 +131,12 @@ impl<'o, 'v, 'c> Search<'o, 'v, 'c> {
         loops
     }
 
-    fn order(&self, of: Option<usize>) -> Option<usize> {
+    fn order_index(&self, of: Option<usize>) -> Option<usize> {
         self.orders.get(of?).copied()
     }
 
-    fn starts(&self, knot: &[Vertex]) -> bool {
-        knot.iter().any(|vertex| {
+    fn has_start_action(&self, component: &[Vertex]) -> bool {
+        component.iter().any(|vertex| {
             matches!(
                 self.graph.events.get(*vertex),
                 Some(Event::Begins(_, OrderAction::Start | OrderAction::Promote))
@@ -140,7 +144,7 @@ impl<'o, 'v, 'c> Search<'o, 'v, 'c> {
         })
     }
 
-    /// The edges of a vertex without those of orders that are taken for removed.
+    /// Returns the outgoing edges of a vertex, except those of the `broken` order constraints.
     fn edges<'s>(
         &'s self,
         of: Vertex,
@@ -148,28 +152,33 @@ impl<'o, 'v, 'c> Search<'o, 'v, 'c> {
     ) -> impl Iterator<Item = Edge> + 's {
         let edges = self.graph.edges.get(of).into_iter().flatten().copied();
         edges.filter(|edge| {
-            let order = self.order(edge.by);
+            let order = self.order_index(edge.by);
             order.is_none_or(|order| !broken.contains(&order))
         })
     }
 
-    /// The shortest way within a knot around an edge of the last order of the document that is in it, that edge first,
-    /// and the ordering of the edge.
-    fn way_around(&self, knot: &[Vertex], broken: &HashSet<usize>) -> Option<(usize, Way)> {
-        let within: HashSet<Vertex> = knot.iter().copied().collect();
+    /// Finds the shortest cycle in a component through an edge of its last order constraint in the document.
+    ///
+    /// Returns the index of that edge's ordering, and the cycle starting with that edge.
+    fn shortest_cycle(
+        &self,
+        component: &[Vertex],
+        broken: &HashSet<usize>,
+    ) -> Option<(usize, Cycle)> {
+        let within: HashSet<Vertex> = component.iter().copied().collect();
         let inner = |from: Vertex| {
             let edges = self.edges(from, broken);
             edges.filter(|edge| within.contains(&edge.to))
         };
-        let all = knot
+        let all = component
             .iter()
             .flat_map(|from| inner(*from).map(|edge| (*from, edge)));
         let by_order = all.filter_map(|(from, edge)| Some((edge.by?, from, edge)));
-        // Of one order, what is written before what follows from that.
+        // Within one constraint, prefer the explicit direction to the implicit reverse.
         let (closing, from, edge) = by_order.max_by_key(|(by, from, edge)| {
             let ordering = self.orderings.get(*by);
             let is_written = ordering.is_some_and(|ordering| !ordering.is_inverse);
-            (self.order(Some(*by)), is_written, *by, *from, edge.to)
+            (self.order_index(Some(*by)), is_written, *by, *from, edge.to)
         })?;
         let mut came: HashMap<Vertex, (Vertex, Edge)> = HashMap::default();
         let mut queue = VecDeque::from([edge.to]);
@@ -193,20 +202,20 @@ impl<'o, 'v, 'c> Search<'o, 'v, 'c> {
         Some((closing, back))
     }
 
-    /// A way as steps from one action of a resource to another.
-    fn steps(&self, mut way: Way) -> Vec<OrderingStep<'v, 'c>> {
-        let is_joint =
-            |vertex: Vertex| matches!(self.graph.events.get(vertex), Some(Event::Joint(_)));
-        if way.first().is_some_and(|(from, _)| is_joint(*from)) {
-            way.rotate_right(1);
+    /// Converts a cycle to steps between resource actions, skipping junction vertices.
+    fn steps(&self, mut cycle: Cycle) -> Vec<OrderingStep<'v, 'c>> {
+        let is_junction =
+            |vertex: Vertex| matches!(self.graph.events.get(vertex), Some(Event::Junction(_)));
+        if cycle.first().is_some_and(|(from, _)| is_junction(*from)) {
+            cycle.rotate_right(1);
         }
         let mut steps = Vec::new();
-        let mut edges = way.into_iter().peekable();
+        let mut edges = cycle.into_iter().peekable();
         while let Some((from, mut edge)) = edges.next() {
-            if is_joint(edge.to) {
+            if is_junction(edge.to) {
                 edge = edges.next().map_or(edge, |(_, edge)| edge);
             } else if edge.by.is_none() {
-                // What lies in the nature of resources is one step, however it goes.
+                // Merge consecutive implicit edges into one step.
                 while let Some((_, next)) = edges.next_if(|(_, next)| next.by.is_none()) {
                     edge = next;
                 }
@@ -216,7 +225,7 @@ impl<'o, 'v, 'c> Search<'o, 'v, 'c> {
         steps
     }
 
-    /// One step, unless it begins and ends with the same.
+    /// Converts an edge to a step. Returns `None` for an implicit edge from an action to itself.
     fn step(&self, from: Vertex, edge: Edge) -> Option<OrderingStep<'v, 'c>> {
         let first = self.action(from)?;
         let then = self.action(edge.to)?;
@@ -230,7 +239,7 @@ impl<'o, 'v, 'c> Search<'o, 'v, 'c> {
                 OrderingCause::Order(ordering.order, id.filter(|_| is_plain).unwrap_or(named))
             }
             None if first.0.is(then.0) && first.1 == then.1 => return None,
-            None => self.nature(first.0, then.0),
+            None => self.implicit_cause(first.0, then.0),
         };
         Some(OrderingStep { first, then, by })
     }
@@ -240,11 +249,11 @@ impl<'o, 'v, 'c> Search<'o, 'v, 'c> {
             Event::Begins(at, action) | Event::Done(at, action) => {
                 Some((self.cluster.resources().get(at)?, action))
             }
-            Event::Joint(_) => None,
+            Event::Junction(_) => None,
         }
     }
 
-    fn nature(
+    fn implicit_cause(
         &self,
         first: &'v ClusterResource<'c>,
         then: &'v ClusterResource<'c>,

@@ -2,43 +2,47 @@
 
 use super::graph::Vertex;
 
-/// The components of more than one vertex of a graph, by Tarjan's algorithm. Without recursion: the depth of the graph
-/// is that of the input.
-pub(super) fn knots(count: usize, edges: impl Fn(Vertex) -> Vec<Vertex>) -> Vec<Vec<Vertex>> {
+/// Returns the strongly connected components with more than one vertex, using Tarjan's algorithm.
+///
+/// The search is iterative, because the input determines the depth of the graph.
+pub(super) fn strongly_connected_components(
+    count: usize,
+    edges: impl Fn(Vertex) -> Vec<Vertex>,
+) -> Vec<Vec<Vertex>> {
     let mut search = Search {
         states: vec![State::default(); count],
-        open: Vec::new(),
+        stack: Vec::new(),
         next: 0,
-        knots: Vec::new(),
+        components: Vec::new(),
     };
     for root in 0..count {
         if search.state(root).index.is_none() {
             search.visit(root, &edges);
         }
     }
-    search.knots
+    search.components
 }
 
 #[derive(Debug, Clone, Copy, Default)]
 struct State {
-    /// When it was first seen.
+    /// The order in which the search discovered the vertex.
     index: Option<usize>,
-    /// The earliest vertex of its component that is known.
+    /// The lowest discovery index known to be in the same component (the low-link).
     low: usize,
-    is_open: bool,
+    is_on_stack: bool,
 }
 
-/// A vertex whose edges are being followed.
-struct Step {
+/// A frame of the depth-first search: a vertex with its remaining edges.
+struct Frame {
     vertex: Vertex,
     edges: std::vec::IntoIter<Vertex>,
 }
 
 struct Search {
     states: Vec<State>,
-    open: Vec<Vertex>,
+    stack: Vec<Vertex>,
     next: usize,
-    knots: Vec<Vec<Vertex>>,
+    components: Vec<Vec<Vertex>>,
 }
 
 impl Search {
@@ -46,23 +50,23 @@ impl Search {
         self.states.get(of).copied().unwrap_or_default()
     }
 
-    fn lower(&mut self, of: Vertex, to: usize) {
+    fn update_low_link(&mut self, of: Vertex, to: usize) {
         if let Some(state) = self.states.get_mut(of) {
             state.low = state.low.min(to);
         }
     }
 
-    fn enter(&mut self, vertex: Vertex, edges: Vec<Vertex>) -> Step {
+    fn enter(&mut self, vertex: Vertex, edges: Vec<Vertex>) -> Frame {
         if let Some(state) = self.states.get_mut(vertex) {
             *state = State {
                 index: Some(self.next),
                 low: self.next,
-                is_open: true,
+                is_on_stack: true,
             };
         }
         self.next += 1;
-        self.open.push(vertex);
-        Step {
+        self.stack.push(vertex);
+        Frame {
             vertex,
             edges: edges.into_iter(),
         }
@@ -70,45 +74,45 @@ impl Search {
 
     fn visit(&mut self, root: Vertex, edges: &impl Fn(Vertex) -> Vec<Vertex>) {
         let mut path = vec![self.enter(root, edges(root))];
-        while let Some(step) = path.last_mut() {
-            let vertex = step.vertex;
-            let Some(to) = step.edges.next() else {
+        while let Some(frame) = path.last_mut() {
+            let vertex = frame.vertex;
+            let Some(to) = frame.edges.next() else {
                 path.pop();
                 if let Some(before) = path.last() {
-                    self.lower(before.vertex, self.state(vertex).low);
+                    self.update_low_link(before.vertex, self.state(vertex).low);
                 }
-                self.close(vertex);
+                self.pop_component(vertex);
                 continue;
             };
             match self.state(to) {
                 State { index: None, .. } => path.push(self.enter(to, edges(to))),
                 State {
                     index: Some(index),
-                    is_open: true,
+                    is_on_stack: true,
                     ..
-                } => self.lower(vertex, index),
+                } => self.update_low_link(vertex, index),
                 State { .. } => {}
             }
         }
     }
 
-    /// Takes the component out that began with this vertex, if one did.
-    fn close(&mut self, vertex: Vertex) {
+    /// Pops a component from the stack if this vertex is its root.
+    fn pop_component(&mut self, vertex: Vertex) {
         let state = self.state(vertex);
         if state.index != Some(state.low) {
             return;
         }
-        let Some(start) = self.open.iter().rposition(|open| *open == vertex) else {
+        let Some(start) = self.stack.iter().rposition(|stack| *stack == vertex) else {
             return;
         };
-        let knot = self.open.split_off(start);
-        for member in &knot {
+        let component = self.stack.split_off(start);
+        for member in &component {
             if let Some(state) = self.states.get_mut(*member) {
-                state.is_open = false;
+                state.is_on_stack = false;
             }
         }
-        if knot.len() > 1 {
-            self.knots.push(knot);
+        if component.len() > 1 {
+            self.components.push(component);
         }
     }
 }
@@ -117,35 +121,35 @@ impl Search {
 mod tests {
     use super::*;
 
-    fn knots_of(edges: &[(Vertex, Vertex)], count: usize) -> Vec<Vec<Vertex>> {
-        let mut knots = knots(count, |from| {
+    fn sorted_components(edges: &[(Vertex, Vertex)], count: usize) -> Vec<Vec<Vertex>> {
+        let mut components = strongly_connected_components(count, |from| {
             let of = edges.iter().filter(|(start, _)| *start == from);
             of.map(|(_, to)| *to).collect()
         });
-        for knot in &mut knots {
-            knot.sort_unstable();
+        for component in &mut components {
+            component.sort_unstable();
         }
-        knots.sort();
-        knots
+        components.sort();
+        components
     }
 
     #[test]
-    fn what_leads_back_is_one_knot() {
-        assert_eq!(knots_of(&[(0, 1), (1, 2), (2, 3)], 4), [[0; 0]; 0]);
+    fn finds_cycles_as_components() {
+        assert_eq!(sorted_components(&[(0, 1), (1, 2), (2, 3)], 4), [[0; 0]; 0]);
         assert_eq!(
-            knots_of(&[(0, 1), (1, 2), (2, 0), (2, 3), (3, 4), (4, 3)], 5),
+            sorted_components(&[(0, 1), (1, 2), (2, 0), (2, 3), (3, 4), (4, 3)], 5),
             [vec![0, 1, 2], vec![3, 4]]
         );
         assert_eq!(
-            knots_of(&[(0, 1), (1, 0), (1, 2), (2, 1)], 3),
+            sorted_components(&[(0, 1), (1, 0), (1, 2), (2, 1)], 3),
             [vec![0, 1, 2]]
         );
     }
 
     #[test]
-    fn a_long_way_costs_no_stack() {
+    fn long_cycle_does_not_overflow_stack() {
         let count = 200_000;
-        let found = knots(count, |from| vec![(from + 1) % count]);
+        let found = strongly_connected_components(count, |from| vec![(from + 1) % count]);
         assert_eq!(found.len(), 1);
     }
 }

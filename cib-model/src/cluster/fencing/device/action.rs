@@ -1,4 +1,4 @@
-//! What a device is told to do, and for how long it may.
+//! Determines the action that the fencer requests from a device, and its timeout.
 
 use crate::cib::Setting;
 use crate::cluster::Cluster;
@@ -6,27 +6,28 @@ use crate::cluster::fencing::{FenceDevice, Target};
 use crate::facts::FenceAction;
 use crate::value::{Duration, Requires, Scalar as _, Timeout, Version};
 
-/// The first release that reads units in the timeouts of a device.
-const UNITS: Version = Version::new(2, 1, 8);
-/// The first release that ignores `action` among the parameters of a device.
-const IGNORES_ACTION: Version = Version::new(3, 0, 0);
+/// The first release that accepts units in the timeouts of a fence device.
+const TIMEOUT_UNITS_SINCE: Version = Version::new(2, 1, 8);
+/// The first release that ignores the `action` parameter of a fence device.
+const IGNORES_ACTION_SINCE: Version = Version::new(3, 0, 0);
 
-/// What a device is told to do to a node.
+/// The action that the fencer requests from a device, with its timeout.
 #[derive(Debug, Clone)]
 #[doc(alias = "Told")]
 pub struct RequestedAction<'c> {
-    /// The action that its agent is given.
+    /// The action passed to the agent.
     pub action: String,
-    /// How long that may take. None where a rule decides, or the document has no options.
+    /// The timeout of the action, or `None` if it depends on a rule or the cluster options are unknown.
     pub timeout: Option<Duration>,
-    /// Where that is set: on the device, else in the options.
+    /// The setting that the timeout comes from: a device parameter, or else the cluster option.
     pub limit: Option<Setting<'c>>,
 }
 
 impl<'c> Cluster<'c> {
-    /// Whether nodes are let in at their disks and networks when they start: a resource, any, says that it provides
-    /// that, or that it requires it. That the agent can do it is not enough (`lib/pengine/complex.c`; tried with
-    /// `crm_simulate`). A value that a rule may set counts.
+    /// Returns whether the cluster uses unfencing: some resource has `provides=unfencing` or `requires=unfencing`.
+    ///
+    /// Support by the agent alone is not enough (`lib/pengine/complex.c`; tested with `crm_simulate`). Conditional
+    /// values count.
     pub fn unfences_nodes(&self) -> bool {
         let is_unfencing = |(_, setting): (_, Setting<'c>)| setting.value.as_str() == "unfencing";
         let requires = |(_, setting): (_, Setting<'c>)| {
@@ -36,8 +37,8 @@ impl<'c> Cluster<'c> {
             || self.metas_in_force("requires").any(requires)
     }
 
-    /// What the cluster does to a node that has to be fenced (`stonith-action`): off, or reboot. What it cannot read is
-    /// a reboot. None where a rule decides.
+    /// Returns the cluster's `stonith-action`, off or reboot, or `None` if it depends on a rule. An invalid value means
+    /// reboot.
     pub fn fencing_action(&self) -> Option<FenceAction> {
         match self.option("fencing-action") {
             Some(setting) if setting.conditional => None,
@@ -46,38 +47,40 @@ impl<'c> Cluster<'c> {
         }
     }
 
-    /// What a device is told to do to a node, wherever it is used. None where that is not the same everywhere, or not
-    /// known.
+    /// Returns the action that the fencer requests from a device, or `None` if it is unknown or differs between levels
+    /// or targets.
     pub fn told_everywhere(&self, device: &FenceDevice<'c>) -> Option<RequestedAction<'c>> {
         let levels = self.levels_with(device).iter();
         let mut own = levels.map(|level| level.device_names().count() > 1);
         let Some(together) = own.next() else {
-            return self.told(Some(device), false);
+            return self.requested_action(Some(device), false);
         };
         let has_levels = |target: &Target<'_>| {
             let levels = self.node(target.name).map(|node| self.levels_for(node));
             levels.flatten().is_some_and(|levels| !levels.is_empty())
         };
         let targets = device.known_targets();
-        // Against a node without levels it is used alone.
+        // For a target without levels, the device is used alone.
         let alone = targets.is_empty() || !targets.iter().all(has_levels);
         if own.any(|other| other != together) || together && alone {
             return None;
         }
-        self.told(Some(device), together)
+        self.requested_action(Some(device), together)
     }
 
-    /// What the agent of a device is told in place of an action, `reboot` or `off`: `pcmk_reboot_action` or
-    /// `pcmk_off_action`, else what Pacemaker before 3.0 makes of `action`. That replaces both, or the reboot alone if it
-    /// is `off`; `reboot` is ignored (`daemons/fenced/fenced_commands.c`, `xml2device_params`; tried with a live fencer).
+    /// Returns the parameter that overrides a device's `reboot` or `off` action.
     ///
-    /// Where the document tells no release, an older one may run: `action` counts.
+    /// This is `pcmk_reboot_action` or `pcmk_off_action`, or else `action` before Pacemaker 3.0. `action` overrides
+    /// both, except that `action=off` overrides only the reboot, and `action=reboot` is ignored (`xml2device_params` in
+    /// `daemons/fenced/fenced_commands.c`; tested with a live fencer).
+    ///
+    /// If the document does not specify a release, an older one may be running, so `action` counts.
     pub fn replaced_action(
         &self,
         device: &FenceDevice<'c>,
         asked: FenceAction,
     ) -> Option<Setting<'c>> {
-        let (replacing, _) = parameters_about(asked);
+        let (replacing, _) = override_parameter_names(asked);
         let own = self.device_parameter(device, replacing);
         own.or_else(|| {
             let action = self.device_parameter(device, "action")?;
@@ -86,15 +89,15 @@ impl<'c> Cluster<'c> {
                 "off" => asked == FenceAction::Reboot,
                 _ => true,
             };
-            (replaces && !self.surely_runs(IGNORES_ACTION)).then_some(action)
+            (replaces && !self.surely_runs(IGNORES_ACTION_SINCE)).then_some(action)
         })
     }
 
-    /// The action that the agent is given, and how long it may take.
+    /// Returns the action passed to a device's agent, with its timeout.
     ///
-    /// An agent without a reboot is told to switch off, and so is each of several devices of one level
-    /// (`together`): a node that has power from two sides is off only when both are.
-    pub(in crate::cluster::fencing) fn told(
+    /// A reboot becomes `off` if the agent cannot reboot, or the level has several devices (`together`): a node with
+    /// two power supplies is off only when both are.
+    pub(in crate::cluster::fencing) fn requested_action(
         &self,
         device: Option<&FenceDevice<'c>>,
         together: bool,
@@ -110,15 +113,15 @@ impl<'c> Cluster<'c> {
         let certain = |setting: &Setting<'c>| !setting.conditional && !setting.is_hidden();
         let replaced = device.and_then(|device| self.replaced_action(device, asked));
         let replaced = replaced.filter(certain);
-        let told = replaced.map_or(asked.name(), |setting| setting.value.as_str());
-        let (_, limiting) = parameters_about(asked);
+        let requested = replaced.map_or(asked.name(), |setting| setting.value.as_str());
+        let (_, limiting) = override_parameter_names(asked);
         let timeout = device.and_then(|device| self.device_parameter(device, limiting));
         let own = timeout.filter(certain).and_then(|setting| {
             let timeout = self.device_timeout(setting.value.as_str())?;
             Some((timeout, setting))
         });
         Some(RequestedAction {
-            action: told.to_owned(),
+            action: requested.to_owned(),
             timeout: own.map_or_else(|| self.fencing_timeout(), |(timeout, _)| Some(timeout)),
             limit: own.map_or_else(
                 || self.option("fencing-timeout"),
@@ -127,11 +130,13 @@ impl<'c> Cluster<'c> {
         })
     }
 
-    /// How the fencer reads `pcmk_reboot_timeout` and its like: releases before 2.1.8 take the digits at the start for
-    /// seconds, whatever follows (`daemons/fenced/fenced_commands.c`, `get_action_timeout`; tried with a live
-    /// fencer). None reads the form of ISO 8601. None where it goes by `fencing-timeout` instead.
+    /// Parses a device timeout such as `pcmk_reboot_timeout` as the fencer does. Returns `None` if the fencer uses
+    /// `fencing-timeout` instead.
+    ///
+    /// Releases before 2.1.8 read the leading digits as seconds and ignore the unit (`get_action_timeout` in
+    /// `daemons/fenced/fenced_commands.c`; tested with a live fencer). No release accepts ISO 8601.
     pub fn device_timeout(&self, text: &str) -> Option<Duration> {
-        let timeout = if self.version < UNITS {
+        let timeout = if self.version < TIMEOUT_UNITS_SINCE {
             let start = text.trim_start();
             let digits = start.len() - start.trim_start_matches(|c: char| c.is_ascii_digit()).len();
             Duration::from_seconds(start.get(..digits)?.parse().ok()?)
@@ -142,8 +147,8 @@ impl<'c> Cluster<'c> {
     }
 }
 
-/// The parameters of a device that say what its agent is told in place of an action, and how long that may take.
-fn parameters_about(asked: FenceAction) -> (&'static str, &'static str) {
+/// Returns the names of the device parameters that override an action and its timeout.
+fn override_parameter_names(asked: FenceAction) -> (&'static str, &'static str) {
     match asked {
         FenceAction::On => ("pcmk_on_action", "pcmk_on_timeout"),
         FenceAction::Off => ("pcmk_off_action", "pcmk_off_timeout"),
@@ -166,7 +171,7 @@ mod tests {
     use crate::text::SourceFile;
 
     #[test]
-    fn older_releases_take_the_first_digits_of_a_timeout_for_seconds() {
+    fn older_releases_ignore_timeout_units() {
         let source = SourceFile::new("cib.xml", "<cib/>");
         let parsed = parse(&source).unwrap();
         let read = |text: &str, (major, minor, patch)| {

@@ -1,11 +1,11 @@
-//! Devices that fence any node which their disk or cloud knows, and therefore usually have no host list.
+//! Devices that fence any node known to their disk or cloud, and therefore usually have no host list.
 
 use crate::cluster::Cluster;
-use crate::cluster::fencing::attempt::shooting;
+use crate::cluster::fencing::attempt::stopping_steps;
 use crate::cluster::fencing::{FenceDevice, FencingVerdict, NodeFencing, StepDevice, Targets};
 use crate::facts::Through;
 
-/// The condition outside the configuration on which a device without a host list can fence a node.
+/// An external condition that must be true for a device without a host list to fence a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum TargetCondition {
@@ -18,7 +18,8 @@ pub enum TargetCondition {
 }
 
 impl<'c> Cluster<'c> {
-    /// Returns the condition on which a device fences a node, if it has no host list and asks a disk or a cloud instead.
+    /// Returns the condition on which a device fences a node, if it has no host list and queries a disk or a cloud
+    /// instead.
     pub fn target_condition(&self, device: &FenceDevice<'c>) -> Option<TargetCondition> {
         let agent = device.known.filter(|agent| !agent.heuristic)?;
         let condition = match agent.through? {
@@ -27,13 +28,13 @@ impl<'c> Cluster<'c> {
             Through::Cloud if agent.targets.is_none() => TargetCondition::CloudInstance,
             _ => return None,
         };
-        // A list that the document hides, or a fixed plug, limits the targets in an unknown way.
+        // A hidden host list or a fixed plug limits the targets in an unknown way.
         let list = self.first_parameter(device, &["pcmk_host_list", "pcmk_host_map"]);
         let is_open = list.is_none() && self.fixed_plug(device).is_none();
         (device.targets == Targets::Unknown && is_open).then_some(condition)
     }
 
-    /// Returns a device and its condition, if the node can be fenced only on such a condition.
+    /// Returns a device and its [`TargetCondition`] if the node can be fenced only on such a condition.
     pub fn fencing_condition<'v>(
         &self,
         fencing: &NodeFencing<'v, 'c>,
@@ -43,7 +44,8 @@ impl<'c> Cluster<'c> {
             Some((device, self.target_condition(device)?))
         };
         let mut first = None;
-        for step in shooting(&fencing.steps).filter(|step| step.stops() == Some(true)) {
+        for step in stopping_steps(&fencing.steps).filter(|step| step.stops_target() == Some(true))
+        {
             let usable = step
                 .devices
                 .iter()

@@ -1,4 +1,4 @@
-//! Whether the agent of a device can connect to what it fences through, as far as its parameters tell.
+//! Checks whether a fence device's parameters allow its agent to connect to the endpoint.
 
 use std::net::IpAddr;
 
@@ -8,48 +8,51 @@ use crate::cluster::fencing::FenceDevice;
 use crate::connection::{Defect, defects_with};
 use crate::libvirt::{LibvirtUri, UriErrorKind};
 
-/// Why `fence_virt` or `fence_xvm` cannot send a request to an address.
+/// The reason why `fence_virt` or `fence_xvm` cannot send a request to an address.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum RefusedAddress {
-    /// It is not an IP address, and these agents do not resolve names.
+    /// The value is not an IP address, and these agents do not resolve host names.
     NotAnAddress,
-    /// It is the address of one host, and the agent needs a multicast address.
+    /// The value is a unicast address, but the agent needs a multicast address.
     NotMulticast,
 }
 
-/// What a device reaches by its parameters.
+/// The outcome of a fence device's attempt to connect, predicted from its parameters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Connection {
-    /// Nothing in the parameters speaks against it.
+    /// No parameter prevents the connection.
     Possible,
-    /// Nothing: a required parameter is missing, or the agent or libvirt rejects one.
+    /// The connection fails: a required parameter is missing, or the agent or libvirt rejects one.
     Refused,
-    /// The domains of one user, among which the node may be.
+    /// The URI is a libvirt session, which sees only one user's domains. The node may be one of them.
     OfOneUser,
-    /// No hypervisor, but libvirt's `test` driver: the agent reports success and stops nothing.
+    /// The URI uses libvirt's `test` driver: the agent reports success but stops nothing.
     Pretended,
 }
 
 impl<'c> Cluster<'c> {
-    /// The addresses to which `fence_virt` or `fence_xvm` cannot send a request; several where rules decide.
+    /// Returns the addresses that `fence_virt` or `fence_xvm` cannot send a request to. Conditional sets can give a
+    /// device several.
     pub fn refused_addresses(
         &self,
         device: &FenceDevice<'c>,
     ) -> Vec<(Setting<'c>, RefusedAddress)> {
         let settings = self
-            .address_in_use(device)
+            .address_parameter(device)
             .map(|name| self.possible_parameters(&device.resource, name));
         let settings = settings.unwrap_or_default().into_iter();
         settings
-            .filter_map(|setting| Some((setting, refused(&setting)?)))
+            .filter_map(|setting| Some((setting, check_address(&setting)?)))
             .collect()
     }
 
-    /// The parameter with the address that the agent connects to: a `vsock` comes before `ipaddr`, that before a serial
-    /// line, and that before a channel (fence-agents, `agents/virt/client/main.c` and `serial.c`).
-    fn address_in_use(&self, device: &FenceDevice<'c>) -> Option<&'static str> {
+    /// Returns the name of the parameter with the address that the agent connects to.
+    ///
+    /// The precedence is `vsock`, `ipaddr`, serial device, channel (fence-agents, `agents/virt/client/main.c` and
+    /// `serial.c`).
+    fn address_parameter(&self, device: &FenceDevice<'c>) -> Option<&'static str> {
         let has = |name: &str| {
             let settings = self.possible_parameters(&device.resource, name);
             !settings.is_empty()
@@ -82,10 +85,10 @@ impl<'c> Cluster<'c> {
         found
     }
 
-    /// What the device reaches. What a rule decides, or the document hides, counts as possible.
+    /// Returns whether a device can connect. Conditional and hidden values are assumed to work.
     pub fn connection(&self, device: &FenceDevice<'c>) -> Connection {
-        let index = self.place_of_device(device);
-        match index.and_then(|index| self.usable.connections.get(index)) {
+        let index = self.index_of_device(device);
+        match index.and_then(|index| self.device_index.connections.get(index)) {
             Some(cached) => *cached.get_or_init(|| self.find_connection(device)),
             None => self.find_connection(device),
         }
@@ -108,21 +111,21 @@ impl<'c> Cluster<'c> {
             .flatten();
         uri.filter(|setting| !setting.conditional && !setting.is_hidden())
             .map_or(Connection::Possible, |setting| {
-                by_uri(setting.value.as_str())
+                connection_for_uri(setting.value.as_str())
             })
     }
 }
 
-fn refused(setting: &Setting<'_>) -> Option<RefusedAddress> {
+fn check_address(setting: &Setting<'_>) -> Option<RefusedAddress> {
     let value = setting.value.as_str();
     if setting.is_hidden() {
         return None;
     }
-    // The agents read a line up to its first blank.
+    // The agents read the value only up to the first space or tab.
     let read = value.split([' ', '\t']).next().unwrap_or_default();
     match read.parse::<IpAddr>() {
         Err(_) => Some(RefusedAddress::NotAnAddress),
-        // Whether a socket refuses an IPv6 address here was not seen.
+        // IPv6 is not checked: it is untested whether the socket rejects a unicast IPv6 address.
         Ok(IpAddr::V4(address))
             if setting.name == "multicast_address" && !address.is_multicast() =>
         {
@@ -132,10 +135,10 @@ fn refused(setting: &Setting<'_>) -> Option<RefusedAddress> {
     }
 }
 
-fn by_uri(text: &str) -> Connection {
+fn connection_for_uri(text: &str) -> Connection {
     let uri = match LibvirtUri::parse(text) {
         Ok(uri) => uri,
-        // Only the node's own libvirt.conf can tell.
+        // The meaning of an alias depends on the node's `libvirt.conf`.
         Err(error) if error.kind == UriErrorKind::Alias => return Connection::Possible,
         Err(_) => return Connection::Refused,
     };

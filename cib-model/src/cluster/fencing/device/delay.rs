@@ -1,4 +1,5 @@
-//! How the fencer reads the delays of a device (`daemons/fenced/fenced_commands.c`; tried with a live fencer).
+//! Parses the delays of a fence device as the fencer does (`daemons/fenced/fenced_commands.c`; tested with a live
+//! fencer).
 
 use crate::cib::Setting;
 use crate::cluster::Cluster;
@@ -6,30 +7,30 @@ use crate::cluster::fencing::FenceDevice;
 use crate::value::{Duration, Scalar as _, Version};
 
 /// The first release in which `pcmk_delay_base` may be a map.
-const MAPS: Version = Version::new(2, 1, 2);
-/// The first release that compares whole names in such a map, and not only as many letters as the map has; and that
-/// reads a value without a colon as a whole, blanks included.
-const WHOLE: Version = Version::new(3, 0, 2);
+const DELAY_MAPS_SINCE: Version = Version::new(2, 1, 2);
+/// The first release that compares whole node names in a delay map, not only prefixes. It also parses a value without a
+/// colon as one duration, including spaces.
+const EXACT_NAMES_SINCE: Version = Version::new(3, 0, 2);
 
-/// The first release that gives a delay its own time.
-const APART: Version = Version::new(2, 1, 6);
+/// The first release that does not count a delay against the fencing timeout.
+const SEPARATE_DELAY_SINCE: Version = Version::new(2, 1, 6);
 
-/// Whether a delay uses up time that the device has for fencing.
+/// Returns whether this release counts a device's delay against its fencing timeout.
 pub fn delay_uses_up_timeout(version: Version) -> bool {
-    version < APART
+    version < SEPARATE_DELAY_SINCE
 }
 
-/// Whether `pcmk_delay_base` may give each node a delay of its own.
+/// Returns whether this release accepts per-node delays in `pcmk_delay_base`.
 pub fn base_delay_may_be_map(version: Version) -> bool {
-    version >= MAPS
+    version >= DELAY_MAPS_SINCE
 }
 
-/// Whether the fencer makes a delay of every entry of a `pcmk_delay_base`.
+/// Returns whether the fencer parses every entry of a `pcmk_delay_base` as a delay.
 pub fn base_delay_is_read(text: &str, version: Version) -> bool {
     if !base_delay_may_be_map(version) {
         return delay_is_read(text);
     }
-    if is_one_delay(text, version) {
+    if is_single_delay(text, version) {
         return delay_is_read(text) && Duration::is_literal(text);
     }
     let mut entries = entries(text);
@@ -41,37 +42,40 @@ pub fn base_delay_is_read(text: &str, version: Version) -> bool {
             .split_once(':')
             .is_some_and(|(node, delay)| !node.is_empty() && delay_is_read(delay))
     };
-    // What stands first without a node is for all that the map does not name.
-    let is_for_others = delay_is_read(first) && read_for_others(text, version) == read(first);
+    // A first entry without a node name is the default for nodes that the map does not list.
+    let is_for_others = delay_is_read(first) && default_delay(text, version) == parse_delay(first);
     (is_pair(first) || is_for_others) && entries.all(is_pair)
 }
 
-/// Whether the fencer takes a `pcmk_delay_base` for a single delay, and not for a map.
-pub(in crate::cluster::fencing) fn is_one_delay(text: &str, version: Version) -> bool {
-    !base_delay_may_be_map(version) || version >= WHOLE && !text.contains(':')
+/// Returns whether the fencer parses a `pcmk_delay_base` as a single delay rather than a map.
+pub(in crate::cluster::fencing) fn is_single_delay(text: &str, version: Version) -> bool {
+    !base_delay_may_be_map(version) || version >= EXACT_NAMES_SINCE && !text.contains(':')
 }
 
-/// The delay for nodes that a map does not name: what stands first in it, if that is a duration alone. Since 3.0.2 the
-/// fencer reads the map as a duration instead, where it needs a unit to see the end: `5s;node1:9s`, and not `5;node1:9s`.
-fn read_for_others(text: &str, version: Version) -> Duration {
-    if version >= WHOLE {
-        return read(text.trim());
+/// Returns the delay for nodes that a map does not list: its first entry, if that is a plain duration.
+///
+/// Pacemaker 3.0.2 and later parse the whole map as a duration instead, so the entry needs a unit: `5s;node1:9s` works,
+/// but `5;node1:9s` does not.
+fn default_delay(text: &str, version: Version) -> Duration {
+    if version >= EXACT_NAMES_SINCE {
+        return parse_delay(text.trim());
     }
     let first = entries(text).next().unwrap_or_default();
     if first.contains(':') {
         return Duration::ZERO;
     }
-    read(first)
+    parse_delay(first)
 }
 
-/// The entries of a map.
+/// Splits a delay map at semicolons, spaces and tabs.
 fn entries(text: &str) -> impl Iterator<Item = &str> {
     let entries = text.split([';', ' ', '\t']);
     entries.filter(|entry| !entry.is_empty())
 }
 
-/// Whether this is a duration that counts: one of a second or more, or plainly none. Behind a unit the fencer skips
-/// what it cannot read, a whole further entry too.
+/// Returns whether the text is a single effective delay: zero, or at least one second.
+///
+/// Text with a `,`, `:` or `=` is rejected, because the fencer ignores what follows a unit, even another entry.
 pub fn delay_is_read(text: &str) -> bool {
     let is_one = !text.contains([',', ':', '=']);
     is_one
@@ -79,28 +83,28 @@ pub fn delay_is_read(text: &str) -> bool {
             .is_ok_and(|delay| delay == Duration::ZERO || delay >= Duration::from_seconds(1))
 }
 
-/// A `pcmk_delay_base` that is cut down, because `pcmk_delay_max` is less.
+/// A `pcmk_delay_base` that the fencer caps because `pcmk_delay_max` is smaller.
 #[derive(Debug, Clone, Copy)]
 #[doc(alias = "CutDelay")]
 pub struct CappedDelay<'c> {
-    /// The `pcmk_delay_base`.
+    /// The `pcmk_delay_base` parameter.
     pub base: Setting<'c>,
-    /// Its longest delay.
+    /// The longest delay in `pcmk_delay_base`.
     pub longest: Duration,
-    /// The `pcmk_delay_max`.
+    /// The `pcmk_delay_max` parameter.
     pub max: Setting<'c>,
-    /// What that allows.
+    /// The value of `pcmk_delay_max`.
     pub limit: Duration,
 }
 
 impl<'c> Cluster<'c> {
-    /// The base delay of a device that is cut down, if it is.
+    /// Returns the details if a device's `pcmk_delay_base` exceeds its `pcmk_delay_max`.
     pub fn cut_delay(&self, device: &FenceDevice<'c>) -> Option<CappedDelay<'c>> {
         let base = self.device_parameter(device, "pcmk_delay_base")?;
         let max = self.device_parameter(device, "pcmk_delay_max")?;
         let limit = Duration::read(max.value.as_str()).ok()?;
         let text = base.value.as_str();
-        let one = is_one_delay(text, self.version).then_some(text);
+        let one = is_single_delay(text, self.version).then_some(text);
         let map = entries(text).filter(|_| one.is_none());
         let delays = map.map(|entry| entry.rsplit_once(':').map_or(entry, |(_, delay)| delay));
         let delays = one.into_iter().chain(delays);
@@ -116,7 +120,7 @@ impl<'c> Cluster<'c> {
         })
     }
 
-    /// Whether a device has a delay that the fencer reads otherwise than it is meant.
+    /// Returns whether a device has a delay that the fencer does not parse as intended.
     pub fn has_unread_delay(&self, device: &FenceDevice<'c>) -> bool {
         let text = |name| {
             self.device_parameter(device, name)
@@ -127,15 +131,16 @@ impl<'c> Cluster<'c> {
     }
 }
 
-/// A delay counts whole seconds; what cannot be read is none.
-pub(in crate::cluster::fencing) fn read(text: &str) -> Duration {
+/// Parses a delay, rounded down to whole seconds. An invalid value is zero.
+pub(in crate::cluster::fencing) fn parse_delay(text: &str) -> Duration {
     let milliseconds = Duration::read(text).map_or(0, Duration::milliseconds);
     Duration::from_seconds(milliseconds / 1000)
 }
 
-/// `pcmk_delay_base` for a node: a duration, or `node:duration` with semicolons or blanks between.
+/// Returns a node's delay from a `pcmk_delay_base` value: a duration, or `node:duration` entries separated by
+/// semicolons or spaces.
 ///
-/// For a node that is not in the map the first entry counts, if it is a duration alone.
+/// A node that is not in the map gets the first entry, if that is a plain duration.
 ///
 /// ```
 /// use cib_model::value::Duration;
@@ -147,12 +152,12 @@ pub(in crate::cluster::fencing) fn read(text: &str) -> Duration {
 /// assert_eq!(delay("c"), Duration::ZERO);
 /// ```
 pub fn base_delay(text: &str, node: &str, version: Version) -> Duration {
-    if is_one_delay(text, version) {
-        return read(text);
+    if is_single_delay(text, version) {
+        return parse_delay(text);
     }
     let own = entries(text).find_map(|entry| {
         let (name, delay) = entry.split_once(':')?;
-        let same = if version >= WHOLE {
+        let same = if version >= EXACT_NAMES_SINCE {
             node.eq_ignore_ascii_case(name)
         } else {
             let start = node.get(..name.len());
@@ -160,7 +165,7 @@ pub fn base_delay(text: &str, node: &str, version: Version) -> Duration {
         };
         (same && !name.is_empty() && !delay.is_empty()).then_some(delay)
     });
-    own.map_or_else(|| read_for_others(text, version), read)
+    own.map_or_else(|| default_delay(text, version), parse_delay)
 }
 
 #[cfg(test)]
@@ -172,54 +177,61 @@ mod tests {
     }
 
     #[test]
-    fn delays_count_whole_seconds() {
-        assert_eq!(read("500ms"), Duration::ZERO);
-        assert_eq!(read("1900ms"), Duration::from_seconds(1));
-        assert_eq!(read("soon"), Duration::ZERO);
+    fn delays_round_down_to_seconds() {
+        assert_eq!(parse_delay("500ms"), Duration::ZERO);
+        assert_eq!(parse_delay("1900ms"), Duration::from_seconds(1));
+        assert_eq!(parse_delay("soon"), Duration::ZERO);
     }
 
     #[test]
-    fn a_map_gives_each_node_its_own() {
+    fn map_gives_each_node_its_own_delay() {
         let text = "n1:5s;n2:7";
-        assert_eq!(seconds(text, "N2", MAPS), 7);
-        assert_eq!(seconds(text, "n3", MAPS), 0);
-        assert_eq!(seconds("4s;n1:3s", "n2", MAPS), 4);
-        assert_eq!(seconds("n1=5s;n2=3s", "n1", MAPS), 0);
+        assert_eq!(seconds(text, "N2", DELAY_MAPS_SINCE), 7);
+        assert_eq!(seconds(text, "n3", DELAY_MAPS_SINCE), 0);
+        assert_eq!(seconds("4s;n1:3s", "n2", DELAY_MAPS_SINCE), 4);
+        assert_eq!(seconds("n1=5s;n2=3s", "n1", DELAY_MAPS_SINCE), 0);
         assert_eq!(seconds("9s", "n1", Version::new(2, 1, 1)), 9);
     }
 
     #[test]
-    fn older_releases_compare_only_the_letters_that_the_map_has() {
+    fn older_releases_match_node_names_by_prefix() {
         assert_eq!(seconds("n1:5s", "n10", Version::new(2, 1, 5)), 5);
-        assert_eq!(seconds("n1:5s", "n10", WHOLE), 0);
+        assert_eq!(seconds("n1:5s", "n10", EXACT_NAMES_SINCE), 0);
     }
 
     #[test]
-    fn a_delay_with_a_blank_is_read_whole_since_3_0_2() {
+    fn delay_may_contain_space_since_3_0_2() {
         let before = Version::new(3, 0, 1);
         assert_eq!(
             [
                 seconds("1 min", "n1", before),
-                seconds("1 min", "n1", WHOLE)
+                seconds("1 min", "n1", EXACT_NAMES_SINCE)
             ],
             [1, 60]
         );
         assert!(!base_delay_is_read("1 min", before));
-        assert!(base_delay_is_read("1 min", WHOLE));
-        assert!(!base_delay_is_read("5s 10s", WHOLE));
+        assert!(base_delay_is_read("1 min", EXACT_NAMES_SINCE));
+        assert!(!base_delay_is_read("5s 10s", EXACT_NAMES_SINCE));
     }
 
     #[test]
-    fn a_delay_before_a_map_needs_a_unit_since_3_0_2() {
+    fn default_delay_needs_unit_since_3_0_2() {
         let before = Version::new(3, 0, 1);
         for (text, old, new) in [("5s;n1:9s", 5, 5), ("5;n1:9s", 5, 0), ("n1:9s", 0, 0)] {
             assert_eq!(
-                [seconds(text, "n2", before), seconds(text, "n2", WHOLE)],
+                [
+                    seconds(text, "n2", before),
+                    seconds(text, "n2", EXACT_NAMES_SINCE)
+                ],
                 [old, new]
             );
-            assert_eq!(seconds(text, "n1", WHOLE), 9);
+            assert_eq!(seconds(text, "n1", EXACT_NAMES_SINCE), 9);
             assert!(base_delay_is_read(text, before), "{text}");
-            assert_eq!(base_delay_is_read(text, WHOLE), old == new, "{text}");
+            assert_eq!(
+                base_delay_is_read(text, EXACT_NAMES_SINCE),
+                old == new,
+                "{text}"
+            );
         }
     }
 }

@@ -1,4 +1,4 @@
-//! What a device fences through.
+//! The endpoint of a fence device: the host or disk that it connects to.
 
 use std::ops::Range;
 
@@ -10,41 +10,41 @@ use crate::input::Companions;
 use crate::libvirt::LibvirtUri;
 use crate::text::Span;
 
-/// What a device fences through.
+/// The host or disk that a fence device connects to, such as a BMC or a hypervisor.
 #[derive(Debug, Clone)]
 pub struct Endpoint<'c> {
-    /// The parameter that names it.
+    /// The parameter that specifies the endpoint.
     pub setting: Setting<'c>,
-    /// What sort of thing it is.
+    /// The kind of endpoint.
     pub through: Through,
-    /// The host or address in lower case; of disks their paths as they are written.
+    /// The host name or address in lowercase, or the disk paths as written.
     pub host: String,
-    /// The bytes of the parameter that name it.
+    /// The byte range of the host within the parameter value.
     range: Range<usize>,
 }
 
 impl Endpoint<'_> {
-    /// Where the host stands.
+    /// Returns the span of the host within the parameter value.
     pub fn span(&self) -> Span {
         self.setting.value.part(&self.range)
     }
 
-    /// Whether the host is this node: it has the node's name, or one of its addresses in `corosync.conf`.
+    /// Returns whether the host is `node`, by name or by one of its addresses in `corosync.conf`.
     pub fn is_node(&self, node: &str, companions: &Companions<'_>) -> bool {
-        // A dot at the end only marks the name as complete.
+        // A trailing dot only marks the name as fully qualified.
         let host = self.host.trim().trim_end_matches('.');
         host.eq_ignore_ascii_case(node) || companions.link_address(node, host).is_some()
     }
 
-    /// Whether this is the same thing as another.
+    /// Returns whether both endpoints have the same kind and host.
     pub fn is_same_as(&self, other: &Endpoint<'_>) -> bool {
         self.through == other.through && self.host == other.host
     }
 }
 
 impl<'c> Cluster<'c> {
-    /// What the device fences through, where its agent is known and the document names it. None where a rule decides,
-    /// or the value is hidden.
+    /// Returns the endpoint of a device. `None` if the agent is unknown, or the parameter is unset, conditional or
+    /// hidden.
     pub fn endpoint(&self, device: &FenceDevice<'c>) -> Option<Endpoint<'c>> {
         let agent = device.known?;
         let through = agent.through?;

@@ -1,48 +1,48 @@
-//! The lists of nodes that fence devices are given, exactly as the fencer and the agents read them.
+//! Parses the host lists and host maps of fence devices exactly as the fencer and the agents do.
 
 use std::ops::Range;
 
 use crate::value::Version;
 
-/// One entry of a list.
+/// One entry of a host list or host map.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct HostEntry<'t> {
-    /// The node, as the reader understands it.
+    /// The node name, as the fencer or agent parses it.
     pub host: &'t str,
-    /// What the agent calls it, where the list says so.
+    /// The agent's name for the node, such as a port or a domain, if the entry has one.
     pub plug: Option<&'t str>,
-    /// The bytes of the host in the text.
+    /// The byte range of the node name in the text.
     pub host_range: Range<usize>,
-    /// The bytes of the whole entry.
+    /// The byte range of the whole entry.
     pub range: Range<usize>,
 }
 
 impl HostEntry<'_> {
-    /// Whether the entry has nothing on one side of its colon: a blank cuts host and domain apart.
+    /// Returns whether one side of the entry's colon is empty, as when a space separates host and domain.
     pub fn is_cut(&self) -> bool {
         self.host.is_empty() || self.plug == Some("")
     }
 
-    /// The bytes of what the agent calls the host; every list has that at the end of an entry.
+    /// Returns the byte range of the plug, which ends the entry in every list format.
     pub fn plug_range(&self) -> Option<Range<usize>> {
         Some(self.range.end - self.plug?.len()..self.range.end)
     }
 }
 
-/// `pcmk_host_list`: names with commas, semicolons or blanks between (`lib/fencing/st_client.c`,
-/// `stonith__parse_targets`).
+/// Parses a `pcmk_host_list`: names separated by commas, semicolons or whitespace (`stonith__parse_targets` in
+/// `lib/fencing/st_client.c`).
 ///
-/// A name ends at the first character that is no letter, digit, `_`, `-` or `.`; the names `on` and `off` are
-/// skipped, and so is a line with the word `invalid` or `variable`.
+/// A name ends at the first character that is not a letter, digit, `_`, `-` or `.`. The names `on` and `off` are
+/// skipped, as is any line that contains `invalid` or `variable`.
 pub fn host_list_entries(text: &str) -> Vec<HostEntry<'_>> {
-    each_host_list_entry(text).collect()
+    iter_host_list(text).collect()
 }
 
-/// The same without a list of them.
-pub(in crate::cluster) fn each_host_list_entry(text: &str) -> impl Iterator<Item = HostEntry<'_>> {
+/// Like [`host_list_entries`], but returns an iterator.
+pub(in crate::cluster) fn iter_host_list(text: &str) -> impl Iterator<Item = HostEntry<'_>> {
     let lines = text.split('\n').flat_map(|line| line.split("\\n"));
     let lines = lines.filter(|line| !line.contains("invalid") && !line.contains("variable"));
-    lines.flat_map(words).filter_map(move |(word, host)| {
+    lines.flat_map(split_words).filter_map(move |(word, host)| {
         let skipped =
             host.is_empty() || host.eq_ignore_ascii_case("on") || host.eq_ignore_ascii_case("off");
         (!skipped).then(|| HostEntry {
@@ -54,29 +54,29 @@ pub(in crate::cluster) fn each_host_list_entry(text: &str) -> impl Iterator<Item
     })
 }
 
-/// The words of a line of hosts, each with the name that it begins with.
-fn words(mut line: &str) -> impl Iterator<Item = (&str, &str)> {
-    let is_between = |byte: u8| matches!(byte, b',' | b';') || byte.is_ascii_whitespace();
+/// Splits a line of a host list into words, each with its valid name prefix.
+fn split_words(mut line: &str) -> impl Iterator<Item = (&str, &str)> {
+    let is_separator = |byte: u8| matches!(byte, b',' | b';') || byte.is_ascii_whitespace();
     std::iter::from_fn(move || {
-        line = &line[line.bytes().position(|byte| !is_between(byte))?..];
+        line = &line[line.bytes().position(|byte| !is_separator(byte))?..];
         let is_of_name = |byte: &u8| is_host_list_character((*byte).into());
         let name = line.bytes().take_while(is_of_name).count();
-        let cut = line[name..].bytes().take_while(|byte| !is_between(*byte));
+        let cut = line[name..].bytes().take_while(|byte| !is_separator(*byte));
         let word;
         (word, line) = line.split_at(name + cut.count());
         Some((word, &word[..name]))
     })
 }
 
-/// `pcmk_host_map`: `node:plug` or `node=plug` with semicolons or blanks between
-/// (`daemons/fenced/fenced_commands.c`, `build_port_aliases`).
+/// Parses a `pcmk_host_map`: `node:plug` or `node=plug` entries separated by semicolons or spaces (`build_port_aliases`
+/// in `daemons/fenced/fenced_commands.c`).
 ///
-/// A comma belongs to the plug. Up to 3.0.1 the node is what stands between the last separator, `:` or `=` and the
-/// one before the plug; so 2.1.5 reads `a:1,b:2` as the node `1,b` with plug `2`. It takes an empty plug, and a
-/// backslash for the sign that the next character means nothing.
+/// A comma is part of the plug. Up to Pacemaker 3.0.1, the node is the text between the previous separator, `:` or `=`
+/// and the entry's last `:` or `=`. So 2.1.5 parses `a:1,b:2` as the node `1,b` with the plug `2`. It also accepts an
+/// empty plug, and a backslash escapes the next character.
 pub fn host_map_entries(text: &str, version: Version) -> Vec<HostEntry<'_>> {
-    if version < PLAIN {
-        return old_map_entries(text, host_map_has_escapes(version));
+    if version < NEW_PARSER_SINCE {
+        return parse_legacy_host_map(text, host_map_has_escapes(version));
     }
     let words = text.split([';', ' ', '\t']);
     let entry = |word| {
@@ -92,20 +92,20 @@ pub fn host_map_entries(text: &str, version: Version) -> Vec<HostEntry<'_>> {
     words.filter_map(entry).collect()
 }
 
-/// The first release in which a backslash in a map takes the meaning from the next character.
-const ESCAPES: Version = Version::new(2, 1, 2);
-/// The first release in which a backslash is one again, and a plug begins behind the first `:` or `=`, not behind the
+/// The first release in which a backslash in a host map escapes the next character.
+const ESCAPES_SINCE: Version = Version::new(2, 1, 2);
+/// The first release in which a backslash is literal again, and the plug starts after the first `:` or `=`, not the
 /// last.
-const PLAIN: Version = Version::new(3, 0, 2);
+const NEW_PARSER_SINCE: Version = Version::new(3, 0, 2);
 
-/// Whether a backslash in a `pcmk_host_map` makes the next character of a plug an ordinary one.
+/// Returns whether this release treats a backslash in `pcmk_host_map` as an escape character.
 pub fn host_map_has_escapes(version: Version) -> bool {
-    (ESCAPES..PLAIN).contains(&version)
+    (ESCAPES_SINCE..NEW_PARSER_SINCE).contains(&version)
 }
 
-fn old_map_entries(text: &str, escapes: bool) -> Vec<HostEntry<'_>> {
+fn parse_legacy_host_map(text: &str, escapes: bool) -> Vec<HostEntry<'_>> {
     let mut entries = Vec::new();
-    // Where the entry and its part that is being read begin, and the node once its sign was read.
+    // The start of the current entry, the start of its current part, and the node's range once its `:` or `=` is seen.
     let (mut entry, mut part, mut node) = (0, 0, None);
     let mut characters = text.char_indices().chain([(text.len(), ';')]);
     while let Some((at, c)) = characters.next() {
@@ -137,9 +137,9 @@ fn old_map_entries(text: &str, escapes: bool) -> Vec<HostEntry<'_>> {
     entries
 }
 
-/// `hostlist` of `external/libvirt`: `host[:domain]` with blanks or commas between.
+/// Parses the `hostlist` of `external/libvirt`: `host[:domain]` entries separated by whitespace or commas.
 ///
-/// The host ends at the first colon, the domain begins behind the last one (tried with cluster-glue 1.0.12).
+/// The host ends at the first colon, and the domain starts after the last one (tested with cluster-glue 1.0.12).
 pub fn host_domain_entries<'t>(text: &'t str) -> Vec<HostEntry<'t>> {
     let words = text.split(|c: char| c == ',' || c.is_ascii_whitespace());
     let entry = |word: &'t str| {
@@ -154,13 +154,13 @@ pub fn host_domain_entries<'t>(text: &'t str) -> Vec<HostEntry<'t>> {
     words.filter(|word| !word.is_empty()).map(entry).collect()
 }
 
-/// The bytes of `part`, a slice of `text`, in it.
+/// Returns the byte range of `part` within `text`. `part` must be a slice of `text`.
 fn range_in(text: &str, part: &str) -> Range<usize> {
     let start = part.as_ptr() as usize - text.as_ptr() as usize;
     start..start + part.len()
 }
 
-/// Whether a name may have the character in a list of hosts, which cuts names off at any other.
+/// Returns whether `pcmk_host_list` allows this character in a name. Any other character truncates the name.
 pub fn is_host_list_character(c: char) -> bool {
     c.is_ascii_alphanumeric() || matches!(c, '_' | '-' | '.')
 }
@@ -184,7 +184,7 @@ mod tests {
     }
 
     #[test]
-    fn host_lists_take_many_separators() {
+    fn host_lists_accept_several_separators() {
         let text = "a,b;c d\te\\nf\ng";
         assert_eq!(
             hosts(&host_list_entries(text)),
@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn host_lists_cut_names_at_odd_characters() {
+    fn host_lists_truncate_names_at_invalid_characters() {
         let entries = host_list_entries("\"a b=x on OFF c.d-e_f");
         assert_eq!(hosts(&entries), ["b", "c.d-e_f"]);
         assert_eq!(entries[0].range, 3..6);
@@ -211,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn older_releases_take_empty_plugs_and_backslashes() {
+    fn older_releases_accept_empty_plugs_and_escapes() {
         let pair = |text| pairs(&host_map_entries(text, OLD));
         assert_eq!(pair("a;b:;:c"), [("b", Some(""))]);
         assert_eq!(pair("a: 1"), [("a", Some(""))]);

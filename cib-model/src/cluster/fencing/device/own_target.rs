@@ -1,31 +1,33 @@
-//! How a device stands to the one node that it fences.
+//! Checks whether a fence device may run on the node that it fences.
 
 use crate::cib::Location;
-use crate::cluster::constraints::placement::ConstraintsOn;
+use crate::cluster::constraints::placement::ResourceConstraints;
 use crate::cluster::fencing::{FenceDevice, Target};
 use crate::cluster::{Cluster, ClusterNode, NodeKind, PlacementScore};
 use crate::value::Score;
 
-/// How a device that fences one node stands to that node.
+/// The placement of a single-target fence device relative to its own target.
 #[derive(Debug, Clone, Copy)]
 pub enum OnOwnTarget<'c> {
-    /// It may not run there.
+    /// The device may not run on its target.
     Forbidden,
-    /// Nothing speaks for or against it.
+    /// The device may run on its target, but does not prefer it.
     Free,
-    /// This constraint draws it there.
+    /// This constraint makes the device prefer its target.
     Preferred(&'c Location<'c>),
-    /// It may run nowhere else, because of this constraint.
+    /// This constraint leaves the target as the only node that may run the device.
     Confined(&'c Location<'c>),
-    /// Only the running cluster can tell.
+    /// The placement depends on the state of the running cluster.
     Undecided,
 }
 
 impl<'c> Cluster<'c> {
-    /// How a device that fences one node stands to that node. None where it fences several, or a node that is no
-    /// member, or the only one, or where it has to run on the node.
+    /// Returns the only target of a device, and the device's placement relative to it.
+    ///
+    /// Returns `None` if the device has several targets, the target is not a cluster node or is the only one, or the
+    /// device must run on its target.
     pub fn on_own_target(&self, device: &FenceDevice<'c>) -> Option<(Target<'c>, OnOwnTarget<'c>)> {
-        // A device that cuts a node off from its disks lets it in again from the node itself.
+        // A storage fence device must unfence a node from that node itself.
         if device.known.is_some_and(|agent| agent.storage) {
             return None;
         }
@@ -34,19 +36,20 @@ impl<'c> Cluster<'c> {
             .target_node(&target)
             .filter(|node| node.kind == NodeKind::Member)?;
         let on = self.constraints_on(&device.resource);
-        let own = self.placement_by(&on, &node);
-        let stands = match own.score {
+        let own = self.placement_with_constraints(&on, &node);
+        let relation = match own.score {
             None => OnOwnTarget::Undecided,
             Some(score) if score < Score::ZERO => OnOwnTarget::Forbidden,
-            Some(score) => self.drawn_to(&on, &node, &own, score)?,
+            Some(score) => self.compare_with_other_nodes(&on, &node, &own, score)?,
         };
-        Some((target, stands))
+        Some((target, relation))
     }
 
-    /// How a device stands to its target that it may run on, beside all other members. `on` is about the device.
-    fn drawn_to(
+    /// Compares a device's `score` on its target with its scores on the other cluster nodes. `on` has the device's
+    /// constraints.
+    fn compare_with_other_nodes(
         &self,
-        on: &ConstraintsOn<'c>,
+        on: &ResourceConstraints<'c>,
         node: &ClusterNode<'_>,
         own: &PlacementScore<'c>,
         score: Score,
@@ -59,7 +62,7 @@ impl<'c> Cluster<'c> {
             OnOwnTarget::Preferred(reason.location)
         });
         if self.nodes().is_none() {
-            // Without the other members only INFINITY is certain to win.
+            // If the other nodes are unknown, only `INFINITY` is certain to win.
             return Some(match score {
                 Score::ZERO => OnOwnTarget::Free,
                 Score::INFINITY => preferred,
@@ -68,9 +71,9 @@ impl<'c> Cluster<'c> {
         }
         let mut best = None;
         let mut bans = Vec::new();
-        let others = self.members_telling_by(on).into_iter();
+        let others = self.representative_members(on).into_iter();
         for other in others.filter(|other| !other.is_named(&node.name)) {
-            let placement = self.placement_by(on, other);
+            let placement = self.placement_with_constraints(on, other);
             let Some(score) = placement.score else {
                 return Some(OnOwnTarget::Undecided);
             };

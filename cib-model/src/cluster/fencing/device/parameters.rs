@@ -7,15 +7,16 @@ use crate::text::hash::HashSet;
 use crate::value::Version;
 
 /// The first release in which the fencer is called `pacemaker-fenced`.
-const RENAMED_FENCER: Version = Version::new(2, 0, 0);
+const FENCER_RENAMED_IN: Version = Version::new(2, 0, 0);
 
 impl<'c> Cluster<'c> {
-    /// Every parameter that may be in force for some device, once, with the first device that has it.
+    /// Returns every fence device parameter that may take effect. A parameter that devices share appears once, with the
+    /// first of them.
     pub fn fence_parameters(&self) -> Vec<(&FenceDevice<'c>, Setting<'c>)> {
         self.each_fence_parameter().collect()
     }
 
-    /// The same without a list of them.
+    /// Like [`Cluster::fence_parameters`], but returns an iterator.
     pub fn each_fence_parameter(&self) -> impl Iterator<Item = (&FenceDevice<'c>, Setting<'c>)> {
         let all = || {
             let of_devices = self.devices.iter().flat_map(|device| {
@@ -34,27 +35,28 @@ impl<'c> Cluster<'c> {
         first.map(|(_, (device, setting))| (device, *setting))
     }
 
-    /// Those of them that have such a name.
+    /// Returns the fence device parameters whose name satisfies the predicate.
     pub fn fence_parameters_named(
         &self,
-        is_meant: fn(&str) -> bool,
+        predicate: fn(&str) -> bool,
     ) -> Vec<(&FenceDevice<'c>, Setting<'c>)> {
         let is_of_device = |primitive: &ResolvedPrimitive<'c>, name| {
-            primitive.class() == "stonith" && is_meant(name)
+            primitive.class() == "stonith" && predicate(name)
         };
         if self.devices.is_empty() || !self.has_parameter(&is_of_device) {
             return Vec::new();
         }
         let all = self.each_fence_parameter();
-        all.filter(|(_, setting)| is_meant(setting.name)).collect()
+        all.filter(|(_, setting)| predicate(setting.name)).collect()
     }
 
-    /// Every parameter of a device that may be in force.
+    /// Returns every parameter of a device that may take effect, including conditional ones.
     pub fn parameters_of(&self, device: &FenceDevice<'c>) -> Vec<Setting<'c>> {
         device.resource.all_parameters().to_vec()
     }
 
-    /// Of several names for one boolean parameter of a `fence_` agent the first that is set, if it says yes for certain.
+    /// Returns a boolean parameter of a `fence_*` agent if it is unconditionally true. Of its alternative `names`, the
+    /// first that is set counts.
     ///
     /// Source: fence-agents, `lib/fencing.py.py`.
     pub fn agent_flag(&self, device: &FenceDevice<'c>, names: &[&str]) -> Option<Setting<'c>> {
@@ -64,9 +66,11 @@ impl<'c> Cluster<'c> {
         (is_on && !setting.conditional).then_some(setting)
     }
 
-    /// Whether `power_timeout`, `login_timeout` and `shell_timeout` limit a `fence_` agent for certain when the fencer runs
-    /// it. Since fence-agents 4.7.0 they do not, unless `disable_timeout` says no; no document tells the release of
-    /// fence-agents. The agent knows the fencer by the name that it has since Pacemaker 2.0.
+    /// Returns whether a `fence_*` agent definitely applies `power_timeout`, `login_timeout` and `shell_timeout` when
+    /// the fencer runs it.
+    ///
+    /// fence-agents 4.7.0 and later ignore them unless `disable_timeout` is false, and a CIB does not record the
+    /// fence-agents release. The agent recognizes the fencer by the name that it has in Pacemaker 2.0 and later.
     ///
     /// Source: fence-agents, `lib/fencing.py.py`, `check_input()`.
     pub fn agent_limits_itself(&self, device: &FenceDevice<'c>) -> bool {
@@ -77,11 +81,12 @@ impl<'c> Cluster<'c> {
                 let is_on = matches!(value.as_str(), "1" | "yes" | "on" | "true");
                 !is_on && !setting.conditional && !setting.is_hidden()
             }
-            None => self.version < RENAMED_FENCER,
+            None => self.version < FENCER_RENAMED_IN,
         }
     }
 
-    /// A parameter of a `fence_` agent that counts seconds. What is not digits alone is not known.
+    /// Parses a parameter of a `fence_*` agent as seconds. Returns `None` if it is unset, conditional or not a plain
+    /// integer.
     pub fn agent_seconds(
         &self,
         device: &FenceDevice<'c>,

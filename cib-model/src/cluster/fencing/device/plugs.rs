@@ -1,4 +1,4 @@
-//! What devices switch when they fence a node.
+//! Determines the plug (outlet, port or machine) that a device switches to fence a node.
 
 use crate::cib::Setting;
 use crate::cluster::fencing::device::host_list;
@@ -7,20 +7,20 @@ use crate::cluster::{Cluster, HostEntry};
 use crate::facts::{self, TargetSyntax};
 use crate::text::Span;
 
-/// What a device switches when it fences a node: an outlet, a machine.
+/// The outlet, port or machine that a device switches to fence a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Plug<'c> {
-    /// The node as written.
+    /// The node name as written.
     pub node: &'c str,
-    /// What the agent is asked to switch.
+    /// The plug name that is passed to the agent.
     pub name: &'c str,
-    /// Where that stands.
+    /// The span of the plug name.
     pub span: Span,
 }
 
 impl<'c> Cluster<'c> {
-    /// What a device switches for which node, where the file says so: in `pcmk_host_map`, in the agent's own list, or in
-    /// `plug` for its only target.
+    /// Returns a device's plug for each node, from `pcmk_host_map`, the agent's own host list, or `plug` if there is
+    /// only one target.
     pub fn plugs(&self, device: &FenceDevice<'c>) -> Vec<Plug<'c>> {
         if device.targets == Targets::Unknown {
             return Vec::new();
@@ -28,12 +28,12 @@ impl<'c> Cluster<'c> {
         let certain = |setting: &Setting<'c>| !setting.conditional && !setting.is_hidden();
         let list = device.known.and_then(|agent| agent.targets);
         if let Some(list) = list {
-            // An agent of cluster-glue never sees the map.
+            // A cluster-glue agent never receives `pcmk_host_map`.
             let own = self.device_parameter(device, list.name).filter(certain);
             let own = own.filter(|_| list.syntax == TargetSyntax::HostDomain);
             return own.map_or_else(Vec::new, |list| {
                 let entries = host_list::host_domain_entries(list.value.as_str());
-                plugs(list, &entries)
+                plugs_from_entries(list, &entries)
             });
         }
         if !device.agent().starts_with("fence_") {
@@ -56,12 +56,14 @@ impl<'c> Cluster<'c> {
             .filter(certain);
         map.map_or_else(Vec::new, |map| {
             let entries = host_list::host_map_entries(map.value.as_str(), self.version);
-            plugs(map, &entries)
+            plugs_from_entries(map, &entries)
         })
     }
 
-    /// What the agent is told to switch when a node is fenced: what the device always switches, else what its lists
-    /// call the node. None where that is the node's own name, or where the agent is told nothing but that.
+    /// Returns the plug that a device switches to fence `node`: its fixed plug, or else the node's entry in its host
+    /// map.
+    ///
+    /// Returns `None` if the agent receives only the node's name.
     pub fn plug(&self, device: &FenceDevice<'c>, node: &str) -> Option<&'c str> {
         if let Some(fixed) = self.fixed_plug(device) {
             return Some(fixed.value.as_str());
@@ -71,12 +73,12 @@ impl<'c> Cluster<'c> {
         plug.map(|plug| plug.name)
     }
 
-    /// The plug that the device switches whoever is to be fenced.
+    /// Returns the plug parameter that a device uses regardless of the target.
     ///
-    /// Pacemaker supplies one parameter, `port` or what `pcmk_host_argument` names, unless it is set; with `none` it
-    /// supplies nothing. Of `port` and `plug` an agent takes the one that it reads last, and that is `plug` (tried with
-    /// a live fencer of 2.1.5 and fence-agents 4.12.1). The word `dynamic` is meant to stand for the target. Some agents
-    /// have a parameter that wins over both.
+    /// Pacemaker passes the target in `port`, or in the parameter that `pcmk_host_argument` names, unless that
+    /// parameter is already set. With `none`, it passes nothing. Of `port` and `plug`, an agent uses the one that it
+    /// reads last, which is `plug` (tested with a live 2.1.5 fencer and fence-agents 4.12.1). The value `dynamic` is a
+    /// placeholder for the target. Some agents have their own parameter that overrides both.
     pub fn fixed_plug(&self, device: &FenceDevice<'c>) -> Option<Setting<'c>> {
         if !device.agent().starts_with("fence_") {
             return None;
@@ -99,7 +101,7 @@ impl<'c> Cluster<'c> {
     }
 }
 
-fn plugs<'c>(setting: Setting<'c>, entries: &[HostEntry<'c>]) -> Vec<Plug<'c>> {
+fn plugs_from_entries<'c>(setting: Setting<'c>, entries: &[HostEntry<'c>]) -> Vec<Plug<'c>> {
     let plug = |entry: &HostEntry<'c>| {
         Some(Plug {
             node: entry.host,

@@ -1,4 +1,4 @@
-//! Whom a device can fence, from the parameters of Pacemaker and of the agent.
+//! Determines the targets of a fence device from the `pcmk_host_*` parameters and the agent's own parameters.
 
 use std::ops::Range;
 
@@ -10,17 +10,18 @@ use crate::facts::{Agent, FenceAction, FenceAgent, TargetSyntax};
 use crate::text::hash::HashMap;
 use crate::value::Version;
 
-pub(in crate::cluster::fencing) struct TargetSource<'d, 'c> {
+pub(in crate::cluster::fencing) struct TargetResolver<'d, 'c> {
     pub(in crate::cluster::fencing) resource: &'d ResolvedPrimitive<'c>,
     pub(in crate::cluster::fencing) version: Version,
 }
 
-impl<'c> TargetSource<'_, 'c> {
+impl<'c> TargetResolver<'_, 'c> {
     fn parameter(&self, name: &str) -> Option<Setting<'c>> {
         self.resource.parameter(name)
     }
 
-    /// `daemons/fenced/fenced_commands.c`: `target_list_type` and `can_fence_host_with_device`.
+    /// Determines the targets as `target_list_type` and `can_fence_host_with_device` in
+    /// `daemons/fenced/fenced_commands.c` do.
     pub(in crate::cluster::fencing) fn targets(
         &self,
         agent: &str,
@@ -42,7 +43,13 @@ impl<'c> TargetSource<'_, 'c> {
         match check.as_deref() {
             None if has_list => self.static_targets(list, map),
             None if agent == "fence_watchdog" => Targets::Unknown,
-            None if self.resource.known_agent().is_some_and(is_never_asked) => Targets::Any,
+            None if self
+                .resource
+                .known_agent()
+                .is_some_and(lacks_list_and_status) =>
+            {
+                Targets::Any
+            }
             None => self.agent_targets(known),
             Some("static-list") => self.static_targets(list, map),
             Some("dynamic-list") if map.is_none() => self.agent_targets(known),
@@ -54,8 +61,10 @@ impl<'c> TargetSource<'_, 'c> {
 
     fn static_targets(&self, list: Option<Setting<'c>>, map: Option<Setting<'c>>) -> Targets<'c> {
         let in_list = |list: Setting<'c>| {
-            let entries = host_list::each_host_list_entry(list.value.as_str());
-            let mut targets: Vec<_> = entries.map(|entry| target(list, &entry)).collect();
+            let entries = host_list::iter_host_list(list.value.as_str());
+            let mut targets: Vec<_> = entries
+                .map(|entry| target_from_entry(list, &entry))
+                .collect();
             targets.shrink_to_fit();
             targets
         };
@@ -70,19 +79,19 @@ impl<'c> TargetSource<'_, 'c> {
                 let known = listed.get(&entry.host.to_ascii_lowercase());
                 match known.and_then(|at| targets.get_mut(*at)) {
                     Some(known) => known.plug = entry.plug,
-                    None => targets.push(target(map, entry)),
+                    None => targets.push(target_from_entry(map, entry)),
                 }
             }
         }
         Targets::Known(targets)
     }
 
-    /// What the agent's own list says, where the parameter that it prints is known.
+    /// Predicts the output of the agent's `list` action, if the agent is known to print one of its parameters.
     fn agent_targets(&self, known: Option<&FenceAgent>) -> Targets<'c> {
         let Some(parameter) = known.and_then(|agent| agent.targets) else {
             return Targets::Unknown;
         };
-        // Without its list the agent does not even start: whom the device was meant for is not known.
+        // Without this parameter the agent does not even start, so the intended targets are unknown.
         let Some(setting) = self.parameter(parameter.name) else {
             return Targets::Unknown;
         };
@@ -94,36 +103,42 @@ impl<'c> TargetSource<'_, 'c> {
             TargetSyntax::Host | TargetSyntax::Hosts => host_list::host_list_entries(text),
             TargetSyntax::HostDomain => host_list::host_domain_entries(text),
         };
-        // The fencer reads what the agent prints as it reads pcmk_host_list.
+        // The fencer parses the agent's output like `pcmk_host_list`.
         let as_read = |entry: HostEntry<'c>| {
             let read = host_list::host_list_entries(entry.host).into_iter();
             read.map(move |read| HostEntry {
                 plug: entry.plug,
-                host_range: offset(entry.host_range.start, &read.host_range),
+                host_range: shift_range(entry.host_range.start, &read.host_range),
                 range: entry.range.clone(),
                 host: read.host,
             })
         };
         let entries: Vec<_> = entries.into_iter().flat_map(as_read).collect();
-        // When nothing is listed the fencer asks the agent for the status of whoever is to be fenced.
+        // If the list is empty, the fencer runs the agent's `status` action for the target instead.
         if entries.is_empty() {
             return Targets::Unknown;
         }
-        Targets::Known(entries.iter().map(|entry| target(setting, entry)).collect())
+        Targets::Known(
+            entries
+                .iter()
+                .map(|entry| target_from_entry(setting, entry))
+                .collect(),
+        )
     }
 }
 
-/// An agent that has neither a list nor a status to ask for is taken to fence any node.
-fn is_never_asked(agent: &Agent) -> bool {
+/// Returns whether the agent has neither a `list` nor a `status` action. The fencer then assumes that it can fence any
+/// node.
+fn lacks_list_and_status(agent: &Agent) -> bool {
     let answers = [FenceAction::List, FenceAction::Status];
     !answers.iter().any(|action| agent.can(action.name()))
 }
 
-fn offset(by: usize, range: &Range<usize>) -> Range<usize> {
+fn shift_range(by: usize, range: &Range<usize>) -> Range<usize> {
     by + range.start..by + range.end
 }
 
-fn target<'c>(setting: Setting<'c>, entry: &HostEntry<'c>) -> Target<'c> {
+fn target_from_entry<'c>(setting: Setting<'c>, entry: &HostEntry<'c>) -> Target<'c> {
     Target {
         name: entry.host,
         plug: entry.plug,

@@ -1,22 +1,25 @@
-//! Which daemons of libvirt the URIs of fence devices lead to.
+//! Matches the URIs of fence devices with libvirt daemons.
 
 use crate::cluster::{Cluster, HypervisorUri};
 use crate::input::{Companions, InFile};
 use crate::libvirt::{LibvirtdConf, UriPart, is_loopback};
 use crate::text::Span;
 
-/// The URIs that may lead to a daemon.
+/// The hypervisor URIs that may connect to one libvirt daemon.
 #[derive(Debug, Clone)]
 pub struct UrisTo<'v, 'c>(Vec<HypervisorUri<'v, 'c>>);
 
 impl<'v, 'c> UrisTo<'v, 'c> {
-    /// All of them.
+    /// Returns all URIs that may connect to the daemon.
     pub fn all(&self) -> &[HypervisorUri<'v, 'c>] {
         &self.0
     }
 
-    /// Those that are certainly at odds with the daemon, where `are` says which are if they lead to it: all that are
-    /// where there is one host, and where there are several only if every URI is, because the daemon is on one of them.
+    /// Returns the URIs that definitely conflict with the daemon's settings. `are` tests one URI, assuming that it
+    /// connects to this daemon.
+    ///
+    /// If the URIs name several hosts, it is unknown which one runs the daemon, so the result is empty unless every URI
+    /// conflicts.
     pub fn at_odds(
         &self,
         are: impl Fn(&HypervisorUri<'v, 'c>) -> bool,
@@ -34,17 +37,18 @@ impl<'v, 'c> UrisTo<'v, 'c> {
 }
 
 impl<'c> Companions<'c> {
-    /// The daemons that may listen on the network.
+    /// Returns the libvirt daemons that may listen on the network.
     pub fn network_daemons(&self) -> impl Iterator<Item = &InFile<LibvirtdConf<'c>>> {
         self.daemons.iter().filter(|daemon| daemon.it.may_listen())
     }
 }
 
 impl<'c> Cluster<'c> {
-    /// The URIs that may lead to the daemon with this file: those that name the address at which it listens, if any do,
-    /// else all that lead to another host. None where some device does not show its URI.
+    /// Returns the URIs that may connect to the daemon with this configuration, or `None` if a device's URI is hidden.
+    ///
+    /// These are the URIs that name its `listen_addr` or, if none does, all URIs with a remote host.
     pub fn uris_to(&self, conf: &LibvirtdConf<'_>) -> Option<UrisTo<'_, 'c>> {
-        if self.hides_a_uri() {
+        if self.has_hidden_uri() {
             return None;
         }
         let leads_there = |uri: &HypervisorUri<'_, 'c>| uri.remote_host().is_some();
@@ -62,7 +66,7 @@ impl<'c> Cluster<'c> {
         }))
     }
 
-    fn hides_a_uri(&self) -> bool {
+    fn has_hidden_uri(&self) -> bool {
         let devices = self.fence_devices().iter();
         let mut settings =
             devices.flat_map(|device| self.possible_parameters(&device.resource, "hypervisor_uri"));
@@ -71,7 +75,7 @@ impl<'c> Cluster<'c> {
 }
 
 impl HypervisorUri<'_, '_> {
-    /// The host that it names over the network, unless that is the machine which it is used on.
+    /// Returns the URI's host if the transport uses the network and the host is not a loopback address.
     pub fn remote_host(&self) -> Option<&str> {
         let uri = self.uri.as_ref().ok()?;
         let host = uri.host.as_ref()?.text;
@@ -79,31 +83,31 @@ impl HypervisorUri<'_, '_> {
         (is_network && !is_loopback(host)).then_some(host)
     }
 
-    /// Whether it goes over that transport; case does not count.
+    /// Returns whether the URI uses this transport, ignoring case.
     pub fn goes_over(&self, transport: &str) -> bool {
         let uri = self.uri.as_ref();
         uri.is_ok_and(|uri| uri.transport_name().eq_ignore_ascii_case(transport))
     }
 
-    /// Where the transport stands, else the host that implies it, else the whole URI.
+    /// Returns the span of the transport, or else of the host that implies it, or else of the whole URI.
     pub fn transport_span(&self) -> Span {
         let uri = self.uri.as_ref().ok();
         self.part_span(uri.and_then(|uri| uri.written_transport.as_ref().or(uri.host.as_ref())))
     }
 
-    /// Where the host stands, else the whole URI.
+    /// Returns the span of the host, or else of the whole URI.
     pub fn host_span(&self) -> Span {
         let uri = self.uri.as_ref().ok();
         self.part_span(uri.and_then(|uri| uri.host.as_ref()))
     }
 
-    /// Where the port stands, else the host.
+    /// Returns the span of the port, or else of the host.
     pub fn port_span(&self) -> Span {
         let uri = self.uri.as_ref().ok();
         self.part_span(uri.and_then(|uri| uri.port.as_ref().or(uri.host.as_ref())))
     }
 
-    /// Whether it has a parameter of that name.
+    /// Returns whether the URI has a query parameter with this name.
     pub fn has_parameter(&self, name: &str) -> bool {
         let uri = self.uri.as_ref();
         uri.is_ok_and(|uri| {
@@ -118,11 +122,11 @@ impl HypervisorUri<'_, '_> {
         span.unwrap_or_else(|| self.setting.value.span())
     }
 
-    /// The port that it leads to: the one written, else that of its transport.
+    /// Returns the URI's explicit port, or else the default port of its transport.
     pub fn port(&self) -> Option<u16> {
         let uri = self.uri.as_ref().ok()?;
         let written = uri.port.as_ref().and_then(|port| port.text.parse().ok());
-        // libvirt takes 0 for none.
+        // libvirt treats port 0 as unset.
         written.filter(|port| *port != 0).or(uri.transport()?.port)
     }
 }
@@ -143,7 +147,7 @@ mod tests {
     }
 
     #[test]
-    fn the_uris_to_a_daemon_are_those_that_name_its_address() {
+    fn selects_uris_by_listen_address() {
         let uris = |conf: &str| -> Option<Vec<String>> {
             let uris = [
                 "lxc+ssh://root@h1/",

@@ -1,4 +1,4 @@
-//! What fence devices call the domains that they stop.
+//! Determines which libvirt domains the fence devices stop.
 
 use crate::cib::Setting;
 use crate::cluster::fencing::device::host_list::HostEntry;
@@ -7,28 +7,28 @@ use crate::input::{Companions, InFile};
 use crate::libvirt::Domain;
 use crate::text::Span;
 
-/// A domain of libvirt that a device stops for a node.
+/// A libvirt domain that a device stops to fence a node.
 #[derive(Debug, Clone)]
 #[doc(alias = "FencedMachine")]
 pub struct FencedDomain<'v, 'c> {
     /// The device.
     pub device: &'v FenceDevice<'c>,
-    /// The node that is fenced so, as the device's list names it.
+    /// The fenced node, as the device's host list names it.
     pub node: &'c str,
-    /// What libvirt is asked for: a name or a UUID.
+    /// The name or UUID that is passed to libvirt.
     pub domain: &'c str,
-    /// Where that stands.
+    /// The span of the domain name.
     pub span: Span,
 }
 
 impl<'c> Companions<'c> {
-    /// The domains that libvirt takes for the one called so.
+    /// Returns the domain definitions that libvirt would find under this name or UUID.
     pub fn domains_called(&self, called: &str) -> impl Iterator<Item = &InFile<Domain<'c>>> {
         let domains = self.domains.iter();
         domains.filter(move |domain| domain.it.is_called(called))
     }
 
-    /// The domains that are none of these machines.
+    /// Returns the domain definitions that none of `machines` refers to.
     pub fn domains_without(&self, machines: &[FencedDomain<'_, '_>]) -> Vec<&InFile<Domain<'c>>> {
         let is_one = |domain: &InFile<Domain<'c>>| {
             machines
@@ -43,8 +43,11 @@ impl<'c> Companions<'c> {
 }
 
 impl<'c> Cluster<'c> {
-    /// Whether a `fence_virsh` tells the `virsh` that it runs on the hypervisor which libvirt to ask: the variable stands
-    /// in its own options of ssh, with the shell that they start (tried with fence-agents 4.12.1). Sudo would clear it.
+    /// Returns whether a `fence_virsh` device sets `LIBVIRT_DEFAULT_URI` for the `virsh` that it runs on the
+    /// hypervisor.
+    ///
+    /// The variable must be in `ssh_options`, along with the shell that these start (tested with fence-agents 4.12.1).
+    /// `sudo` would clear it.
     pub fn tells_virsh_where(&self, device: &FenceDevice<'c>) -> bool {
         let options = self.device_parameter(device, "ssh_options");
         let options = options.filter(|options| !options.conditional);
@@ -52,16 +55,16 @@ impl<'c> Cluster<'c> {
             && self.agent_flag(device, &["use_sudo", "sudo"]).is_none()
     }
 
-    /// The domains that the devices stop whose agent fences through libvirt; those that a rule may give them among them.
+    /// Returns the domains that libvirt-based fence devices stop, including those from conditional parameters.
     ///
-    /// `external/libvirt` takes them from its own list, and `pcmk_host_map` never reaches it; the others are given the
-    /// plug that the map has for the node, else the node's name (tried with a live fencer).
+    /// `external/libvirt` uses its own `hostlist`, and never receives `pcmk_host_map`. Other agents receive the node's
+    /// plug from the map, or else the node name (tested with a live fencer).
     pub fn fenced_machines(&self) -> Vec<FencedDomain<'_, 'c>> {
         let lists = self.host_domain_lists();
         let mut machines: Vec<_> = lists
             .flat_map(|(device, setting, entries)| {
                 let machines = entries.into_iter();
-                machines.filter_map(move |entry| listed(device, setting, &entry))
+                machines.filter_map(move |entry| domain_from_host_entry(device, setting, &entry))
             })
             .collect();
         let others = self.fence_devices().iter();
@@ -72,12 +75,13 @@ impl<'c> Cluster<'c> {
                 .filter(is_listed)
                 .is_some_and(|agent| agent.libvirt)
         });
-        machines.extend(others.flat_map(|device| self.plugged(device)));
+        machines.extend(others.flat_map(|device| self.domains_from_plugs(device)));
         machines
     }
 
-    /// The domains that a device is given as plugs: of each target what the file says, else the target's name.
-    fn plugged<'v>(&'v self, device: &'v FenceDevice<'c>) -> Vec<FencedDomain<'v, 'c>> {
+    /// Returns the domains that a device receives as plugs: for each target the configured plug, or else the target's
+    /// name.
+    fn domains_from_plugs<'v>(&'v self, device: &'v FenceDevice<'c>) -> Vec<FencedDomain<'v, 'c>> {
         let plugs = self.plugs(device);
         let is_fixed = self.fixed_plug(device).is_some();
         let machine = |node, domain, span| FencedDomain {
@@ -90,15 +94,15 @@ impl<'c> Cluster<'c> {
         let bare =
             targets.filter(|target| !is_fixed && !plugs.iter().any(|plug| target.is(plug.node)));
         let bare = bare.map(|target| machine(target.name, target.name, target.span));
-        // An agent takes several plugs with commas between.
+        // Agents accept several plugs separated by commas.
         let named = plugs.iter().flat_map(|plug| {
             let names = plug.name.split(',').filter(|name| !name.is_empty());
-            names.map(|name| machine(plug.node, name, part_of(plug, name)))
+            names.map(|name| machine(plug.node, name, span_within_plug(plug, name)))
         });
         bare.chain(named).collect()
     }
 
-    /// Whether all devices that fence through libvirt are known to go through one host.
+    /// Returns whether all libvirt-based fence devices are known to connect to the same host.
     pub fn has_one_hypervisor(&self) -> bool {
         let devices = self.fence_devices().iter();
         let libvirt = devices.filter(|device| device.known.is_some_and(|agent| agent.libvirt));
@@ -108,8 +112,8 @@ impl<'c> Cluster<'c> {
     }
 }
 
-/// Where one of the names of a plug stands; the whole plug where the text writes it with escapes.
-fn part_of(plug: &Plug<'_>, name: &str) -> Span {
+/// Returns the span of one name in a comma-separated plug, or of the whole plug if its source text has escapes.
+fn span_within_plug(plug: &Plug<'_>, name: &str) -> Span {
     if plug.span.len() as usize != plug.name.len() {
         return plug.span;
     }
@@ -117,8 +121,8 @@ fn part_of(plug: &Plug<'_>, name: &str) -> Span {
     plug.span.part(&(start..start + name.len()))
 }
 
-/// The domain of an entry of `hostlist`; what stands alone names both.
-fn listed<'v, 'c>(
+/// Returns the domain of a `hostlist` entry. An entry without a colon names both the node and the domain.
+fn domain_from_host_entry<'v, 'c>(
     device: &'v FenceDevice<'c>,
     setting: Setting<'c>,
     entry: &HostEntry<'c>,
@@ -149,7 +153,7 @@ mod tests {
         )
     }
 
-    /// Node, domain, and what stands at its place.
+    /// Returns the node, the domain and the source text at the span of each fenced domain.
     fn machines(agent: &str, parameters: &[(&str, &str)]) -> Vec<(String, String, String)> {
         let text = format!("<resources>{}</resources>", device("f", agent, parameters));
         let source = SourceFile::new("cib.xml", text);
@@ -180,7 +184,7 @@ mod tests {
     }
 
     #[test]
-    fn the_others_are_given_plugs() {
+    fn other_agents_receive_domains_as_plugs() {
         let map = [("pcmk_host_map", "n1:vm1;n2=a,b"), ("pcmk_host_list", "n3")];
         assert_eq!(
             machines("fence_virsh", &map),

@@ -1,12 +1,14 @@
-//! Nodes that can be fenced only through their own management boards.
+//! Finds nodes that can be fenced only through their own BMC.
 
 use crate::cluster::fencing::Endpoint;
 use crate::cluster::{Cluster, ClusterNode};
 use crate::text::hash::HashMap;
 
 impl<'c> Cluster<'c> {
-    /// The nodes that have an [only board](Self::only_board_of) and no watchdog, each with that board, in the order of the
-    /// document. A board that is the only one of several nodes is not in each of them: these are left out.
+    /// Returns the nodes that [depend on a BMC](Self::only_board_of) and have no watchdog, each with that BMC, in
+    /// document order.
+    ///
+    /// A BMC that several nodes depend on cannot be built into each of them, so these nodes are omitted.
     pub fn own_boards(&self) -> Vec<(&ClusterNode<'c>, Endpoint<'c>)> {
         let most = self.devices.len();
         let mut boards = Vec::with_capacity(most);
@@ -14,7 +16,7 @@ impl<'c> Cluster<'c> {
         is_shared.reserve(most);
         let mut is_any_shared = false;
         for node in self.nodes().unwrap_or_default() {
-            // The other devices of such a node need not be looked at.
+            // If the first device uses a shared BMC, the node's other devices need not be checked.
             let begins_with_shared = is_any_shared
                 && self
                     .first_endpoint_for(node)

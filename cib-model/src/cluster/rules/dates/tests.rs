@@ -18,7 +18,7 @@ fn spec<'a>(parts: &[(&str, &'a str)]) -> DateParts<'a> {
 }
 
 #[test]
-fn days_that_no_calendar_has_are_not_possible() {
+fn detects_impossible_calendar_days() {
     let possible = |parts: &[(&str, &str)]| spec(parts).has_possible_day();
     assert!(possible(&[]));
     assert!(possible(&[
@@ -40,7 +40,7 @@ fn days_that_no_calendar_has_are_not_possible() {
 }
 
 #[test]
-fn a_length_of_time_is_that_of_the_shortest_part() {
+fn shortest_unit_determines_minimum_duration() {
     let stretch = |parts: &[(&str, &str)]| spec(parts).shortest_stretch();
     let days = |days: u64| Some(Duration::from_seconds(days * 86_400));
     assert_eq!(stretch(&[("months", "6"), ("weekdays", "6-7")]), days(2));
