@@ -1,8 +1,9 @@
 //! The elements of a CIB as written, and how to read, write and edit them.
 //!
-//! One model serves both directions: a value that was read has a span, a value that was built has none, and the two are equal if
-//! their texts are. Parsing drops nothing. Unknown elements and attributes are kept in [`Extra`], as a flat list so that deep
-//! nesting cannot overflow the stack. [`Edits`] changes a document as text, and keeps every other byte.
+//! The same types are used for reading and writing: a parsed value has a span, a value built in code has none, and the
+//! two are equal if their texts are. Parsing drops nothing. Unknown elements and attributes are kept in [`Extra`], as a
+//! flat list so that deep nesting cannot overflow the stack. [`Edits`] changes a document as text, and keeps every
+//! other byte.
 //!
 //! ```
 //! use cib_model::{SourceFile, parse};

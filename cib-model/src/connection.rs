@@ -30,9 +30,9 @@ use crate::text::quote_value;
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Defect {
-    /// The index of the parameter among those that were checked; 0 for a URI that was checked alone.
+    /// The index of the parameter in the checked list, or 0 if only a URI was checked.
     pub parameter: usize,
-    /// The wrong bytes of the value.
+    /// The byte range of the mistake within the value.
     pub range: Range<usize>,
     /// The part of the connection that is wrong.
     pub kind: DefectKind,
@@ -40,9 +40,9 @@ pub struct Defect {
     pub is_fatal: bool,
     /// The mistake and its consequence, to follow the name of the parameter: "has a relative path: ...".
     pub problem: String,
-    /// The action that corrects it.
+    /// Advice on how to correct the mistake.
     pub help: String,
-    /// The text to write instead of `range`, if that alone corrects it.
+    /// The replacement text for `range`, if that is enough to correct the mistake.
     pub replacement: Option<String>,
 }
 
@@ -88,18 +88,18 @@ impl Defect {
         }
     }
 
-    /// Marks a defect with which the device may still work.
+    /// Marks the defect as non-fatal: the device may still work.
     fn not_fatal(mut self) -> Self {
         self.is_fatal = false;
         self
     }
 
-    fn replaced_by(mut self, text: impl Into<String>) -> Self {
+    fn with_replacement(mut self, text: impl Into<String>) -> Self {
         self.replacement = Some(text.into());
         self
     }
 
-    /// Moves a defect that was found in a part of the value, which starts at `offset`.
+    /// Shifts the range by `offset`, for a defect that was found in a substring of the value.
     fn shifted(mut self, offset: usize) -> Self {
         self.range = self.range.start + offset..self.range.end + offset;
         self
@@ -119,7 +119,7 @@ pub fn uri_defects(uri: &LibvirtUri<'_>) -> Vec<Defect> {
     uri::check(uri)
 }
 
-/// [`defects`] with the metadata that the user supplied for the agent.
+/// Like [`defects`], but with explicit agent metadata, such as that supplied by the user.
 pub(crate) fn defects_with(
     agent: &str,
     metadata: Option<&Agent>,
@@ -151,7 +151,9 @@ fn check_value(agent: &str, metadata: Option<&Agent>, name: &str, value: &str) -
     }
     let defect = match kind {
         // net-snmp accepts a transport before the host: `udp6:[2001:db8::1]`.
-        ConnectionType::Host if parameter("community").is_some() && host::has_prefix(text) => None,
+        ConnectionType::Host if parameter("community").is_some() && host::has_snmp_prefix(text) => {
+            None
+        }
         ConnectionType::Host => host::check(text, HostSyntax::Plain),
         ConnectionType::SshHost => host::check(text, HostSyntax::Ssh),
         ConnectionType::Port => {
@@ -170,7 +172,7 @@ fn check_value(agent: &str, metadata: Option<&Agent>, name: &str, value: &str) -
     defect.map(|defect| defect.shifted(offset))
 }
 
-/// Finds a value with which the agent refuses to work, according to its metadata.
+/// Reports a value that the agent rejects, according to its metadata.
 fn check_metadata(agent: &Agent, name: &str, value: &str) -> Option<Defect> {
     let parameter = agent.parameter_for(name)?;
     let unfit = agent.unfit(parameter, value)?;

@@ -27,10 +27,10 @@ pub use totem::{Generation, Transport};
 use crate::facts::{self, CorosyncKey, CorosyncSection, CorosyncValue};
 use crate::text::{SourceFile, Span};
 
-/// A corosync.conf.
+/// A parsed `corosync.conf`.
 ///
-/// Corosync keeps no sections: it makes every line a name such as `totem.token`, and of a name that is given twice the
-/// last value counts, wherever it stands. Only nodes, interfaces and loggers stay apart.
+/// Corosync flattens the sections into dotted names such as `totem.token`. If a name is set twice, the last value wins,
+/// even across sections. Only nodes, interfaces and loggers are kept separate.
 ///
 /// ```
 /// use cib_model::SourceFile;
@@ -43,60 +43,60 @@ use crate::text::{SourceFile, Span};
 /// ```
 #[derive(Debug)]
 pub struct CorosyncConf<'c> {
-    /// The text.
+    /// The source file that was parsed.
     pub source: &'c SourceFile,
-    /// The first is the file itself.
+    /// All sections. The first is the root, which represents the whole file.
     sections: Vec<Section<'c>>,
     entries: Vec<Entry<'c>>,
-    /// The entry that counts under each name, by its place in `entries`: a file may have very many lines.
+    /// Maps each dotted name to the index of its last entry in `entries`, so that lookups stay fast in large files.
     last: HashMap<String, usize>,
     problems: Vec<Problem>,
 }
 
-/// `name {`, or the file itself.
+/// A `name { ... }` section of `corosync.conf`, or the root section that represents the whole file.
 #[derive(Debug)]
 pub struct Section<'c> {
-    /// The name, empty for the file.
+    /// The section name. Empty for the root.
     pub name: &'c str,
-    /// Where the name stands; for the file, its beginning.
+    /// The span of the name. For the root, the start of the file.
     pub span: Span,
-    /// The name behind those of the sections around it: `totem.interface`.
+    /// The full dotted path, such as `totem.interface`.
     pub path: String,
-    /// The section around it.
+    /// The enclosing section.
     parent: Option<SectionId>,
-    /// Its own lines, by their places among the entries.
-    own: Vec<usize>,
+    /// The indices of the entries directly in this section.
+    entry_indices: Vec<usize>,
 }
 
-/// Which section of a file.
+/// Identifies a section within a [`CorosyncConf`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct SectionId(usize);
 
-/// `key: value`.
+/// A `key: value` line of `corosync.conf`.
 #[derive(Debug, Clone, Copy)]
 pub struct Entry<'c> {
-    /// The key.
+    /// The key, without the section path.
     pub key: &'c str,
-    /// Where the key stands.
+    /// The span of the key.
     pub key_span: Span,
-    /// The value without the blanks around it.
+    /// The value without surrounding whitespace.
     pub value: &'c str,
-    /// Where the value stands; empty behind the colon where there is none.
+    /// The span of the value. If the value is missing, an empty span after the colon.
     pub value_span: Span,
-    /// The section that it is in.
+    /// The section that contains the entry.
     pub section: SectionId,
 }
 
-/// A line, or the lack of one, for which corosync refuses the file.
+/// A syntax error that makes corosync reject the file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Problem {
-    /// What is wrong.
+    /// The kind of syntax error.
     pub kind: ProblemKind,
-    /// The place.
+    /// The location of the error.
     pub span: Span,
 }
 
-/// What is wrong with the form of a corosync.conf.
+/// The kinds of syntax errors in `corosync.conf`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum ProblemKind {
@@ -108,16 +108,16 @@ pub enum ProblemKind {
     /// The file is in UTF-16, as Windows PowerShell writes it.
     #[error("the file is in UTF-16 instead of UTF-8")]
     Utf16,
-    /// A `{` that no `}` belongs to.
+    /// A `{` without a matching `}`.
     #[error("the section is not closed by a `}}` on its own line")]
     Unclosed,
-    /// A `}` that no `{` belongs to.
+    /// A `}` without a matching `{`.
     #[error("the `}}` does not close a section")]
     StrayBrace,
-    /// Something behind a `{`.
+    /// Text follows a `{` on the same line.
     #[error("text after `{{` on the same line")]
     BehindBrace,
-    /// Something beside a `}`.
+    /// A `}` shares its line with other text.
     #[error("`}}` is not on its own line")]
     BesideBrace,
     /// A `{` without a name before it.
@@ -126,19 +126,19 @@ pub enum ProblemKind {
     /// A `:` without a key before it.
     #[error("the line has no key before `:`")]
     NoKey,
-    /// No section, no key, no comment.
+    /// A line that is not a section delimiter, an entry or a comment.
     #[error("the line is neither `key: value` nor the start or end of a section")]
     Neither,
-    /// More than corosync reads of a line.
+    /// A line that exceeds corosync's limit of 510 bytes.
     #[error("the line is longer than 510 bytes")]
     LongLine,
-    /// More than corosync keeps of a name.
+    /// A dotted name that exceeds corosync's limit of 254 bytes.
     #[error("the name is longer than 254 bytes, including the names of its sections")]
     LongName,
-    /// A blank or a letter in a name that corosync has no room for.
+    /// A name contains a character that corosync does not allow, such as a space.
     #[error("the name contains a character other than A-Z, a-z, 0-9, `.`, `_`, `-` and `/`")]
     Character,
-    /// Fewer than three bytes.
+    /// A dotted name that is shorter than three bytes.
     #[error("the name has fewer than three characters")]
     ShortName,
     /// A `logger_subsys` without `subsys`.
@@ -153,7 +153,8 @@ pub enum ProblemKind {
 }
 
 impl ProblemKind {
-    /// Whether it leaves open what belongs to which section, so that nothing can be said of the rest.
+    /// Returns whether the error makes the nesting of sections ambiguous, so that the rest of the file cannot be
+    /// checked.
     pub fn is_structural(self) -> bool {
         matches!(
             self,
@@ -169,87 +170,90 @@ impl ProblemKind {
 }
 
 impl<'c> CorosyncConf<'c> {
-    /// For what corosync refuses the form of the file, in the order of the text.
+    /// Returns the syntax errors that make corosync reject the file, in source order.
     pub fn problems(&self) -> &[Problem] {
         &self.problems
     }
 
-    /// Whether it is clear what belongs to which section.
+    /// Returns whether the nesting of sections is unambiguous, that is, no problem is structural.
     pub fn is_whole(&self) -> bool {
         let mut problems = self.problems.iter();
         !problems.any(|problem| problem.kind.is_structural())
     }
 
-    /// All sections, the file itself first.
+    /// Iterates over all sections, starting with the root.
     pub fn sections(&self) -> impl Iterator<Item = (SectionId, &Section<'c>)> {
         let sections = self.sections.iter().enumerate();
         sections.map(|(at, section)| (SectionId(at), section))
     }
 
-    /// The first section at a path such as `quorum.device`.
+    /// Returns the first section with a path such as `quorum.device`.
     pub fn section(&self, path: &str) -> Option<&Section<'c>> {
         self.sections_at(path).next().map(|(_, section)| section)
     }
 
-    /// All sections at a path.
+    /// Iterates over all sections with this dotted path.
     pub fn sections_at(&self, path: &str) -> impl Iterator<Item = (SectionId, &Section<'c>)> {
         self.sections()
             .filter(move |(_, section)| section.path == path)
     }
 
-    /// All lines with a value.
+    /// Returns all `key: value` entries in source order.
     pub fn entries(&self) -> &[Entry<'c>] {
         &self.entries
     }
 
-    /// The section that an entry is in.
+    /// Returns the section that contains `entry`.
     pub fn section_of(&self, entry: &Entry<'c>) -> Option<&Section<'c>> {
         self.sections.get(entry.section.0)
     }
 
-    /// What counts under a name such as `totem.token`: the last that is given.
+    /// Returns the effective entry for a dotted name such as `totem.token`, which is the last one in the file.
     pub fn value(&self, name: &str) -> Option<&Entry<'c>> {
         self.entries.get(*self.last.get(name)?)
     }
 
-    /// Whether no later line gives the same name another value.
+    /// Returns whether `entry` takes effect, that is, no later line sets the same name.
     pub fn counts(&self, entry: &Entry<'c>) -> bool {
         let Some(section) = self.section_of(entry) else {
             return false;
         };
-        let last = self.value(&section.name_of(entry.key));
+        let last = self.value(&section.dotted_name(entry.key));
         last.is_some_and(|last| last.key_span == entry.key_span)
     }
 
-    /// The number that counts under a name; none where it is absent or corosync would not take it.
+    /// Returns the effective value of `name` as a number, or `None` if it is absent or invalid.
     pub fn number(&self, name: &str) -> Option<u64> {
         self.value(name)?.number()
     }
 
-    /// Whether a switch such as `quorum.two_node` is on: a number other than zero.
+    /// Returns whether a flag such as `quorum.two_node` is set to a nonzero number.
     pub fn is_on(&self, name: &str) -> bool {
         self.number(name).is_some_and(|number| number > 0)
     }
 
-    /// What is known of the section that an entry is in.
+    /// Looks up the section that contains `entry` in the table of known corosync sections.
     pub fn known_section(&self, entry: &Entry<'c>) -> Option<&'static CorosyncSection> {
         facts::corosync_section(&self.section_of(entry)?.path)
     }
 
-    /// What is known of the key of an entry.
+    /// Looks up the key of `entry` in the table of known corosync keys.
     pub fn known_key(&self, entry: &Entry<'c>) -> Option<&'static CorosyncKey> {
         self.known_section(entry)?.key(entry.key)
     }
 
-    /// The lines of one section, without those of the sections in it.
+    /// Iterates over the entries directly in `section`, without those of nested sections.
     fn entries_in(&self, section: SectionId) -> impl DoubleEndedIterator<Item = &Entry<'c>> {
-        let own = self.sections.get(section.0).map(|section| &section.own);
+        let own = self
+            .sections
+            .get(section.0)
+            .map(|section| &section.entry_indices);
         let own = own.into_iter().flatten();
         own.filter_map(|at| self.entries.get(*at))
     }
 
-    /// The last entry with this key in one of these sections, which are in the order of the text.
-    fn last_in(&self, sections: &[SectionId], key: &str) -> Option<&Entry<'c>> {
+    /// Returns the last entry with this key in `sections`, which must be in source order.
+    fn last_entry_in(&self, sections: &[SectionId], key: &str) -> Option<&Entry<'c>> {
         let sections = sections.iter().rev();
         let mut entries = sections.flat_map(|section| self.entries_in(*section).rev());
         entries.find(|entry| entry.key == key)
@@ -257,8 +261,8 @@ impl<'c> CorosyncConf<'c> {
 }
 
 impl Section<'_> {
-    /// The name under which corosync keeps a key of the section.
-    fn name_of(&self, key: &str) -> String {
+    /// Returns the dotted name of `key` in this section, such as `totem.token`.
+    fn dotted_name(&self, key: &str) -> String {
         match self.path.as_str() {
             "" => key.to_owned(),
             path => format!("{path}.{key}"),
@@ -267,7 +271,7 @@ impl Section<'_> {
 }
 
 impl Entry<'_> {
-    /// The value as a number, as corosync reads one.
+    /// Parses the value as a number, as corosync does.
     pub fn number(&self) -> Option<u64> {
         let any = CorosyncValue::Number {
             least: 0,
@@ -276,7 +280,7 @@ impl Entry<'_> {
         any.allows(self.value).then(|| self.value.parse().ok())?
     }
 
-    /// Whether the value was hidden before the file was given away.
+    /// Returns whether the value was masked with `***` before the file was shared.
     pub fn is_hidden(&self) -> bool {
         self.value.starts_with("***")
     }

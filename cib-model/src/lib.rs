@@ -1,4 +1,4 @@
-//! A typed model of Pacemaker's configuration, the CIB, in which every value knows its span in the source.
+//! A typed model of Pacemaker's configuration, the CIB, in which every value has its span in the source.
 //!
 //! [`parse`] reads a document and drops nothing. [`Cluster`] interprets it as Pacemaker does. This crate does no I/O and reports
 //! no findings: those come from the crate `cib-rules`.

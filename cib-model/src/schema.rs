@@ -34,10 +34,10 @@ pub use violation::{Owner, Problem, Related, RelatedRole, SchemaRange, Violation
 use crate::cib::Parsed;
 use crate::facts::Schema;
 
-/// What `schema` does not allow of a document, in the order of the document. Nothing if the document is valid.
+/// Returns all violations of `schema` in document order. The list is empty if the document is valid.
 ///
-/// One mistake is one violation, at its cause. A section of a configuration is judged as that section; what it refers to
-/// may then be in another.
+/// Each mistake is reported once, at its cause. A single section is validated on its own, and may refer to ids in other
+/// sections.
 ///
 /// ```
 /// use cib_model::schema::{Problem, validate};
@@ -55,17 +55,17 @@ pub fn validate<'a>(parsed: &Parsed<'a>, schema: &Schema) -> Vec<Violation<'a>> 
     validate::validate(&parsed.text(), schema)
 }
 
-/// Whether a document is valid by `schema`: as [`validate`], but quicker where it is not.
+/// Returns whether the document is valid against `schema`. Faster than [`validate`] for invalid documents.
 pub fn is_valid(parsed: &Parsed<'_>, schema: &Schema) -> bool {
     validate::is_valid(&parsed.text(), schema)
 }
 
-/// Whether some version of the schema has an element of that name.
+/// Returns whether any schema version has an element with this name.
 pub fn is_element(name: &str) -> bool {
     grammar::tag(name).is_some()
 }
 
-/// The names of all elements that some version of the schema has.
+/// Iterates over the element names of all schema versions.
 pub fn element_names() -> impl Iterator<Item = &'static str> {
     grammar::names()
 }

@@ -27,28 +27,28 @@ pub use ncname::{is_ncname, is_ncname_character, is_ncname_start};
 pub use range::NumberRange;
 pub use score::Score;
 
-/// A type that Pacemaker gives to the text of an attribute.
+/// A type that Pacemaker parses an attribute value as, such as a score or a duration.
 pub trait Scalar {
-    /// What the text means.
+    /// The result of parsing.
     type Value;
 
-    /// Reads the text.
+    /// Parses `text` as Pacemaker does.
     ///
     /// # Errors
     ///
-    /// [`InvalidValue`] where Pacemaker would not take the text.
+    /// Returns [`InvalidValue`] if Pacemaker would reject the text.
     fn read(text: &str) -> Result<Self::Value, InvalidValue>;
 }
 
-/// A text that Pacemaker does not accept as the type that it expects.
+/// The error for a text that Pacemaker cannot parse as the expected type.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("is not {expected}")]
 pub struct InvalidValue {
-    /// What was expected, in words: "a boolean (true or false)".
+    /// A description of the expected type, such as "a boolean (true or false)".
     pub expected: &'static str,
 }
 
-/// Any text.
+/// The attribute type that accepts any text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Text {}
 
@@ -90,7 +90,7 @@ impl Scalar for IdRef {
     }
 }
 
-/// true, on, yes, y, 1 or false, off, no, n, 0, in any case.
+/// A boolean: `true`, `on`, `yes`, `y`, `1` or `false`, `off`, `no`, `n`, `0`, case-insensitive.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Boolean {}
 
@@ -111,7 +111,7 @@ impl Scalar for Boolean {
     }
 }
 
-/// A whole number; text behind it is ignored.
+/// An integer. Trailing text is ignored.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Integer {}
 
@@ -129,13 +129,13 @@ impl Scalar for Integer {
     }
 }
 
-/// How much of something a node has or a resource needs: a whole number of the size of an `int`; text behind it is
-/// ignored. INFINITY is none (`lib/pacemaker/pcmk_sched_utilization.c`; tried with `crm_simulate`).
+/// A utilization value: an integer in the range of a C `int`. Trailing text is ignored, and `INFINITY` is invalid
+/// (`lib/pacemaker/pcmk_sched_utilization.c`; tested with `crm_simulate`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Amount {}
 
 impl Amount {
-    /// Whether a text that is read says nothing but what is read: `4G` is read as 4.
+    /// Returns whether `text` is a plain integer in range. `4G` is not: Pacemaker reads it as 4.
     pub fn is_literal(text: &str) -> bool {
         text.trim_ascii_start().parse::<i32>().is_ok()
     }
@@ -153,7 +153,7 @@ impl Scalar for Amount {
     }
 }
 
-/// A share of a whole, written with `%`. The value counts whole percents.
+/// A percentage such as `80%`. The fractional part is dropped.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Percentage {}
 
@@ -174,21 +174,22 @@ impl Scalar for Percentage {
     }
 }
 
-/// What must be so before a resource may start, in any case (`lib/pengine/complex.c`, `unpack_requires`).
+/// The meta-attribute `requires`: the condition for starting a resource. Case-insensitive (`lib/pengine/complex.c`,
+/// `unpack_requires`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Requires {
-    /// Nothing at all.
+    /// The resource can always start.
     Nothing,
-    /// A majority of the cluster's nodes.
+    /// The partition must have quorum.
     Quorum,
-    /// That, and every lost node was fenced.
+    /// Quorum is required, and all failed nodes must have been fenced.
     Fencing,
-    /// That, and the node was let in again.
+    /// Like `Fencing`, and the node must also have been unfenced.
     Unfencing,
 }
 
 impl Requires {
-    /// The words for them.
+    /// The valid values, in the order of the variants.
     pub const NAMES: [&str; 4] = ["nothing", "quorum", "fencing", "unfencing"];
 }
 
@@ -210,12 +211,12 @@ impl Scalar for Requires {
     }
 }
 
-/// What a resource is asked to be.
+/// The role of a resource, as in `target-role` or a constraint.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Role {
     /// Not running.
     Stopped,
-    /// Running, in whichever role the rest decides.
+    /// Running, in any role.
     Started,
     /// Running as an ordinary instance of a promotable clone; `Slave` before Pacemaker 2.1.
     Unpromoted,
@@ -239,19 +240,19 @@ impl Scalar for Role {
     }
 }
 
-/// A release of Pacemaker, or a `crm_feature_set`: three numbers, of which the missing ones are 0.
+/// A Pacemaker release or `crm_feature_set`, such as 2.1.5. Missing components are 0.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
-    /// The first number.
+    /// The major version: 2 in 2.1.5.
     pub major: u16,
-    /// The second number.
+    /// The minor version: 1 in 2.1.5.
     pub minor: u16,
-    /// The third number.
+    /// The patch level: 5 in 2.1.5.
     pub patch: u16,
 }
 
 impl Version {
-    /// The version `major.minor.patch`.
+    /// Creates the version `major.minor.patch`.
     pub const fn new(major: u16, minor: u16, patch: u16) -> Self {
         Self {
             major,
@@ -270,7 +271,7 @@ impl fmt::Display for Version {
 impl Scalar for Version {
     type Value = Self;
 
-    /// The numbers at the start; what a distribution adds behind them (`2.1.5-1.el9`) is ignored.
+    /// Parses the leading numbers, ignoring a distribution's suffix as in `2.1.5-1.el9`.
     fn read(text: &str) -> Result<Self, InvalidValue> {
         let end = text
             .find(|c: char| !c.is_ascii_digit() && c != '.')
@@ -295,7 +296,7 @@ impl std::str::FromStr for Version {
     }
 }
 
-/// The whole number with which a text begins.
+/// Parses the integer at the start of `text`, saturating on overflow.
 pub(crate) fn leading_integer(text: &str) -> Option<i64> {
     let text = text.trim_ascii_start();
     let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
@@ -319,7 +320,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn booleans_are_read_in_any_case() {
+    fn parses_booleans_case_insensitively() {
         assert_eq!(Boolean::read("Yes"), Ok(true));
         assert_eq!(Boolean::read("OFF"), Ok(false));
         assert!(Boolean::read("ture").is_err());
@@ -327,7 +328,7 @@ mod tests {
     }
 
     #[test]
-    fn versions_ignore_what_distributions_add() {
+    fn version_ignores_distribution_suffix() {
         assert_eq!(Version::read("2.1.5-1.el9"), Ok(Version::new(2, 1, 5)));
         assert_eq!(Version::read("3.0"), Ok(Version::new(3, 0, 0)));
         assert!(Version::read("x").is_err());
@@ -336,7 +337,7 @@ mod tests {
     }
 
     #[test]
-    fn percentages_need_their_sign() {
+    fn percentage_requires_percent_sign() {
         assert_eq!(Percentage::read("80%"), Ok(80));
         assert_eq!(Percentage::read("12.5%"), Ok(12));
         assert!(Percentage::read("80").is_err());

@@ -31,27 +31,26 @@ pub use xpath::{XpathProblem, xpath_problem, xpath_steps};
 
 use crate::text::{SourceFile, Span, limits};
 
-/// What declares a namespace.
+/// The attribute name that declares an XML namespace.
 const NAMESPACE: &str = "xmlns";
 
-/// White space as XML knows it: a no-break space is text.
+/// The whitespace characters of XML. A no-break space is not one of them.
 pub(crate) const BLANKS: [char; 4] = [' ', '\t', '\r', '\n'];
 
 impl<'a> Document<'a> {
-    /// Parses the text of `source`. A document type declaration is refused: no entity is ever expanded.
+    /// Parses `source`. A document type declaration is rejected, so that no entity is ever expanded.
     pub(crate) fn parse(source: &'a SourceFile) -> Result<Self, Malformed> {
         Self::parse_with(source, roxmltree::ParsingOptions::default())
             .map(|it| Self::new(source, &it))
     }
 
-    /// The name of the first element of a well-formed text.
+    /// Checks that `source` is well-formed, and returns the name of its root element.
     pub(crate) fn check(source: &'a SourceFile) -> Result<&'a str, Malformed> {
         Self::parse(source).map(|document| document.root().tag())
     }
 
-    /// Parses the text of `source`, which may have a document type declaration, as the metadata of agents does. Nothing
-    /// that one names outside the text is read. It may not declare entities: no agent does, and a few of them make a text
-    /// of any size out of a small one.
+    /// Parses `source`, allowing a document type declaration, which agent metadata has. External DTDs are not loaded.
+    /// Entity declarations are rejected: no agent needs them, and they can expand a small text to any size.
     pub(crate) fn parse_with_type_declaration(source: &'a SourceFile) -> Result<Self, XmlError> {
         const ENTITY: &str = "<!ENTITY";
         if let Some(start) = source.text().find(ENTITY) {
@@ -82,7 +81,7 @@ impl<'a> Document<'a> {
         document.map_err(|error| Malformed::new(source, error))
     }
 
-    /// The comments of a well-formed text.
+    /// Parses `source` and returns its XML comments.
     pub(crate) fn comments(source: &'a SourceFile) -> Result<Vec<Comment<'a>>, Malformed> {
         let text = source.text();
         let parsed = Self::parse_with(source, roxmltree::ParsingOptions::default())?;
@@ -105,7 +104,7 @@ impl<'a> Document<'a> {
     }
 }
 
-/// Whether a byte is one of [`BLANKS`].
+/// Returns whether a byte is XML whitespace ([`BLANKS`]).
 pub(crate) fn is_blank(byte: u8) -> bool {
     matches!(byte, b' ' | b'\t' | b'\r' | b'\n')
 }

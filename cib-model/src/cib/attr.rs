@@ -1,4 +1,4 @@
-//! One attribute of one element: its text, its type, its place.
+//! XML attribute values with their type and span.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -9,13 +9,12 @@ use crate::text::{SourceFile, Span};
 use crate::value::{InvalidValue, Scalar, Text};
 use crate::xml::RawAttr;
 
-/// How many bytes usually stand between a name and its value: `="`.
-const GAP: u32 = 2;
+/// The usual number of bytes between an attribute's name and its value: `="`.
+const NAME_VALUE_GAP: u32 = 2;
 
-/// An attribute value: the raw text, the type that Pacemaker gives it, and where it stands.
+/// An attribute value: its text, the type that Pacemaker parses it as, and its span.
 ///
-/// Two attributes are equal when their text is; the place does not count, so a value that was read equals one that
-/// was built.
+/// Equality compares only the text and ignores the span, so a parsed value can equal one built in code.
 ///
 /// ```
 /// use cib_model::cib::Attr;
@@ -27,21 +26,21 @@ const GAP: u32 = 2;
 /// # Ok::<(), cib_model::value::InvalidValue>(())
 /// ```
 pub struct Attr<'a, T = Text> {
-    // A large configuration has hundreds of thousands of these, and room for as many that are absent: each takes two words.
+    // Kept to two machine words: a large configuration has hundreds of thousands of attributes, and as many `None`s.
     content: Content<'a>,
     scalar: PhantomData<fn() -> T>,
 }
 
 #[derive(Clone)]
 enum Content<'a> {
-    /// A value that stands in a text as it is, right behind its name.
+    /// The compact form: an unescaped value in the source, directly after `name="`.
     Plain {
         source: &'a SourceFile,
         start: u32,
         length: u16,
         name_length: u8,
     },
-    /// Every other value, with its places.
+    /// The boxed form for all other values, with explicit spans.
     Other(Box<Other<'a>>),
 }
 
@@ -53,24 +52,24 @@ struct Other<'a> {
 }
 
 impl<'a, T> Attr<'a, T> {
-    /// A value that stands in no text.
+    /// Creates a value that has no span in any source file.
     pub fn new(value: impl Into<Cow<'a, str>>) -> Self {
-        Self::placed(value.into(), Span::NONE, Span::NONE)
+        Self::with_spans(value.into(), Span::NONE, Span::NONE)
     }
 
-    /// An attribute of an element of `source`.
+    /// Converts a parsed XML attribute of `source`.
     pub(crate) fn from_raw(raw: RawAttr<'a>, source: &'a SourceFile) -> Self {
-        match Self::plain(&raw, source) {
+        match Self::try_plain(&raw, source) {
             Some(content) => Self {
                 content,
                 scalar: PhantomData,
             },
-            None => Self::placed(raw.value, raw.name_span, raw.value_span),
+            None => Self::with_spans(raw.value, raw.name_span, raw.value_span),
         }
     }
 
-    /// A value with any places.
-    pub(crate) fn placed(value: Cow<'a, str>, name_span: Span, value_span: Span) -> Self {
+    /// Creates a value with the given spans.
+    pub(crate) fn with_spans(value: Cow<'a, str>, name_span: Span, value_span: Span) -> Self {
         Self {
             content: Content::Other(Box::new(Other {
                 value,
@@ -81,10 +80,10 @@ impl<'a, T> Attr<'a, T> {
         }
     }
 
-    /// None where the attribute is written in another way, or is too long.
-    fn plain(raw: &RawAttr<'a>, source: &'a SourceFile) -> Option<Content<'a>> {
+    /// Returns the compact form, or `None` if the attribute has escapes, has spaces around `=` or is too long.
+    fn try_plain(raw: &RawAttr<'a>, source: &'a SourceFile) -> Option<Content<'a>> {
         let start = raw.value_span.start();
-        let is_usual = start.checked_sub(raw.name_span.end()) == Some(GAP);
+        let is_usual = start.checked_sub(raw.name_span.end()) == Some(NAME_VALUE_GAP);
         (is_usual && matches!(raw.value, Cow::Borrowed(_))).then_some(Content::Plain {
             source,
             start,
@@ -93,7 +92,7 @@ impl<'a, T> Attr<'a, T> {
         })
     }
 
-    /// The value as Pacemaker sees it, entities resolved.
+    /// Returns the value with XML entities resolved.
     pub fn as_str(&self) -> &str {
         match &self.content {
             Content::Plain { source, .. } => {
@@ -104,7 +103,7 @@ impl<'a, T> Attr<'a, T> {
         }
     }
 
-    /// The place of the value, without its quotes; [`Span::NONE`] for one that was built.
+    /// Returns the span of the value without its quotes, or [`Span::NONE`] for a value built in code.
     pub fn span(&self) -> Span {
         match &self.content {
             Content::Plain { start, length, .. } => Span::new(*start, start + u32::from(*length)),
@@ -112,17 +111,20 @@ impl<'a, T> Attr<'a, T> {
         }
     }
 
-    /// The place of the attribute's name.
+    /// Returns the span of the attribute's name.
     pub fn name_span(&self) -> Span {
         match &self.content {
             Content::Plain {
                 start, name_length, ..
-            } => Span::new(start - GAP - u32::from(*name_length), start - GAP),
+            } => Span::new(
+                start - NAME_VALUE_GAP - u32::from(*name_length),
+                start - NAME_VALUE_GAP,
+            ),
             Content::Other(other) => other.name_span,
         }
     }
 
-    /// Where the value stands, or the name where the value is empty: there are no bytes to point at.
+    /// Returns the span to highlight: that of the value, or that of the name if the value is empty.
     pub fn visible_span(&self) -> Span {
         if self.as_str().is_empty() {
             self.name_span()
@@ -131,8 +133,8 @@ impl<'a, T> Attr<'a, T> {
         }
     }
 
-    /// The place of a part of the value. Where the text has escapes, so that bytes of the value are not bytes of the
-    /// text, this is the whole value.
+    /// Returns the span of a byte range of the value. If the value is written with escapes, its offsets do not match
+    /// the source, so the span of the whole value is returned.
     pub fn part(&self, part: &Range<usize>) -> Span {
         if self.is_verbatim() {
             self.span().part(part)
@@ -141,7 +143,7 @@ impl<'a, T> Attr<'a, T> {
         }
     }
 
-    /// Whether the text writes the value without escapes, so that it equals the value byte for byte.
+    /// Returns whether the value is written without escapes, so that it matches the source byte for byte.
     pub fn is_verbatim(&self) -> bool {
         match &self.content {
             Content::Plain { .. } => true,
@@ -151,11 +153,11 @@ impl<'a, T> Attr<'a, T> {
 }
 
 impl<T: Scalar> Attr<'_, T> {
-    /// The value as Pacemaker reads it.
+    /// Parses the value as Pacemaker does.
     ///
     /// # Errors
     ///
-    /// [`InvalidValue`] where Pacemaker would not take it and falls back to a default.
+    /// Returns [`InvalidValue`] if Pacemaker would reject the value and use a default.
     pub fn get(&self) -> Result<T::Value, InvalidValue> {
         T::read(self.as_str())
     }
@@ -197,12 +199,12 @@ mod tests {
     use crate::text::{SourceFile, Span};
 
     #[test]
-    fn an_attribute_takes_two_words_there_or_not() {
+    fn optional_attribute_fits_in_two_words() {
         assert!(size_of::<Option<super::Attr<'_>>>() <= 16);
     }
 
     #[test]
-    fn every_value_and_its_name_have_their_places_however_they_are_written() {
+    fn name_and_value_spans_match_any_syntax() {
         let far = " ".repeat(70_000);
         for (written, value, is_verbatim) in [
             ("id=\"a\"", "a", true),

@@ -1,17 +1,17 @@
-//! Changes of a configuration as changes of its text: which bytes give way to what. Every other byte stays.
+//! Edits a configuration as text, leaving all other bytes unchanged.
 
 mod layout;
 
 use std::ops::Range;
 
-use layout::{Layout, compact};
+use layout::{Layout, join_lines};
 
 use crate::cib::attr::Attr;
 use crate::cib::element::ElementSpans;
 use crate::cib::elements::document::Cib;
 use crate::text::{Edit, SourceFile, Span};
 
-/// Edits of one text, laid out as that text is.
+/// A builder of text edits that follow the indentation and line endings of the source file.
 ///
 /// ```
 /// use cib_model::cib::Edits;
@@ -38,7 +38,7 @@ pub struct Edits<'s> {
 }
 
 impl<'s> Edits<'s> {
-    /// No edits of this text, which `cib` was read from.
+    /// Creates an empty set of edits for `source`, from which `cib` was parsed.
     pub fn new(source: &'s SourceFile, cib: &Cib<'_>) -> Self {
         Self {
             layout: Layout::new(source, cib),
@@ -48,16 +48,16 @@ impl<'s> Edits<'s> {
         }
     }
 
-    /// Gives an attribute another value, between the quotes that it has.
+    /// Replaces an attribute's value, keeping its quotes.
     pub fn set<T>(&mut self, attr: &Attr<'_, T>, value: &str) {
-        let text = self.between_quotes(attr, value);
+        let text = self.escape_for_attribute(attr, value);
         self.replace(attr.span(), text);
     }
 
-    /// Puts a text in the place of some bytes of a value. A value that is written with escapes is written anew.
+    /// Replaces a byte range of an attribute's value. A value that contains escapes is rewritten as a whole.
     pub fn set_part<T>(&mut self, attr: &Attr<'_, T>, part: &Range<usize>, text: &str) {
         if attr.is_verbatim() {
-            let text = self.between_quotes(attr, text);
+            let text = self.escape_for_attribute(attr, text);
             self.replace(attr.part(part), text);
         } else {
             let value = attr.as_str();
@@ -68,21 +68,21 @@ impl<'s> Edits<'s> {
         }
     }
 
-    /// A text as it is written between the quotes that an attribute has.
-    fn between_quotes<T>(&self, attr: &Attr<'_, T>, text: &str) -> String {
+    /// Escapes `text` for the kind of quotes that `attr` uses.
+    fn escape_for_attribute<T>(&self, attr: &Attr<'_, T>, text: &str) -> String {
         let before = attr.span().start().saturating_sub(1);
         let quote = self.layout.slice(Span::new(before, attr.span().start()));
-        escaped(text, if quote == "'" { '\'' } else { '"' })
+        escape_value(text, if quote == "'" { '\'' } else { '"' })
     }
 
-    /// Gives an element an attribute that it does not have.
+    /// Adds an attribute that the element does not have yet.
     pub fn add_attribute(&mut self, place: ElementSpans, name: &str, value: &str) {
-        let behind = place.tag.end();
-        let text = format!(" {name}=\"{}\"", escaped(value, '"'));
-        self.replace(Span::new(behind, behind), text);
+        let tag_end = place.tag.end();
+        let text = format!(" {name}=\"{}\"", escape_value(value, '"'));
+        self.replace(Span::new(tag_end, tag_end), text);
     }
 
-    /// Sets an attribute, whether the element has it or not.
+    /// Sets an attribute's value, adding the attribute if it is missing.
     pub fn set_or_add<T>(
         &mut self,
         place: ElementSpans,
@@ -96,82 +96,82 @@ impl<'s> Edits<'s> {
         }
     }
 
-    /// Puts a text in the place of some bytes.
+    /// Replaces the bytes of `span` with `text`.
     pub fn replace(&mut self, span: Span, text: String) {
         self.changes.push(Edit { span, text });
     }
 
-    /// Gives an attribute another name.
+    /// Renames an attribute.
     pub fn rename_attribute<T>(&mut self, attr: &Attr<'_, T>, name: &str) {
         self.replace(attr.name_span(), name.to_owned());
     }
 
-    /// Takes an attribute out, with the blanks before it.
+    /// Removes an attribute and the whitespace before it.
     pub fn remove_attribute<T>(&mut self, attr: &Attr<'_, T>) {
         let name = attr.name_span().start();
         let before = self.layout.slice(Span::new(0, name));
-        let start = offset(before.trim_end_matches([' ', '\t', '\r', '\n']).len());
+        let start = to_offset(before.trim_end_matches([' ', '\t', '\r', '\n']).len());
         self.replace(Span::new(start, attr.span().end() + 1), String::new());
     }
 
-    /// Gives an element another name, in its start tag and in its end tag.
+    /// Renames an element in both its start tag and its end tag.
     pub fn rename_element(&mut self, place: ElementSpans, name: &str) {
         self.replace(place.tag, name.to_owned());
         let whole = self.layout.slice(place.whole);
         if let Some(end) = whole.rfind("</").filter(|_| !whole.ends_with("/>")) {
-            let start = place.whole.start() + offset(end) + 2;
+            let start = place.whole.start() + to_offset(end) + 2;
             let old = self.layout.slice(place.tag).len();
-            self.replace(Span::new(start, start + offset(old)), name.to_owned());
+            self.replace(Span::new(start, start + to_offset(old)), name.to_owned());
         }
     }
 
-    /// Puts an element in the place of another, laid out as that was.
+    /// Replaces an element with the XML in `element`, keeping the indentation.
     pub fn replace_element(&mut self, place: ElementSpans, element: &str) {
         let text = match self.layout.indent(place.whole.start()) {
-            Some(indent) => self.layout.lines(element, indent),
-            None => compact(element),
+            Some(indent) => self.layout.reindent(element, indent),
+            None => join_lines(element),
         };
         self.replace(place.whole, text);
     }
 
-    /// Adds an element behind all that is in another.
+    /// Appends an element as the last child of `parent`.
     pub fn append(&mut self, parent: ElementSpans, element: String) {
-        put(&mut self.children, parent, element);
+        queue_insertion(&mut self.children, parent, element);
     }
 
-    /// Adds an element before another.
+    /// Inserts an element before `sibling`.
     pub fn insert_before(&mut self, sibling: ElementSpans, element: String) {
-        put(&mut self.siblings, sibling, element);
+        queue_insertion(&mut self.siblings, sibling, element);
     }
 
-    /// Takes an element out, with its line where it has one to itself.
+    /// Removes an element, and also its line if nothing else is on it.
     pub fn remove(&mut self, place: ElementSpans) {
         let span = place.whole;
         let start = match self.layout.indent(span.start()) {
-            Some(indent) if self.ends_line(span.end()) => {
+            Some(indent) if self.is_line_end(span.end()) => {
                 let line = span.start() as usize - indent.len();
-                let before = self.layout.slice(Span::new(0, offset(line)));
+                let before = self.layout.slice(Span::new(0, to_offset(line)));
                 let before = before.strip_suffix('\n').unwrap_or(before);
-                offset(before.strip_suffix('\r').unwrap_or(before).len())
+                to_offset(before.strip_suffix('\r').unwrap_or(before).len())
             }
             _ => span.start(),
         };
         self.replace(Span::new(start, span.end()), String::new());
     }
 
-    fn ends_line(&self, at: u32) -> bool {
+    fn is_line_end(&self, at: u32) -> bool {
         let rest = self.layout.rest(at);
         rest.starts_with('\n') || rest.starts_with("\r\n")
     }
 
-    /// All edits, in the order of the text.
+    /// Returns all edits, sorted by position.
     pub fn finish(mut self) -> Vec<Edit> {
         for (parent, elements) in std::mem::take(&mut self.children) {
-            let edit = self.appended(parent, &elements);
+            let edit = self.append_edit(parent, &elements);
             self.changes.push(edit);
         }
         for (sibling, elements) in std::mem::take(&mut self.siblings) {
-            let edit = self.inserted(sibling, &elements);
+            let edit = self.insert_edit(sibling, &elements);
             self.changes.push(edit);
         }
         self.changes
@@ -179,20 +179,20 @@ impl<'s> Edits<'s> {
         self.changes
     }
 
-    fn appended(&self, parent: ElementSpans, elements: &[String]) -> Edit {
+    fn append_edit(&self, parent: ElementSpans, elements: &[String]) -> Edit {
         let whole = self.layout.slice(parent.whole);
-        let at = |within: usize| offset(parent.whole.start() as usize + within);
-        let own = self.layout.indent(parent.whole.start());
+        let at = |within: usize| to_offset(parent.whole.start() as usize + within);
+        let parent_indent = self.layout.indent(parent.whole.start());
         if let Some(open) = whole.strip_suffix("/>") {
             let open = open.trim_end();
             let end = format!("</{}>", self.layout.slice(parent.tag));
-            let content = match own {
-                Some(own) => format!(
-                    "{}{}{own}",
-                    self.all_lines(elements, own),
+            let content = match parent_indent {
+                Some(parent_indent) => format!(
+                    "{}{}{parent_indent}",
+                    self.format_indented(elements, parent_indent),
                     self.layout.newline()
                 ),
-                None => all_compact(elements),
+                None => format_inline(elements),
             };
             return Edit {
                 span: Span::new(at(open.len()), parent.whole.end()),
@@ -202,13 +202,19 @@ impl<'s> Edits<'s> {
         let end = whole.rfind("</").unwrap_or(whole.len());
         let content = whole[..end].trim_end_matches([' ', '\t', '\r', '\n']);
         let gap = &whole[content.len()..end];
-        let (position, text) = match (gap.rfind('\n'), own) {
-            (Some(line), _) => (content.len(), self.all_lines(elements, &gap[line + 1..])),
-            (None, Some(own)) if is_only_start_tag(content) => {
-                let lines = self.all_lines(elements, own);
-                (end, format!("{lines}{}{own}", self.layout.newline()))
+        let (position, text) = match (gap.rfind('\n'), parent_indent) {
+            (Some(line), _) => (
+                content.len(),
+                self.format_indented(elements, &gap[line + 1..]),
+            ),
+            (None, Some(parent_indent)) if is_only_start_tag(content) => {
+                let lines = self.format_indented(elements, parent_indent);
+                (
+                    end,
+                    format!("{lines}{}{parent_indent}", self.layout.newline()),
+                )
             }
-            (None, _) => (end, all_compact(elements)),
+            (None, _) => (end, format_inline(elements)),
         };
         Edit {
             span: Span::new(at(position), at(position)),
@@ -216,17 +222,17 @@ impl<'s> Edits<'s> {
         }
     }
 
-    fn inserted(&self, sibling: ElementSpans, elements: &[String]) -> Edit {
+    fn insert_edit(&self, sibling: ElementSpans, elements: &[String]) -> Edit {
         let start = sibling.whole.start();
         let text = match self.layout.indent(start) {
             Some(indent) => {
                 let line = |element: &String| {
-                    let lines = self.layout.lines(element, indent);
+                    let lines = self.layout.reindent(element, indent);
                     format!("{lines}{}{indent}", self.layout.newline())
                 };
                 elements.iter().map(line).collect()
             }
-            None => all_compact(elements),
+            None => format_inline(elements),
         };
         Edit {
             span: Span::new(start, start),
@@ -234,29 +240,33 @@ impl<'s> Edits<'s> {
         }
     }
 
-    /// Elements one level below `indent`, each behind a line end.
-    fn all_lines(&self, elements: &[String], indent: &str) -> String {
-        let indent = self.layout.deeper(indent);
+    /// Formats elements one level deeper than `indent`, each on a new line.
+    fn format_indented(&self, elements: &[String], indent: &str) -> String {
+        let indent = self.layout.deeper_indent(indent);
         let line = |element: &String| {
-            let lines = self.layout.lines(element, &indent);
+            let lines = self.layout.reindent(element, &indent);
             format!("{}{indent}{lines}", self.layout.newline())
         };
         elements.iter().map(line).collect()
     }
 }
 
-fn put(at: &mut Vec<(ElementSpans, Vec<String>)>, place: ElementSpans, element: String) {
+fn queue_insertion(
+    at: &mut Vec<(ElementSpans, Vec<String>)>,
+    place: ElementSpans,
+    element: String,
+) {
     match at.iter_mut().find(|(known, _)| known.whole == place.whole) {
         Some((_, elements)) => elements.push(element),
         None => at.push((place, vec![element])),
     }
 }
 
-fn all_compact(elements: &[String]) -> String {
-    elements.iter().map(|element| compact(element)).collect()
+fn format_inline(elements: &[String]) -> String {
+    elements.iter().map(|element| join_lines(element)).collect()
 }
 
-/// Whether an element that is not closed yet has nothing in it: `<a b="1">`.
+/// Returns whether `content` is only a start tag, such as `<a b="1">`.
 fn is_only_start_tag(content: &str) -> bool {
     let mut quote = None;
     let end = content.char_indices().find(|&(_, c)| match quote {
@@ -275,7 +285,7 @@ fn is_only_start_tag(content: &str) -> bool {
     end.is_some_and(|(at, _)| at + 1 == content.len())
 }
 
-fn escaped(value: &str, quote: char) -> String {
+fn escape_value(value: &str, quote: char) -> String {
     let mut text = String::with_capacity(value.len());
     for c in value.chars() {
         match c {
@@ -283,7 +293,7 @@ fn escaped(value: &str, quote: char) -> String {
             '<' => text.push_str("&lt;"),
             '"' if quote == '"' => text.push_str("&quot;"),
             '\'' if quote == '\'' => text.push_str("&apos;"),
-            // Written as they are, these would be read as blanks.
+            // An XML parser would normalize these to spaces if they were not escaped.
             '\t' => text.push_str("&#9;"),
             '\n' => text.push_str("&#10;"),
             '\r' => text.push_str("&#13;"),
@@ -293,6 +303,6 @@ fn escaped(value: &str, quote: char) -> String {
     text
 }
 
-fn offset(at: usize) -> u32 {
+fn to_offset(at: usize) -> u32 {
     u32::try_from(at).unwrap_or(u32::MAX - 1)
 }

@@ -1,4 +1,4 @@
-//! What every element of the model has, and the one way to read and to write it.
+//! The parts common to all CIB elements, and the macros that generate their parsing and writing code.
 
 use crate::cib::attr::Attr;
 use crate::cib::write::Writer;
@@ -6,7 +6,7 @@ use crate::text::{SourceFile, Span};
 use crate::value::Text;
 use crate::xml::{Content, Node, RawAttr};
 
-/// Where an element stands. All places are equal, so that models compare by what they say.
+/// The location of an element in the source. All values compare equal, so that elements are compared by content only.
 #[derive(Clone, Copy)]
 #[doc(alias = "Place")]
 pub struct ElementSpans {
@@ -14,7 +14,7 @@ pub struct ElementSpans {
     pub tag: Span,
     /// From the `<` of the start tag to the `>` of the end tag.
     pub whole: Span,
-    /// How many elements and comments stand before it in its parent: what Pacemaker's patches call `position`.
+    /// The number of sibling elements and comments before this element. Pacemaker's patches call it `position`.
     pub index: u32,
 }
 
@@ -42,47 +42,47 @@ impl std::fmt::Debug for ElementSpans {
     }
 }
 
-/// What stands in an element and has no field of its own: nothing that was read is lost.
+/// The content of an element that has no typed field, kept so that parsing loses nothing.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Extra<'a> {
-    /// Attributes that no version of the schema has here.
+    /// Attributes that no schema version allows on this element.
     pub attributes: Vec<RawAttribute<'a>>,
-    /// Elements that no version of the schema has here, or that stand once too often.
+    /// Child elements that no schema version allows here, or that occur too often.
     pub elements: Vec<RawElement<'a>>,
-    /// Text other than blanks.
+    /// Text content other than whitespace.
     pub text: Vec<Attr<'a>>,
 }
 
-/// An attribute with its name.
+/// An untyped attribute: its name and value.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RawAttribute<'a> {
-    /// The name with its prefix.
+    /// The attribute name, including any namespace prefix.
     pub name: std::borrow::Cow<'a, str>,
-    /// The value.
+    /// The attribute value.
     pub value: Attr<'a>,
 }
 
-/// An element that the model does not know, with all that is in it.
+/// An untyped XML element with all its descendants.
 ///
-/// It is a flat list, so that no depth of nesting costs stack.
+/// It is stored as a flat list, so that deep nesting cannot overflow the stack.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct RawElement<'a> {
-    /// The element itself at depth 0, then those below it in document order.
+    /// The element itself at depth 0, then its descendants in document order.
     pub nodes: Vec<RawNode<'a>>,
 }
 
 /// One element of a [`RawElement`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RawNode<'a> {
-    /// How far below the first element.
+    /// The nesting depth, relative to the outermost element.
     pub depth: u32,
-    /// The name with its prefix.
+    /// The element name, including any namespace prefix.
     pub tag: std::borrow::Cow<'a, str>,
-    /// The attributes as they stand.
+    /// The attributes in source order.
     pub attributes: Vec<RawAttribute<'a>>,
-    /// Text other than blanks.
+    /// Text content other than whitespace.
     pub text: Vec<Attr<'a>>,
-    /// Where it stands.
+    /// The location of the element in the source.
     pub place: ElementSpans,
 }
 
@@ -98,30 +98,30 @@ impl<'a> RawElement<'a> {
             text: node
                 .content()
                 .filter_map(|content| match content {
-                    Content::Text(words, span) => Some(text(words, span)),
+                    Content::Text(content, span) => Some(text_attr(content, span)),
                     Content::Element(_) => None,
                 })
                 .collect(),
-            place: place(node),
+            place: spans_of(node),
         });
         Self {
             nodes: nodes.collect(),
         }
     }
 
-    /// The element's name, as written.
+    /// Returns the element's name as written.
     pub fn tag(&self) -> &str {
         self.nodes.first().map_or("", |node| &node.tag)
     }
 
-    /// Where the element stands.
+    /// Returns the location of the element in the source.
     pub fn place(&self) -> ElementSpans {
         self.nodes
             .first()
             .map_or_else(ElementSpans::default, |node| node.place)
     }
 
-    /// The element as XML, in the layout of `cibadmin --query`.
+    /// Serializes the element as XML, formatted like the output of `cibadmin --query`.
     pub fn to_xml(&self) -> String {
         let mut out = Writer::new();
         self.write(&mut out);
@@ -140,8 +140,8 @@ impl<'a> RawElement<'a> {
             for attribute in &node.attributes {
                 out.attribute(&attribute.name, attribute.value.as_str());
             }
-            for words in &node.text {
-                out.text(words.as_str());
+            for content in &node.text {
+                out.text(content.as_str());
             }
         }
         for _ in 0..open {
@@ -159,37 +159,37 @@ impl<'a> RawAttribute<'a> {
     }
 }
 
-/// An element of the model. Implemented by [`elements!`] alone.
+/// A typed CIB element. Only [`elements!`] implements this trait.
 pub(crate) trait Element<'a>: Default {
     fn place_mut(&mut self) -> &mut ElementSpans;
     fn extra(&self) -> &Extra<'a>;
     fn extra_mut(&mut self) -> &mut Extra<'a>;
-    /// Keeps the attribute, or gives it back when the element has none of that name.
+    /// Stores the attribute in its field, or returns it if the element has no such field.
     fn take_attribute(&mut self, attr: RawAttr<'a>, source: &'a SourceFile) -> Option<RawAttr<'a>>;
-    /// Keeps the child, or says that it does not belong here.
-    fn take_child(&mut self, node: Node<'_, 'a>, room: Room) -> bool;
+    /// Parses the child into its field. Returns `false` if the child is not allowed here.
+    fn take_child(&mut self, node: Node<'_, 'a>, depth_limit: DepthLimit) -> bool;
     fn write_attributes(&self, out: &mut Writer);
     fn write_children(&self, out: &mut Writer);
 }
 
-/// How much deeper typed elements may nest. Only rules nest in themselves; those nested deeper than any person
-/// writes are kept raw, so that depth costs no stack.
+/// The remaining nesting depth for typed elements. Only rules can nest recursively. Elements beyond the limit are kept
+/// as [`RawElement`]s, so that they cannot overflow the stack.
 #[derive(Clone, Copy)]
-pub(crate) struct Room(u8);
+pub(crate) struct DepthLimit(u8);
 
-impl Room {
-    pub(crate) const FULL: Self = Self(64);
+impl DepthLimit {
+    pub(crate) const MAX: Self = Self(64);
 
-    pub(crate) fn below(self) -> Option<Self> {
+    pub(crate) fn descend(self) -> Option<Self> {
         self.0.checked_sub(1).map(Self)
     }
 }
 
-// Not a part of the code for the parent: few documents have all kinds of elements.
+// Not inlined into the parent's parser: few documents contain every kind of element.
 #[inline(never)]
-pub(crate) fn read<'a, E: Element<'a>>(node: Node<'_, 'a>, room: Room) -> E {
+pub(crate) fn read<'a, E: Element<'a>>(node: Node<'_, 'a>, depth_limit: DepthLimit) -> E {
     let mut element = E::default();
-    *element.place_mut() = place(node);
+    *element.place_mut() = spans_of(node);
     for attr in node.attributes() {
         if let Some(unknown) = element.take_attribute(attr, node.source()) {
             let unknown = RawAttribute::from_raw(unknown, node.source());
@@ -199,25 +199,25 @@ pub(crate) fn read<'a, E: Element<'a>>(node: Node<'_, 'a>, room: Room) -> E {
     for content in node.content() {
         match content {
             Content::Element(child) => {
-                let known = room
-                    .below()
-                    .is_some_and(|room| element.take_child(child, room));
+                let known = depth_limit
+                    .descend()
+                    .is_some_and(|depth_limit| element.take_child(child, depth_limit));
                 if !known {
                     let unknown = RawElement::read(child);
                     element.extra_mut().elements.push(unknown);
                 }
             }
-            Content::Text(words, span) => element.extra_mut().text.push(text(words, span)),
+            Content::Text(content, span) => element.extra_mut().text.push(text_attr(content, span)),
         }
     }
     element
 }
 
-/// Adds the element of a node to the list for these tags. Most lists have one element, and a list by itself makes room for
-/// four: that would be half of the memory that a document takes.
-pub(crate) fn add<T>(list: &mut Vec<T>, tags: &[&str], node: Node<'_, '_>, element: T) {
+/// Pushes `element`, first reserving exact capacity for all siblings of `node` with these tags. Most lists have one
+/// element, and `Vec`'s minimum capacity of four would double the memory that a document needs.
+pub(crate) fn push_child<T>(list: &mut Vec<T>, tags: &[&str], node: Node<'_, '_>, element: T) {
     if list.is_empty() {
-        list.reserve_exact(1 + node.count_behind(tags));
+        list.reserve_exact(1 + node.count_following_siblings(tags));
     }
     list.push(element);
 }
@@ -229,8 +229,8 @@ pub(crate) fn write<'a, E: Element<'a>>(element: &E, tag: &str, out: &mut Writer
     for attribute in &extra.attributes {
         out.attribute(&attribute.name, attribute.value.as_str());
     }
-    for words in &extra.text {
-        out.text(words.as_str());
+    for content in &extra.text {
+        out.text(content.as_str());
     }
     element.write_children(out);
     for child in &extra.elements {
@@ -239,7 +239,7 @@ pub(crate) fn write<'a, E: Element<'a>>(element: &E, tag: &str, out: &mut Writer
     out.end();
 }
 
-fn place(node: Node<'_, '_>) -> ElementSpans {
+fn spans_of(node: Node<'_, '_>) -> ElementSpans {
     ElementSpans {
         tag: node.tag_span(),
         whole: node.span(),
@@ -247,14 +247,14 @@ fn place(node: Node<'_, '_>) -> ElementSpans {
     }
 }
 
-fn text(words: std::borrow::Cow<'_, str>, span: Span) -> Attr<'_, Text> {
-    Attr::placed(words, span, span)
+fn text_attr(content: std::borrow::Cow<'_, str>, span: Span) -> Attr<'_, Text> {
+    Attr::with_spans(content, span, span)
 }
 
-/// Declares elements: their attributes, their children, and so how they are read and written.
+/// Declares element structs with their attributes and children, and generates the code that parses and writes them.
 ///
-/// A child is `one` (a second one is kept as unknown, as the schema has it), `many` of one tag, or `any` of a set of
-/// tags whose order among each other is kept ([`choice!`]).
+/// A child is declared as `one` (a second occurrence is kept as unknown, since the schema forbids it), `many` of one
+/// tag, or `any` of several tags whose relative order is preserved ([`choice!`]).
 macro_rules! elements {
     ($(
         $(#[$doc:meta])*
@@ -276,14 +276,14 @@ macro_rules! elements {
                 $(#[$child_doc])*
                 pub $child: $crate::cib::element::elements!(@type $kind $child_type),
             )*
-            /// Where the element stands.
+            /// The location of the element in the source.
             pub place: $crate::cib::element::ElementSpans,
-            /// What no version of the schema has here.
+            /// Attributes, children and text that no schema version allows here.
             pub extra: $crate::cib::element::Extra<'a>,
         }
 
         impl $name<'_> {
-            /// This element alone as XML, under the name `tag`, in the layout of `cibadmin --query`.
+            /// Serializes this element as XML with the name `tag`, formatted like the output of `cibadmin --query`.
             pub fn to_xml(&self, tag: &str) -> String {
                 let mut out = $crate::cib::write::Writer::new();
                 $crate::cib::element::write(self, tag, &mut out);
@@ -321,9 +321,9 @@ macro_rules! elements {
                 }
             }
 
-            fn take_child(&mut self, node: $crate::xml::Node<'_, 'a>, room: $crate::cib::element::Room) -> bool {
-                let _ = (node, room);
-                $( $crate::cib::element::elements!(@take $kind $child_type self.$child, node, room $(, $child_tag)?); )*
+            fn take_child(&mut self, node: $crate::xml::Node<'_, 'a>, depth_limit: $crate::cib::element::DepthLimit) -> bool {
+                let _ = (node, depth_limit);
+                $( $crate::cib::element::elements!(@take $kind $child_type self.$child, node, depth_limit $(, $child_tag)?); )*
                 false
             }
 
@@ -343,21 +343,21 @@ macro_rules! elements {
     (@type many $type:ident) => { Vec<$type<'a>> };
     (@type any $type:ident) => { Vec<$type<'a>> };
 
-    (@take one $type:ident $field:expr, $node:expr, $room:expr, $tag:literal) => {
+    (@take one $type:ident $field:expr, $node:expr, $depth_limit:expr, $tag:literal) => {
         if $node.tag() == $tag && $field.is_none() {
-            $field = Some($crate::cib::element::read($node, $room));
+            $field = Some($crate::cib::element::read($node, $depth_limit));
             return true;
         }
     };
-    (@take many $type:ident $field:expr, $node:expr, $room:expr, $tag:literal) => {
+    (@take many $type:ident $field:expr, $node:expr, $depth_limit:expr, $tag:literal) => {
         if $node.tag() == $tag {
-            $crate::cib::element::add(&mut $field, &[$tag], $node, $crate::cib::element::read($node, $room));
+            $crate::cib::element::push_child(&mut $field, &[$tag], $node, $crate::cib::element::read($node, $depth_limit));
             return true;
         }
     };
-    (@take any $type:ident $field:expr, $node:expr, $room:expr) => {
-        if let Some(child) = $type::read($node, $room) {
-            $crate::cib::element::add(&mut $field, $type::TAGS, $node, child);
+    (@take any $type:ident $field:expr, $node:expr, $depth_limit:expr) => {
+        if let Some(child) = $type::read($node, $depth_limit) {
+            $crate::cib::element::push_child(&mut $field, $type::TAGS, $node, child);
             return true;
         }
     };
@@ -379,7 +379,7 @@ macro_rules! elements {
     };
 }
 
-/// Declares a set of elements that may stand in any order.
+/// Declares an enum of elements that may appear in any order.
 macro_rules! choice {
     ($(
         $(#[$doc:meta])*
@@ -400,22 +400,22 @@ macro_rules! choice {
         }
 
         impl<'a> $name<'a> {
-            /// The names of all such elements.
+            /// The element names of all variants.
             pub const TAGS: &'static [&'static str] = &[$( $tag, )*];
 
-            /// The element's name.
+            /// Returns the element's name.
             pub fn tag(&self) -> &'static str {
                 match self { $( Self::$variant(_) => $tag, )* }
             }
 
-            /// Where the element stands.
+            /// Returns the location of the element in the source.
             pub fn place(&self) -> $crate::cib::element::ElementSpans {
                 match self { $( Self::$variant(element) => element.place, )* }
             }
 
-            fn read(node: $crate::xml::Node<'_, 'a>, room: $crate::cib::element::Room) -> Option<Self> {
+            fn read(node: $crate::xml::Node<'_, 'a>, depth_limit: $crate::cib::element::DepthLimit) -> Option<Self> {
                 match node.tag() {
-                    $( $tag => Some(Self::$variant($crate::cib::element::read(node, room))), )*
+                    $( $tag => Some(Self::$variant($crate::cib::element::read(node, depth_limit))), )*
                     _ => None,
                 }
             }

@@ -1,26 +1,26 @@
-//! What a text leaves open although it speaks of it.
+//! Gaps: parts of a configuration that the input may describe incompletely.
 
-/// Something of which a document may not have all.
+/// A part of the configuration that may be incomplete in the input, so that rules cannot rely on it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Gap {
     /// There may be other nodes.
     Nodes,
-    /// Cluster options that are not there may have any value.
+    /// Cluster options that the input lacks may have any value.
     Options,
     /// There may be other resources.
     Resources,
     /// There may be other constraints.
     Constraints,
-    /// Resources may have other sets of parameters, beside the one that is there.
+    /// Resources may have further parameter sets besides the one in the input.
     Sets,
-    /// Elements may have other ids than they are given, so that references to them lead nowhere.
+    /// The real ids may differ from those in the input, so references may appear to dangle.
     Ids,
-    /// The configuration may be of any schema.
+    /// The schema version is unknown.
     Schema,
 }
 
 impl Gap {
-    /// The gaps of a document that has some elements from anywhere in a configuration.
+    /// The gaps of an excerpt, which contains only selected elements of a configuration.
     pub(crate) const OF_EXCERPT: [Self; 4] = [
         Self::Nodes,
         Self::Options,

@@ -1,4 +1,4 @@
-//! XML to a model. Content never makes it fail, and nothing that is read is dropped.
+//! Parses XML into the typed CIB model. Any well-formed document is accepted, and nothing is dropped.
 
 mod excerpt;
 
@@ -7,30 +7,30 @@ use std::sync::Arc;
 
 pub(crate) use excerpt::pieces;
 
-use crate::cib::element::{self, RawElement, Room};
+use crate::cib::element::{self, DepthLimit, RawElement};
 use crate::cib::elements::document::{Cib, Configuration};
 use crate::cib::gap::Gap;
 use crate::text::{SourceFile, Span};
 use crate::xml::root::{XPATH_QUERY, is_part};
 use crate::xml::{Content, Document, Root, XmlError, XmlRecovery, recovery};
 
-/// A document as it was read.
+/// A parsed CIB document.
 #[derive(Debug)]
 pub struct Parsed<'a> {
-    /// What the document says.
+    /// The typed content of the document.
     pub cib: Cib<'a>,
-    /// Which part of a CIB the document is.
+    /// The part of a CIB that the root element represents.
     pub root: Root,
-    /// The name in the first start tag: the place of what concerns the document as a whole.
+    /// The span of the root element's name. Findings about the whole document point here.
     pub root_tag: Span,
-    /// The text that it was read from.
+    /// The source file that was parsed.
     pub source: &'a SourceFile,
-    /// What the configuration may have and the document lacks, although it has the section.
+    /// The parts of the configuration that may be incomplete even if their section is present.
     pub(crate) gaps: Vec<Gap>,
     pub(crate) document: Arc<Document<'a>>,
 }
 
-/// A well-formed text, whatever it says: all that a schema asks for.
+/// A well-formed XML document that is not yet converted to the typed model. Schema validation needs only this.
 ///
 /// ```
 /// use cib_model::schema::ValidationReport;
@@ -50,9 +50,9 @@ pub struct WellFormed<'a> {
     pub(crate) document: Arc<Document<'a>>,
 }
 
-/// Reads a configuration: a whole CIB, or one section of one.
+/// Parses a whole CIB or one of its sections.
 ///
-/// A root element that is neither is kept as unknown: see [`Parsed::root`].
+/// Any other root element is kept as unknown: see [`Parsed::root`].
 ///
 /// ```
 /// use cib_model::{SourceFile, parse};
@@ -71,27 +71,27 @@ pub struct WellFormed<'a> {
 ///
 /// # Errors
 ///
-/// [`XmlError`] where the text is not well-formed, or has a document type declaration.
+/// Returns [`XmlError`] if the text is not well-formed or has a document type declaration.
 pub fn parse(source: &SourceFile) -> Result<Parsed<'_>, XmlError> {
     let document = Document::parse(source).map_err(|error| recovery::cause(source, &error))?;
     Ok(WellFormed::new(source, document).parse())
 }
 
-/// The same for whoever also wants what can be read of a text that is not well-formed.
+/// Like [`parse()`], but also recovers the readable parts of a text that is not well-formed.
 ///
 /// # Errors
 ///
-/// [`XmlRecovery`] has the causes, and the rest.
+/// Returns [`XmlRecovery`], with the syntax errors and the recovered text, if the text is not well-formed.
 pub fn parse_or_salvage(source: &SourceFile) -> Result<Parsed<'_>, XmlRecovery> {
     WellFormed::read(source).map(WellFormed::parse)
 }
 
 impl<'a> WellFormed<'a> {
-    /// Reads a text as XML.
+    /// Parses `source` as XML.
     ///
     /// # Errors
     ///
-    /// [`XmlRecovery`] has the causes why it is not well-formed, and what can be read of it.
+    /// Returns [`XmlRecovery`], with the syntax errors and the recovered text, if the text is not well-formed.
     pub fn read(source: &'a SourceFile) -> Result<Self, XmlRecovery> {
         let document = Document::parse(source);
         let document = document.map_err(|error| XmlRecovery::of_malformed(source, &error))?;
@@ -113,7 +113,7 @@ impl<'a> WellFormed<'a> {
         }
     }
 
-    /// The configuration that the text is.
+    /// Converts the XML document to the typed CIB model.
     pub fn parse(self) -> Parsed<'a> {
         let Self {
             source,
@@ -132,14 +132,14 @@ impl<'a> WellFormed<'a> {
                 }
                 found.cib
             }
-            "cib" => element::read(node, Room::FULL),
-            "configuration" | "status" => section_of::<Cib<'_>>(node),
+            "cib" => element::read(node, DepthLimit::MAX),
+            "configuration" | "status" => wrap_in_parent::<Cib<'_>>(node),
             tag if is_part(tag, source.text()) => {
                 is_excerpt = true;
                 excerpt::read(vec![node]).cib
             }
             _ => Cib {
-                configuration: Some(section_of::<Configuration<'_>>(node)),
+                configuration: Some(wrap_in_parent::<Configuration<'_>>(node)),
                 ..Cib::default()
             },
         };
@@ -156,14 +156,14 @@ impl<'a> WellFormed<'a> {
         }
     }
 
-    /// Whether there may be more of this in the configuration than in the text.
+    /// Returns whether this part of the configuration may be incomplete in the document.
     pub(crate) fn has_gap(&self, gap: Gap) -> bool {
         self.gaps.contains(&gap)
     }
 }
 
 impl<'a> Parsed<'a> {
-    /// The text alone.
+    /// Returns the XML document without the typed model.
     pub(crate) fn text(&self) -> WellFormed<'a> {
         WellFormed {
             source: self.source,
@@ -175,14 +175,14 @@ impl<'a> Parsed<'a> {
 }
 
 impl Parsed<'_> {
-    /// Whether there may be more of this in the configuration than in the document.
+    /// Returns whether this part of the configuration may be incomplete in the document.
     pub(crate) fn has_gap(&self, gap: Gap) -> bool {
         self.gaps.contains(&gap)
     }
 
-    /// Every value of an attribute `id`, on whatever element: what the id of a new element must not be.
+    /// Returns the values of all `id` attributes in the document. A new element must not use any of them.
     ///
-    /// Where the model has no field for an element, or `id` is plain text, its value is here all the same.
+    /// This includes unknown elements, and `id` attributes that are plain text in the schema.
     ///
     /// ```
     /// use cib_model::{SourceFile, parse};
@@ -198,8 +198,7 @@ impl Parsed<'_> {
         ids.map(|id| id.value.into_owned()).collect()
     }
 
-    /// The section `<configuration>` as it stands, in the order of the text, whatever the model knows of it; none where
-    /// there is none.
+    /// Returns the `<configuration>` section, if any, as untyped elements in document order.
     ///
     /// ```
     /// use cib_model::{SourceFile, parse};
@@ -226,16 +225,17 @@ impl Parsed<'_> {
         configuration.map(RawElement::read)
     }
 
-    /// The ids of what is configured: not those by which an element refers to another, nor those of the status.
+    /// Returns the ids that the configuration defines, without references to other elements and without the status
+    /// section.
     pub(crate) fn configured_ids(&self) -> BTreeSet<String> {
         let nodes = self.configured().map(|(_, node)| node);
-        let own = nodes.filter(|node| !REFERRING.contains(&node.tag()));
+        let own = nodes.filter(|node| !REFERENCE_ELEMENTS.contains(&node.tag()));
         let attributes = own.flat_map(crate::xml::Node::attributes);
         let ids = attributes.filter(|attribute| attribute.name == "id");
         ids.map(|id| id.value.into_owned()).collect()
     }
 
-    /// All elements but those of the status, in the order of the document, each with its depth.
+    /// Iterates over all elements outside `<status>` in document order, each with its depth.
     pub(crate) fn configured(&self) -> impl Iterator<Item = (u32, crate::xml::Node<'_, '_>)> {
         let mut status = None;
         self.document.root().walk().filter(move |(depth, node)| {
@@ -250,13 +250,13 @@ impl Parsed<'_> {
     }
 }
 
-/// Elements whose `id` may be that of another.
-pub(crate) const REFERRING: [&str; 4] = ["obj_ref", "resource_ref", "role", "role_ref"];
+/// Elements whose `id` attribute is a reference to another element.
+pub(crate) const REFERENCE_ELEMENTS: [&str; 4] = ["obj_ref", "resource_ref", "role", "role_ref"];
 
-/// An element that is not in the text around a child that is.
-fn section_of<'a, E: element::Element<'a>>(node: crate::xml::Node<'_, 'a>) -> E {
+/// Wraps `node` in a default parent element that is not in the source.
+fn wrap_in_parent<'a, E: element::Element<'a>>(node: crate::xml::Node<'_, 'a>) -> E {
     let mut parent = E::default();
-    if !parent.take_child(node, Room::FULL) {
+    if !parent.take_child(node, DepthLimit::MAX) {
         let unknown = RawElement::read(node);
         parent.extra_mut().elements.push(unknown);
     }

@@ -1,4 +1,4 @@
-//! Ways through a configuration that do not care how deep things are.
+//! Iterators over the elements of a configuration, at any nesting depth.
 
 pub(crate) mod constraint_refs;
 pub(crate) mod id_refs;
@@ -15,36 +15,36 @@ impl<'a> Cib<'a> {
         self.configuration.iter()
     }
 
-    /// The resources at the top level, in the order of the document.
+    /// Iterates over the top-level resources in document order.
     pub fn resources(&self) -> impl Iterator<Item = &Resource<'a>> {
         let sections = self.configuration().filter_map(|c| c.resources.as_ref());
         sections.flat_map(|resources| &resources.items)
     }
 
-    /// All primitives, also those in groups, clones and bundles.
+    /// Iterates over all primitives, including those in groups, clones and bundles.
     pub fn primitives(&self) -> impl Iterator<Item = &Primitive<'a>> {
         self.resources().flat_map(Resource::primitives)
     }
 
-    /// All templates.
+    /// Iterates over all resource templates.
     pub fn templates(&self) -> impl Iterator<Item = &Template<'a>> {
         let sections = self.configuration().filter_map(|c| c.resources.as_ref());
         sections.flat_map(|resources| &resources.templates)
     }
 
-    /// All sets of cluster options.
+    /// Iterates over all sets of cluster options.
     pub fn property_sets(&self) -> impl Iterator<Item = &AttributeSet<'a>> {
         let sections = self.configuration().filter_map(|c| c.crm_config.as_ref());
         sections.flat_map(|section| &section.property_sets)
     }
 
-    /// The nodes that the document lists.
+    /// Iterates over the entries of the `<nodes>` section.
     pub fn nodes(&self) -> impl Iterator<Item = &Node<'a>> {
         let sections = self.configuration().filter_map(|c| c.nodes.as_ref());
         sections.flat_map(|section| &section.nodes)
     }
 
-    /// All levels of the fencing topology.
+    /// Iterates over all levels of the fencing topology.
     pub fn fencing_levels(&self) -> impl Iterator<Item = &FencingLevel<'a>> {
         let sections = self
             .configuration()
@@ -52,43 +52,43 @@ impl<'a> Cib<'a> {
         sections.flat_map(|section| &section.levels)
     }
 
-    /// All tags.
+    /// Iterates over all `<tag>` elements.
     pub fn tags(&self) -> impl Iterator<Item = &Tag<'a>> {
         let sections = self.configuration().filter_map(|c| c.tags.as_ref());
         sections.flat_map(|section| &section.tags)
     }
 
-    /// All alerts.
+    /// Iterates over all alerts.
     pub fn alerts(&self) -> impl Iterator<Item = &Alert<'a>> {
         let sections = self.configuration().filter_map(|c| c.alerts.as_ref());
         sections.flat_map(|section| &section.alerts)
     }
 
-    /// All location constraints.
+    /// Iterates over all location constraints.
     pub fn locations(&self) -> impl Iterator<Item = &Location<'a>> {
         let sections = self.configuration().filter_map(|c| c.constraints.as_ref());
         sections.flat_map(|section| &section.locations)
     }
 
-    /// All colocation constraints.
+    /// Iterates over all colocation constraints.
     pub fn colocations(&self) -> impl Iterator<Item = &Colocation<'a>> {
         let sections = self.configuration().filter_map(|c| c.constraints.as_ref());
         sections.flat_map(|section| &section.colocations)
     }
 
-    /// All ordering constraints.
+    /// Iterates over all order constraints.
     pub fn orders(&self) -> impl Iterator<Item = &Order<'a>> {
         let sections = self.configuration().filter_map(|c| c.constraints.as_ref());
         sections.flat_map(|section| &section.orders)
     }
 
-    /// All ticket constraints.
+    /// Iterates over all ticket constraints.
     pub fn tickets(&self) -> impl Iterator<Item = &Ticket<'a>> {
         let sections = self.configuration().filter_map(|c| c.constraints.as_ref());
         sections.flat_map(|section| &section.tickets)
     }
 
-    /// The resource sets of all constraints.
+    /// Iterates over the resource sets of all constraints.
     pub fn resource_sets(&self) -> impl Iterator<Item = &ResourceSet<'a>> {
         let locations = self.locations().flat_map(|c| &c.resource_sets);
         let colocations = self.colocations().flat_map(|c| &c.resource_sets);
@@ -99,7 +99,7 @@ impl<'a> Cib<'a> {
 }
 
 impl<'a> Resource<'a> {
-    /// The primitives in this resource, itself included.
+    /// Iterates over the primitives in this resource. A primitive yields itself.
     pub fn primitives(&self) -> impl Iterator<Item = &Primitive<'a>> {
         let (own, groups) = match self {
             Self::Primitive(primitive) => (std::slice::from_ref(primitive), &[][..]),
@@ -113,7 +113,7 @@ impl<'a> Resource<'a> {
 }
 
 impl<'a> Primitive<'a> {
-    /// The operations that stand on the primitive itself.
+    /// Iterates over the primitive's own operations, without those inherited from a template.
     pub fn own_operations(&self) -> impl Iterator<Item = &Operation<'a>> {
         self.operations
             .iter()
@@ -122,7 +122,7 @@ impl<'a> Primitive<'a> {
 }
 
 impl<'a> Alert<'a> {
-    /// The sets of meta-attributes of the alert and of its recipients.
+    /// Iterates over the meta-attribute sets of the alert and of its recipients.
     pub fn meta_sets(&self) -> impl Iterator<Item = &AttributeSet<'a>> {
         let recipients = self.recipients.iter().flat_map(|it| &it.meta_attributes);
         self.meta_attributes.iter().chain(recipients)
@@ -130,7 +130,7 @@ impl<'a> Alert<'a> {
 }
 
 impl<'a> Rule<'a> {
-    /// The conditions of this rule and of the rules in it, in the order of the document.
+    /// Returns the conditions of this rule and of its nested rules, in document order.
     pub fn all_conditions(&self) -> Vec<&Condition<'a>> {
         let mut all = Vec::new();
         for condition in &self.conditions {
@@ -142,7 +142,7 @@ impl<'a> Rule<'a> {
         all
     }
 
-    /// The comparisons of node attributes in the rule and in those within it.
+    /// Iterates over the node attribute expressions of this rule and of its nested rules.
     pub fn node_expressions(&self) -> impl Iterator<Item = &Expression<'a>> {
         let conditions = self.all_conditions().into_iter();
         conditions.filter_map(|condition| match condition {
@@ -151,7 +151,7 @@ impl<'a> Rule<'a> {
         })
     }
 
-    /// The comparisons with the clock in the rule and in those within it.
+    /// Iterates over the date expressions of this rule and of its nested rules.
     pub fn date_expressions(&self) -> impl Iterator<Item = &DateExpression<'a>> {
         let conditions = self.all_conditions().into_iter();
         conditions.filter_map(|condition| match condition {

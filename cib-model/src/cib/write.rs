@@ -1,10 +1,10 @@
-//! A model to XML, in the layout that `cibadmin --query` prints: two blanks a level, attributes on one line.
+//! Serializes the model as XML in the format of `cibadmin --query`: two spaces per level, attributes on one line.
 
 use std::borrow::Cow;
 
 use crate::cib::attr::Attr;
 
-/// Writes elements with everything escaped that has to be.
+/// An XML writer that escapes attribute values and text.
 pub(crate) struct Writer(xmlwriter::XmlWriter);
 
 impl Writer {
@@ -43,8 +43,8 @@ impl Writer {
     }
 }
 
-/// Everything but the quote, which xmlwriter escapes. Line ends and tabs are escaped because a parser would
-/// otherwise turn them into blanks.
+/// Escapes special characters except the quote, which xmlwriter handles. Line breaks and tabs are escaped because a
+/// parser would normalize them to spaces.
 fn escape(value: &str) -> Cow<'_, str> {
     const SPECIAL: [char; 6] = ['&', '<', '>', '\n', '\r', '\t'];
     if !value.contains(SPECIAL) {

@@ -28,19 +28,23 @@ impl<'p> Parameters<'p> {
 pub(super) fn check(agent: &str, parameters: &[(&str, &str)]) -> impl Iterator<Item = Defect> {
     let parameters = Parameters(parameters);
     let defects = match agent {
-        "fence_virsh" => [missing_prompt(parameters), forced_family(parameters)],
-        "fence_xvm" => [
-            repeated_domain(agent, parameters),
-            multicast_family(parameters),
+        "fence_virsh" => [
+            check_ssh_prompt(parameters),
+            check_forced_ip_family(parameters),
         ],
-        "fence_virt" => [repeated_domain(agent, parameters), None],
+        "fence_xvm" => [
+            check_repeated_domain(agent, parameters),
+            check_multicast_family(parameters),
+        ],
+        "fence_virt" => [check_repeated_domain(agent, parameters), None],
         _ => [None, None],
     };
     defects.into_iter().flatten()
 }
 
-/// The default `ssh_options` of `fence_virsh` start a shell with the prompt that the agent waits for.
-fn missing_prompt(parameters: Parameters<'_>) -> Option<Defect> {
+/// Reports `ssh_options` that override the default of `fence_virsh`, which sets the shell prompt that the agent waits
+/// for.
+fn check_ssh_prompt(parameters: Parameters<'_>) -> Option<Defect> {
     let (index, options) = parameters.find(&["ssh_options"])?;
     let has_own_prompt = parameters.find(&["command_prompt", "cmd_prompt"]).is_some();
     (!has_own_prompt && !options.contains("EXPECT")).then(|| {
@@ -54,8 +58,8 @@ fn missing_prompt(parameters: Parameters<'_>) -> Option<Defect> {
     })
 }
 
-/// `inet4_only` and `inet6_only` become the options `-4` and `-6` of ssh.
-fn forced_family(parameters: Parameters<'_>) -> Option<Defect> {
+/// Reports `inet4_only` or `inet6_only` (ssh's `-4` and `-6`) if it excludes the host's address.
+fn check_forced_ip_family(parameters: Parameters<'_>) -> Option<Defect> {
     let (_, host) = parameters.find(&["ip", "ipaddr"])?;
     let flag = match host.parse().ok()? {
         IpAddr::V4(_) => "inet6_only",
@@ -69,7 +73,7 @@ fn forced_family(parameters: Parameters<'_>) -> Option<Defect> {
     })
 }
 
-fn multicast_family(parameters: Parameters<'_>) -> Option<Defect> {
+fn check_multicast_family(parameters: Parameters<'_>) -> Option<Defect> {
     let (_, address) = parameters.find(&["multicast_address"])?;
     let (index, family) = parameters.find(&["ip_family"])?;
     let (right, wrong) = match address.parse().ok()? {
@@ -79,12 +83,13 @@ fn multicast_family(parameters: Parameters<'_>) -> Option<Defect> {
     family.eq_ignore_ascii_case(wrong).then(|| {
         let problem = "does not match `multicast_address`: the agent cannot send a request";
         let defect = parameters.defect(index, problem.to_owned(), format!("write `{right}`"));
-        defect.replaced_by(right)
+        defect.with_replacement(right)
     })
 }
 
-/// The agents of fence-virt accept only one of the three names for the domain, even if the values are equal.
-fn repeated_domain(agent: &str, parameters: Parameters<'_>) -> Option<Defect> {
+/// Reports a domain given under more than one of its three parameter names. The fence-virt agents reject that even if
+/// the values are equal.
+fn check_repeated_domain(agent: &str, parameters: Parameters<'_>) -> Option<Defect> {
     let names = parameters.0.iter().map(|(name, _)| *name).enumerate();
     let mut domains = names
         .filter(|(_, name)| facts::connection_type(agent, name) == Some(ConnectionType::Domain));

@@ -1,4 +1,4 @@
-//! Checks of paths. No shell expands them, and the agent runs in a directory of Pacemaker.
+//! Checks of file paths. No shell expands them, and Pacemaker chooses the agent's working directory.
 
 use super::{Defect, DefectKind};
 use crate::text::quote_value;
@@ -18,7 +18,7 @@ pub(super) fn check_path(path: &str) -> Option<Defect> {
         Some(rest) => {
             let absolute = format!("/root/{rest}");
             let help = format!("write {}", quote_value(&absolute));
-            defect("has a home directory that no shell expands", help).replaced_by(absolute)
+            defect("has a home directory that no shell expands", help).with_replacement(absolute)
         }
         None => defect("has a relative path", "write the absolute path".to_owned()),
     })
@@ -33,7 +33,7 @@ pub(super) fn check_key(path: &str) -> Option<Defect> {
         "names a public key: ssh cannot log in with it",
         format!("write the private key, {}", quote_value(private)),
     );
-    Some(defect.replaced_by(private))
+    Some(defect.with_replacement(private))
 }
 
 /// Finds a path that does not form a URL when it is appended to `https://host:port`.

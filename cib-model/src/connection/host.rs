@@ -6,7 +6,7 @@ use super::{Defect, DefectKind};
 use crate::libvirt::uri::short_ipv4;
 use crate::text::quote_value;
 
-/// The way in which a host is written.
+/// The context in which a host is written, which decides the valid syntax.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum HostSyntax {
     /// An agent parameter. An IPv6 address may have brackets, which agents that use HTTP need.
@@ -23,27 +23,28 @@ pub(super) fn check(text: &str, syntax: HostSyntax) -> Option<Defect> {
         (Some(address), HostSyntax::Ssh) => {
             let help = format!("write {}", quote_value(address));
             Some(
-                invalid(text, "has brackets, which ssh does not accept", help).replaced_by(address),
+                invalid_host_defect(text, "has brackets, which ssh does not accept", help)
+                    .with_replacement(address),
             )
         }
-        (Some(address), _) => check_bare(address).map(|defect| defect.shifted(1)),
-        (None, HostSyntax::Uri) => check_bare(text),
-        (None, _) => check_extra_parts(text).or_else(|| check_bare(text)),
+        (Some(address), _) => check_bare_host(address).map(|defect| defect.shifted(1)),
+        (None, HostSyntax::Uri) => check_bare_host(text),
+        (None, _) => check_extra_parts(text).or_else(|| check_bare_host(text)),
     }
 }
 
-/// Whether a host starts with one of net-snmp's transports.
-pub(super) fn has_prefix(text: &str) -> bool {
+/// Returns whether a host starts with a net-snmp transport prefix, such as `udp6:`.
+pub(super) fn has_snmp_prefix(text: &str) -> bool {
     let prefix = text.split_once(':').map(|(prefix, _)| prefix);
     prefix.is_some_and(|it| ["udp", "tcp", "udp6", "tcp6"].contains(&&*it.to_ascii_lowercase()))
 }
 
-fn invalid(text: &str, problem: &str, help: impl Into<String>) -> Defect {
+fn invalid_host_defect(text: &str, problem: &str, help: impl Into<String>) -> Defect {
     let problem = format!("{problem}: the agent cannot connect");
     Defect::fatal(DefectKind::Host, 0..text.len(), problem, help)
 }
 
-/// Finds a scheme, user, port, prefix length or second host beside the host.
+/// Reports a scheme, user, port, prefix length or second host in a value that should be only a host.
 fn check_extra_parts(text: &str) -> Option<Defect> {
     let after_scheme = text.split_once("://").map_or(text, |(_, rest)| rest);
     let after_user = after_scheme.rsplit('@').next().unwrap_or_default();
@@ -51,7 +52,7 @@ fn check_extra_parts(text: &str) -> Option<Defect> {
     let (host, port) = split_port(authority);
     let problem = if text.contains([',', ';', ' ']) {
         let help = "write one host, and create a device for each of the others";
-        return Some(invalid(text, "has more than one host", help));
+        return Some(invalid_host_defect(text, "has more than one host", help));
     } else if after_scheme != text {
         "has a URL instead of a host"
     } else if after_user != text {
@@ -63,8 +64,8 @@ fn check_extra_parts(text: &str) -> Option<Defect> {
     } else {
         return None;
     };
-    if host.is_empty() || check_bare(host).is_some() {
-        return Some(invalid(
+    if host.is_empty() || check_bare_host(host).is_some() {
+        return Some(invalid_host_defect(
             text,
             problem,
             "write only a host name or IP address",
@@ -72,17 +73,17 @@ fn check_extra_parts(text: &str) -> Option<Defect> {
     }
     let write = format!("write {}", quote_value(host));
     Some(match port {
-        Some(port) => invalid(
+        Some(port) => invalid_host_defect(
             text,
             problem,
             format!("{write}, and set `ipport` to `{port}`"),
         ),
-        None if after_user != after_scheme => invalid(
+        None if after_user != after_scheme => invalid_host_defect(
             text,
             problem,
             format!("{write}, and set the user in `username`"),
         ),
-        None => invalid(text, problem, write).replaced_by(host),
+        None => invalid_host_defect(text, problem, write).with_replacement(host),
     })
 }
 
@@ -96,7 +97,7 @@ fn split_port(authority: &str) -> (&str, Option<u16>) {
     split.unwrap_or((authority, None))
 }
 
-fn check_bare(text: &str) -> Option<Defect> {
+fn check_bare_host(text: &str) -> Option<Defect> {
     const HELP: &str = "write a valid host name or IP address";
     if text.contains(':') {
         return check_ipv6(text);
@@ -105,29 +106,33 @@ fn check_bare(text: &str) -> Option<Defect> {
         return check_unicast(text, address);
     }
     if text.contains('.') && text.chars().all(|c| c.is_ascii_digit() || c == '.') {
-        return Some(check_odd_ipv4(text));
+        return Some(check_nonstandard_ipv4(text));
     }
     if text.contains(['$', '{', '<']) {
         let help = "replace the placeholder with the host name or IP address";
-        return Some(invalid(text, "has a placeholder instead of a host", help));
+        return Some(invalid_host_defect(
+            text,
+            "has a placeholder instead of a host",
+            help,
+        ));
     }
     let labels = text.strip_suffix('.').unwrap_or(text);
     let is_valid = |c: char| c.is_alphanumeric() || matches!(c, '-' | '_' | '.');
     let is_name = text.chars().all(is_valid)
         && !text.starts_with('-')
         && labels.split('.').all(|label| !label.is_empty());
-    (!is_name).then(|| invalid(text, "has an invalid host name", HELP))
+    (!is_name).then(|| invalid_host_defect(text, "has an invalid host name", HELP))
 }
 
-/// Judges digits and dots that are not four decimal bytes. The resolver accepts some of these (`inet_aton(3)`).
-fn check_odd_ipv4(text: &str) -> Defect {
+/// Checks digits and dots that are not a standard dotted quad. The resolver accepts some of these (`inet_aton(3)`).
+fn check_nonstandard_ipv4(text: &str) -> Defect {
     const HELP: &str = "write four numbers from 0 to 255, without leading zeros";
     match short_ipv4(text) {
         Some(address) => {
             let problem = format!("has an unusual IPv4 address: the agent connects to {address}");
             Defect::fatal(DefectKind::Host, 0..text.len(), problem, HELP).not_fatal()
         }
-        None => invalid(text, "has an invalid IPv4 address", HELP),
+        None => invalid_host_defect(text, "has an invalid IPv4 address", HELP),
     }
 }
 
@@ -135,11 +140,19 @@ fn check_ipv6(text: &str) -> Option<Defect> {
     let (address, zone) = text.split_once('%').unwrap_or((text, ""));
     let Ok(address) = address.parse::<Ipv6Addr>() else {
         let help = "write a valid host name or IP address";
-        return Some(invalid(text, "has an invalid IPv6 address", help));
+        return Some(invalid_host_defect(
+            text,
+            "has an invalid IPv6 address",
+            help,
+        ));
     };
     if address.is_unicast_link_local() && zone.is_empty() {
         let problem = "has a link-local address without an interface";
-        return Some(invalid(text, problem, "write a global address of the host"));
+        return Some(invalid_host_defect(
+            text,
+            problem,
+            "write a global address of the host",
+        ));
     }
     check_unicast(text, address.into())
 }
@@ -148,6 +161,6 @@ fn check_unicast(text: &str, address: IpAddr) -> Option<Defect> {
     let is_broadcast = matches!(address, IpAddr::V4(address) if address.is_broadcast());
     (address.is_multicast() || is_broadcast).then(|| {
         let problem = "has a multicast or broadcast address";
-        invalid(text, problem, "write the address of one host")
+        invalid_host_defect(text, problem, "write the address of one host")
     })
 }

@@ -4,7 +4,7 @@ use super::{Defect, DefectKind};
 use crate::facts;
 use crate::value::{Scalar as _, Timeout};
 
-/// Finds a port that is out of range, or that belongs to another service than `default` does.
+/// Reports a port that is out of range, or that is the well-known port of a different service than `default`.
 pub(super) fn check_port(text: &str, default: Option<u16>) -> Option<Defect> {
     let range = 0..text.len();
     let port = parse(text).and_then(|number| u16::try_from(number).ok());
@@ -24,7 +24,7 @@ pub(super) fn check_port(text: &str, default: Option<u16>) -> Option<Defect> {
         format!("has the port {port}, which is for {found}: the agent expects {expected} there"),
         format!("write the port `{default}`"),
     );
-    Some(defect.not_fatal().replaced_by(default.to_string()))
+    Some(defect.not_fatal().with_replacement(default.to_string()))
 }
 
 /// Finds a time that is not a whole number of seconds, or is below `minimum`.
@@ -34,13 +34,13 @@ pub(super) fn check_seconds(text: &str, minimum: i64) -> Option<Defect> {
     }
     let seconds = Timeout::read(text).ok().map(|it| it.milliseconds() / 1000);
     Some(match seconds.filter(|seconds| *seconds > 0) {
-        Some(seconds) => rejected(
+        Some(seconds) => rejected_value_defect(
             text,
             "is not a number of seconds",
             format!("write `{seconds}`"),
         )
-        .replaced_by(seconds.to_string()),
-        None => rejected(
+        .with_replacement(seconds.to_string()),
+        None => rejected_value_defect(
             text,
             "is not a valid number of seconds",
             format!("write a whole number of {minimum} or more, without a unit"),
@@ -51,10 +51,10 @@ pub(super) fn check_seconds(text: &str, minimum: i64) -> Option<Defect> {
 pub(super) fn check_count(text: &str) -> Option<Defect> {
     let is_valid = parse(text).is_some_and(|count| count > 0);
     let help = "write a whole number of 1 or more";
-    (!is_valid).then(|| rejected(text, "is not a positive number", help.to_owned()))
+    (!is_valid).then(|| rejected_value_defect(text, "is not a positive number", help.to_owned()))
 }
 
-/// Finds a number where the name of a domain belongs.
+/// Reports a numeric ID used instead of a domain name.
 pub(super) fn check_domain(text: &str) -> Option<Defect> {
     if !text.bytes().all(|byte| byte.is_ascii_digit()) {
         return None;
@@ -64,7 +64,7 @@ pub(super) fn check_domain(text: &str) -> Option<Defect> {
     Some(Defect::fatal(DefectKind::Domain, 0..text.len(), problem, help).not_fatal())
 }
 
-fn rejected(text: &str, problem: &str, help: String) -> Defect {
+fn rejected_value_defect(text: &str, problem: &str, help: String) -> Defect {
     let problem = format!("{problem}: the agent refuses every action");
     Defect::fatal(DefectKind::Value, 0..text.len(), problem, help)
 }

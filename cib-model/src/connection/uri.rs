@@ -28,7 +28,7 @@ pub(super) fn check(uri: &LibvirtUri<'_>) -> Vec<Defect> {
     defects
 }
 
-/// Runs a check on the decoded text of a part, and moves its defect into the URI.
+/// Runs `check` on the percent-decoded text of a URI part, and maps the defect's range back to the URI.
 fn check_part(part: &UriPart<'_>, check: impl Fn(&str) -> Option<Defect>) -> Option<Defect> {
     let decoded = part.decoded();
     let defect = check(&decoded)?;
@@ -57,10 +57,13 @@ fn check_password(uri: &LibvirtUri<'_>) -> Option<Defect> {
 fn check_parameter(uri: &LibvirtUri<'_>, parameter: &UriParameter<'_>) -> Option<Defect> {
     let known = facts::uri_parameters(uri.direct().map(|driver| driver.name));
     let Some(fact) = known.clone().find(|fact| parameter.is_named(fact.name)) else {
-        return Some(unknown(parameter, known.map(|fact| fact.name)));
+        return Some(unknown_parameter_defect(
+            parameter,
+            known.map(|fact| fact.name),
+        ));
     };
     let is_used = uri.uses(fact);
-    // Every number is parsed. Of other repeated parameters, the last one counts.
+    // libvirt parses every occurrence of a numeric parameter. For other repeated parameters, the last one wins.
     let is_last = uri.parameter(fact.name) == Some(parameter);
     let is_parsed = fact.kind == UriValueType::Number || is_last;
     if (is_used || fact.always_parsed) && is_parsed {
@@ -71,7 +74,7 @@ fn check_parameter(uri: &LibvirtUri<'_>, parameter: &UriParameter<'_>) -> Option
     }
     (!is_used && !fact.harmless).then(|| {
         let (name, transport) = (fact.name, uri.transport_name());
-        ignored(
+        ignored_parameter_defect(
             &parameter.name,
             format!(
                 "has the parameter `{name}`: libvirt ignores it with the transport `{transport}`"
@@ -81,30 +84,34 @@ fn check_parameter(uri: &LibvirtUri<'_>, parameter: &UriParameter<'_>) -> Option
     })
 }
 
-fn ignored(part: &UriPart<'_>, problem: String, help: String) -> Defect {
+fn ignored_parameter_defect(part: &UriPart<'_>, problem: String, help: String) -> Defect {
     let kind = DefectKind::UriParameterIgnored;
     Defect::fatal(kind, part.range.clone(), problem, help).not_fatal()
 }
 
-fn invalid(part: &UriPart<'_>, problem: &str, help: String) -> Defect {
+fn invalid_parameter_defect(part: &UriPart<'_>, problem: &str, help: String) -> Defect {
     let problem = format!("{problem}: libvirt rejects the URI");
     let kind = DefectKind::UriParameterInvalid;
     Defect::fatal(kind, part.range.clone(), problem, help)
 }
 
-fn unknown(parameter: &UriParameter<'_>, known: impl Iterator<Item = &'static str>) -> Defect {
+fn unknown_parameter_defect(
+    parameter: &UriParameter<'_>,
+    known: impl Iterator<Item = &'static str>,
+) -> Defect {
     let name = &parameter.name;
     if name.text == "amp" || name.text.starts_with("amp;") {
         let problem = "has an `&` that is escaped twice: libvirt can ignore the parameter after it";
-        return ignored(name, problem.to_owned(), "remove `amp;`".to_owned());
+        return ignored_parameter_defect(name, problem.to_owned(), "remove `amp;`".to_owned());
     }
     let problem = format!(
         "has the unknown parameter {}: libvirt ignores it",
         quote_value(name.text)
     );
     match suggest(name.text, known) {
-        Some(meant) => ignored(name, problem, format!("write `{meant}`")).replaced_by(meant),
-        None => ignored(
+        Some(meant) => ignored_parameter_defect(name, problem, format!("write `{meant}`"))
+            .with_replacement(meant),
+        None => ignored_parameter_defect(
             name,
             problem,
             format!("remove {} from the URI", quote_value(name.text)),
@@ -119,7 +126,7 @@ fn check_value(
 ) -> Option<Defect> {
     let defect = match fact.kind {
         UriValueType::Number => check_number(fact, parameter),
-        UriValueType::Word | UriValueType::Words => check_words(fact, parameter),
+        UriValueType::Word | UriValueType::Words => check_enum_value(fact, parameter),
         UriValueType::File | UriValueType::PrivateKey => check_file(uri, fact, parameter),
         UriValueType::Text => None,
     };
@@ -134,7 +141,7 @@ fn check_value(
     let is_fatal = defect.is_some_and(|defect| defect.is_fatal);
     let kind = DefectKind::UriParameterInvalid;
     let defect = Defect::fatal(kind, at..at + 1, problem, "write `&` between parameters");
-    Some(Defect { is_fatal, ..defect }.replaced_by("&"))
+    Some(Defect { is_fatal, ..defect }.with_replacement("&"))
 }
 
 fn check_number(fact: &UriParameterFact, parameter: &UriParameter<'_>) -> Option<Defect> {
@@ -150,16 +157,16 @@ fn check_number(fact: &UriParameterFact, parameter: &UriParameter<'_>) -> Option
         "1"
     };
     let problem = format!("has a value of `{name}` that is not a number");
-    let mut defect = invalid(
+    let mut defect = invalid_parameter_defect(
         &parameter.value,
         &problem,
         format!("set `{name}` to `{number}`"),
     );
     defect.range.start = parameter.name.range.start;
-    Some(defect.replaced_by(format!("{name}={number}")))
+    Some(defect.with_replacement(format!("{name}={number}")))
 }
 
-fn check_words(fact: &UriParameterFact, parameter: &UriParameter<'_>) -> Option<Defect> {
+fn check_enum_value(fact: &UriParameterFact, parameter: &UriParameter<'_>) -> Option<Defect> {
     let value = parameter.value.decoded();
     let is_known = |word: &str| {
         // `auth=sasl.gssapi` also selects the mechanism.
@@ -181,12 +188,13 @@ fn check_words(fact: &UriParameterFact, parameter: &UriParameter<'_>) -> Option<
     let values = fact.values.join("`, `");
     let problem = format!("has an invalid value of `{name}`");
     let help = format!("remove `{name}` from the URI, or write one of `{values}`");
-    let mut defect = invalid(&parameter.value, &problem, help);
+    let mut defect = invalid_parameter_defect(&parameter.value, &problem, help);
     defect.range.start = parameter.name.range.start;
     Some(defect)
 }
 
-/// A missing file is fatal only as the key of libssh. The ssh command and libvirt have defaults to fall back on.
+/// Checks a path in a URI parameter. A bad path is fatal only for libssh's key: the ssh command and libvirt fall back
+/// on defaults.
 fn check_file(
     uri: &LibvirtUri<'_>,
     fact: &UriParameterFact,
@@ -220,7 +228,7 @@ fn check_conflicts(uri: &LibvirtUri<'_>) -> Option<Defect> {
         && uri.parameter("socket").is_none()
     {
         let problem = "has `mode=direct`, which works only with a local socket";
-        return Some(invalid(
+        return Some(invalid_parameter_defect(
             &mode.value,
             problem,
             "remove `mode` from the URI".to_owned(),
@@ -235,11 +243,15 @@ fn check_conflicts(uri: &LibvirtUri<'_>) -> Option<Defect> {
         let problem =
             "leaves the driver open, which does not work over ssh in libvirt 6.9 and later";
         let help = "write the driver of the guests, such as `qemu` or `lxc`";
-        return Some(invalid(&uri.driver, problem, help.to_owned()));
+        return Some(invalid_parameter_defect(
+            &uri.driver,
+            problem,
+            help.to_owned(),
+        ));
     }
     let netcat = with_value("proxy", "native").and(uri.parameter("netcat"))?;
     let problem = "has both `netcat` and `proxy=native`";
-    Some(invalid(
+    Some(invalid_parameter_defect(
         &netcat.name,
         problem,
         "remove `netcat` from the URI".to_owned(),

@@ -1,27 +1,28 @@
-//! The nodes that corosync knows, and the links between them.
+//! The nodes and links of corosync's `nodelist`.
 
 use super::{CorosyncConf, Entry, Section, SectionId};
 use crate::text::Span;
 
-/// A node of the `nodelist`: a member of the cluster that votes.
+/// A node in corosync's `nodelist`: a voting member of the cluster.
 #[derive(Debug)]
 pub struct Member<'a, 'c> {
     conf: &'a CorosyncConf<'c>,
-    /// One, unless there are several lists: corosync counts the nodes of each from zero.
+    /// The node's sections. There are several only if `nodelist` is repeated: corosync numbers the nodes of each list
+    /// from zero, which merges them.
     sections: Vec<SectionId>,
 }
 
-/// An address of a node.
+/// A node's address on one corosync link.
 #[derive(Debug, Clone, Copy)]
 pub struct Link<'a, 'c> {
-    /// The number of the link, from 0; corosync has 8.
+    /// The link number, starting at 0. Corosync supports 8 links.
     pub number: u32,
-    /// `ring0_addr: ...`
+    /// The `ringN_addr` entry.
     pub address: &'a Entry<'c>,
 }
 
 impl<'c> CorosyncConf<'c> {
-    /// The nodes of the `nodelist`, in order.
+    /// Returns the nodes of the `nodelist` in source order.
     pub fn members(&self) -> Vec<Member<'_, 'c>> {
         let mut members: Vec<Member<'_, 'c>> = Vec::new();
         let mut position = 0;
@@ -41,28 +42,29 @@ impl<'c> CorosyncConf<'c> {
             }
             position += 1;
         }
-        // corosync keeps the lines of a node, and so nothing of one without any.
+        // Corosync stores only entries, so a node section without entries does not exist for it.
         let has_lines = |id: &SectionId| self.entries_in(*id).next().is_some();
         members.retain(|member| member.sections.iter().any(has_lines));
         members
     }
 
-    /// The number of a section `totem.interface`: of the link that it is about.
+    /// Returns the `linknumber` of a `totem.interface` section, by default 0.
     pub fn link_number(&self, interface: SectionId) -> u64 {
-        let number = self.last_in(&[interface], "linknumber");
+        let number = self.last_entry_in(&[interface], "linknumber");
         number.and_then(Entry::number).unwrap_or(0)
     }
 
-    /// Whether an interface is there for corosync, which knows it by what is set for it.
+    /// Returns whether an interface section sets a supported key other than `linknumber`. Otherwise corosync ignores
+    /// it.
     pub fn has_settings(&self, interface: SectionId) -> bool {
         let own = self.entries_in(interface);
         let mut settings = own.filter(|entry| entry.key != "linknumber");
         settings.any(|entry| self.known_key(entry).is_some_and(|key| key.until.is_none()))
     }
 
-    /// The value of a key in one section.
+    /// Returns the last entry with this key in `section`.
     pub fn value_in(&self, section: SectionId, key: &str) -> Option<&Entry<'c>> {
-        self.last_in(&[section], key)
+        self.last_entry_in(&[section], key)
     }
 }
 
@@ -71,40 +73,40 @@ impl<'a, 'c> Member<'a, 'c> {
         self.conf.sections.get(self.sections.first()?.0)
     }
 
-    /// Where the node begins: the word `node`.
+    /// Returns the span of the keyword `node` that opens the section.
     pub fn span(&self) -> Span {
         self.section().map_or(Span::NONE, |section| section.span)
     }
 
-    /// The value of a key of the node.
+    /// Returns the node's effective entry for `key`.
     pub fn value(&self, key: &str) -> Option<&'a Entry<'c>> {
-        self.conf.last_in(&self.sections, key)
+        self.conf.last_entry_in(&self.sections, key)
     }
 
-    /// The name, which Pacemaker takes too. Without one Pacemaker asks the node itself for its host name.
+    /// Returns the node's `name` entry, which Pacemaker also uses. Without one, Pacemaker uses the node's host name.
     pub fn name(&self) -> Option<&'a Entry<'c>> {
         self.value("name").filter(|name| !name.value.is_empty())
     }
 
-    /// The id. Zero counts as none.
+    /// Returns the `nodeid`. Zero counts as unset.
     pub fn id(&self) -> Option<u64> {
         self.value("nodeid")?.number().filter(|id| *id > 0)
     }
 
-    /// How many votes the node has.
+    /// Returns the node's `quorum_votes`, by default 1.
     pub fn votes(&self) -> u64 {
         self.value("quorum_votes")
             .and_then(Entry::number)
             .unwrap_or(1)
     }
 
-    /// The addresses, one a link.
+    /// Returns the node's address on each link, sorted by link number.
     pub fn links(&self) -> Vec<Link<'a, 'c>> {
         let sections = self.sections.iter();
         let own = sections.flat_map(|section| self.conf.entries_in(*section));
         let mut links: Vec<Link<'_, '_>> = Vec::new();
         for address in own {
-            let Some(number) = link_of(address.key) else {
+            let Some(number) = parse_link_number(address.key) else {
                 continue;
             };
             match links.iter_mut().find(|link| link.number == number) {
@@ -116,7 +118,7 @@ impl<'a, 'c> Member<'a, 'c> {
         links
     }
 
-    /// What a message calls the node: its name, else its first address, else its id.
+    /// Returns a label for messages: the node's name, else its first address, else its id.
     pub fn label(&self) -> &'c str {
         let address = || self.links().first().map(|link| link.address.value);
         let id = || self.value("nodeid").map(|id| id.value);
@@ -125,8 +127,8 @@ impl<'a, 'c> Member<'a, 'c> {
     }
 }
 
-/// The number in `ring0_addr`.
-fn link_of(key: &str) -> Option<u32> {
+/// Extracts the link number from a key such as `ring0_addr`.
+fn parse_link_number(key: &str) -> Option<u32> {
     let number = key.strip_prefix("ring")?.strip_suffix("_addr")?;
     number.parse().ok()
 }

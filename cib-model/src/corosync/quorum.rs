@@ -1,4 +1,4 @@
-//! Who has a majority.
+//! Quorum settings of `corosync.conf`: votes, tie breakers and the quorum device.
 
 use super::{CorosyncConf, Entry};
 
@@ -6,25 +6,26 @@ use super::{CorosyncConf, Entry};
 #[derive(Debug, Clone, Copy)]
 pub struct QuorumDevice<'a, 'c> {
     conf: &'a CorosyncConf<'c>,
-    /// `model: net`
+    /// The `model` entry, such as `model: net`.
     pub model: &'a Entry<'c>,
 }
 
-/// Who has quorum when the nodes fall into two halves with as many votes each.
+/// The partition that keeps quorum when the cluster splits into two halves with equal votes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum EvenSplit {
-    /// Both of two nodes: `two_node`.
+    /// Both nodes keep quorum, because of `two_node`.
     Both,
-    /// The half that `auto_tie_breaker` names; by default the one with the lowest node id.
+    /// The half that `auto_tie_breaker` selects, by default the one with the lowest node id.
     TieBreaker,
     /// The half that the quorum device gives its votes to.
     Device,
-    /// None of them.
+    /// Neither half keeps quorum.
     Neither,
 }
 
 impl<'c> CorosyncConf<'c> {
-    /// Who has quorum in an even split (votequorum(5)). None where the file is not whole, or votes do not decide.
+    /// Returns which half keeps quorum in an even split (votequorum(5)). Returns `None` if the file has structural
+    /// errors or does not use votequorum.
     pub fn even_split(&self) -> Option<EvenSplit> {
         let provider = self.value("quorum.provider")?;
         if provider.value != "corosync_votequorum" || !self.is_whole() {
@@ -41,21 +42,21 @@ impl<'c> CorosyncConf<'c> {
         })
     }
 
-    /// The quorum device. A section `device` without a model is none.
+    /// Returns the quorum device. A `device` section without a `model` is ignored.
     pub fn quorum_device(&self) -> Option<QuorumDevice<'_, 'c>> {
         let model = self.value("quorum.device.model")?;
         (!model.value.is_empty()).then_some(QuorumDevice { conf: self, model })
     }
 
-    /// Whether two nodes keep quorum when one is lost.
+    /// Returns whether `two_node` is in effect, so that one of two nodes keeps quorum alone.
     ///
-    /// Corosync switches it off where `auto_tie_breaker` is on too.
+    /// Corosync disables `two_node` if `auto_tie_breaker` is also enabled.
     pub fn is_two_node(&self) -> bool {
         self.is_on("quorum.two_node") && !self.is_on("quorum.auto_tie_breaker")
     }
 
-    /// Whether no part of the cluster has quorum before all nodes have been there at once: `wait_for_all`, which
-    /// `two_node` turns on where it is not said.
+    /// Returns whether `wait_for_all` is in effect: the cluster has no quorum until all nodes have been online
+    /// together. It defaults to on with `two_node`.
     pub fn waits_for_all(&self) -> bool {
         match self.number("quorum.wait_for_all") {
             Some(number) => number > 0,
@@ -63,14 +64,14 @@ impl<'c> CorosyncConf<'c> {
         }
     }
 
-    /// The votes of all nodes of the list; none where there is no list.
+    /// Returns the total votes of the `nodelist`, or `None` if it has no nodes.
     pub fn node_votes(&self) -> Option<u64> {
         let members = self.members();
         let votes = members.iter().map(super::Member::votes);
         (!members.is_empty()).then(|| votes.fold(0, u64::saturating_add))
     }
 
-    /// What `expected_votes` would be if it were not written: the votes of the nodes and of the quorum device.
+    /// Returns the default of `expected_votes`: the votes of the nodes plus those of the quorum device.
     pub fn counted_votes(&self) -> Option<u64> {
         let nodes = self.node_votes()?;
         let device = self.quorum_device().map_or(0, |device| {
@@ -81,17 +82,17 @@ impl<'c> CorosyncConf<'c> {
 }
 
 impl<'a, 'c> QuorumDevice<'a, 'c> {
-    /// How many votes the device has, if that is written.
+    /// Returns the device's `votes`, if set explicitly.
     pub fn votes(&self) -> Option<u64> {
         self.conf.number("quorum.device.votes")
     }
 
-    /// A setting of the model `net`.
+    /// Returns the entry for `key` in the section `quorum.device.net`.
     pub fn net(&self, key: &str) -> Option<&'a Entry<'c>> {
         self.conf.value(&format!("quorum.device.net.{key}"))
     }
 
-    /// The algorithm by which the device decides.
+    /// Returns the device's `algorithm`, by default `ffsplit`.
     pub fn algorithm(&self) -> &'a str {
         self.net("algorithm").map_or("ffsplit", |entry| entry.value)
     }

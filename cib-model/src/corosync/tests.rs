@@ -1,4 +1,4 @@
-//! What corosync reads, and where it stands.
+//! Tests of the `corosync.conf` parser: values, spans and syntax errors.
 
 use proptest::prelude::*;
 
@@ -19,7 +19,7 @@ fn problems(text: &str) -> Vec<(ProblemKind, String)> {
 }
 
 #[test]
-fn sections_nest_and_values_have_places() {
+fn parses_nested_sections_with_spans() {
     let source = source(
         "# mine\r\ntotem {\r\n\tversion:2\n  interface{\n mcastport : 5405 \n}\n}\n\nfoo: bar baz\n",
     );
@@ -41,7 +41,7 @@ fn sections_nest_and_values_have_places() {
 }
 
 #[test]
-fn the_last_value_counts_wherever_it_stands() {
+fn last_value_wins_across_sections() {
     let source = source("quorum {\n two_node: 1\n}\nquorum {\n two_node: 0\n}\n");
     let conf = CorosyncConf::parse(&source);
     assert!(!conf.is_on("quorum.two_node"));
@@ -49,7 +49,7 @@ fn the_last_value_counts_wherever_it_stands() {
 }
 
 #[test]
-fn every_problem_names_its_bytes() {
+fn reports_each_syntax_error_with_its_span() {
     use ProblemKind as Kind;
     let one = |kind, text: &str| vec![(kind, text.to_owned())];
     assert_eq!(
@@ -98,7 +98,7 @@ fn every_problem_names_its_bytes() {
 }
 
 #[test]
-fn many_lines_take_no_square_of_time() {
+fn lookup_is_not_quadratic_in_lines() {
     let lines: u32 = 100_000;
     let text = format!("totem {{\n{}}}\n", "token: 5\n".repeat(lines as usize));
     let source = source(&text);
@@ -106,19 +106,19 @@ fn many_lines_take_no_square_of_time() {
     let start = std::time::Instant::now();
     let counting = conf.entries().iter().filter(|entry| conf.counts(entry));
     assert_eq!(counting.count(), 1);
-    // A look at every line for every line would take minutes.
+    // A quadratic algorithm would take minutes.
     assert!(start.elapsed().as_secs() < 10);
 }
 
 #[test]
-fn depth_is_bounded() {
+fn limits_section_nesting_depth() {
     let text = "a {\n".repeat(100_000);
     let found = problems(&text);
     assert_eq!(found.last().unwrap().0, ProblemKind::LongName);
 }
 
 #[test]
-fn members_of_a_second_list_write_over_those_of_the_first() {
+fn second_nodelist_overrides_first() {
     let source = source(
         "nodelist {\nnode {\nname: a\nnodeid: 1\nring0_addr: 10.0.0.1\n}\nnode {\nname: b\nring1_addr: x\nring0_addr: y\n}\n}\nnodelist {\nnode {\nname: c\n}\n}\n",
     );
@@ -137,7 +137,7 @@ fn members_of_a_second_list_write_over_those_of_the_first() {
 }
 
 #[test]
-fn a_node_without_a_line_is_none() {
+fn ignores_empty_node_section() {
     let text = source("nodelist {\nnode {\n}\nnode {\nname: b\n}\n}\n");
     let conf = CorosyncConf::parse(&text);
     let names: Vec<_> = conf.members().iter().map(Member::label).collect();
@@ -145,7 +145,7 @@ fn a_node_without_a_line_is_none() {
 }
 
 #[test]
-fn numbers_are_those_of_strtoll() {
+fn parses_numbers_like_strtoll() {
     let number = |text: &str| {
         let text = format!("totem {{\n token: {text}\n}}\n");
         CorosyncConf::parse(&source(&text)).number("totem.token")
@@ -158,7 +158,7 @@ fn numbers_are_those_of_strtoll() {
 }
 
 #[test]
-fn the_words_tell_the_generation() {
+fn infers_corosync_version_from_keys() {
     let generation = |text: &str| CorosyncConf::parse(&source(text)).generation();
     assert_eq!(generation("totem {\n version: 2\n}\n"), Generation::Unknown);
     assert_eq!(
@@ -180,7 +180,7 @@ fn the_words_tell_the_generation() {
 }
 
 #[test]
-fn the_token_grows_with_the_nodes() {
+fn token_timeout_grows_with_node_count() {
     let node = "node {\nring0_addr: x\n}\n";
     let token = |nodes: usize, totem: &str| {
         let text = format!(
@@ -197,7 +197,7 @@ fn the_token_grows_with_the_nodes() {
 }
 
 #[test]
-fn only_a_corosync_conf_is_one() {
+fn detects_only_corosync_conf_files() {
     assert!(recognises("# x\ntotem {\n}\n"));
     assert!(recognises("nodelist{\n"));
     assert!(recognises("totem { version: 2 }\n"));
@@ -210,7 +210,7 @@ fn only_a_corosync_conf_is_one() {
 
 proptest! {
     #[test]
-    fn no_text_is_too_odd(text in "([a-z ]{0,4}[{}:#\t\u{a0}é]{0,2}(\r?\n)?){0,40}") {
+    fn parses_arbitrary_text_without_panic(text in "([a-z ]{0,4}[{}:#\t\u{a0}é]{0,2}(\r?\n)?){0,40}") {
         let source = source(&text);
         let conf = CorosyncConf::parse(&source);
         for problem in conf.problems() {
@@ -226,7 +226,7 @@ proptest! {
 }
 
 #[test]
-fn an_even_split_is_decided_by_the_device_or_a_tie_breaker_or_two_node() {
+fn even_split_follows_quorum_settings() {
     let split = |quorum: &str, nodes: &str| {
         let text = format!("quorum {{\nprovider: corosync_votequorum\n{quorum}\n}}\n{nodes}");
         CorosyncConf::parse(&source(&text)).even_split()
@@ -243,7 +243,7 @@ fn an_even_split_is_decided_by_the_device_or_a_tie_breaker_or_two_node() {
         Some(EvenSplit::TieBreaker)
     );
     assert_eq!(split(device, ""), Some(EvenSplit::Device));
-    // Of four nodes a half is no node that may go on alone.
+    // `two_node` has no effect with four nodes.
     let node = |id: u32| format!("node {{\nring0_addr: n{id}\nnodeid: {id}\n}}\n");
     let four = format!("nodelist {{\n{}}}\n", (1..5).map(node).collect::<String>());
     assert_eq!(split("two_node: 1", &four), Some(EvenSplit::Neither));

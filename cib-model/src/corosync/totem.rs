@@ -1,61 +1,63 @@
-//! How the nodes speak to each other.
+//! The `totem` section of `corosync.conf`: transport, timeouts and encryption.
 
 use super::{CorosyncConf, Entry};
 use crate::value::Version;
 
-/// What carries the messages.
+/// The network transport that corosync uses between nodes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Transport {
     /// Kronosnet: up to eight links, encrypted. The default since corosync 3.
     Knet,
-    /// UDP to each node. One link, not encrypted.
+    /// Unicast UDP. One link, not encrypted.
     Udpu,
     /// UDP by multicast or broadcast. One link, not encrypted. The default before corosync 3.
     Udp,
 }
 
-/// Which corosync a file is for, as far as its words tell.
+/// The corosync major version that a file was written for, inferred from its keys.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Generation {
-    /// It says what only corosync 1 and 2 read.
+    /// The file uses settings that only corosync 1 and 2 support.
     Older,
-    /// It says what only corosync 3 reads.
+    /// The file uses settings that only corosync 3 supports.
     Current,
-    /// It says nothing of the kind: it is judged as corosync 3 reads it.
+    /// The file has no version-specific settings, and is checked as for corosync 3.
     Unknown,
 }
 
-const CURRENT: Version = Version::new(3, 0, 0);
+const COROSYNC_3: Version = Version::new(3, 0, 0);
 
 impl CorosyncConf<'_> {
-    /// Which corosync the file is for. Where it has words of both, somebody has moved on and left some behind.
+    /// Infers the corosync version from the keys in the file. If it has both old and new keys, the old ones are taken
+    /// to be left over from an upgrade.
     pub fn generation(&self) -> Generation {
         let mut generation = Generation::Unknown;
         for entry in &self.entries {
             let key = self.known_key(entry);
-            let is_current = key.is_some_and(|key| key.since.is_some_and(|since| since >= CURRENT))
-                || self.is_at(entry, "totem", "transport") && entry.value == "knet";
+            let is_current = key
+                .is_some_and(|key| key.since.is_some_and(|since| since >= COROSYNC_3))
+                || self.is_entry_for(entry, "totem", "transport") && entry.value == "knet";
             if is_current {
                 return Generation::Current;
             }
             let section = self.known_section(entry);
             let end = key.and_then(|key| key.until);
             let end = end.or_else(|| section?.until);
-            if end.is_some_and(|end| end <= CURRENT) {
+            if end.is_some_and(|end| end <= COROSYNC_3) {
                 generation = Generation::Older;
             }
         }
         generation
     }
 
-    fn is_at(&self, entry: &Entry<'_>, path: &str, key: &str) -> bool {
+    fn is_entry_for(&self, entry: &Entry<'_>, path: &str, key: &str) -> bool {
         entry.key == key
             && self
                 .section_of(entry)
                 .is_some_and(|section| section.path == path)
     }
 
-    /// What carries the messages. A value that corosync does not know counts as the default.
+    /// Returns the effective transport. An unknown value counts as the default.
     pub fn transport(&self) -> Transport {
         match self.value("totem.transport").map(|entry| entry.value) {
             Some("udpu") => Transport::Udpu,
@@ -66,15 +68,15 @@ impl CorosyncConf<'_> {
         }
     }
 
-    /// The number under a name, which counts as absent where it is zero.
+    /// Returns the timeout `name` as a number. Zero counts as unset.
     pub fn timeout(&self, name: &str) -> Option<u64> {
         self.number(name).filter(|number| *number > 0)
     }
 
-    /// After how many milliseconds without a token a node is lost: `token`, and `token_coefficient` for every node
-    /// beyond two.
+    /// Returns the effective token timeout in milliseconds, after which a node counts as lost: `token`, plus
+    /// `token_coefficient` for each node beyond two.
     ///
-    /// The default was 1000 before corosync 3.1 and is 3000 since.
+    /// The default of `token` is 1000 before corosync 3.1, and 3000 in later releases.
     pub fn token(&self) -> u64 {
         let default = match self.generation() {
             Generation::Older => 1000,
@@ -90,9 +92,9 @@ impl CorosyncConf<'_> {
         token.saturating_add(beyond.saturating_mul(coefficient))
     }
 
-    /// The cipher and the hash that count.
+    /// Returns the effective cipher and hash algorithms.
     ///
-    /// `secauth: on` stands for both; each that is named itself wins.
+    /// `secauth: on` enables both. An explicit `crypto_cipher` or `crypto_hash` overrides it.
     pub fn crypto(&self) -> (&str, &str) {
         let is_secure = self
             .value("totem.secauth")

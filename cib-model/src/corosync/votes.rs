@@ -5,8 +5,8 @@ use std::cmp::Ordering;
 use super::{CorosyncConf, EvenSplit, Member};
 
 impl<'c> CorosyncConf<'c> {
-    /// Returns the nodes whose failure alone leaves the others without quorum. Returns `None` if the file does not tell,
-    /// or if a quorum device decides.
+    /// Returns the nodes whose failure alone leaves the others without quorum. Returns `None` if this cannot be
+    /// determined from the file, or if a quorum device decides.
     pub fn essential_members(&self) -> Option<Vec<Member<'_, 'c>>> {
         let split = self
             .even_split()
@@ -28,8 +28,8 @@ impl<'c> CorosyncConf<'c> {
         Some(members)
     }
 
-    /// Returns the id of the node that `auto_tie_breaker` selects, or `None` if `auto_tie_breaker_node` has the id of
-    /// no node.
+    /// Returns the id of the node that `auto_tie_breaker` selects, or `None` if `auto_tie_breaker_node` matches no
+    /// node.
     pub fn tie_breaker_id(&self) -> Option<u64> {
         let members = self.members();
         let ids: Vec<_> = members.iter().filter_map(Member::id).collect();

@@ -1,7 +1,7 @@
 //! The configuration files of libvirt's daemons: libvirtd.conf, virtproxyd.conf and those of the drivers.
 //!
-//! A file is read as the daemon reads it: what it refuses is a problem here, and of two settings of one name the first
-//! counts. All of it was tried with libvirtd 9.0.
+//! The parser follows the daemon: syntax that the daemon rejects is recorded as a problem, and if a setting is
+//! repeated, the first one wins. Tested with libvirtd 9.0.
 
 mod scan;
 
@@ -10,7 +10,7 @@ pub(crate) use scan::recognises;
 use crate::facts::{self, DaemonSettingKind, LibvirtDaemon};
 use crate::text::Span;
 
-/// What the file of a daemon says.
+/// The parsed configuration file of a libvirt daemon, such as `libvirtd.conf`.
 ///
 /// ```
 /// use cib_model::libvirt::LibvirtdConf;
@@ -24,66 +24,66 @@ use crate::text::Span;
 /// ```
 #[derive(Debug, Clone)]
 pub struct LibvirtdConf<'c> {
-    /// The daemon that reads the file, where its name says so.
+    /// The daemon that reads the file, if the file name identifies it.
     pub daemon: Option<&'static LibvirtDaemon>,
-    /// What is set, in the order of the file, settings that no daemon knows among them.
+    /// All settings in source order, including unknown ones.
     pub settings: Vec<WrittenSetting<'c>>,
-    /// Why the daemon would not start.
+    /// The syntax errors that would prevent the daemon from starting.
     pub problems: Vec<DaemonProblem<'c>>,
 }
 
-/// One `name = value`.
+/// A `name = value` statement in a libvirt daemon's configuration file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WrittenSetting<'c> {
-    /// The name.
+    /// The name of the setting.
     pub name: &'c str,
-    /// Where the name stands.
+    /// The span of the name.
     pub name_span: Span,
-    /// The value.
+    /// The parsed value.
     pub value: DaemonValue<'c>,
-    /// Where the value stands, without the quotes of a text.
+    /// The span of the value, without the quotes of a string.
     pub span: Span,
 }
 
 /// The value of a setting.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum DaemonValue<'c> {
-    /// A text, without its quotes. There are no escapes.
+    /// A string without its quotes. The syntax has no escapes.
     Text(&'c str),
     /// A number, with its sign.
     Number(&'c str),
-    /// What stands in brackets.
+    /// A list of values in square brackets.
     List(Vec<Self>),
 }
 
-/// Why a daemon would refuse its file.
+/// A syntax error that makes a libvirt daemon reject its configuration file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DaemonProblem<'c> {
-    /// What is wrong.
+    /// The kind of syntax error.
     pub kind: DaemonProblemKind,
-    /// The setting in which it is wrong.
+    /// The name of the setting that contains the error, if any.
     pub setting: Option<&'c str>,
-    /// Where.
+    /// The location of the error.
     pub span: Span,
 }
 
-/// What is wrong with the form of a daemon's file.
+/// The kinds of syntax errors in a libvirt daemon's configuration file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum DaemonProblemKind {
-    /// A line starts with something that is no name.
+    /// A line does not start with a setting name.
     #[error("does not start with the name of a setting")]
     Name,
-    /// No `=` behind a name, on the same line.
+    /// The name is not followed by `=` on the same line.
     #[error("has no `=` after the name")]
     Assignment,
-    /// Nothing behind the `=`, on the same line.
+    /// The `=` is not followed by a value on the same line.
     #[error("has no value")]
     NoValue,
-    /// A word that is neither quoted nor a number.
+    /// An unquoted value that is not a number.
     #[error("has a value without quotes")]
     Bare,
-    /// A text whose quote is not closed on its line.
+    /// A string that is not closed on its line.
     #[error("has a text without a closing quote")]
     Quote,
     /// A list without `]`.
@@ -95,18 +95,18 @@ pub enum DaemonProblemKind {
     /// A comma without a value before it, or a comment in a list.
     #[error("has a list with text that is not a value")]
     Item,
-    /// Something that is no comment behind the value.
+    /// The value is followed by text other than a comment.
     #[error("has extra text after the value")]
     Rest,
 }
 
 impl<'c> LibvirtdConf<'c> {
-    /// The setting of that name that counts: the first.
+    /// Returns the effective setting with this name, which is the first in the file.
     pub fn get(&self, name: &str) -> Option<&WrittenSetting<'c>> {
         self.settings.iter().find(|setting| setting.name == name)
     }
 
-    /// Whether a flag is set, or on where it is absent. None where the daemon could not read it.
+    /// Returns the value of a boolean setting, or its default if it is absent. Returns `None` if the value is invalid.
     pub fn flag(&self, name: &str) -> Option<bool> {
         let default = || facts::daemon_setting(name)?.default;
         let value = match self.get(name) {
@@ -121,7 +121,8 @@ impl<'c> LibvirtdConf<'c> {
         }
     }
 
-    /// The text of a setting, or what holds where it is absent. None where the daemon could not read it.
+    /// Returns the value of a string setting, or its default if it is absent. Returns `None` if the value is not a
+    /// string.
     pub fn text(&self, name: &str) -> Option<&'c str> {
         match self.get(name) {
             Some(setting) => setting.value.text(),
@@ -129,18 +130,18 @@ impl<'c> LibvirtdConf<'c> {
         }
     }
 
-    /// Whether the daemon can listen on the network. One whose name is not known may be one that can.
+    /// Returns whether the daemon can listen on the network. An unidentified daemon is assumed to be able to.
     pub fn may_listen(&self) -> bool {
         self.daemon.is_none_or(|daemon| daemon.network)
     }
 
-    /// What the daemon is called, where the name of the file says it.
+    /// Returns the daemon's name, or an empty string if the file name does not identify it.
     pub fn daemon_name(&self) -> &'static str {
         self.daemon.map_or("", |daemon| daemon.name)
     }
 
-    /// The units of systemd that listen for the daemon over a transport, `tcp` or `tls`; where the daemon is not known,
-    /// those of all that it may be. What they listen at stands in them, not in the file.
+    /// Returns the daemon's systemd socket units for `transport` (`tcp` or `tls`), or those of all candidates if the
+    /// daemon is unknown. The listen address is set in these units, not in the configuration file.
     pub fn sockets(&self, transport: &str) -> Vec<String> {
         let daemons = facts::libvirt_daemons().iter();
         let may_be = |daemon: &&LibvirtDaemon| self.daemon.is_none_or(|known| known == *daemon);
@@ -152,7 +153,7 @@ impl<'c> LibvirtdConf<'c> {
 }
 
 impl<'c> DaemonValue<'c> {
-    /// The text, if it is one.
+    /// Returns the string, or `None` for other kinds of values.
     pub fn text(&self) -> Option<&'c str> {
         match self {
             Self::Text(text) => Some(text),
@@ -160,7 +161,7 @@ impl<'c> DaemonValue<'c> {
         }
     }
 
-    /// The number, if it is one.
+    /// Returns the text of the number, or `None` for other kinds of values.
     pub fn number(&self) -> Option<&'c str> {
         match self {
             Self::Number(number) => Some(number),
@@ -168,7 +169,7 @@ impl<'c> DaemonValue<'c> {
         }
     }
 
-    /// Whether a setting of that kind takes the value; the daemon does not start with another.
+    /// Returns whether the value is valid for a setting of type `kind`. The daemon does not start if it is not.
     pub fn is_a(&self, kind: DaemonSettingKind) -> bool {
         match (kind, self) {
             (DaemonSettingKind::Flag, Self::Number(number)) => {

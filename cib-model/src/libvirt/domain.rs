@@ -1,13 +1,13 @@
-//! The XML of libvirt's domains, as `virsh dumpxml` prints it: what fencing has to do with.
+//! Parses the parts of libvirt's domain XML (`virsh dumpxml`) that matter for fencing.
 //!
-//! Whether libvirt has a domain on file or only runs it (`virsh create`) is not in its XML.
+//! The XML does not show whether a domain is persistent or transient (`virsh create`).
 
 use std::borrow::Cow;
 
 use crate::text::{SourceFile, Span};
 use crate::xml::{Content, Document, Node, XmlError};
 
-/// What the file of a domain says.
+/// The type, name and UUID from the XML definition of a libvirt domain.
 ///
 /// ```
 /// use cib_model::libvirt::Domain;
@@ -21,40 +21,40 @@ use crate::xml::{Content, Document, Node, XmlError};
 /// ```
 #[derive(Debug, Clone)]
 pub struct Domain<'c> {
-    /// The attribute `type`: by what it is run.
+    /// The `type` attribute: the hypervisor, such as `kvm` or `lxc`.
     pub kind: Option<DomainText<'c>>,
-    /// What `virsh` calls it.
+    /// The domain name, as used with `virsh`.
     pub name: Option<DomainText<'c>>,
-    /// The identity that stays when the name changes.
+    /// The UUID, which stays the same when the domain is renamed.
     pub uuid: Option<DomainText<'c>>,
-    /// The name in the start tag of the domain.
+    /// The span of the element name in the `<domain>` start tag.
     pub tag: Span,
-    /// Whether this is what libvirt keeps of a running domain for itself (`domstatus`), and not what defines one.
+    /// Whether the file is libvirt's runtime state of a running domain (`<domstatus>`) rather than a definition.
     pub is_state: bool,
 }
 
-/// A text in the file of a domain.
+/// A value in a domain's XML, with its span.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DomainText<'c> {
-    /// What it says.
+    /// The value with XML entities resolved.
     pub text: Cow<'c, str>,
-    /// Where it stands.
+    /// The location of the value in the source.
     pub span: Span,
 }
 
 impl<'c> Domain<'c> {
-    /// Reads the file of a domain.
+    /// Parses the XML of a libvirt domain.
     ///
     /// # Errors
     ///
-    /// [`XmlError`] says where it is not well-formed, or has a document type declaration.
+    /// Returns [`XmlError`] if the text is not well-formed or has a document type declaration.
     pub fn parse(source: &'c SourceFile) -> Result<Self, XmlError> {
         let document = Document::parse(source).map_err(|error| error.explained(source))?;
         Ok(Self::from_root(document.root()))
     }
 
     fn from_root(root: Node<'_, 'c>) -> Self {
-        // libvirt keeps what it knows of a running domain in a `domstatus` around it.
+        // In libvirt's runtime state files, `<domstatus>` wraps the domain.
         let inner =
             children(root).find(|child| root.tag() == "domstatus" && child.tag() == "domain");
         let domain = inner.unwrap_or(root);
@@ -66,38 +66,38 @@ impl<'c> Domain<'c> {
                 text: kind.value,
                 span: kind.value_span,
             }),
-            name: text_of(domain, "name"),
-            uuid: text_of(domain, "uuid"),
+            name: child_text(domain, "name"),
+            uuid: child_text(domain, "uuid"),
             tag: domain.tag_span(),
             is_state: root.tag() == "domstatus",
         }
     }
 
-    /// The name, where there is one.
+    /// Returns the domain's name, if it has one.
     pub fn name(&self) -> Option<&str> {
         self.name.as_ref().map(|name| name.text.as_ref())
     }
 
-    /// The drivers of a URI that manage such a domain. None where the type is missing, or not known.
+    /// Returns the URI drivers that manage this type of domain, or `None` if the type is missing or unknown.
     pub fn drivers(&self) -> Option<&'static [&'static str]> {
         let kind = self.kind.as_ref()?;
         Some(crate::facts::domain_type(&kind.text)?.drivers)
     }
 
-    /// Whether virsh takes this for the domain: its name, or its UUID with dashes, whose case does not count.
+    /// Returns whether virsh resolves `called` to this domain: by its name, or by its dashed UUID in any case.
     pub fn is_called(&self, called: &str) -> bool {
         let is = |uuid: &DomainText<'_>| is_uuid(called) && same_uuid(&uuid.text, called);
         self.name() == Some(called) || self.uuid.as_ref().is_some_and(is)
     }
 
-    /// Whether two domains have the same UUID; None where one of them has none.
+    /// Returns whether two domains have the same UUID, or `None` if either lacks one.
     pub fn same_uuid(&self, other: &Self) -> Option<bool> {
         let (this, other) = (self.uuid.as_ref()?, other.uuid.as_ref()?);
         Some(same_uuid(&this.text, &other.text))
     }
 }
 
-/// Whether this is a UUID as `virsh` takes it for one.
+/// Returns whether `text` is a UUID in the 8-4-4-4-12 form that `virsh` recognizes.
 pub fn is_uuid(text: &str) -> bool {
     let groups = text.split('-').map(|group| {
         let hexadecimal = group.bytes().all(|byte| byte.is_ascii_hexdigit());
@@ -106,7 +106,7 @@ pub fn is_uuid(text: &str) -> bool {
     groups.eq([8, 4, 4, 4, 12].map(Some))
 }
 
-/// Whether libvirt reads this as a UUID: 16 bytes of two hexadecimal digits, with or without dashes between them.
+/// Returns whether libvirt can parse `text` as a UUID: 16 hexadecimal bytes, optionally separated by dashes.
 pub fn is_readable_uuid(text: &str) -> bool {
     let text = text.trim_start_matches('-');
     let mut digits = 0;
@@ -117,7 +117,7 @@ pub fn is_readable_uuid(text: &str) -> bool {
     between_bytes && digits == 32 && !text.ends_with('-')
 }
 
-/// Whether two texts are the same UUID to libvirt: dashes and case do not count.
+/// Compares two UUIDs as libvirt does, ignoring dashes and case.
 pub fn same_uuid(one: &str, other: &str) -> bool {
     let digits = |text: &str| text.replace('-', "").to_ascii_lowercase();
     digits(one) == digits(other)
@@ -130,7 +130,7 @@ fn children<'d, 'c>(node: Node<'d, 'c>) -> impl Iterator<Item = Node<'d, 'c>> {
     })
 }
 
-fn text_of<'c>(domain: Node<'_, 'c>, tag: &str) -> Option<DomainText<'c>> {
+fn child_text<'c>(domain: Node<'_, 'c>, tag: &str) -> Option<DomainText<'c>> {
     let child = children(domain).find(|child| child.tag() == tag)?;
     child.content().find_map(|content| match content {
         Content::Text(text, span) => Some(DomainText { text, span }),
@@ -145,7 +145,7 @@ mod tests {
     const UUID: &str = "4dea22b3-1d52-d8f3-2516-782e98ab3fa0";
 
     #[test]
-    fn a_domain_knows_its_places() {
+    fn parses_domain_with_spans() {
         let text = "<?xml version='1.0'?>\n<!-- <cib/> -->\n<domain type=\"kvm\" id='7'>\n  <name>\n    vm1</name>\n  \
                     <uuid>4DEA22B31D52D8F32516782E98AB3FA0</uuid><devices><name>x</name></devices>\n</domain>";
         let source = SourceFile::new("vm1.xml", text);
@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn what_libvirt_knows_of_a_running_domain_holds_the_domain() {
+    fn finds_domain_inside_domstatus() {
         let text = "<domstatus state='running'><vcpus/><domain type='lxc'><name>a</name></domain></domstatus>";
         let source = SourceFile::new("a.xml", text);
         let domain = Domain::parse(&source).unwrap();
@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn a_uuid_has_its_dashes() {
+    fn validates_uuid_formats() {
         assert!(is_uuid(UUID));
         assert!(!is_uuid(&UUID.replace('-', "")));
         assert!(!is_uuid("17031"));

@@ -1,7 +1,7 @@
-//! The URIs that name a hypervisor to libvirt.
+//! Parses libvirt connection URIs.
 //!
-//! Grammar: libvirt `docs/uri.rst` and `docs/remote.rst`; `src/remote/remote_sockets.c` for the transports. What libvirt
-//! makes of a URI that those do not speak of was tried with virsh and libvirtd 9.0.
+//! Grammar: libvirt `docs/uri.rst` and `docs/remote.rst`; `src/remote/remote_sockets.c` for the transports.
+//! Undocumented behavior was tested with virsh and libvirtd 9.0.
 
 mod loopback;
 mod query;
@@ -14,7 +14,7 @@ pub(crate) use loopback::short_ipv4;
 
 use crate::facts::{self, DirectDriver, LibvirtDriver, LibvirtTransport};
 
-/// `driver[+transport]://[user@][host][:port]/[path][?name=value&...]`
+/// A libvirt connection URI: `driver[+transport]://[user@][host][:port]/[path][?name=value&...]`.
 ///
 /// ```
 /// use cib_model::libvirt::LibvirtUri;
@@ -30,61 +30,61 @@ use crate::facts::{self, DirectDriver, LibvirtDriver, LibvirtTransport};
 /// ```
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LibvirtUri<'a> {
-    /// What manages the machines: `lxc`, `qemu`, ...
+    /// The hypervisor driver, such as `lxc` or `qemu`.
     pub driver: UriPart<'a>,
-    /// What follows the `+`, as written.
+    /// The explicit transport after the `+`, if any.
     pub written_transport: Option<UriPart<'a>>,
-    /// What stands before the `@`.
+    /// The user information before the `@`.
     pub user: Option<UriPart<'a>>,
-    /// The host, without the brackets of an IPv6 address. An empty one counts as none.
+    /// The host, without the brackets of an IPv6 address. `None` if it is empty.
     pub host: Option<UriPart<'a>>,
-    /// The number behind the host.
+    /// The port number after the host.
     pub port: Option<UriPart<'a>>,
-    /// Everything from the `/` behind the host.
+    /// The path, including its leading `/`.
     pub path: UriPart<'a>,
-    /// The parameters, not unescaped.
+    /// The query parameters, still percent-encoded.
     pub parameters: Vec<UriParameter<'a>>,
 }
 
-/// A part of a URI and where it stands in it.
+/// A component of a URI, with its position.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct UriPart<'a> {
-    /// The text.
+    /// The text as written, still percent-encoded.
     pub text: &'a str,
-    /// The bytes of the URI.
+    /// The byte range within the URI.
     pub range: Range<usize>,
 }
 
-/// One `name=value`.
+/// A `name=value` query parameter of a URI.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct UriParameter<'a> {
-    /// What stands before the `=`.
+    /// The text before the `=`.
     pub name: UriPart<'a>,
-    /// What stands behind it.
+    /// The text after the `=`.
     pub value: UriPart<'a>,
 }
 
-/// Why a text is no URI of a hypervisor, and which bytes of it say so.
+/// A syntax error in a libvirt URI, with its position.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{kind}")]
 pub struct UriError {
-    /// What is wrong.
+    /// The kind of syntax error.
     pub kind: UriErrorKind,
-    /// The bytes of the text.
+    /// The byte range of the error within the URI.
     pub range: Range<usize>,
 }
 
-/// What is wrong with a URI.
+/// The kinds of syntax errors in a libvirt URI.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum UriErrorKind {
-    /// There is no text.
+    /// The URI is empty.
     #[error("is empty")]
     Empty,
-    /// A blank, which the shell of the agent splits words at.
+    /// Whitespace, at which the agent's shell would split the URI.
     #[error("has a space in it")]
     Blank,
-    /// A character that no URI has.
+    /// A character that is not allowed in a URI.
     #[error("has a character that no URI may have; write it as %XX")]
     Character,
     /// A `%` without two hexadecimal digits.
@@ -93,26 +93,26 @@ pub enum UriErrorKind {
     /// A bare word: libvirt looks it up in the `uri_aliases` of the node's own libvirt.conf.
     #[error("is an alias, which only the node's own libvirt.conf can resolve")]
     Alias,
-    /// No `:`.
+    /// The `:` after the driver is missing.
     #[error("has no `:` after the driver")]
     NoScheme,
     /// The driver's name is missing or malformed.
     #[error("has no driver before the `:`")]
     Driver,
-    /// A driver or transport with an underscore, for example.
+    /// The driver or transport contains an invalid character, such as an underscore.
     #[error("has a character that no driver or transport may have")]
     Scheme,
-    /// A `+` that no transport follows.
+    /// The transport after `+` is missing.
     #[error("has no transport after the `+`")]
     Transport,
-    /// Something behind the driver that is neither `//` nor a path. libvirt goes to the local machine, and the daemon
-    /// there takes it for a host.
+    /// The driver is followed by neither `//` nor a path. libvirt then connects locally, and the local daemon treats
+    /// the text as a host.
     #[error("has no `//` after the driver")]
     NoAuthority,
-    /// A second `@`: libvirt cannot read it, or takes the end of a password for the host.
+    /// A second `@`. libvirt either rejects the URI or treats the end of a password as the host.
     #[error("has more than one `@`; write one that belongs to the user as %40")]
     At,
-    /// A host behind the transport `unix`.
+    /// A host is given with the transport `unix`.
     #[error("has a host, which the transport `unix` cannot have")]
     SocketHost,
     /// A `[` without `]`.
@@ -121,7 +121,7 @@ pub enum UriErrorKind {
     /// A `[` or `]` that is not around a host.
     #[error("has a `[` or `]` that does not enclose an IPv6 address")]
     StrayBracket,
-    /// A port that is no number from 1 to 65535, nor 0, which libvirt takes for none.
+    /// The port is not a number from 0 to 65535. libvirt treats 0 as the default port.
     #[error("has a port that is no number from 1 to 65535")]
     Port,
     /// Quotation marks around the URI, which the agent passes on to libvirt.
@@ -149,7 +149,7 @@ impl UriError {
 }
 
 impl UriErrorKind {
-    /// Returns the action that corrects this kind of error, if it is more specific than the syntax of a URI.
+    /// Returns advice for this kind of error, if there is any more specific than the general URI syntax.
     pub fn help(self) -> Option<&'static str> {
         match self {
             Self::Quoted => Some("remove the quotation marks"),
@@ -164,22 +164,22 @@ impl UriErrorKind {
 const QUOTES: [char; 6] = ['"', '\'', '“', '”', '‘', '’'];
 
 impl<'a> LibvirtUri<'a> {
-    /// Takes a URI apart.
+    /// Parses a URI into its components.
     ///
-    /// Only the form is judged: whether libvirt has the driver and the transport is for
-    /// [`LibvirtUri::known_driver`] and [`LibvirtUri::transport`] to say.
+    /// Only the syntax is checked. Use [`LibvirtUri::known_driver`] and [`LibvirtUri::transport`] to check that libvirt
+    /// supports the driver and the transport.
     ///
     /// # Errors
     ///
-    /// [`UriError`] names the bytes that break the grammar.
+    /// Returns [`UriError`], with the offending byte range, if the syntax is invalid.
     pub fn parse(text: &'a str) -> Result<Self, UriError> {
         check_characters(text)?;
         let Some(colon) = text.find(':') else {
-            return Err(no_scheme(text));
+            return Err(missing_scheme_error(text));
         };
-        let (driver, written_transport) = scheme(text, colon)?;
+        let (driver, written_transport) = parse_scheme(text, colon)?;
         let rest = colon + 1;
-        let (authority, rest) = authority(text, rest)?;
+        let (authority, rest) = parse_authority(text, rest)?;
         let query = find(text, rest, &['?', '#']);
         let path = part(text, rest..query);
         let end = if text[query..].starts_with('?') {
@@ -187,10 +187,10 @@ impl<'a> LibvirtUri<'a> {
         } else {
             query
         };
-        let parameters = query::parameters(text, (query + 1).min(end)..end);
-        let (user, authority) = user(text, authority)?;
+        let parameters = query::parse_parameters(text, (query + 1).min(end)..end);
+        let (user, authority) = parse_user(text, authority)?;
         check_brackets(text, &authority, end)?;
-        let (host, port) = host_and_port(text, authority)?;
+        let (host, port) = parse_host_and_port(text, authority)?;
         let uri = Self {
             driver,
             written_transport,
@@ -208,24 +208,25 @@ impl<'a> LibvirtUri<'a> {
         }
     }
 
-    /// The driver, if libvirt has or had one of that name.
+    /// Looks up the driver among libvirt's current and former drivers.
     pub fn known_driver(&self) -> Option<&'static LibvirtDriver> {
         facts::libvirt_driver(self.driver.text)
     }
 
-    /// The transport that libvirt would use: the one written, else `tls` where there is a host, else `unix`.
-    /// None where the one written is unknown, or the driver has none ([`LibvirtUri::direct`]).
+    /// Returns the transport that libvirt would use: the explicit one, else `tls` if there is a host, else `unix`.
+    /// Returns `None` if the explicit transport is unknown, or if the driver connects directly
+    /// ([`LibvirtUri::direct`]).
     pub fn transport(&self) -> Option<&'static LibvirtTransport> {
         let name = self.transport_name();
         facts::libvirt_transport(name).filter(|_| self.direct().is_none())
     }
 
-    /// How the driver reaches the host, where it does so itself: `esx`.
+    /// Returns the driver's facts if it connects to the host directly instead of through a transport, as `esx` does.
     pub fn direct(&self) -> Option<&'static DirectDriver> {
         facts::direct_driver(self.driver.text)
     }
 
-    /// The name of the transport that libvirt would use, if the driver has any.
+    /// Returns the name of the explicit or default transport. Not meaningful for drivers that connect directly.
     pub fn transport_name(&self) -> &str {
         match (&self.written_transport, &self.host) {
             (Some(written), _) => written.text,
@@ -234,7 +235,7 @@ impl<'a> LibvirtUri<'a> {
         }
     }
 
-    /// Whether the URI leads to the machine that it is used on: over the default socket, or to a loopback address.
+    /// Returns whether the URI connects to the local machine, through the default socket or a loopback address.
     pub fn is_local(&self) -> bool {
         self.is_socket() && self.local_socket().is_none()
             || !self.is_command()
@@ -249,46 +250,47 @@ impl<'a> LibvirtUri<'a> {
         self.parameter("socket").filter(|_| self.is_socket())
     }
 
-    /// Whether the transport is a socket of the local machine.
+    /// Returns whether the transport is `unix`, a local socket.
     fn is_socket(&self) -> bool {
         self.direct().is_none() && self.transport_name().eq_ignore_ascii_case("unix")
     }
 
-    /// Whether the transport is a command, which alone knows where it leads.
+    /// Returns whether the transport is `ext`: an external command, whose destination is unknown.
     pub fn is_command(&self) -> bool {
         self.direct().is_none() && self.transport_name().eq_ignore_ascii_case("ext")
     }
 
-    /// Whether a host is needed and missing: `lxc+tcp:///`, `esx:///`.
+    /// Returns whether a required host is missing, as in `lxc+tcp:///` or `esx:///`.
     ///
-    /// libvirt takes `localhost` then, which nobody means who writes such a transport, or refuses the URI.
+    /// libvirt then either rejects the URI or uses `localhost`, which is hardly intended with a network transport.
     pub fn lacks_host(&self) -> bool {
         let is_network = self.transport().is_some_and(|transport| transport.network);
         self.host.is_none() && (is_network || self.direct().is_some())
     }
 
-    /// Whether libvirt has the driver; unlike [`LibvirtUri::known_driver`], in just this spelling, and still.
+    /// Returns whether libvirt supports the driver. Unlike [`LibvirtUri::known_driver`], this is case-sensitive and
+    /// excludes removed drivers.
     pub fn has_driver(&self) -> bool {
         // `virsh -c LXC:///` of libvirt 9.0: "no connection driver available for LXC:///".
         self.known_driver()
             .is_some_and(|driver| driver.supported && driver.name == self.driver.text)
     }
 
-    /// The transport as written, if libvirt has none of that name, or the driver has none at all: `esx+ssh`.
+    /// Returns the explicit transport if it is unknown, or if the driver supports no transports, as in `esx+ssh`.
     pub fn unknown_transport(&self) -> Option<&UriPart<'a>> {
         let written = self.written_transport.as_ref();
         written.filter(|_| self.transport().is_none())
     }
 
-    /// Whether the transport is a command, and none is named.
+    /// Returns whether the transport is `ext` and the `command` parameter is missing or empty.
     pub fn lacks_command(&self) -> bool {
         let command = self.parameter("command");
         self.is_command() && command.is_none_or(|command| command.value.text.is_empty())
     }
 
-    /// The driver, if it does not accept the path, or reaches only the domains of one user by it.
+    /// Returns the driver if it rejects the path, or if the path selects only one user's session.
     ///
-    /// The parameter `name` replaces the path, and `socket` selects the daemon of a session on purpose.
+    /// Exceptions: the parameter `name` overrides the path, and `socket` selects a session daemon on purpose.
     pub fn path_refused_by(&self) -> Option<&'static LibvirtDriver> {
         let path = &*self.path.decoded();
         let has = |name| self.effective_parameter(name).is_some();
@@ -301,19 +303,19 @@ impl<'a> LibvirtUri<'a> {
         })
     }
 
-    /// The bytes of the driver and the transport as written: what stands before `://`.
+    /// Returns the byte range of the scheme: the driver and the transport before `://`.
     pub fn scheme(&self) -> Range<usize> {
         let transport = self.written_transport.as_ref();
         self.driver.range.start..transport.map_or(self.driver.range.end, |part| part.range.end)
     }
 
-    /// The path that the driver expects, whatever stands there.
+    /// Returns the path that the driver expects, regardless of the actual path.
     pub fn expected_path(&self) -> &'static str {
         let known = self.known_driver().and_then(|driver| driver.paths.first());
         known.copied().unwrap_or("/")
     }
 
-    /// The password in `user:password@`, which no URI of libvirt should have.
+    /// Returns the byte range of the password in `user:password@`. A libvirt URI should never contain one.
     pub fn password(&self) -> Option<Range<usize>> {
         let user = self.user.as_ref()?;
         let colon = user.text.find(':')?;
@@ -332,7 +334,7 @@ fn part(text: &str, range: Range<usize>) -> UriPart<'_> {
     }
 }
 
-/// The first of `ends` at or behind `from`, else the end of the text.
+/// Returns the offset of the first of `ends` at or after `from`, or the length of the text.
 fn find(text: &str, from: usize, ends: &[char]) -> usize {
     text[from..].find(ends).map_or(text.len(), |at| from + at)
 }
@@ -374,7 +376,7 @@ fn check_characters(text: &str) -> Result<(), UriError> {
     Ok(())
 }
 
-fn no_scheme(text: &str) -> UriError {
+fn missing_scheme_error(text: &str) -> UriError {
     let word = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-');
     let kind = if text.chars().all(word) {
         UriErrorKind::Alias
@@ -384,9 +386,9 @@ fn no_scheme(text: &str) -> UriError {
     error(kind, 0..text.len())
 }
 
-fn scheme(text: &str, colon: usize) -> Result<(UriPart<'_>, Option<UriPart<'_>>), UriError> {
+fn parse_scheme(text: &str, colon: usize) -> Result<(UriPart<'_>, Option<UriPart<'_>>), UriError> {
     let written = &text[..colon];
-    // The colon may be that of a port: `lxc+ssh//host:22/`.
+    // The colon may belong to a port, as in `lxc+ssh//host:22/`.
     if written.contains('/') {
         return Err(error(UriErrorKind::NoScheme, 0..colon));
     }
@@ -408,8 +410,8 @@ fn scheme(text: &str, colon: usize) -> Result<(UriPart<'_>, Option<UriPart<'_>>)
     }
 }
 
-/// The bytes between `//` and the path, and where the path begins.
-fn authority(text: &str, from: usize) -> Result<(Range<usize>, usize), UriError> {
+/// Returns the range of the authority (between `//` and the path) and the offset at which the path starts.
+fn parse_authority(text: &str, from: usize) -> Result<(Range<usize>, usize), UriError> {
     if text[from..].starts_with("//") {
         let start = from + 2;
         let end = find(text, start, &['/', '?', '#']);
@@ -421,7 +423,7 @@ fn authority(text: &str, from: usize) -> Result<(Range<usize>, usize), UriError>
     }
 }
 
-fn user(
+fn parse_user(
     text: &str,
     authority: Range<usize>,
 ) -> Result<(Option<UriPart<'_>>, Range<usize>), UriError> {
@@ -430,7 +432,7 @@ fn user(
     };
     let at = authority.start + at;
     let user = part(text, authority.start..at);
-    // libvirt reads `root:a@b/c@host` as the host `b`. Nobody means that, and `b` is part of a password.
+    // libvirt parses `root:a@b/c@host` as the host `b`, although `b` is part of the password.
     let has_password = user.text.contains(':');
     let end = if has_password {
         text.len()
@@ -443,7 +445,7 @@ fn user(
     Ok((Some(user), at + 1..authority.end))
 }
 
-/// libvirt's parser has brackets around a host, and in a fragment.
+/// Rejects square brackets outside the host and the fragment, as libvirt's parser does.
 fn check_brackets(text: &str, host: &Range<usize>, end: usize) -> Result<(), UriError> {
     let brackets: &[char] = &['[', ']'];
     let literal = text[host.clone()].starts_with('[').then(|| {
@@ -462,7 +464,7 @@ fn check_brackets(text: &str, host: &Range<usize>, end: usize) -> Result<(), Uri
 
 type HostAndPort<'a> = (Option<UriPart<'a>>, Option<UriPart<'a>>);
 
-fn host_and_port(text: &str, authority: Range<usize>) -> Result<HostAndPort<'_>, UriError> {
+fn parse_host_and_port(text: &str, authority: Range<usize>) -> Result<HostAndPort<'_>, UriError> {
     let whole = &text[authority.clone()];
     if whole.parse::<Ipv6Addr>().is_ok() {
         return Err(error(UriErrorKind::UnbracketedAddress, authority));

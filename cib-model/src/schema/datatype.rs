@@ -1,66 +1,71 @@
-//! What the value of an attribute may be.
+//! The datatypes of attribute values in Pacemaker's schemas.
 
 use crate::facts;
 use crate::value::is_ncname;
 use crate::xml::{BLANKS, is_blank};
 
-/// A type of values in Pacemaker's schemas.
+/// The datatype of an attribute value in Pacemaker's schemas.
 ///
-/// Except where it is any text, or a literal one, blanks around a value do not count.
+/// Surrounding whitespace is ignored, except for free text and literals.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Datatype {
-    /// Anything.
+    /// Any text.
     Text,
-    /// Anything but these, whatever blanks are around and between their words.
+    /// Any text except these values, compared after normalizing whitespace.
     NoneOf(&'static [&'static str]),
-    /// This, without blanks around it.
+    /// Exactly this text, with no surrounding whitespace.
     Literal(&'static str),
-    /// One of these, in this case.
+    /// One of these values, case-sensitive.
     OneOf(&'static [&'static str]),
     /// `true`, `false`, `1` or `0`.
     Boolean,
-    /// Digits, which a sign may precede.
+    /// A decimal integer with an optional sign.
     Integer,
-    /// An integer from 0 on.
+    /// An integer of 0 or more.
     NonNegativeInteger,
-    /// An integer from 1 on.
+    /// An integer of 1 or more.
     PositiveInteger {
-        /// The greatest.
+        /// The inclusive upper bound, if any.
         max: Option<u32>,
     },
     /// An integer, `INFINITY`, `+INFINITY` or `-INFINITY`.
     Score,
-    /// A name of its own in the whole document: a letter or `_`, then letters, digits, `.`, `-` and `_`.
+    /// An XML ID, unique in the document: a letter or `_`, then letters, digits, `.`, `-` and `_`.
     Id,
-    /// The id of something in the document.
+    /// A reference to the id of an element in the document.
     IdRef,
-    /// Ids with commas between.
+    /// A comma-separated list of ids.
     IdList,
-    /// A port, or two with `-` between.
+    /// A port, or a range such as `8000-8010`.
     PortRange,
     /// A value of `validate-with`.
     SchemaName,
 }
 
 impl Datatype {
-    /// Whether a value is of the type. Whether an id is the only one, and what it refers to, is not seen here.
+    /// Returns whether `value` has this type. Does not check that ids are unique or that references resolve.
     pub fn accepts(self, value: &str) -> bool {
-        let word = trimmed(value);
+        let word = trim_xml_whitespace(value);
         match self {
             Self::Text => true,
-            Self::NoneOf(values) => !values.iter().any(|banned| same_words(banned, value)),
+            Self::NoneOf(values) => !values
+                .iter()
+                .any(|banned| eq_ignoring_whitespace(banned, value)),
             Self::Literal(literal) => value == literal,
             Self::OneOf(values) => values.contains(&word),
             Self::Boolean => matches!(word, "true" | "false" | "1" | "0"),
-            Self::Integer => integer(word).is_some(),
+            Self::Integer => split_integer(word).is_some(),
             Self::NonNegativeInteger => {
-                integer(word).is_some_and(|(negative, digits)| !negative || is_zero(digits))
+                split_integer(word).is_some_and(|(negative, digits)| !negative || is_zero(digits))
             }
-            Self::PositiveInteger { max } => integer(word).is_some_and(|(negative, digits)| {
-                !negative && !is_zero(digits) && max.is_none_or(|max| is_at_most(digits, max))
-            }),
+            Self::PositiveInteger { max } => {
+                split_integer(word).is_some_and(|(negative, digits)| {
+                    !negative && !is_zero(digits) && max.is_none_or(|max| is_at_most(digits, max))
+                })
+            }
             Self::Score => {
-                matches!(word, "INFINITY" | "+INFINITY" | "-INFINITY") || integer(word).is_some()
+                matches!(word, "INFINITY" | "+INFINITY" | "-INFINITY")
+                    || split_integer(word).is_some()
             }
             Self::Id | Self::IdRef => is_ncname(word),
             Self::IdList => value.split(',').all(|id| {
@@ -80,9 +85,9 @@ impl Datatype {
     }
 }
 
-/// Without the blanks that XML knows.
-pub(super) fn trimmed(value: &str) -> &str {
-    // Nearly no value has any.
+/// Trims XML whitespace from both ends.
+pub(super) fn trim_xml_whitespace(value: &str) -> &str {
+    // Fast path: almost no value has surrounding whitespace.
     let ends = [value.as_bytes().first(), value.as_bytes().last()];
     if !ends.into_iter().flatten().any(|byte| is_blank(*byte)) {
         return value;
@@ -90,9 +95,9 @@ pub(super) fn trimmed(value: &str) -> &str {
     value.trim_matches(BLANKS)
 }
 
-/// Whether two texts are the same but for blanks around and between their words.
-fn same_words(one: &str, other: &str) -> bool {
-    // Nearly no value has blanks, and nearly every one is another word.
+/// Compares two texts after normalizing whitespace.
+fn eq_ignoring_whitespace(one: &str, other: &str) -> bool {
+    // Fast path: almost no value contains whitespace.
     if !other.bytes().any(is_blank) {
         return one == other;
     }
@@ -100,10 +105,10 @@ fn same_words(one: &str, other: &str) -> bool {
     words(one).eq(words(other))
 }
 
-/// Whether it is negative, and its digits.
-fn integer(word: &str) -> Option<(bool, &str)> {
+/// Splits an integer into whether it is negative and its digits. Returns `None` if it is invalid.
+fn split_integer(word: &str) -> Option<(bool, &str)> {
     let digits = word.strip_prefix(['+', '-']).unwrap_or(word);
-    // libxml2 reads no longer ones.
+    // libxml2 rejects integers with more than 24 significant digits.
     let is_readable = digits.trim_start_matches('0').len() <= 24;
     let is_number = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
     (is_number && is_readable).then(|| (word.starts_with('-'), digits))
@@ -131,7 +136,7 @@ mod tests {
     use super::Datatype;
 
     #[test]
-    fn an_integer_has_up_to_24_digits_and_any_number_of_zeros_before_them() {
+    fn integer_allows_24_significant_digits() {
         let nines = "9".repeat(24);
         assert!(Datatype::Integer.accepts(&nines));
         assert!(Datatype::Score.accepts(&format!("-0000{nines}")));
@@ -139,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn blanks_do_not_hide_what_must_not_be() {
+    fn none_of_normalizes_whitespace() {
         let banned = Datatype::NoneOf(&["classic openais"]);
         assert!(!banned.accepts(" classic \t openais\n"));
         assert!(banned.accepts("classicopenais"));
@@ -147,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn blanks_count_around_a_literal_only() {
+    fn only_literals_reject_surrounding_whitespace() {
         assert!(!Datatype::Literal("a").accepts(" a"));
         assert!(Datatype::OneOf(&["a"]).accepts(" a"));
     }

@@ -1,4 +1,4 @@
-//! Why an element fits none of its forms: one violation for each mistake.
+//! Explains why an element matches none of its allowed forms, with one violation per mistake.
 
 mod attributes;
 mod children;
@@ -6,73 +6,73 @@ mod choice;
 
 use std::borrow::Cow;
 
-use choice::Choice;
+use choice::ClosestForm;
 
 use crate::schema::grammar::{Content, Element, Form, Path};
-use crate::schema::reading::Reading;
+use crate::schema::reading::MatchedElement;
 use crate::schema::violation::{Problem, Violation};
 use crate::text::Span;
 use crate::xml::Node;
 
-/// What is wrong with one element, and how to go on below it.
+/// The violations of one element, and how to continue validating its children.
 pub(super) struct Diagnosis<'d, 'a> {
     pub(super) violations: Vec<Violation<'a>>,
-    /// Values that would be ids if their attributes had the right name.
-    pub(super) meant_ids: Vec<Cow<'a, str>>,
-    /// The children, with what each is to be read as.
+    /// Values that would be ids if their attributes were spelled correctly.
+    pub(super) intended_ids: Vec<Cow<'a, str>>,
+    /// The children, each with the grammar to validate it against.
     pub(super) children: Vec<(Node<'d, 'a>, Option<&'static Element>)>,
-    /// What may stand in the element as it was meant.
+    /// The content model of the form that was probably intended.
     pub(super) content: &'static Content,
 }
 
 impl<'d, 'a> Diagnosis<'d, 'a> {
-    pub(super) fn of(
-        reading: &Reading<'d, 'a>,
+    pub(super) fn new(
+        reading: &MatchedElement<'d, 'a>,
         element: &'static Element,
         path: Path,
         schema: u8,
     ) -> Self {
-        let choice = Choice::of(reading);
+        let choice = ClosestForm::find(reading);
         let mut diagnosis = Self {
             violations: Vec::new(),
-            meant_ids: Vec::new(),
+            intended_ids: Vec::new(),
             children: Vec::new(),
             content: choice
                 .as_ref()
                 .map_or(&Content::EMPTY, |choice| &choice.form.content),
         };
         if let Some(choice) = choice {
-            let mut examiner = Examiner {
+            let mut diagnoser = Diagnoser {
                 reading,
                 element,
                 form: choice.form,
-                lacking: choice.lacking,
+                missing_attribute_sets: choice.missing_attribute_sets,
                 path,
                 schema,
                 diagnosis: &mut diagnosis,
             };
-            examiner.attributes();
-            examiner.children();
+            diagnoser.check_attributes();
+            diagnoser.check_children();
         }
         diagnosis
     }
 }
 
-/// One element under examination.
-struct Examiner<'x, 'd, 'a> {
-    reading: &'x Reading<'d, 'a>,
+/// The state for diagnosing one invalid element.
+struct Diagnoser<'x, 'd, 'a> {
+    reading: &'x MatchedElement<'d, 'a>,
     element: &'static Element,
-    /// The form that was most probably meant.
+    /// The form that was most likely intended.
     form: &'static Form,
-    /// See [`Choice`].
-    lacking: Vec<u32>,
+    /// The alternative sets of missing attributes: see [`ClosestForm`].
+    missing_attribute_sets: Vec<u32>,
     path: Path,
     schema: u8,
     diagnosis: &'x mut Diagnosis<'d, 'a>,
 }
 
-impl<'d, 'a> Examiner<'_, 'd, 'a> {
-    fn names(&self, set: u32) -> Vec<&'static str> {
+impl<'d, 'a> Diagnoser<'_, 'd, 'a> {
+    fn attribute_names(&self, set: u32) -> Vec<&'static str> {
         let all = self.reading.revision.attributes.iter().enumerate();
         all.filter(|(at, _)| set >> at & 1 == 1)
             .map(|(_, (name, _))| *name)
@@ -83,13 +83,13 @@ impl<'d, 'a> Examiner<'_, 'd, 'a> {
         self.reading.node.tag()
     }
 
-    /// A mistake in the element itself.
+    /// Reports a violation in the element itself.
     fn report(&mut self, span: Span, problem: Problem<'a>) {
         let violation = self.violation(span, self.reading.node, problem);
         self.diagnosis.violations.push(violation);
     }
 
-    /// A mistake that a child is.
+    /// Reports a violation at the tag of a child element.
     fn report_child(&mut self, child: Node<'d, 'a>, problem: Problem<'a>) {
         let violation = self.violation(child.tag_span(), child, problem);
         self.diagnosis.violations.push(violation);

@@ -1,49 +1,49 @@
-//! Consequences folded into their causes, so that one mistake is one violation.
+//! Merges follow-up violations into their causes, so that each mistake is reported once.
 
 use std::collections::VecDeque;
 
 use crate::schema::Datatype;
-use crate::schema::datatype::trimmed;
+use crate::schema::datatype::trim_xml_whitespace;
 use crate::schema::ids::Ids;
 use crate::schema::violation::{Problem, RelatedRole, Violation};
 use crate::text::Span;
 use crate::text::hash::HashMap;
 
-/// All violations in the order of the document, with those of ids. `knows_all_ids` says whether an id that is referred
-/// to would have to be in the document.
+/// Adds the id violations, merges follow-up violations and sorts by position. Dangling references are reported only if
+/// `knows_all_ids` is set.
 pub(super) fn finish<'a>(
     mut violations: Vec<Violation<'a>>,
     mut ids: Ids<'a>,
     knows_all_ids: bool,
 ) -> Vec<Violation<'a>> {
     violations.sort_by_key(|violation| violation.span);
-    violations.retain(|violation| !refers_to_a_bad_id(violation, &ids));
-    moved_elements(&mut violations);
-    moved_attributes(&mut violations);
-    violations.extend(ids.duplicates(&copies(&violations)));
+    violations.retain(|violation| !refers_to_invalid_id(violation, &ids));
+    merge_misplaced_elements(&mut violations);
+    merge_misplaced_attributes(&mut violations);
+    violations.extend(ids.duplicates(&repeated_element_spans(&violations)));
     if knows_all_ids {
         let mut dangling = ids.dangling();
-        lost_id(&mut violations, &mut dangling);
+        merge_dangling_references(&mut violations, &mut dangling);
         violations.extend(dangling);
     }
     violations.sort_by_key(|violation| violation.span);
     violations
 }
 
-/// Whether a reference is malformed because the id that it names is: the id is to blame.
-fn refers_to_a_bad_id(violation: &Violation<'_>, ids: &Ids<'_>) -> bool {
+/// Returns whether a reference is invalid only because the id that it refers to is invalid, which is reported instead.
+fn refers_to_invalid_id(violation: &Violation<'_>, ids: &Ids<'_>) -> bool {
     match &violation.problem {
         Problem::InvalidValue {
             value,
             expected: Datatype::IdRef,
             ..
-        } => ids.is_meant(value),
+        } => ids.is_intended(value),
         _ => false,
     }
 }
 
-/// An element that stands in a wrong place is missed in its right one.
-fn moved_elements(violations: &mut Vec<Violation<'_>>) {
+/// Merges a "missing element" violation into the "misplaced element" violation that causes it.
+fn merge_misplaced_elements(violations: &mut Vec<Violation<'_>>) {
     let mut lacking: HashMap<&str, VecDeque<usize>> = HashMap::default();
     for (at, violation) in violations.iter().enumerate() {
         if let Problem::MissingElement { names, .. } = &violation.problem {
@@ -62,7 +62,7 @@ fn moved_elements(violations: &mut Vec<Violation<'_>>) {
         let Some(lacking) = lacking.get_mut(name) else {
             continue;
         };
-        // One that lacks any of several stands in the queue of each.
+        // A violation that lists several alternatives is queued under each name, so skip those already merged.
         let missed = std::iter::from_fn(|| lacking.pop_front())
             .find(|missed| folded.get(*missed) == Some(&false));
         let Some(missed) = missed else { continue };
@@ -70,7 +70,7 @@ fn moved_elements(violations: &mut Vec<Violation<'_>>) {
         if let (Some(stray), Some(folded), Some(span)) =
             (violations.get_mut(at), folded.get_mut(missed), span)
         {
-            stray.relate(RelatedRole::Missed, span);
+            stray.add_related(RelatedRole::Missed, span);
             *folded = true;
         }
     }
@@ -78,8 +78,8 @@ fn moved_elements(violations: &mut Vec<Violation<'_>>) {
     violations.retain(|_| folded.next() != Some(true));
 }
 
-/// An attribute that stands on a wrong element is missed on the one before or behind.
-fn moved_attributes(violations: &mut Vec<Violation<'_>>) {
+/// Merges a "missing attribute" violation into an adjacent "unknown attribute" violation with the same name.
+fn merge_misplaced_attributes(violations: &mut Vec<Violation<'_>>) {
     let is_moved =
         |stray: &Violation<'_>, missed: &Violation<'_>| match (&stray.problem, &missed.problem) {
             (
@@ -92,10 +92,10 @@ fn moved_attributes(violations: &mut Vec<Violation<'_>>) {
     for mut violation in all {
         match violations.last_mut() {
             Some(before) if is_moved(before, &violation) => {
-                before.relate(RelatedRole::Missed, violation.span);
+                before.add_related(RelatedRole::Missed, violation.span);
             }
             Some(before) if is_moved(&violation, before) => {
-                violation.relate(RelatedRole::Missed, before.span);
+                violation.add_related(RelatedRole::Missed, before.span);
                 *before = violation;
             }
             _ => violations.push(violation),
@@ -103,14 +103,18 @@ fn moved_attributes(violations: &mut Vec<Violation<'_>>) {
     }
 }
 
-/// What is referred to in vain may be in a section that is missing, or may be what has lost its id.
-fn lost_id<'a>(violations: &mut [Violation<'a>], dangling: &mut Vec<Violation<'a>>) {
+/// Merges dangling references into their likely cause: a missing `<resources>` section, or the only element without an
+/// id.
+fn merge_dangling_references<'a>(
+    violations: &mut [Violation<'a>],
+    dangling: &mut Vec<Violation<'a>>,
+) {
     let section = violations.iter_mut().find(|violation| {
         matches!(&violation.problem, Problem::MissingElement { names, .. } if names.contains(&"resources"))
     });
     if let Some(section) = section {
         for reference in dangling.drain(..) {
-            section.relate(RelatedRole::Reference, reference.span);
+            section.add_related(RelatedRole::Reference, reference.span);
             section.related.extend(reference.related);
         }
         return;
@@ -123,21 +127,21 @@ fn lost_id<'a>(violations: &mut [Violation<'a>], dangling: &mut Vec<Violation<'a
                 value,
                 expected: Datatype::Id,
                 ..
-            } => trimmed(value).is_empty(),
+            } => trim_xml_whitespace(value).is_empty(),
             _ => false,
         });
     let (Some(nameless), None) = (nameless.next(), nameless.next()) else {
         return;
     };
     if let [reference] = dangling.as_slice() {
-        nameless.relate(RelatedRole::Reference, reference.span);
+        nameless.add_related(RelatedRole::Reference, reference.span);
         nameless.related.extend(&reference.related);
         dangling.clear();
     }
 }
 
-/// Elements that are one too many: in order, and none of them in another.
-fn copies(violations: &[Violation<'_>]) -> Vec<Span> {
+/// Returns the spans of the outermost repeated elements, sorted by position.
+fn repeated_element_spans(violations: &[Violation<'_>]) -> Vec<Span> {
     let copies = violations
         .iter()
         .filter(|violation| matches!(violation.problem, Problem::RepeatedElement { .. }));

@@ -1,10 +1,10 @@
-//! The grammar of all schema versions as static tables, made from `facts/elements.toml` when this crate is built.
+//! The grammar of all schema versions as static tables, generated from `facts/elements.toml` at build time.
 
 use crate::schema::Datatype;
 
 include!(concat!(env!("OUT_DIR"), "/grammar.rs"));
 
-/// A set of attributes from their positions.
+/// Builds a bit mask of attributes from their indices.
 const fn attributes(positions: &[u8]) -> u32 {
     match positions {
         [] => 0,
@@ -12,51 +12,51 @@ const fn attributes(positions: &[u8]) -> u32 {
     }
 }
 
-/// A set of elements from the numbers of their names.
-const fn tags(tags_of_it: &[Tag]) -> u128 {
-    match tags_of_it {
+/// Builds a bit mask of elements from their tags.
+const fn tags(list: &[Tag]) -> u128 {
+    match list {
         [] => 0,
         [first, rest @ ..] => 1 << *first | tags(rest),
     }
 }
 
-/// The number of a name in the table of all names of elements.
+/// An element name, as an index into the sorted table of all element names.
 pub(super) type Tag = u8;
 
-/// An element, in one of the places where it has a grammar of its own.
+/// The grammar of an element. An element name has several of these if its grammar depends on its ancestors.
 #[derive(Debug)]
 pub(super) struct Element {
     pub(super) name: &'static str,
     pub(super) tag: Tag,
     pub(super) versions: Versions,
-    /// The ends of paths below which this grammar holds; none for any path.
+    /// The ancestor path suffixes under which this grammar applies. Empty if it applies everywhere.
     contexts: &'static [&'static [Tag]],
-    /// The elements that it may stand in.
+    /// The allowed parent elements.
     pub(super) parents: &'static [Relative],
     pub(super) children: &'static [Relative],
     pub(super) attributes: &'static [AttributeRow],
     revisions: &'static [Revision],
 }
 
-/// An element near another, and the versions in which it is.
+/// An allowed parent or child of an element, with the schema versions that allow it.
 #[derive(Debug)]
 pub(super) struct Relative {
     pub(super) tag: Tag,
     pub(super) versions: Versions,
 }
 
-/// An attribute, and some versions in which it is.
+/// An attribute name with one range of schema versions that allow it.
 #[derive(Debug)]
 pub(super) struct AttributeRow {
     pub(super) name: &'static str,
     pub(super) versions: Versions,
 }
 
-/// The grammar of an element in some versions: one of its forms must fit.
+/// The grammar of an element in a range of schema versions. A valid element matches one of the forms.
 #[derive(Debug)]
 pub(super) struct Revision {
     versions: Versions,
-    /// All that any form has. A set of attributes is a mask of their positions here.
+    /// The attributes of all forms. Attribute bit masks use the indices of this list.
     pub(super) attributes: &'static [(&'static str, Datatype)],
     pub(super) forms: &'static [Form],
 }
@@ -65,20 +65,20 @@ pub(super) struct Revision {
 pub(super) struct Form {
     pub(super) required: u32,
     pub(super) allowed: u32,
-    /// Attributes whose values select this form.
+    /// The attributes whose values select this form, by index, each with its narrower datatype.
     pub(super) narrowed: &'static [(u8, Datatype)],
     pub(super) content: Content,
 }
 
-/// Which elements may stand in an element.
+/// A content model: the children that an element may have.
 #[derive(Debug)]
 pub(super) struct Content {
-    /// Whether the particles stand in this order.
+    /// Whether the particles must appear in this order.
     pub(super) ordered: bool,
     pub(super) particles: &'static [Particle],
 }
 
-/// Elements of which one may stand at a place. No two particles of a content have one in common.
+/// One slot of a content model, which any of `tags` can fill. The particles of a content model share no tags.
 #[derive(Debug)]
 pub(super) struct Particle {
     pub(super) tags: u128,
@@ -86,7 +86,7 @@ pub(super) struct Particle {
     pub(super) repeats: bool,
 }
 
-/// Positions in the list of schemas, half open.
+/// A half-open range of indices into the list of schema versions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Versions {
     pub(super) since: u8,
@@ -100,7 +100,7 @@ impl Versions {
 }
 
 impl Element {
-    /// Its grammar in a version that has it.
+    /// Returns the element's grammar in this schema version.
     pub(super) fn revision(&self, schema: u8) -> Option<&'static Revision> {
         let revisions: &'static [Revision] = self.revisions;
         revisions
@@ -110,24 +110,24 @@ impl Element {
 }
 
 impl Content {
-    /// No child.
+    /// The content model that allows no children.
     pub(super) const EMPTY: Self = Self {
         ordered: false,
         particles: &[],
     };
 
-    /// Whether a child of that name has a place.
+    /// Returns whether a child with this tag is allowed.
     pub(super) fn allows(&self, tag: Tag) -> bool {
-        self.place(tag).is_some()
+        self.find_particle(tag).is_some()
     }
 
-    /// The place of a child of that name: the particle, and its position.
-    pub(super) fn place(&self, tag: Tag) -> Option<(usize, &'static Particle)> {
+    /// Returns the index and the particle that accept a child with this tag.
+    pub(super) fn find_particle(&self, tag: Tag) -> Option<(usize, &'static Particle)> {
         let mut particles = self.particles.iter().enumerate();
         particles.find(|(_, particle)| particle.has(tag))
     }
 
-    /// All names that have a place.
+    /// Iterates over the tags of all allowed children.
     pub(super) fn tags(&self) -> impl Iterator<Item = Tag> + use<> {
         let all = self
             .particles
@@ -142,57 +142,57 @@ impl Particle {
         self.tags >> tag & 1 == 1
     }
 
-    /// Its names.
+    /// Iterates over the tags that this particle accepts.
     pub(super) fn tags(&self) -> impl Iterator<Item = Tag> + use<> {
         tags_in(self.tags)
     }
 }
 
-/// The numbers in a set.
+/// Iterates over the tags in a bit mask.
 pub(super) fn tags_in(set: u128) -> impl Iterator<Item = Tag> {
     (0..Tag::MAX / 2).filter(move |tag| set >> tag & 1 == 1)
 }
 
-/// The number of a name that some version has.
+/// Returns the tag for an element name, or `None` if no schema version has it.
 pub(super) fn tag(name: &str) -> Option<Tag> {
     let at = TAGS.binary_search(&name).ok()?;
     Tag::try_from(at).ok()
 }
 
-/// All names that some version has.
+/// Iterates over the element names of all schema versions.
 pub(super) fn names() -> impl Iterator<Item = &'static str> {
     TAGS.iter().copied()
 }
 
-/// The name of a number.
+/// Returns the element name of a tag.
 pub(super) fn name(tag: Tag) -> &'static str {
     TAGS.get(usize::from(tag)).copied().unwrap_or_default()
 }
 
-/// All elements of a name, whatever the place.
+/// Returns all grammars for this tag, in any context.
 pub(super) fn elements(tag: Tag) -> &'static [Element] {
     let start = ELEMENTS.partition_point(|element| element.tag < tag);
     let rest = &ELEMENTS[start..];
     &rest[..rest.iter().take_while(|it| it.tag == tag).count()]
 }
 
-/// The element of that name at that path in a version.
+/// Returns the grammar for this tag at `path` in the given schema version.
 pub(super) fn element(tag: Tag, path: Path, schema: u8) -> Option<&'static Element> {
     elements(tag)
         .iter()
-        .find(|element| element.versions.contains(schema) && path.ends_like(element))
+        .find(|element| element.versions.contains(schema) && path.matches_context(element))
 }
 
-/// The nearest ancestors of an element. Rules inside of rules count as one: what is in them has the grammar of the
-/// outermost.
+/// The three nearest ancestors of an element. Nested rules count as one, because they use the grammar of the outermost
+/// rule.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Path([Tag; 3]);
 
 impl Path {
-    const NOBODY: Tag = Tag::MAX;
-    pub(super) const ROOT: Self = Self([Self::NOBODY; 3]);
+    const NO_ANCESTOR: Tag = Tag::MAX;
+    pub(super) const ROOT: Self = Self([Self::NO_ANCESTOR; 3]);
 
-    pub(super) fn below(self, element: &Element) -> Self {
+    pub(super) fn descend(self, element: &Element) -> Self {
         let [_, b, c] = self.0;
         if element.name == "rule" && c == element.tag {
             return self;
@@ -200,13 +200,13 @@ impl Path {
         Self([b, c, element.tag])
     }
 
-    fn ends_like(self, element: &Element) -> bool {
+    fn matches_context(self, element: &Element) -> bool {
         if element.contexts.is_empty() {
             return true;
         }
         let [a, b, c] = self.0;
         let path = if c == element.tag {
-            [Self::NOBODY, a, b]
+            [Self::NO_ANCESTOR, a, b]
         } else {
             self.0
         };

@@ -1,85 +1,85 @@
-//! Which element was meant by one that stands there under a wrong name.
+//! Guesses which element was intended when an element has the wrong name.
 
 use crate::schema::grammar::{self, Content, Element, Path, Tag};
 use crate::schema::reading::Child;
 use crate::text::suggest;
 use crate::xml::Node;
 
-/// What may still come into an element, beside the children that have their right names.
-pub(super) struct Vacancies {
+/// The slots of a content model that remain open after the correctly named children are counted.
+pub(super) struct OpenSlots {
     path: Path,
     schema: u8,
-    /// The tags of which one is missed.
-    missed: u128,
-    /// Those that may be there, too.
-    others: u128,
-    /// Those that several children have, though it may stand there once.
-    crowded: u128,
+    /// The tags of required children that are missing.
+    required: u128,
+    /// The tags of optional children that could still be added.
+    optional: u128,
+    /// The tags that occur several times although only one is allowed.
+    repeated: u128,
 }
 
-impl Vacancies {
-    pub(super) fn of(
+impl OpenSlots {
+    pub(super) fn new(
         content: &Content,
         children: &[Child<'_, '_>],
         path: Path,
         schema: u8,
     ) -> Self {
-        let mut vacancies = Self {
+        let mut open_slots = Self {
             path,
             schema,
-            missed: 0,
-            others: 0,
-            crowded: 0,
+            required: 0,
+            optional: 0,
+            repeated: 0,
         };
         for particle in content.particles {
             let tags = children.iter().filter_map(|child| child.tag);
             let mut named = tags.filter(|tag| particle.has(*tag));
             match (named.next(), particle.repeats) {
-                (None, _) if particle.required => vacancies.missed |= particle.tags,
-                (None, _) | (Some(_), true) => vacancies.others |= particle.tags,
-                (Some(_), false) if named.next().is_some() => vacancies.crowded |= particle.tags,
+                (None, _) if particle.required => open_slots.required |= particle.tags,
+                (None, _) | (Some(_), true) => open_slots.optional |= particle.tags,
+                (Some(_), false) if named.next().is_some() => open_slots.repeated |= particle.tags,
                 (Some(_), false) => {}
             }
         }
-        vacancies
+        open_slots
     }
 
-    /// What was meant by an element of an unknown name: by that name, else by what it has.
-    pub(super) fn meant(&self, node: Node<'_, '_>) -> Option<&'static Element> {
-        let all = || self.elements(self.missed | self.others);
+    /// Guesses the intended element for an unknown name: by similar spelling, else by its attributes and children.
+    pub(super) fn guess_for_unknown(&self, node: Node<'_, '_>) -> Option<&'static Element> {
+        let all = || self.elements(self.required | self.optional);
         let near = suggest(node.tag(), all().map(|element| element.name));
         let by_name = near.and_then(|near| all().find(|element| element.name == near));
-        by_name.or_else(|| self.alike(node))
+        by_name.or_else(|| self.guess_by_structure(node))
     }
 
-    /// What the element is like, whatever its name.
-    pub(super) fn alike(&self, node: Node<'_, '_>) -> Option<&'static Element> {
-        let missed = only(self.elements(self.missed), node, self.schema);
-        let others = || only(self.elements(self.others), node, self.schema);
-        missed.or_else(|| others().filter(|_| has_anything(node)))
+    /// Guesses the intended element from its attributes and children, ignoring its name.
+    pub(super) fn guess_by_structure(&self, node: Node<'_, '_>) -> Option<&'static Element> {
+        let required = unambiguous_match(self.elements(self.required), node, self.schema);
+        let optional = || unambiguous_match(self.elements(self.optional), node, self.schema);
+        required.or_else(|| optional().filter(|_| has_attributes_or_content(node)))
     }
 
-    /// What was meant by an element of a known name that stands there several times, and fits another.
-    pub(super) fn impostor(
+    /// Guesses the intended element for a child that is repeated illegally and does not match its own grammar.
+    pub(super) fn guess_for_repeated(
         &self,
         node: Node<'_, '_>,
         element: &'static Element,
     ) -> Option<&'static Element> {
-        let is_suspect = self.crowded >> element.tag & 1 == 1;
+        let is_suspect = self.repeated >> element.tag & 1 == 1;
         (is_suspect && !element.fits(node, self.schema))
-            .then(|| self.alike(node))
+            .then(|| self.guess_by_structure(node))
             .flatten()
     }
 
-    /// Takes the place of an element.
+    /// Marks the slot of `element` as filled.
     pub(super) fn fill(&mut self, content: &Content, element: &Element) {
         let mut particles = content.particles.iter();
         if let Some(particle) = particles.find(|particle| particle.has(element.tag)) {
-            self.missed &= !particle.tags;
+            self.required &= !particle.tags;
             if particle.repeats {
-                self.others |= particle.tags;
+                self.optional |= particle.tags;
             } else {
-                self.others &= !particle.tags;
+                self.optional &= !particle.tags;
             }
         }
     }
@@ -90,8 +90,8 @@ impl Vacancies {
     }
 }
 
-/// The element that stands there under the name of another, where `content` may stand.
-pub(super) fn mistaken(
+/// Returns another element allowed by `content` whose grammar matches `node`, which suggests a wrong tag name.
+pub(super) fn intended_element(
     node: Node<'_, '_>,
     tag: Tag,
     content: &Content,
@@ -100,11 +100,11 @@ pub(super) fn mistaken(
 ) -> Option<&'static Element> {
     let tags = content.tags().filter(|other| *other != tag);
     let elements = tags.filter_map(|tag| grammar::element(tag, path, schema));
-    only(elements, node, schema).filter(|_| has_anything(node))
+    unambiguous_match(elements, node, schema).filter(|_| has_attributes_or_content(node))
 }
 
-/// The element that a node fits, if there is no other just like that, such as `read` beside `write`.
-fn only(
+/// Returns the first element that `node` matches, unless another match has the same grammar, as `read` and `write` do.
+fn unambiguous_match(
     elements: impl Iterator<Item = &'static Element>,
     node: Node<'_, '_>,
     schema: u8,
@@ -120,8 +120,8 @@ fn only(
     (!fitting.any(is_like)).then_some(first)
 }
 
-/// An empty element without attributes is like many, and says nothing.
-fn has_anything(node: Node<'_, '_>) -> bool {
+/// Returns whether the element has attributes or content. An empty one matches too many grammars for a guess.
+fn has_attributes_or_content(node: Node<'_, '_>) -> bool {
     node.attributes().next().is_some() || node.content().next().is_some()
 }
 
@@ -132,8 +132,8 @@ mod tests {
     use crate::schema::{Problem, Violation, validate};
     use crate::text::SourceFile;
 
-    /// Hands over what is wrong by a version of the schema, which must be one thing.
-    fn only(schema: &str, text: &str, check: impl Fn(&Violation<'_>) -> bool) {
+    /// Asserts that `text` has exactly one violation of `schema`, and that `check` accepts it.
+    fn assert_one_violation(schema: &str, text: &str, check: impl Fn(&Violation<'_>) -> bool) {
         let source = SourceFile::new("cib.xml", text);
         let violations = validate(&parse(&source).unwrap(), facts::schema(schema).unwrap());
         assert!(
@@ -143,9 +143,9 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_guessed_among_elements_that_are_alike() {
+    fn makes_no_guess_between_identical_grammars() {
         let text = r#"<acls><acl_role id="a"><permit id="b" xpath="/c"/></acl_role></acls>"#;
-        only("pacemaker-1.2", text, |violation| {
+        assert_one_violation("pacemaker-1.2", text, |violation| {
             matches!(
                 violation.problem,
                 Problem::UnknownElement { meant: None, .. }
@@ -154,14 +154,14 @@ mod tests {
     }
 
     #[test]
-    fn an_empty_element_is_taken_for_one_only_if_that_is_missed() {
+    fn empty_element_matches_only_missing_element() {
         let text =
             "<configuration><crm_config/><nodes/><resources/><constraints/><op/></configuration>";
-        only("pacemaker-3.9", text, |violation| {
+        assert_one_violation("pacemaker-3.9", text, |violation| {
             matches!(violation.problem, Problem::MisplacedElement { .. })
         });
         let text = "<configuration><crm_config/><nodes/><resources/><op/></configuration>";
-        only("pacemaker-3.9", text, |violation| {
+        assert_one_violation("pacemaker-3.9", text, |violation| {
             matches!(
                 violation.problem,
                 Problem::MistakenElement {
@@ -173,21 +173,21 @@ mod tests {
     }
 
     #[test]
-    fn what_refers_to_resources_does_not_count_where_these_are_missing() {
+    fn missing_resources_section_absorbs_dangling_references() {
         let text = r#"<configuration><crm_config/><nodes/><constraints>
 <rsc_location id="a" rsc="b" node="c" score="1"/><rsc_location id="d" rsc="e" node="c" score="1"/>
 </constraints></configuration>"#;
-        only("pacemaker-3.9", text, |violation| {
+        assert_one_violation("pacemaker-3.9", text, |violation| {
             matches!(violation.problem, Problem::MissingElement { .. })
                 && violation.related.len() == 2
         });
     }
 
     #[test]
-    fn what_excludes_an_element_is_in_the_form_that_has_it() {
+    fn element_conflict_names_conflicting_attribute() {
         let text = r#"<constraints><rsc_location id="a" rsc="b" node="c" score="1"><rule id="d" score="1">
 <expression id="e" attribute="f" operation="defined"/></rule></rsc_location></constraints>"#;
-        only("pacemaker-3.9", text, |violation| {
+        assert_one_violation("pacemaker-3.9", text, |violation| {
             matches!(
                 violation.problem,
                 Problem::ElementConflict { other: "node", .. }
@@ -196,10 +196,10 @@ mod tests {
     }
 
     #[test]
-    fn any_attribute_that_would_do_is_named() {
+    fn lists_all_alternatives_for_missing_attribute() {
         let text =
             r#"<acls><acl_role id="a"><acl_permission id="b" kind="read"/></acl_role></acls>"#;
-        only("pacemaker-3.9", text, |violation| {
+        assert_one_violation("pacemaker-3.9", text, |violation| {
             match &violation.problem {
                 Problem::MissingAttributes { names, instead, .. } => {
                     names.len() == 1 && instead.len() == 2

@@ -1,9 +1,9 @@
-//! Ids, which are unique in a document, and what refers to them.
+//! Checks that ids are unique and that references to them resolve.
 
 use std::borrow::Cow;
 use std::collections::hash_map::Entry;
 
-use crate::schema::datatype::trimmed;
+use crate::schema::datatype::trim_xml_whitespace;
 use crate::schema::violation::{Owner, Problem, RelatedRole, Violation};
 use crate::text::Span;
 use crate::text::hash::{HashMap, HashSet};
@@ -13,24 +13,24 @@ use crate::xml::{Node, RawAttr};
 /// The ids and references of a document.
 #[derive(Default)]
 pub(super) struct Ids<'a> {
-    known: HashMap<Cow<'a, str>, Site>,
+    known: HashMap<Cow<'a, str>, IdLocation>,
     duplicates: Vec<Duplicate<'a>>,
     references: Vec<Reference<'a>>,
-    /// Ids that are there and would count, were it not for another mistake.
-    meant: HashSet<Cow<'a, str>>,
+    /// Values that would be ids if it were not for another violation.
+    intended: HashSet<Cow<'a, str>>,
 }
 
-/// Where an id stands.
+/// The spans of an id and of its element.
 #[derive(Clone, Copy)]
-struct Site {
+struct IdLocation {
     id: Span,
     element: Span,
 }
 
 struct Duplicate<'a> {
     owner: Owner<'a>,
-    site: Site,
-    first: Site,
+    site: IdLocation,
+    first: IdLocation,
 }
 
 struct Reference<'a> {
@@ -42,13 +42,18 @@ struct Reference<'a> {
 }
 
 impl<'a> Ids<'a> {
-    /// The id of an element of that name.
-    pub(super) fn id(&mut self, attribute: &RawAttr<'a>, node: Node<'_, 'a>, name: &'static str) {
-        let site = Site {
+    /// Records the id of an element, noting a duplicate if it is already known.
+    pub(super) fn add_id(
+        &mut self,
+        attribute: &RawAttr<'a>,
+        node: Node<'_, 'a>,
+        name: &'static str,
+    ) {
+        let site = IdLocation {
             id: attribute.value_span,
             element: node.span(),
         };
-        let id = without_blanks(attribute.value.clone());
+        let id = trim_id(attribute.value.clone());
         match self.known.entry(id.clone()) {
             Entry::Occupied(first) => {
                 let (owner, first) = (Owner { name, id }, *first.get());
@@ -60,14 +65,14 @@ impl<'a> Ids<'a> {
         }
     }
 
-    /// Makes room for the ids of so many elements: a table that grows reads each of its ids again.
+    /// Reserves capacity for this many ids, to avoid rehashing.
     pub(super) fn reserve(&mut self, elements: usize) {
         self.known.reserve(elements);
     }
 
-    /// The ids of an element that may hold anything. Its `id` is none there, but `xml:id` is everywhere; libxml2 does
-    /// not mind several that are the same.
-    pub(super) fn xml_ids(&mut self, node: Node<'_, 'a>) {
+    /// Records the `xml:id` attributes in an element with unrestricted content, where `id` is not an XML ID. libxml2
+    /// accepts duplicates among them.
+    pub(super) fn add_xml_ids(&mut self, node: Node<'_, 'a>) {
         let mut seen = HashSet::default();
         for (_, node) in node.walk() {
             let mut attributes = node.attributes();
@@ -75,20 +80,20 @@ impl<'a> Ids<'a> {
             if let Some(id) = id
                 && seen.insert(id.value.clone())
             {
-                self.id(&id, node, "status");
+                self.add_id(&id, node, "status");
             }
         }
     }
 
-    /// A reference in the attribute `name` of an element.
-    pub(super) fn reference(
+    /// Records an id reference in the attribute `name` of an element.
+    pub(super) fn add_reference(
         &mut self,
         attribute: &RawAttr<'a>,
         name: &'static str,
         element: Span,
         owner: Owner<'a>,
     ) {
-        let id = without_blanks(attribute.value.clone());
+        let id = trim_id(attribute.value.clone());
         let span = attribute.value_span;
         self.references.push(Reference {
             owner,
@@ -99,38 +104,38 @@ impl<'a> Ids<'a> {
         });
     }
 
-    /// Leaves out the references in attributes of that name.
+    /// Discards the references in attributes with this name.
     pub(super) fn forget_references(&mut self, name: &str) {
         self.references.retain(|reference| reference.name != name);
     }
 
-    /// A value that another mistake keeps from being an id: what refers to it is not to blame.
-    pub(super) fn meant(&mut self, value: Cow<'a, str>) {
-        self.meant.insert(without_blanks(value));
+    /// Records a value that another violation prevents from being an id, so that references to it are not reported.
+    pub(super) fn add_intended(&mut self, value: Cow<'a, str>) {
+        self.intended.insert(trim_id(value));
     }
 
-    /// All that could be ids in an element that has no grammar.
-    pub(super) fn all_meant(&mut self, node: Node<'_, 'a>) {
+    /// Records all `id` values in an element that has no grammar as intended ids.
+    pub(super) fn add_all_as_intended(&mut self, node: Node<'_, 'a>) {
         for (_, node) in node.walk() {
             for attribute in node.attributes().filter(|attribute| attribute.name == "id") {
-                self.meant(attribute.value);
+                self.add_intended(attribute.value);
             }
         }
     }
 
-    /// Whether a value is an id but for another mistake.
-    pub(super) fn is_meant(&self, value: &str) -> bool {
-        self.meant.contains(trimmed(value))
+    /// Returns whether `value` would be an id if it were not for another violation.
+    pub(super) fn is_intended(&self, value: &str) -> bool {
+        self.intended.contains(trim_xml_whitespace(value))
     }
 
-    /// Ids that stand twice, those within a copy folded into it. `copied` are elements that are one too many
-    /// anyway, in order and none in another.
+    /// Returns the violations for duplicate ids. Duplicates inside a duplicated element are merged into its violation.
+    /// Ids in `copied`, the sorted outermost spans already reported as repeated, are skipped.
     pub(super) fn duplicates(&mut self, copied: &[Span]) -> Vec<Violation<'a>> {
         let mut duplicates = std::mem::take(&mut self.duplicates);
         duplicates
             .sort_by_key(|duplicate| (duplicate.site.element.start(), duplicate.site.id.start()));
         let mut violations: Vec<Violation<'a>> = Vec::new();
-        let mut outer: Vec<(Site, Site, usize)> = Vec::new();
+        let mut outer: Vec<(IdLocation, IdLocation, usize)> = Vec::new();
         for Duplicate { owner, site, first } in duplicates {
             let before = copied.partition_point(|copy| copy.start() <= site.element.start());
             let copy = before.checked_sub(1).and_then(|at| copied.get(at));
@@ -143,7 +148,7 @@ impl<'a> Ids<'a> {
                 .find(|(_, original, _)| contains(original.element, first.element));
             if let Some((.., at)) = copy {
                 if let Some(violation) = violations.get_mut(*at) {
-                    violation.relate(RelatedRole::Copy, site.id);
+                    violation.add_related(RelatedRole::Copy, site.id);
                 }
                 continue;
             }
@@ -153,13 +158,13 @@ impl<'a> Ids<'a> {
             };
             violations.push(
                 Violation::new(site.id, site.element, owner, problem)
-                    .related(RelatedRole::First, first.id),
+                    .with_related(RelatedRole::First, first.id),
             );
         }
         violations
     }
 
-    /// References to nothing: one violation for each id that is missed, at the first that refers to it.
+    /// Returns one violation for each undefined id, at the first reference to it.
     pub(super) fn dangling(&mut self) -> Vec<Violation<'a>> {
         let references = std::mem::take(&mut self.references);
         let mut violations: Vec<Violation<'a>> = Vec::new();
@@ -172,11 +177,11 @@ impl<'a> Ids<'a> {
             name,
         } in references
         {
-            if self.known.contains_key(&id) || self.meant.contains(&id) {
+            if self.known.contains_key(&id) || self.intended.contains(&id) {
                 continue;
             }
             if let Some(violation) = first.get(&id).and_then(|at| violations.get_mut(*at)) {
-                violation.relate(RelatedRole::Reference, span);
+                violation.add_related(RelatedRole::Reference, span);
                 continue;
             }
             first.insert(id.clone(), violations.len());
@@ -191,11 +196,11 @@ fn contains(outer: Span, inner: Span) -> bool {
     outer.start() <= inner.start() && inner.end() <= outer.end()
 }
 
-/// The value as an id is compared: blanks around it do not count.
-fn without_blanks(value: Cow<'_, str>) -> Cow<'_, str> {
+/// Trims whitespace, which is ignored when ids are compared.
+fn trim_id(value: Cow<'_, str>) -> Cow<'_, str> {
     match value {
-        Cow::Borrowed(value) => Cow::Borrowed(trimmed(value)),
-        Cow::Owned(value) => Cow::Owned(trimmed(&value).to_owned()),
+        Cow::Borrowed(value) => Cow::Borrowed(trim_xml_whitespace(value)),
+        Cow::Owned(value) => Cow::Owned(trim_xml_whitespace(&value).to_owned()),
     }
 }
 
@@ -206,7 +211,7 @@ mod tests {
     use crate::schema::validate;
     use crate::text::SourceFile;
 
-    /// How many violations there are with this in the `crm_config`, and this in the status.
+    /// Counts the violations of a CIB with the given content of `<crm_config>` and `<status>`.
     fn violations(crm_config: &str, status: &str) -> usize {
         let text = format!(
             r#"<cib admin_epoch="0" epoch="0" num_updates="0"><configuration><crm_config>{crm_config}</crm_config><nodes/>
@@ -218,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn an_xml_id_in_the_status_is_an_id() {
+    fn xml_id_in_status_counts_as_id() {
         let set = r#"<cluster_property_set id="a"/>"#;
         assert_eq!(violations(set, r#"<x xml:id="a"/>"#), 1);
         assert_eq!(violations(set, r#"<x id="a"/><x xml:id=" a "/>"#), 0);

@@ -1,4 +1,4 @@
-//! The schema that a document is judged by, and what that says.
+//! Selects the schema version for a document and validates against it.
 
 use crate::cib::gap::Gap;
 use crate::cib::{Parsed, WellFormed};
@@ -8,25 +8,25 @@ use crate::schema::validate::{is_valid, validate};
 use crate::value::Version;
 use crate::xml::Root;
 
-/// A document and its schema.
+/// The result of schema validation: the schema that was used and the violations.
 #[derive(Debug)]
 #[doc(alias = "Judgement")]
 pub struct ValidationReport<'c> {
-    /// The schema that it is judged by. None where it names none, or one that is not known: then nothing is said of its
-    /// content, as Pacemaker says nothing.
+    /// The schema that was used. `None` if the document names no known schema; like Pacemaker, validation is then
+    /// skipped.
     pub schema: Option<&'static Schema>,
-    /// Whether somebody asked for that schema, whatever the document names.
+    /// Whether the caller requested the schema, overriding `validate-with`.
     pub is_asked: bool,
-    /// The release that somebody asked to judge for.
+    /// The Pacemaker release that the caller requested, if any.
     pub pacemaker: Option<Version>,
-    /// What the schema does not allow.
+    /// The violations of the schema, in document order.
     pub violations: Vec<Violation<'c>>,
     text: WellFormed<'c>,
 }
 
 impl<'c> ValidationReport<'c> {
-    /// Judges a document by the schema that was asked for; else a whole CIB by the one that it names in `validate-with`,
-    /// and a section by the newest that `pacemaker` knows, or that there is.
+    /// Validates a document against `asked`, if given. Otherwise a whole CIB uses the schema in its `validate-with`,
+    /// and a section uses the newest schema of the release `pacemaker`, or the newest of all.
     pub fn new(
         parsed: &'c Parsed<'c>,
         asked: Option<&'static Schema>,
@@ -35,7 +35,7 @@ impl<'c> ValidationReport<'c> {
         Self::of(parsed.text(), asked, pacemaker)
     }
 
-    /// The same for whoever does not need to know yet what the document says.
+    /// Like [`ValidationReport::new`], for a document that is not yet converted to the typed model.
     pub fn of(
         text: WellFormed<'c>,
         asked: Option<&'static Schema>,
@@ -47,7 +47,7 @@ impl<'c> ValidationReport<'c> {
                 let named = attributes.find(|attribute| attribute.name == "validate-with");
                 named.and_then(|name| facts::schema(&name.value))
             }
-            Root::Section if text.has_gap(Gap::Schema) => fitting(&text, pacemaker),
+            Root::Section if text.has_gap(Gap::Schema) => best_fitting_schema(&text, pacemaker),
             Root::Section => {
                 let known = pacemaker.and_then(facts::newest_schema);
                 known.or_else(|| facts::schemas().last())
@@ -55,9 +55,9 @@ impl<'c> ValidationReport<'c> {
             Root::Unknown => None,
         });
         let mut violations = schema.map_or_else(Vec::new, |schema| validate(&text, schema));
-        // A text in other words than XML is of no schema, unless somebody says for which release it is.
+        // crm and pcs input has no schema version, so version-specific violations need a requested schema or release.
         if text.has_gap(Gap::Schema) && asked.is_none() && pacemaker.is_none() {
-            violations.retain(|violation| !violation.problem.is_of_versions());
+            violations.retain(|violation| !violation.problem.is_version_specific());
         }
         Self {
             schema,
@@ -68,25 +68,28 @@ impl<'c> ValidationReport<'c> {
         }
     }
 
-    /// Whether the document is a whole CIB, which nothing says by which schema to judge.
+    /// Returns whether the document is a whole CIB for which no schema could be determined.
     pub fn is_open(&self) -> bool {
         self.schema.is_none() && self.text.root == Root::Cib
     }
 
-    /// The schemas by which the document is valid, oldest first. Each may cost as much as the judgement itself.
+    /// Iterates over the schemas that accept the document, oldest first. Each step may cost a full validation.
     pub fn accepting(&self) -> impl Iterator<Item = &'static Schema> {
         let is_hopeless = self
             .violations
             .iter()
-            .any(|violation| violation.problem.is_of_every_version());
+            .any(|violation| violation.problem.is_invalid_in_all_versions());
         let schemas = facts::schemas().iter().filter(move |_| !is_hopeless);
         schemas.filter(|schema| is_valid(&self.text, schema))
     }
 }
 
-/// The schema that a configuration was most probably written for: the newest one that accepts it, or the one that lacks the
-/// least of what others have, and says the least against it.
-fn fitting(text: &WellFormed<'_>, pacemaker: Option<Version>) -> Option<&'static Schema> {
+/// Guesses the schema that a configuration was written for: the newest that accepts it, else the one with the fewest
+/// version-specific violations, then the fewest violations in total.
+fn best_fitting_schema(
+    text: &WellFormed<'_>,
+    pacemaker: Option<Version>,
+) -> Option<&'static Schema> {
     let newest = pacemaker.and_then(facts::newest_schema);
     let is_known = |schema: &&Schema| newest.is_none_or(|newest| schema.version <= newest.version);
     let known = || facts::schemas().iter().rev().filter(is_known);
@@ -94,7 +97,9 @@ fn fitting(text: &WellFormed<'_>, pacemaker: Option<Version>) -> Option<&'static
     accepting.or_else(|| {
         known().min_by_key(|schema| {
             let violations = validate(text, schema);
-            let of_versions = violations.iter().filter(|it| it.problem.is_of_versions());
+            let of_versions = violations
+                .iter()
+                .filter(|it| it.problem.is_version_specific());
             (of_versions.count(), violations.len())
         })
     })

@@ -1,46 +1,46 @@
-//! What stands in one element, held against the grammar of one.
+//! Matches the attributes and children of one element against a grammar.
 
 use crate::schema::grammar::{self, Content, Form, Revision, Tag};
 use crate::schema::violation::Owner;
 use crate::text::Span;
 use crate::xml::{self, Node, RawAttr};
 
-/// The attributes and children of an element, as a grammar sees them.
-pub(super) struct Reading<'d, 'a> {
+/// An element whose attributes and children have been looked up in a grammar.
+pub(super) struct MatchedElement<'d, 'a> {
     pub(super) node: Node<'d, 'a>,
     pub(super) revision: &'static Revision,
-    /// The positions of the attributes that are there.
+    /// The bit mask of attributes that are present.
     pub(super) present: u32,
-    /// Those of them whose values are not of their type.
+    /// The bit mask of attributes whose values do not match their datatype.
     pub(super) invalid: u32,
-    /// Every attribute, with its position where the grammar has it.
+    /// All attributes, each with its index in the grammar if it is known there.
     pub(super) attributes: Vec<(Option<usize>, RawAttr<'a>)>,
     pub(super) children: Vec<Child<'d, 'a>>,
-    /// The first text other than blanks.
+    /// The span of the first text that is not whitespace.
     pub(super) text: Option<Span>,
 }
 
-/// The lists of a reading that is over, for the next one: a document has thousands of elements.
+/// Vectors that are reused from one element to the next, to avoid thousands of allocations.
 #[derive(Default)]
-pub(super) struct Room<'d, 'a> {
+pub(super) struct Buffers<'d, 'a> {
     attributes: Vec<(Option<usize>, RawAttr<'a>)>,
     children: Vec<Child<'d, 'a>>,
 }
 
-/// A child element, with the number of its name where some version has that.
+/// A child element, with its tag if any schema version knows its name.
 #[derive(Clone, Copy)]
 pub(super) struct Child<'d, 'a> {
     pub(super) node: Node<'d, 'a>,
     pub(super) tag: Option<Tag>,
 }
 
-impl<'d, 'a> Reading<'d, 'a> {
+impl<'d, 'a> MatchedElement<'d, 'a> {
     pub(super) fn new(node: Node<'d, 'a>, revision: &'static Revision) -> Self {
-        Self::new_in(Room::default(), node, revision)
+        Self::new_in(Buffers::default(), node, revision)
     }
 
     pub(super) fn new_in(
-        room: Room<'d, 'a>,
+        buffers: Buffers<'d, 'a>,
         node: Node<'d, 'a>,
         revision: &'static Revision,
     ) -> Self {
@@ -49,8 +49,8 @@ impl<'d, 'a> Reading<'d, 'a> {
             revision,
             present: 0,
             invalid: 0,
-            attributes: room.attributes,
-            children: room.children,
+            attributes: buffers.attributes,
+            children: buffers.children,
             text: None,
         };
         reading.attributes.reserve(node.attribute_count());
@@ -66,7 +66,7 @@ impl<'d, 'a> Reading<'d, 'a> {
             }
             reading.attributes.push((position, attribute));
         }
-        // Most children have the name of the one before.
+        // Cache the last lookup: most children have the same name as the previous one.
         let mut last = ("", None);
         for content in node.content() {
             match content {
@@ -74,7 +74,7 @@ impl<'d, 'a> Reading<'d, 'a> {
                     if node.tag() != last.0 {
                         last = (node.tag(), grammar::tag(node.tag()));
                     }
-                    let tag = last.1.filter(|_| !is_foreign(node, reading.node));
+                    let tag = last.1.filter(|_| !is_foreign_namespace(node, reading.node));
                     reading.children.push(Child { node, tag });
                 }
                 xml::Content::Text(_, span) => {
@@ -85,34 +85,35 @@ impl<'d, 'a> Reading<'d, 'a> {
         reading
     }
 
-    pub(super) fn into_room(mut self) -> Room<'d, 'a> {
+    pub(super) fn into_buffers(mut self) -> Buffers<'d, 'a> {
         self.attributes.clear();
         self.children.clear();
-        Room {
+        Buffers {
             attributes: self.attributes,
             children: self.children,
         }
     }
 
-    /// The form that the element has, if nothing is wrong with it.
+    /// Returns the form that the element matches, or `None` if the element is invalid.
     pub(super) fn form(&self) -> Option<&'static Form> {
-        let is_sound = self.invalid == 0 && self.text.is_none() && self.unknown().next().is_none();
+        let is_sound =
+            self.invalid == 0 && self.text.is_none() && self.unknown_attributes().next().is_none();
         let mut forms = self.revision.forms.iter().filter(|_| is_sound);
         forms.find(|form| self.fits(form))
     }
 
     fn fits(&self, form: &Form) -> bool {
-        form.required & !self.present == 0 && self.lacks_only_attributes_of(form)
+        form.required & !self.present == 0 && self.matches_except_missing_attributes(form)
     }
 
-    /// Whether the element would be as a form says if it had all attributes that the form requires.
-    pub(super) fn lacks_only_attributes_of(&self, form: &Form) -> bool {
+    /// Returns whether the element matches `form`, apart from missing required attributes.
+    pub(super) fn matches_except_missing_attributes(&self, form: &Form) -> bool {
         self.present & !form.allowed == 0
             && self.mismatches(form).next().is_none()
             && fits(&form.content, &self.children)
     }
 
-    /// The element by its name and id.
+    /// Returns the element's name and id, for use in a violation.
     pub(super) fn owner(&self, name: &'static str) -> Owner<'a> {
         let mut attributes = self.attributes.iter();
         let id = attributes.find(|(_, attribute)| attribute.name == "id");
@@ -122,15 +123,15 @@ impl<'d, 'a> Reading<'d, 'a> {
         Owner { name, id }
     }
 
-    /// Attributes that the grammar does not have.
-    pub(super) fn unknown(&self) -> impl Iterator<Item = &RawAttr<'a>> {
+    /// Iterates over the attributes that the grammar does not know.
+    pub(super) fn unknown_attributes(&self) -> impl Iterator<Item = &RawAttr<'a>> {
         self.attributes
             .iter()
             .filter(|(position, _)| position.is_none())
             .map(|(_, attribute)| attribute)
     }
 
-    /// The attribute at a position of the grammar.
+    /// Returns the attribute with this index in the grammar, if present.
     pub(super) fn attribute(&self, position: usize) -> Option<&RawAttr<'a>> {
         self.attributes
             .iter()
@@ -138,7 +139,7 @@ impl<'d, 'a> Reading<'d, 'a> {
             .map(|(_, attribute)| attribute)
     }
 
-    /// Positions of attributes whose values select another form than this.
+    /// Iterates over the indices of attributes whose values select a form other than `form`.
     pub(super) fn mismatches<'f>(&'f self, form: &'f Form) -> impl Iterator<Item = usize> + 'f {
         let narrowed = form.narrowed.iter();
         narrowed.filter_map(|(at, datatype)| {
@@ -154,7 +155,7 @@ impl Revision {
         self.attributes.iter().position(|(known, _)| *known == name)
     }
 
-    /// Whether the names of an element's attributes are those of a form, whatever their values: costs next to nothing.
+    /// Returns whether the attribute names of `node` match any form. A cheap check that ignores the values.
     pub(super) fn has_form_for(&self, node: Node<'_, '_>) -> bool {
         let mut present = 0_u32;
         for attribute in node.attributes() {
@@ -168,17 +169,17 @@ impl Revision {
     }
 }
 
-/// Whether an element is in an XML namespace, and its parent is not in the same.
-pub(super) fn is_foreign(node: Node<'_, '_>, parent: Node<'_, '_>) -> bool {
+/// Returns whether an element is in an XML namespace that differs from its parent's.
+pub(super) fn is_foreign_namespace(node: Node<'_, '_>, parent: Node<'_, '_>) -> bool {
     node.namespace().is_some() && node.namespace() != parent.namespace()
 }
 
-/// Whether these children are what a content model says.
+/// Returns whether `children` satisfy the content model.
 fn fits(content: &Content, children: &[Child<'_, '_>]) -> bool {
     let mut seen = 0_u32;
     let mut last = 0;
     for child in children {
-        let Some((at, particle)) = child.tag.and_then(|tag| content.place(tag)) else {
+        let Some((at, particle)) = child.tag.and_then(|tag| content.find_particle(tag)) else {
             return false;
         };
         let is_again = seen >> at & 1 == 1;
@@ -200,9 +201,9 @@ mod tests {
     use crate::text::SourceFile;
 
     #[test]
-    fn an_empty_default_namespace_is_none() {
+    fn empty_default_namespace_is_not_foreign() {
         let schema = facts::schema("pacemaker-3.9").unwrap();
-        for (namespace, is_foreign) in [("", false), ("urn:a", true)] {
+        for (namespace, is_foreign_namespace) in [("", false), ("urn:a", true)] {
             let text = format!(
                 r#"<resources><group id="a" xmlns="{namespace}"><primitive id="b" class="lsb" type="c"/></group></resources>"#
             );
@@ -211,8 +212,8 @@ mod tests {
             let found = violations
                 .iter()
                 .any(|it| matches!(it.problem, Problem::ForeignNamespace { .. }));
-            assert_eq!(found, is_foreign);
-            assert_eq!(violations.is_empty(), !is_foreign);
+            assert_eq!(found, is_foreign_namespace);
+            assert_eq!(violations.is_empty(), !is_foreign_namespace);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The way through a document: every element against its grammar.
+//! Walks a document and validates each element against its grammar.
 
 use crate::cib::WellFormed;
 use crate::cib::gap::Gap;
@@ -7,34 +7,34 @@ use crate::facts::{self, Schema};
 use crate::schema::diagnose::Diagnosis;
 use crate::schema::grammar::{self, Content, Element, Path};
 use crate::schema::ids::Ids;
-use crate::schema::reading::{Reading, Room};
+use crate::schema::reading::{Buffers, MatchedElement};
 use crate::schema::violation::{Owner, Problem, SchemaRange, Violation};
 use crate::schema::{Datatype, fold, guess};
 use crate::xml::{Node, Root};
 
-/// An element that is still to be looked at.
+/// An element that is waiting to be validated.
 struct Task<'d, 'a> {
     node: Node<'d, 'a>,
     element: &'static Element,
     path: Path,
-    /// What may stand where it stands.
+    /// The content model of the parent element.
     siblings: Option<&'static Content>,
 }
 
-/// A document on its way.
+/// The state of one validation run.
 struct Validation<'d, 'a> {
     schema: u8,
-    /// Whether to look for `xml:id` at all: hardly any document has one, and a status may be long.
+    /// Whether the text contains `xml:id`. It rarely does, which saves searching a long status section.
     has_xml_ids: bool,
     tasks: Vec<Task<'d, 'a>>,
     ids: Ids<'a>,
     violations: Vec<Violation<'a>>,
-    room: Room<'d, 'a>,
+    buffers: Buffers<'d, 'a>,
 }
 
-/// All that a schema says against a document.
+/// Returns all violations of `schema` in a document.
 pub(super) fn validate<'a>(text: &WellFormed<'a>, schema: &Schema) -> Vec<Violation<'a>> {
-    let Some(schema) = position(schema) else {
+    let Some(schema) = schema_index(schema) else {
         return Vec::new();
     };
     let mut validation = Validation::new(text, schema);
@@ -44,9 +44,9 @@ pub(super) fn validate<'a>(text: &WellFormed<'a>, schema: &Schema) -> Vec<Violat
     validation.finish(text)
 }
 
-/// Whether a schema says nothing against a document: the same, but no further than the first that it says.
+/// Returns whether a document is valid against `schema`, stopping at the first violation.
 pub(super) fn is_valid(text: &WellFormed<'_>, schema: &Schema) -> bool {
-    let Some(schema) = position(schema) else {
+    let Some(schema) = schema_index(schema) else {
         return true;
     };
     let mut validation = Validation::new(text, schema);
@@ -63,8 +63,8 @@ pub(super) fn is_valid(text: &WellFormed<'_>, schema: &Schema) -> bool {
     validation.finish(text).is_empty()
 }
 
-/// The position of a schema in the list of all, by which the grammar knows it.
-fn position(schema: &Schema) -> Option<u8> {
+/// Returns the index of a schema in the list of all versions, which the grammar tables use.
+fn schema_index(schema: &Schema) -> Option<u8> {
     let mut schemas = facts::schemas().iter();
     let at = schemas.position(|known| known.version == schema.version)?;
     u8::try_from(at).ok()
@@ -78,15 +78,15 @@ impl<'d, 'a> Validation<'d, 'a> {
             tasks: Vec::new(),
             ids: Ids::default(),
             violations: Vec::new(),
-            room: Room::default(),
+            buffers: Buffers::default(),
         };
         let root = text.document.root();
         let is_query = text.root == Root::Section && grammar::tag(root.tag()).is_none();
-        // A text in other words than XML may lack any section.
+        // Input translated from crm or pcs may lack any section.
         if is_query || text.has_gap(Gap::Schema) {
-            validation.pieces(root);
+            validation.queue_excerpt(root);
         } else {
-            validation.root(root);
+            validation.queue_root(root);
         }
         validation
     }
@@ -94,7 +94,7 @@ impl<'d, 'a> Validation<'d, 'a> {
     fn finish(mut self, text: &WellFormed<'_>) -> Vec<Violation<'a>> {
         if text.has_gap(Gap::Schema) {
             self.violations
-                .retain(|violation| !violation.problem.is_yet_to_come());
+                .retain(|violation| !violation.problem.is_placeholder());
         }
         let is_configuration = text.document.root().tag() == "configuration";
         let is_whole = text.root == Root::Cib || is_configuration;
@@ -106,18 +106,18 @@ impl<'d, 'a> Validation<'d, 'a> {
         fold::finish(self.violations, ids, knows_all_ids)
     }
 
-    /// Elements from anywhere: each as it is where it belongs, if there is one such place.
-    fn pieces(&mut self, root: Node<'d, 'a>) {
+    /// Queues the elements of an excerpt, skipping those whose grammar depends on unknown ancestors.
+    fn queue_excerpt(&mut self, root: Node<'d, 'a>) {
         for node in pieces(root) {
             if let Some(tag) = grammar::tag(node.tag())
                 && let Some(element) = grammar::element(tag, Path::ROOT, self.schema)
             {
-                self.go_on_as(node, element, Path::ROOT, None);
+                self.queue(node, element, Path::ROOT, None);
             }
         }
     }
 
-    fn root(&mut self, node: Node<'d, 'a>) {
+    fn queue_root(&mut self, node: Node<'d, 'a>) {
         let Some(tag) = grammar::tag(node.tag()) else {
             return;
         };
@@ -142,7 +142,7 @@ impl<'d, 'a> Validation<'d, 'a> {
         let versions = grammar::elements(tag)
             .first()
             .map(|element| element.versions);
-        let Some(versions) = versions.and_then(SchemaRange::of) else {
+        let Some(versions) = versions.and_then(SchemaRange::from_versions) else {
             return;
         };
         let problem = Problem::ElementOfOtherVersion {
@@ -161,30 +161,37 @@ impl<'d, 'a> Validation<'d, 'a> {
     fn check(&mut self, task: &Task<'d, 'a>) {
         let Some(revision) = task.element.revision(self.schema) else {
             if self.has_xml_ids {
-                self.ids.xml_ids(task.node);
+                self.ids.add_xml_ids(task.node);
             }
             return;
         };
         if task.node.tag() == "configuration" {
             self.ids.reserve(task.node.descendant_count());
         }
-        let reading = Reading::new_in(std::mem::take(&mut self.room), task.node, revision);
-        let path = task.path.below(task.element);
+        let reading =
+            MatchedElement::new_in(std::mem::take(&mut self.buffers), task.node, revision);
+        let path = task.path.descend(task.element);
         if let Some(form) = reading.form() {
-            self.take_ids(&reading, task.element);
+            self.collect_ids(&reading, task.element);
             for child in reading.children.iter().rev() {
                 let element = child
                     .tag
                     .and_then(|tag| grammar::element(tag, path, self.schema));
-                self.go_on(child.node, element, path, &form.content);
+                self.queue_child(child.node, element, path, &form.content);
             }
-            self.room = reading.into_room();
+            self.buffers = reading.into_buffers();
             return;
         }
-        let diagnosis = Diagnosis::of(&reading, task.element, path, self.schema);
+        let diagnosis = Diagnosis::new(&reading, task.element, path, self.schema);
         if diagnosis.violations.len() > 1
             && let Some(meant) = task.siblings.and_then(|content| {
-                guess::mistaken(task.node, task.element.tag, content, task.path, self.schema)
+                guess::intended_element(
+                    task.node,
+                    task.element.tag,
+                    content,
+                    task.path,
+                    self.schema,
+                )
             })
         {
             let problem = Problem::MistakenElement {
@@ -197,20 +204,20 @@ impl<'d, 'a> Validation<'d, 'a> {
                 reading.owner(task.element.name),
                 problem,
             ));
-            self.go_on_as(task.node, meant, task.path, None);
+            self.queue(task.node, meant, task.path, None);
             return;
         }
-        self.take_ids(&reading, task.element);
-        for value in diagnosis.meant_ids {
-            self.ids.meant(value);
+        self.collect_ids(&reading, task.element);
+        for value in diagnosis.intended_ids {
+            self.ids.add_intended(value);
         }
         for (node, element) in diagnosis.children.iter().rev() {
-            self.go_on(*node, *element, path, diagnosis.content);
+            self.queue_child(*node, *element, path, diagnosis.content);
         }
         self.violations.extend(diagnosis.violations);
     }
 
-    fn go_on(
+    fn queue_child(
         &mut self,
         node: Node<'d, 'a>,
         element: Option<&'static Element>,
@@ -218,12 +225,12 @@ impl<'d, 'a> Validation<'d, 'a> {
         siblings: &'static Content,
     ) {
         match element {
-            Some(element) => self.go_on_as(node, element, path, Some(siblings)),
-            None => self.ids.all_meant(node),
+            Some(element) => self.queue(node, element, path, Some(siblings)),
+            None => self.ids.add_all_as_intended(node),
         }
     }
 
-    fn go_on_as(
+    fn queue(
         &mut self,
         node: Node<'d, 'a>,
         element: &'static Element,
@@ -238,7 +245,7 @@ impl<'d, 'a> Validation<'d, 'a> {
         });
     }
 
-    fn take_ids(&mut self, reading: &Reading<'d, 'a>, element: &Element) {
+    fn collect_ids(&mut self, reading: &MatchedElement<'d, 'a>, element: &Element) {
         for (position, attribute) in &reading.attributes {
             let Some(at) = *position else { continue };
             let Some((name, datatype)) = reading.revision.attributes.get(at) else {
@@ -246,12 +253,12 @@ impl<'d, 'a> Validation<'d, 'a> {
             };
             let is_valid = reading.invalid >> at & 1 == 0;
             match (datatype, is_valid) {
-                (Datatype::Id, true) => self.ids.id(attribute, reading.node, element.name),
-                (Datatype::Id, false) => self.ids.meant(attribute.value.clone()),
+                (Datatype::Id, true) => self.ids.add_id(attribute, reading.node, element.name),
+                (Datatype::Id, false) => self.ids.add_intended(attribute.value.clone()),
                 (Datatype::IdRef, true) => {
                     let owner = reading.owner(element.name);
                     self.ids
-                        .reference(attribute, name, reading.node.span(), owner);
+                        .add_reference(attribute, name, reading.node.span(), owner);
                 }
                 _ => {}
             }
@@ -260,9 +267,9 @@ impl<'d, 'a> Validation<'d, 'a> {
 }
 
 impl Element {
-    /// Whether the element that stands there is like this one, whatever its name.
+    /// Returns whether `node` is valid against this element's grammar, ignoring its name.
     pub(super) fn fits(&self, node: Node<'_, '_>, schema: u8) -> bool {
         let revision = self.revision(schema);
-        revision.is_some_and(|revision| Reading::new(node, revision).form().is_some())
+        revision.is_some_and(|revision| MatchedElement::new(node, revision).form().is_some())
     }
 }

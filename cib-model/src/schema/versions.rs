@@ -1,26 +1,27 @@
-//! In which versions of the schema something that is wrong here would be right.
+//! Finds the schema versions that would accept something that the current version rejects.
 
 use crate::facts;
 use crate::schema::Datatype;
 use crate::schema::grammar::{self, Element, Tag, Versions};
 
-/// The versions nearest to `schema` in which an attribute of that name is there.
-pub(super) fn of_attribute(element: &Element, name: &str, schema: u8) -> Option<Versions> {
-    nearest(schema, |version| {
+/// Returns the version range nearest to `schema` that allows the attribute `name`.
+pub(super) fn allowing_attribute(element: &Element, name: &str, schema: u8) -> Option<Versions> {
+    nearest_versions(schema, |version| {
         let mut rows = element.attributes.iter();
         rows.any(|row| row.name == name && row.versions.contains(version))
     })
 }
 
-/// The versions nearest to `schema` in which an attribute may have that value beside the `others`.
-pub(super) fn of_value(
+/// Returns the version range nearest to `schema` that allows this attribute value together with the attributes
+/// `others`.
+pub(super) fn allowing_value(
     element: &Element,
     name: &str,
     value: &str,
     others: &[&str],
     schema: u8,
 ) -> Option<Versions> {
-    nearest(schema, |version| {
+    nearest_versions(schema, |version| {
         let Some(revision) = element.revision(version) else {
             return false;
         };
@@ -49,16 +50,16 @@ pub(super) fn of_value(
     })
 }
 
-/// The versions nearest to `schema` in which a child of that name has a place.
-pub(super) fn of_child(element: &Element, tag: Tag, schema: u8) -> Option<Versions> {
-    nearest(schema, |version| {
+/// Returns the version range nearest to `schema` that allows a child with this tag.
+pub(super) fn allowing_child(element: &Element, tag: Tag, schema: u8) -> Option<Versions> {
+    nearest_versions(schema, |version| {
         let mut children = element.children.iter();
         children.any(|child| child.tag == tag && child.versions.contains(version))
     })
 }
 
-/// The elements in which one of that name has its place; in other versions, if in this there are none.
-pub(super) fn places(tag: Tag, schema: u8) -> Vec<&'static str> {
+/// Returns the allowed parents of an element in `schema`, or in any version if `schema` has none.
+pub(super) fn allowed_parents(tag: Tag, schema: u8) -> Vec<&'static str> {
     let all = || {
         grammar::elements(tag)
             .iter()
@@ -76,9 +77,9 @@ pub(super) fn places(tag: Tag, schema: u8) -> Vec<&'static str> {
     names
 }
 
-/// The run of versions with a property that is nearest to `schema`, the older first. None where `schema` has it too: then
-/// it is no matter of versions.
-fn nearest(schema: u8, has: impl Fn(u8) -> bool) -> Option<Versions> {
+/// Returns the consecutive versions nearest to `schema` that satisfy `has`, preferring older ones. Returns `None` if
+/// `schema` itself does, since the version is then not the cause.
+fn nearest_versions(schema: u8, has: impl Fn(u8) -> bool) -> Option<Versions> {
     if has(schema) {
         return None;
     }

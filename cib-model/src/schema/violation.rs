@@ -1,4 +1,4 @@
-//! What of a document its schema does not allow.
+//! The types that describe schema violations.
 
 use std::borrow::Cow;
 
@@ -8,102 +8,102 @@ use crate::schema::grammar::Versions;
 use crate::text::Span;
 use crate::value::placeholder;
 
-/// One mistake, at its cause.
+/// One schema violation, located at its cause.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Violation<'a> {
-    /// The smallest wrong thing: a value, the name of an attribute, the name in a start tag, or a text.
+    /// The smallest span that is wrong: a value, an attribute name, an element name or text.
     pub span: Span,
-    /// The whole element that is wrong itself, or has the wrong attribute.
+    /// The span of the whole element that is invalid or has the invalid attribute.
     pub element: Span,
-    /// The element that the mistake is about; where its name is the mistake, the one around it.
+    /// The element that the violation concerns, or its parent if the element's name is wrong.
     pub owner: Owner<'a>,
-    /// What is wrong.
+    /// The kind of violation, with its details.
     pub problem: Problem<'a>,
-    /// Other places that are wrong for the same reason, or that it is about.
+    /// Other locations that have the same cause or help to explain the violation.
     pub related: Vec<Related>,
 }
 
-/// An element by its name and id.
+/// The name and id of the element that a violation concerns.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Owner<'a> {
-    /// The name.
+    /// The element name, such as `primitive`.
     pub name: &'static str,
-    /// The id; empty where it has none.
+    /// The element's id, or an empty string if it has none.
     pub id: Cow<'a, str>,
 }
 
-/// Another place, and what it has to do with the mistake.
+/// A secondary location of a violation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Related {
-    /// The place.
+    /// The location in the source.
     pub span: Span,
-    /// Its part.
+    /// How the location relates to the violation.
     pub role: RelatedRole,
 }
 
-/// What another place has to do with a mistake.
+/// The relation of a secondary location to its violation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RelatedRole {
-    /// The first of those of which there may be only one.
+    /// The first occurrence of something that must be unique.
     First,
-    /// The element or attribute that excludes it, or that it has to stand before.
+    /// The conflicting element or attribute, or the element that must come later.
     Other,
-    /// Something that refers to it.
+    /// A reference that is affected by the violation.
     Reference,
-    /// It would be missed here.
+    /// The element from which the misplaced element or attribute is missing.
     Missed,
-    /// It does not belong here either.
+    /// Another element that is misplaced in the same way.
     Alike,
-    /// It stands here twice too, because what is around it does.
+    /// An id that is duplicated because its enclosing element is.
     Copy,
 }
 
-/// What is wrong.
+/// The kind of a schema violation, with its details.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[expect(
     missing_docs,
     reason = "the fields are named after what they say; see the variants"
 )]
 pub enum Problem<'a> {
-    /// No version has an element of that name. `meant` is one that has a place there.
+    /// No schema version has an element with this name. `meant` suggests one that is allowed here.
     UnknownElement {
         name: &'a str,
         parent: &'a str,
         meant: Option<&'static str>,
     },
-    /// Other versions have the element at that place.
+    /// The element is allowed here only in other schema versions.
     ElementOfOtherVersion {
         name: &'a str,
         parent: &'a str,
         versions: SchemaRange,
     },
-    /// The element has its place elsewhere.
+    /// The element is allowed only in the parents `places`.
     MisplacedElement {
         name: &'a str,
         parent: &'a str,
         places: Vec<&'static str>,
     },
-    /// The element has its place there, but not beside the attribute or element `other`; empty where something is
-    /// missing instead.
+    /// The element is allowed here, but not together with the attribute or element `other`. `other` is empty if the
+    /// cause is something missing.
     ElementConflict {
         name: &'a str,
         parent: &'a str,
         other: &'a str,
     },
-    /// The element fits `meant`, which may stand there, and not its own name.
+    /// The element has the wrong name: it matches the grammar of `meant`, which is allowed here.
     MistakenElement { name: &'a str, meant: &'static str },
-    /// One of these elements has to be there.
+    /// One of the elements `names` is required.
     MissingElement {
         parent: &'a str,
         names: Vec<&'static str>,
     },
-    /// It may stand there once, and not beside `first`, which may be another of its name.
+    /// Only one such element is allowed, and `first` (which may have the same name) is already present.
     RepeatedElement {
         name: &'a str,
         parent: &'a str,
         first: &'a str,
     },
-    /// It has to stand before `before`.
+    /// The element must precede the element `before`.
     ElementOutOfOrder {
         name: &'a str,
         parent: &'a str,
@@ -111,35 +111,36 @@ pub enum Problem<'a> {
     },
     /// The element is in an XML namespace.
     ForeignNamespace { name: &'a str },
-    /// There is text where only elements may be.
+    /// Text appears where only elements are allowed.
     UnexpectedText { parent: &'a str },
-    /// No version has the attribute there. `meant` is one that the element may have; `missing` are those that it must.
+    /// No schema version allows the attribute here. `meant` suggests an allowed one; `missing` lists required ones that
+    /// are absent.
     UnknownAttribute {
         name: &'a str,
         element: &'a str,
         meant: Option<&'static str>,
         missing: Vec<&'static str>,
     },
-    /// Other versions have the attribute.
+    /// The attribute is allowed only in other schema versions.
     AttributeOfOtherVersion {
         name: &'a str,
         element: &'a str,
         versions: SchemaRange,
     },
-    /// The attribute cannot stand beside `others`. `missing` are those that then must be there.
+    /// The attribute cannot be combined with `others`. `missing` lists the attributes that those require.
     AttributeConflict {
         name: &'a str,
         element: &'a str,
         others: Vec<&'static str>,
         missing: Vec<&'static str>,
     },
-    /// These attributes have to be there; or all of one of `instead` in their place.
+    /// The attributes `names` are required, or alternatively one of the sets in `instead`.
     MissingAttributes {
         element: &'a str,
         names: Vec<&'static str>,
         instead: Vec<Vec<&'static str>>,
     },
-    /// The value is not of the type. `versions` are those whose type it is of.
+    /// The value does not match the datatype `expected`. `versions` are the schema versions that would accept it.
     InvalidValue {
         name: &'static str,
         element: &'a str,
@@ -147,9 +148,9 @@ pub enum Problem<'a> {
         expected: Datatype,
         versions: Option<SchemaRange>,
     },
-    /// The id is that of something else already.
+    /// Another element already has this id.
     DuplicateId { id: Cow<'a, str> },
-    /// Nothing in the document has that id.
+    /// The attribute `name` refers to an id that no element has.
     DanglingReference {
         id: Cow<'a, str>,
         name: &'static str,
@@ -157,8 +158,8 @@ pub enum Problem<'a> {
 }
 
 impl Problem<'_> {
-    /// Whether no version of the schema would accept it.
-    pub(super) fn is_of_every_version(&self) -> bool {
+    /// Returns whether every schema version would report this problem.
+    pub(super) fn is_invalid_in_all_versions(&self) -> bool {
         matches!(
             self,
             Self::UnknownElement { .. }
@@ -169,8 +170,8 @@ impl Problem<'_> {
         )
     }
 
-    /// Whether another version of the schema accepts it.
-    pub(super) fn is_of_versions(&self) -> bool {
+    /// Returns whether another schema version would accept the construct.
+    pub(super) fn is_version_specific(&self) -> bool {
         matches!(
             self,
             Self::ElementOfOtherVersion { .. }
@@ -182,18 +183,18 @@ impl Problem<'_> {
         )
     }
 
-    /// Whether it is a value that a shell, a template or a person has yet to fill in.
-    pub(super) fn is_yet_to_come(&self) -> bool {
+    /// Returns whether the invalid value is a placeholder, such as a shell or template variable.
+    pub(super) fn is_placeholder(&self) -> bool {
         matches!(self, Self::InvalidValue { value, .. } if placeholder::is_unknown(value))
     }
 }
 
-/// Versions of the schema without a gap.
+/// An inclusive range of schema versions.
 #[derive(Debug, Clone, Copy)]
 pub struct SchemaRange {
-    /// The first.
+    /// The oldest schema in the range.
     pub first: &'static Schema,
-    /// The last.
+    /// The newest schema in the range.
     pub last: &'static Schema,
 }
 
@@ -206,7 +207,7 @@ impl PartialEq for SchemaRange {
 impl Eq for SchemaRange {}
 
 impl SchemaRange {
-    pub(super) fn of(versions: Versions) -> Option<Self> {
+    pub(super) fn from_versions(versions: Versions) -> Option<Self> {
         let schemas = facts::schemas();
         Some(Self {
             first: schemas.get(usize::from(versions.since))?,
@@ -226,12 +227,12 @@ impl<'a> Violation<'a> {
         }
     }
 
-    pub(super) fn related(mut self, role: RelatedRole, span: Span) -> Self {
-        self.relate(role, span);
+    pub(super) fn with_related(mut self, role: RelatedRole, span: Span) -> Self {
+        self.add_related(role, span);
         self
     }
 
-    pub(super) fn relate(&mut self, role: RelatedRole, span: Span) {
+    pub(super) fn add_related(&mut self, role: RelatedRole, span: Span) {
         self.related.push(Related { span, role });
     }
 }

@@ -1,38 +1,38 @@
-//! Seconds of time, and the years, weeks and days that people count them in.
+//! Timestamps and their conversion to calendar dates.
 //!
-//! The calendar is the Gregorian one, also for years before it was in use, as in `lib/common/iso8601.c`.
+//! Uses the proleptic Gregorian calendar, like Pacemaker's `lib/common/iso8601.c`.
 
 use std::fmt;
 
-/// The seconds of a day; no day has a leap second.
+/// The number of seconds in a day. Leap seconds are ignored.
 pub(crate) const DAY: i64 = 86_400;
 
-/// A second of time, whatever the zone: so many seconds since 1970-01-01T00:00:00Z.
+/// A point in time, in seconds since 1970-01-01T00:00:00Z.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct DateTime(i64);
 
 impl DateTime {
-    /// Before everything that a configuration can name.
+    /// A time before any date that a configuration can contain.
     pub const EARLIEST: Self = Self(i64::MIN);
-    /// After everything that a configuration can name.
+    /// A time after any date that a configuration can contain.
     pub const LATEST: Self = Self(i64::MAX);
 
-    /// The second that is so many after 1970-01-01T00:00:00Z.
+    /// Creates a time from a Unix timestamp.
     pub const fn from_epoch_seconds(seconds: i64) -> Self {
         Self(seconds)
     }
 
-    /// The first second of a day of the calendar in UTC.
+    /// Returns midnight UTC at the start of the given day.
     pub const fn utc(year: i64, month: u8, day: u8) -> Self {
         Self(days_to(year, month as i64, day as i64) * DAY)
     }
 
-    /// How many seconds after 1970-01-01T00:00:00Z this is.
+    /// Returns the Unix timestamp.
     pub const fn epoch_seconds(self) -> i64 {
         self.0
     }
 
-    /// What a calendar and a clock say where the local time is so many seconds ahead of UTC.
+    /// Converts to the local date and time in a zone that is `offset` seconds ahead of UTC.
     pub fn in_zone(self, offset: i64) -> CalendarTime {
         let local = self.0.saturating_add(offset);
         CalendarTime {
@@ -59,21 +59,21 @@ impl fmt::Display for DateTime {
     }
 }
 
-/// A day and a time of day, as the parts of a `<date_spec>` name them.
+/// A date and a time of day, split into the fields of a `<date_spec>`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct CalendarTime {
-    /// The day.
+    /// The date.
     pub day: CalendarDay,
-    /// 0 to 23.
+    /// The hour, from 0 to 23.
     pub hour: i64,
-    /// 0 to 59.
+    /// The minute, from 0 to 59.
     pub minute: i64,
-    /// 0 to 59.
+    /// The second, from 0 to 59.
     pub second: i64,
 }
 
 impl CalendarTime {
-    /// The part that a `<date_spec>` calls so.
+    /// Returns the field that corresponds to a `<date_spec>` attribute, such as `hours`.
     pub fn part(&self, name: &str) -> Option<i64> {
         match name {
             "hours" => Some(self.hour),
@@ -84,27 +84,27 @@ impl CalendarTime {
     }
 }
 
-/// A day by all the names that it has.
+/// A date in its calendar, ordinal and ISO week forms.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct CalendarDay {
-    /// The year.
+    /// The Gregorian year.
     pub year: i64,
-    /// 1 is January.
+    /// The month, from 1 (January) to 12.
     pub month: i64,
     /// The day of the month, from 1.
     pub monthday: i64,
     /// The day of the year, from 1.
     pub yearday: i64,
-    /// The year that the week belongs to: that of its Thursday.
+    /// The ISO week-numbering year: the year that contains the Thursday of this week.
     pub weekyear: i64,
-    /// The week of that year, from 1 to 53.
+    /// The ISO week number, from 1 to 53.
     pub week: i64,
-    /// 1 is Monday.
+    /// The day of the week, from 1 (Monday) to 7.
     pub weekday: i64,
 }
 
 impl CalendarDay {
-    /// The part that a `<date_spec>` calls so, if it is one of a day.
+    /// Returns the field that corresponds to a `<date_spec>` attribute, such as `months`. Time fields return `None`.
     pub fn part(&self, name: &str) -> Option<i64> {
         match name {
             "years" => Some(self.year),
@@ -118,13 +118,13 @@ impl CalendarDay {
         }
     }
 
-    /// The day that is so many days after 1970-01-01.
+    /// Creates the date that is `days` days after 1970-01-01.
     pub(crate) fn new(days: i64) -> Self {
-        let (year, month, monthday) = day_of(days);
+        let (year, month, monthday) = date_from_days(days);
         // 1970-01-01 was a Thursday.
         let weekday = (days + 3).rem_euclid(7) + 1;
         let thursday = days + 4 - weekday;
-        let (weekyear, _, _) = day_of(thursday);
+        let (weekyear, _, _) = date_from_days(thursday);
         Self {
             year,
             month,
@@ -137,9 +137,9 @@ impl CalendarDay {
     }
 }
 
-/// How many days 1970-01-01 is before a day; what is no day of that month counts on into the next.
+/// Returns the number of days from 1970-01-01 to a date. A `day` beyond the end of the month carries into the next.
 ///
-/// The years are taken to start in March, so that the leap day is the last of one; 400 of them have 146,097 days.
+/// The computation starts each year in March, so that the leap day comes last. An era of 400 years has 146,097 days.
 pub(crate) const fn days_to(year: i64, month: i64, day: i64) -> i64 {
     let year = if month <= 2 { year - 1 } else { year };
     let era = year.div_euclid(400);
@@ -148,8 +148,8 @@ pub(crate) const fn days_to(year: i64, month: i64, day: i64) -> i64 {
     era * 146_097 + of_era * 365 + of_era / 4 - of_era / 100 + of_year - 719_468
 }
 
-/// Year, month and day of the month of the day that is so many days after 1970-01-01.
-fn day_of(days: i64) -> (i64, i64, i64) {
+/// Converts days since 1970-01-01 to year, month and day of the month.
+fn date_from_days(days: i64) -> (i64, i64, i64) {
     let days = days + 719_468;
     let era = days.div_euclid(146_097);
     let of_era = days.rem_euclid(146_097);
@@ -162,7 +162,7 @@ fn day_of(days: i64) -> (i64, i64, i64) {
     (year, month, monthday)
 }
 
-/// How many days a month has.
+/// Returns the number of days in a month.
 pub(crate) const fn days_in_month(year: i64, month: i64) -> i64 {
     if month == 12 {
         31
@@ -171,7 +171,7 @@ pub(crate) const fn days_in_month(year: i64, month: i64) -> i64 {
     }
 }
 
-/// How many days a year has.
+/// Returns the number of days in a year.
 pub(crate) const fn days_in_year(year: i64) -> i64 {
     days_to(year + 1, 1, 1) - days_to(year, 1, 1)
 }
@@ -181,7 +181,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn days_have_the_names_of_the_calendar() {
+    fn computes_calendar_and_iso_week_fields() {
         let of = |year, month, day| CalendarDay::new(days_to(year, month, day));
         let new_year = of(2027, 1, 1);
         assert_eq!(
@@ -193,13 +193,13 @@ mod tests {
         assert_eq!((days_in_month(2024, 2), days_in_month(1900, 2)), (29, 28));
         assert_eq!((days_in_month(2026, 12), days_in_year(2000)), (31, 366));
         for days in -800_000..800_000 {
-            let (year, month, day) = day_of(days);
+            let (year, month, day) = date_from_days(days);
             assert_eq!(days_to(year, month, day), days);
         }
     }
 
     #[test]
-    fn a_time_is_shown_in_utc() {
+    fn displays_time_in_utc() {
         assert_eq!(
             DateTime::from_epoch_seconds(0).to_string(),
             "1970-01-01T00:00:00Z"

@@ -1,14 +1,14 @@
-//! Dates as text.
+//! Parses ISO 8601 dates as Pacemaker does.
 
 use std::fmt;
 
 use super::calendar::{DAY, DateTime, days_in_month, days_in_year, days_to};
 use super::{CalendarDay, InvalidValue, Scalar};
 
-/// A date, perhaps with a time and a zone, in the forms of ISO 8601 that Pacemaker reads.
+/// A date with optional time and zone, in the ISO 8601 forms that Pacemaker accepts.
 ///
-/// It reads as C's `scanf` does: what stands behind a number is passed over where no form asks for it
-/// (`lib/common/iso8601.c`, tried with the `iso8601` command).
+/// Parsing mimics C's `scanf`: text after a number is ignored unless the format needs it (`lib/common/iso8601.c`,
+/// tested with the `iso8601` command).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Date {}
 
@@ -16,20 +16,20 @@ impl Scalar for Date {
     type Value = WrittenDate;
 
     fn read(text: &str) -> Result<WrittenDate, InvalidValue> {
-        read(text).ok_or(InvalidValue {
+        parse_date(text).ok_or(InvalidValue {
             expected: "a date such as 2026-01-31 or 2026-01-31T20:00:00Z",
         })
     }
 }
 
-/// A date as it was written: which second that is depends on the clock where the zone or the day is left out.
+/// A parsed date. If it omits the zone or the day, the exact time depends on where and when it is evaluated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct WrittenDate {
-    /// Days since 1970-01-01; none where only a time is written, which means the current day.
+    /// Days since 1970-01-01. `None` if only a time is given, which means the current day.
     day: Option<i64>,
-    /// Seconds of the day.
+    /// Seconds since midnight.
     second: i64,
-    /// Seconds ahead of UTC; none is the local time of the node.
+    /// The UTC offset in seconds. `None` means the node's local time.
     offset: Option<i64>,
     has_glued_offset: bool,
     has_time: bool,
@@ -37,7 +37,7 @@ pub struct WrittenDate {
 }
 
 impl fmt::Display for WrittenDate {
-    /// In UTC, where that can be told.
+    /// Formats the date in UTC if its zone is known, else as local time.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let date = self.in_zone(0).to_string();
         let local = date.trim_end_matches('Z');
@@ -45,59 +45,59 @@ impl fmt::Display for WrittenDate {
     }
 }
 
-/// Local times are at most so far ahead of UTC, and behind it.
-const FARTHEST_AHEAD: i64 = 14 * 3600;
-const FARTHEST_BEHIND: i64 = -12 * 3600;
+/// The largest and smallest UTC offsets of real time zones, in seconds.
+const MAX_UTC_OFFSET: i64 = 14 * 3600;
+const MIN_UTC_OFFSET: i64 = -12 * 3600;
 
 impl WrittenDate {
-    /// The first second that this can be in any zone.
+    /// Returns the earliest time that this date can mean in any time zone.
     pub fn earliest(self) -> DateTime {
-        let day = self.day.map(|_| self.in_zone(FARTHEST_AHEAD));
+        let day = self.day.map(|_| self.in_zone(MAX_UTC_OFFSET));
         day.unwrap_or(DateTime::EARLIEST)
     }
 
-    /// The last second that this can be in any zone.
+    /// Returns the latest time that this date can mean in any time zone.
     pub fn latest(self) -> DateTime {
-        let day = self.day.map(|_| self.in_zone(FARTHEST_BEHIND));
+        let day = self.day.map(|_| self.in_zone(MIN_UTC_OFFSET));
         day.unwrap_or(DateTime::LATEST)
     }
 
-    /// The second that this is where local time is so many seconds ahead of UTC; without a day, on the first one.
+    /// Resolves the date for a local zone that is `offset` seconds ahead of UTC. A missing day counts as 1970-01-01.
     pub fn in_zone(self, offset: i64) -> DateTime {
         let local = self.day.unwrap_or_default() * DAY + self.second;
         DateTime::from_epoch_seconds(local - self.offset.unwrap_or(offset))
     }
 
-    /// Whether an offset from UTC stands right behind the time, as in `20:00+02:00`. Releases before 3.0.2 look for one
-    /// only behind a blank (ClusterLabs/pacemaker#3957).
+    /// Returns whether the UTC offset follows the time without a space, as in `20:00+02:00`. Pacemaker before 3.0.2
+    /// recognizes an offset only after a space (ClusterLabs/pacemaker#3957).
     pub fn has_glued_offset(self) -> bool {
         self.has_glued_offset
     }
 
-    /// The same text as releases before 3.0.2 read it.
+    /// Returns the date as Pacemaker before 3.0.2 parses it, ignoring an offset that has no space before it.
     #[must_use]
     pub fn without_glued_offset(self) -> Self {
         let offset = self.offset.filter(|_| !self.has_glued_offset);
         Self { offset, ..self }
     }
 
-    /// Whether the text is a date of ISO 8601 and nothing else, so that there is no doubt how it is read.
+    /// Returns whether the text is a clean ISO 8601 date without extra text, so that its meaning is unambiguous.
     pub fn is_plain(self) -> bool {
         self.is_plain
     }
 
-    /// Whether a day is written, so that this is not another second tomorrow.
+    /// Returns whether the text includes a day. A time alone refers to the current day.
     pub fn has_day(self) -> bool {
         self.day.is_some()
     }
 
-    /// Whether a time is written. Without one a date is the first second of its day in UTC.
+    /// Returns whether the text includes a time. A date alone means midnight UTC.
     pub fn has_time(self) -> bool {
         self.has_time
     }
 
-    /// This date and so much longer, as Pacemaker counts: a year later is the same day of the year, a month later the
-    /// same day of the month, or its last.
+    /// Adds a duration as Pacemaker does: adding years keeps the day of the year, and adding months keeps the day of
+    /// the month, limited to the month's length.
     #[must_use]
     pub fn plus(self, length: &CalendarLength) -> Self {
         let Some(day) = self.day else {
@@ -123,27 +123,27 @@ impl WrittenDate {
     }
 }
 
-/// A length of time in the units of a calendar, whose length depends on where it starts.
+/// A duration in calendar units, whose length in seconds depends on the start date.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct CalendarLength {
-    /// Whole years.
+    /// The number of years.
     pub years: i64,
-    /// Whole months.
+    /// The number of months.
     pub months: i64,
-    /// Whole days.
+    /// The number of days.
     pub days: i64,
-    /// Seconds.
+    /// The number of seconds.
     pub seconds: i64,
 }
 
-fn read(text: &str) -> Option<WrittenDate> {
+fn parse_date(text: &str) -> Option<WrittenDate> {
     let (day, time) = if text.starts_with('T') || text.as_bytes().get(2) == Some(&b':') {
         (None, Some(text.strip_prefix('T').unwrap_or(text)))
     } else if is_epoch(text) {
         (Some(0), None)
     } else {
-        let behind = text.trim_start_matches(|c: char| c.is_ascii_digit() || c == '-' || c == 'W');
-        (Some(day(text)?), behind.strip_prefix([' ', 'T']))
+        let after = text.trim_start_matches(|c: char| c.is_ascii_digit() || c == '-' || c == 'W');
+        (Some(parse_day(text)?), after.strip_prefix([' ', 'T']))
     };
     let Some(time) = time else {
         return Some(WrittenDate {
@@ -155,10 +155,10 @@ fn read(text: &str) -> Option<WrittenDate> {
             is_plain: is_plain(text),
         });
     };
-    let second = time_of_day(time)?;
+    let second = parse_time_of_day(time)?;
     let zone = time.find('Z').or_else(|| time.find([' ', '+', '-']));
     let offset = match zone {
-        Some(at) => Some(offset(time.get(at..)?.trim_start())?),
+        Some(at) => Some(parse_utc_offset(time.get(at..)?.trim_start())?),
         None => None,
     };
     Some(WrittenDate {
@@ -172,8 +172,8 @@ fn read(text: &str) -> Option<WrittenDate> {
     })
 }
 
-/// Whether the text has one of the forms of ISO 8601 from the first letter to the last. A month or a day may have one
-/// digit, and the offset from UTC a blank before it.
+/// Returns whether the entire text matches an ISO 8601 form. One-digit months and days, and a space before the UTC
+/// offset, are allowed.
 fn is_plain(text: &str) -> bool {
     const DAYS: [&str; 7] = [
         "d-d-d", "d-d-dd", "d-dd-d", "d-dd-dd", "d-ddd", "d-Wdd-d", "ddddd",
@@ -187,7 +187,7 @@ fn is_plain(text: &str) -> bool {
         .chars()
         .map(|c| if c.is_ascii_digit() { 'd' } else { c })
         .collect();
-    // What follows a year of four digits.
+    // The year must have four digits. Strip three; each pattern in `DAYS` starts with the fourth.
     let Some(shape) = shape.strip_prefix("ddd") else {
         return false;
     };
@@ -210,50 +210,50 @@ fn is_plain(text: &str) -> bool {
     is_day && is_offset && is_fraction && TIMES.contains(&time)
 }
 
-/// The word for 1970-01-01.
+/// Returns whether the text starts with the keyword `epoch`, which means 1970-01-01.
 fn is_epoch(text: &str) -> bool {
     let word = text.get(..5);
-    let behind = text.get(5..).and_then(|text| text.chars().next());
+    let after = text.get(5..).and_then(|text| text.chars().next());
     word.is_some_and(|word| word.eq_ignore_ascii_case("epoch"))
-        && behind.is_none_or(|c| c == '/' || c.is_ascii_whitespace())
+        && after.is_none_or(|c| c == '/' || c.is_ascii_whitespace())
 }
 
-/// A day of a month, of a year, or of a week, whichever of the forms fits first.
-fn day(text: &str) -> Option<i64> {
+/// Parses a calendar, ordinal or week date into days since 1970-01-01, using the first form that matches.
+fn parse_day(text: &str) -> Option<i64> {
     const MOST: i64 = i32::MAX as i64;
-    let dashed = numbers(text, "-", [usize::MAX; 3]);
+    let dashed = scan_numbers(text, "-", [usize::MAX; 3]);
     let (year, rest) = match dashed[..] {
-        [year, month, day] => (year, Form::Month(month, day)),
-        [_] => match numbers(text, "", [4, 2, 2])[..] {
-            [year, month, day] => (year, Form::Month(month, day)),
-            _ => match numbers(text, "-W", [usize::MAX; 2])[..] {
+        [year, month, day] => (year, DateForm::Month(month, day)),
+        [_] => match scan_numbers(text, "", [4, 2, 2])[..] {
+            [year, month, day] => (year, DateForm::Month(month, day)),
+            _ => match scan_numbers(text, "-W", [usize::MAX; 2])[..] {
                 [year, week] => {
                     let (_, week_and_day) = text.split_once('W')?;
-                    let [_, day] = numbers(week_and_day, "-", [usize::MAX; 2])[..] else {
+                    let [_, day] = scan_numbers(week_and_day, "-", [usize::MAX; 2])[..] else {
                         return None;
                     };
-                    (year, Form::Week(week, day))
+                    (year, DateForm::Week(week, day))
                 }
                 _ => return None,
             },
         },
-        [year, day] => (year, Form::Year(day)),
+        [year, day] => (year, DateForm::Year(day)),
         _ => return None,
     };
     if !(1..=MOST).contains(&year) {
         return None;
     }
     match rest {
-        Form::Month(month, day) => {
+        DateForm::Month(month, day) => {
             let fits = (1..=12).contains(&month) && (1..=days_in_month(year, month)).contains(&day);
             fits.then(|| days_to(year, month, day))
         }
-        Form::Year(day) => {
+        DateForm::Year(day) => {
             let fits = (1..=days_in_year(year)).contains(&day);
             fits.then(|| days_to(year, 1, day))
         }
-        Form::Week(week, day) => {
-            // The fourth of January is in the first week.
+        DateForm::Week(week, day) => {
+            // January 4 is always in ISO week 1.
             let fourth = days_to(year, 1, 4);
             let monday = fourth + 1 - CalendarDay::new(fourth).weekday;
             let found = monday + (week - 1) * 7 + day - 1;
@@ -265,41 +265,41 @@ fn day(text: &str) -> Option<i64> {
     }
 }
 
-enum Form {
+enum DateForm {
     Month(i64, i64),
     Year(i64),
     Week(i64, i64),
 }
 
-/// Numbers of at most so many digits with a text between them: as many as there are.
-fn numbers<const N: usize>(text: &str, between: &str, widths: [usize; N]) -> Vec<i64> {
+/// Parses up to `N` leading numbers separated by `between`, each with at most the given number of digits.
+fn scan_numbers<const N: usize>(text: &str, between: &str, widths: [usize; N]) -> Vec<i64> {
     let mut found = Vec::with_capacity(N);
     let mut rest = text;
     for width in widths {
         if !found.is_empty() {
-            let Some(behind) = rest.strip_prefix(between) else {
+            let Some(after) = rest.strip_prefix(between) else {
                 break;
             };
-            rest = behind;
+            rest = after;
         }
         rest = rest.trim_ascii_start();
         let digits = rest.bytes().take(width).take_while(u8::is_ascii_digit);
-        let (number, behind) = rest.split_at(digits.count());
+        let (number, after) = rest.split_at(digits.count());
         if number.is_empty() {
             break;
         }
-        // What is too long for a number is none that fits anywhere.
+        // On overflow, use a value that fails every range check.
         found.push(number.parse::<u32>().map_or(i64::from(u32::MAX), i64::from));
-        rest = behind;
+        rest = after;
     }
     found
 }
 
-/// Seconds of the day: an hour, and where they follow a minute and a second. `24:00:00` is the end of the day.
-fn time_of_day(text: &str) -> Option<i64> {
-    let mut found = numbers(text, ":", [usize::MAX; 3]);
+/// Parses an hour with optional minute and second into seconds since midnight. `24:00:00` is the end of the day.
+fn parse_time_of_day(text: &str) -> Option<i64> {
+    let mut found = scan_numbers(text, ":", [usize::MAX; 3]);
     if found.len() == 1 {
-        found = numbers(text, "", [2; 3]);
+        found = scan_numbers(text, "", [2; 3]);
     }
     let mut found = found.into_iter();
     let hour = found.next()?;
@@ -309,12 +309,12 @@ fn time_of_day(text: &str) -> Option<i64> {
     fits.then_some(hour * 3600 + minute * 60 + second)
 }
 
-/// Seconds ahead of UTC. The name of a zone is passed over, and the time taken for one in UTC.
-fn offset(text: &str) -> Option<i64> {
+/// Parses a UTC offset into seconds. A zone name is ignored and treated as UTC.
+fn parse_utc_offset(text: &str) -> Option<i64> {
     match text.as_bytes().first() {
-        Some(b'+') => time_of_day(text.get(1..)?),
-        Some(b'-') => time_of_day(text.get(1..)?).map(|seconds| -seconds),
-        Some(b'0'..=b'9') => time_of_day(text),
+        Some(b'+') => parse_time_of_day(text.get(1..)?),
+        Some(b'-') => parse_time_of_day(text.get(1..)?).map(|seconds| -seconds),
+        Some(b'0'..=b'9') => parse_time_of_day(text),
         _ => Some(0),
     }
 }

@@ -1,43 +1,43 @@
-//! Lengths of time.
+//! Parses durations and timeouts, such as `30s` or `PT1H`.
 
 use std::fmt;
 
 use super::{InvalidValue, Scalar};
 
-/// The units that are what they seem to be: only the first letters count.
+/// The units that Pacemaker interprets as a reader would expect. It looks only at their first letters.
 const UNITS: [&str; 22] = [
     "", "s", "sec", "secs", "second", "seconds", "ms", "msec", "msecs", "us", "usec", "usecs", "m",
     "min", "mins", "minute", "minutes", "h", "hr", "hrs", "hour", "hours",
 ];
 
-/// A length of time in milliseconds.
+/// A duration with millisecond precision.
 ///
-/// A bare number counts seconds. Units are read by their first letters, so `5month` is five minutes; days are no
-/// unit outside ISO 8601, where a month has 30 days.
+/// A number without a unit means seconds. Units are matched by their first letters, so `5month` is five minutes. Days
+/// are valid only in ISO 8601 form, where a month has 30 days.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Duration(u64);
 
 impl Duration {
-    /// No time at all.
+    /// A duration of zero length.
     pub const ZERO: Self = Self(0);
 
-    /// A duration of so many milliseconds.
+    /// Creates a duration from milliseconds.
     pub const fn from_milliseconds(milliseconds: u64) -> Self {
         Self(milliseconds)
     }
 
-    /// A duration of so many seconds.
+    /// Creates a duration from seconds.
     pub const fn from_seconds(seconds: u64) -> Self {
         Self(seconds.saturating_mul(1000))
     }
 
-    /// The number of milliseconds.
+    /// Returns the duration in milliseconds.
     pub const fn milliseconds(self) -> u64 {
         self.0
     }
 
-    /// Whether a text that is read as a time says nothing but that: `1.5h` is read as an hour, and `5month` as five
-    /// minutes.
+    /// Returns whether Pacemaker parses `text` as a reader would expect. It reads `1.5h` as one hour, and `5month` as
+    /// five minutes.
     pub fn is_literal(text: &str) -> bool {
         let text = text.trim_ascii();
         if text.starts_with('P') {
@@ -50,7 +50,7 @@ impl Duration {
                 .any(|known| known.eq_ignore_ascii_case(unit.trim_ascii_start()))
     }
 
-    /// One after the other.
+    /// Adds two durations, saturating on overflow.
     #[must_use]
     pub const fn plus(self, other: Self) -> Self {
         Self(self.0.saturating_add(other.0))
@@ -78,8 +78,8 @@ impl Scalar for Duration {
 
     fn read(text: &str) -> Result<Self, InvalidValue> {
         let milliseconds = match text.strip_prefix('P') {
-            Some(iso) => iso8601_milliseconds(iso),
-            None => unit_milliseconds(text),
+            Some(iso) => parse_iso8601_duration(iso),
+            None => parse_with_unit(text),
         };
         milliseconds.map(Self).ok_or(InvalidValue {
             expected: "a duration such as 30s, 5min or PT1H",
@@ -87,8 +87,8 @@ impl Scalar for Duration {
     }
 }
 
-/// A length of time that is not read in the form of ISO 8601, like the `timeout` of an operation (`crm_get_msec`; tried
-/// with `crm_simulate`).
+/// A duration that may not use the ISO 8601 form, such as the `timeout` of an operation (`crm_get_msec`; tested with
+/// `crm_simulate`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Timeout {}
 
@@ -96,18 +96,18 @@ impl Scalar for Timeout {
     type Value = Duration;
 
     fn read(text: &str) -> Result<Duration, InvalidValue> {
-        unit_milliseconds(text).map(Duration).ok_or(InvalidValue {
+        parse_with_unit(text).map(Duration).ok_or(InvalidValue {
             expected: "a time such as 30s or 5min",
         })
     }
 }
 
-fn unit_milliseconds(text: &str) -> Option<u64> {
+fn parse_with_unit(text: &str) -> Option<u64> {
     let text = text.trim_start();
     let digits = text.bytes().take_while(u8::is_ascii_digit).count();
     let (number, unit) = text.split_at(digits);
     let number: u64 = number.parse().ok()?;
-    // Nearly all are written so, and a status has thousands.
+    // Fast path for the most common units: a status section has thousands of durations.
     if matches!(unit, "" | "s") {
         return Some(number.saturating_mul(1000));
     }
@@ -125,7 +125,7 @@ fn unit_milliseconds(text: &str) -> Option<u64> {
     Some(milliseconds)
 }
 
-fn iso8601_milliseconds(text: &str) -> Option<u64> {
+fn parse_iso8601_duration(text: &str) -> Option<u64> {
     const SECOND: u64 = 1000;
     const DAY: u64 = 86_400 * SECOND;
     let mut in_time = false;
@@ -164,7 +164,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn durations_take_units_by_prefix() {
+    fn matches_duration_units_by_prefix() {
         let read = |text| Duration::read(text).map(Duration::milliseconds).ok();
         assert_eq!(read("30"), Some(30_000));
         assert_eq!(read(" 30 s"), Some(30_000));

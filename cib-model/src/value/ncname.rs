@@ -1,6 +1,6 @@
-//! Names without a colon, as libxml2 knows them.
+//! Validates XML names without a colon (`NCName`), as libxml2 does.
 
-/// Whether `text` is an XML name without a colon, as every id of a CIB must be.
+/// Returns whether `text` is an XML name without a colon, as every id in a CIB must be.
 ///
 /// ```
 /// assert!(cib_model::value::is_ncname("fence-node1"));
@@ -8,7 +8,7 @@
 /// assert!(!cib_model::value::is_ncname("a:b"));
 /// ```
 pub fn is_ncname(text: &str) -> bool {
-    // Nearly every id is ASCII, and some are very long.
+    // Fast path: nearly all ids are ASCII, and some are very long.
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-' | b'.');
     if text.bytes().all(is_plain) {
         return text.starts_with(is_ncname_start);
@@ -17,31 +17,31 @@ pub fn is_ncname(text: &str) -> bool {
     characters.next().is_some_and(is_ncname_start) && characters.all(is_ncname_character)
 }
 
-/// Whether an id may begin with `c`.
+/// Returns whether an id may start with `c`.
 pub fn is_ncname_start(c: char) -> bool {
     if c.is_ascii() {
         c == '_' || c.is_ascii_alphabetic()
     } else {
-        is_in(LETTERS, c)
+        is_in_ranges(LETTERS, c)
     }
 }
 
-/// Whether an id may hold `c` behind its first character.
+/// Returns whether an id may contain `c` after its first character.
 pub fn is_ncname_character(c: char) -> bool {
     if c.is_ascii() {
         is_ncname_start(c) || matches!(c, '-' | '.' | '0'..='9')
     } else {
-        is_in(LETTERS, c) || is_in(OTHERS, c)
+        is_in_ranges(LETTERS, c) || is_in_ranges(OTHER_NAME_CHARS, c)
     }
 }
 
-fn is_in(ranges: &[(char, char)], c: char) -> bool {
+fn is_in_ranges(ranges: &[(char, char)], c: char) -> bool {
     let at = ranges.partition_point(|(_, last)| *last < c);
     ranges.get(at).is_some_and(|(first, _)| *first <= c)
 }
 
-/// The classes `BaseChar` and `Ideographic` of XML 1.0 up to its fourth edition, which libxml2 goes by for ids; the fifth
-/// allows many more. (<https://www.w3.org/TR/2006/REC-xml-20060816/#CharClasses>)
+/// The character classes `BaseChar` and `Ideographic` of XML 1.0 up to its fourth edition, which libxml2 uses for ids.
+/// The fifth edition allows many more. (<https://www.w3.org/TR/2006/REC-xml-20060816/#CharClasses>)
 #[rustfmt::skip]
 const LETTERS: &[(char, char)] = &[
     ('\u{c0}', '\u{d6}'), ('\u{d8}', '\u{f6}'), ('\u{f8}', '\u{131}'), ('\u{134}', '\u{13e}'), ('\u{141}', '\u{148}'),
@@ -97,9 +97,9 @@ const LETTERS: &[(char, char)] = &[
     ('\u{ac00}', '\u{d7a3}'),
 ];
 
-/// The classes `CombiningChar`, `Digit` and `Extender`.
+/// The XML 1.0 character classes `CombiningChar`, `Digit` and `Extender`.
 #[rustfmt::skip]
-const OTHERS: &[(char, char)] = &[
+const OTHER_NAME_CHARS: &[(char, char)] = &[
     ('\u{b7}', '\u{b7}'), ('\u{2d0}', '\u{2d1}'), ('\u{300}', '\u{345}'), ('\u{360}', '\u{361}'),
     ('\u{387}', '\u{387}'), ('\u{483}', '\u{486}'), ('\u{591}', '\u{5a1}'), ('\u{5a3}', '\u{5b9}'),
     ('\u{5bb}', '\u{5bd}'), ('\u{5bf}', '\u{5bf}'), ('\u{5c1}', '\u{5c2}'), ('\u{5c4}', '\u{5c4}'),
@@ -134,7 +134,7 @@ mod tests {
     use super::{is_ncname, is_ncname_start};
 
     #[test]
-    fn letters_of_many_scripts_make_names() {
+    fn accepts_letters_of_many_scripts() {
         for name in [
             "_",
             "ä",
@@ -151,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn what_only_the_fifth_edition_of_xml_takes_for_a_letter_is_none() {
+    fn rejects_letters_new_in_xml_fifth_edition() {
         for c in [
             '٣',
             '·',

@@ -1,34 +1,34 @@
-//! Recognizes values that are masked, or that a template or a person has yet to fill in.
+//! Recognizes masked values and unfilled placeholders, such as `****` or `{{ ip }}`.
 
-/// The value of what a text hides.
+/// The text that replaces a masked value.
 pub(crate) const HIDDEN: &str = "****";
 
-/// Whether a value is hidden or has a placeholder in it: `******`, `{{ ip }}`, `$VIP`, `${VIP}`, `$1`, `$(hostname)`,
-/// `%{vip}`, `%VIP%`, `<address>`, or a command in backticks.
+/// Returns whether a value is masked or contains a placeholder: `******`, `{{ ip }}`, `$VIP`, `${VIP}`, `$1`,
+/// `$(hostname)`, `%{vip}`, `%VIP%`, `<address>`, or a command in backticks.
 pub(crate) fn is_unknown(value: &str) -> bool {
     let is_hidden = value.len() >= HIDDEN.len() && value.bytes().all(|byte| byte == b'*');
     is_hidden
         || value.contains("{{")
         || value.contains("%{")
         || has_variable(value)
-        || has_name_in_percents(value)
-        || has_blank_to_fill(value)
+        || has_percent_placeholder(value)
+        || has_angle_bracket_placeholder(value)
         || value
             .find('`')
-            .is_some_and(|at| command_length(&value[at..]).is_some())
+            .is_some_and(|at| backtick_command_length(&value[at..]).is_some())
 }
 
-/// The length of a placeholder that a text begins with and that may have blanks in it: `{{ ip }}` or `$(hostname -s)`.
+/// Returns the length of a leading placeholder that may contain spaces: `{{ ip }}` or `$(hostname -s)`.
 pub(crate) fn placeholder_length(text: &str) -> Option<usize> {
     /// Without a limit, a line of placeholders that are never closed takes quadratic time.
-    const LONGEST: usize = 1000;
+    const MAX_LENGTH: usize = 1000;
     if text.starts_with("{{") {
-        let mut pairs = text.as_bytes().windows(2).take(LONGEST);
+        let mut pairs = text.as_bytes().windows(2).take(MAX_LENGTH);
         return pairs.position(|it| it == b"}}").map(|end| end + 2);
     }
     let mut depth = 0_usize;
     let inside = text.strip_prefix('$').filter(|it| it.starts_with('('))?;
-    for (at, c) in inside.char_indices().take(LONGEST) {
+    for (at, c) in inside.char_indices().take(MAX_LENGTH) {
         match c {
             '(' => depth += 1,
             ')' => depth -= 1,
@@ -42,20 +42,21 @@ pub(crate) fn placeholder_length(text: &str) -> Option<usize> {
     None
 }
 
-/// The same where a value may begin, which can also be a command in backticks. Elsewhere, these stand around names in a text.
+/// Like [`placeholder_length`], but also accepts a command in backticks if `is_value` is set. Elsewhere, backticks
+/// quote names in prose.
 pub(crate) fn filled_in_length(text: &str, is_value: bool) -> Option<usize> {
-    let command = || command_length(text).filter(|_| is_value);
+    let command = || backtick_command_length(text).filter(|_| is_value);
     placeholder_length(text).or_else(command)
 }
 
-fn command_length(text: &str) -> Option<usize> {
+fn backtick_command_length(text: &str) -> Option<usize> {
     let inside = text.strip_prefix('`')?;
     let end = inside.find(['`', '\n'])?;
     let is_command = inside.starts_with(|c: char| c.is_ascii_alphanumeric() || "/$".contains(c));
     (is_command && inside[end..].starts_with('`')).then_some(end + 2)
 }
 
-/// `$VIP`, `${VIP}`, `$1` or `$(hostname)`; a pattern ends in `$`.
+/// Detects `$VIP`, `${VIP}`, `$1` and `$(hostname)`, but not the `$` that ends a regular expression.
 fn has_variable(value: &str) -> bool {
     let mut behind = value.split('$').skip(1);
     behind.any(|rest| {
@@ -63,8 +64,8 @@ fn has_variable(value: &str) -> bool {
     })
 }
 
-/// `%VIP%`
-fn has_name_in_percents(value: &str) -> bool {
+/// Detects a placeholder such as `%VIP%`.
+fn has_percent_placeholder(value: &str) -> bool {
     let pieces: Vec<_> = value.split('%').collect();
     let between = pieces.get(1..pieces.len() - 1).unwrap_or_default();
     between.iter().any(|name| {
@@ -73,8 +74,8 @@ fn has_name_in_percents(value: &str) -> bool {
     })
 }
 
-/// `<address of the node>`
-fn has_blank_to_fill(value: &str) -> bool {
+/// Detects a placeholder such as `<address of the node>`.
+fn has_angle_bracket_placeholder(value: &str) -> bool {
     let Some((_, rest)) = value.split_once('<') else {
         return false;
     };
@@ -89,7 +90,7 @@ mod tests {
     use super::{is_unknown, placeholder_length};
 
     #[test]
-    fn a_value_that_is_yet_to_come_is_unknown() {
+    fn detects_masked_values_and_placeholders() {
         for value in [
             "******",
             "{{ ip }}",
@@ -121,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn a_placeholder_with_blanks_is_one() {
+    fn placeholder_length_includes_spaces() {
         for (text, length) in [
             ("{{ ip }}/24", Some(8)),
             ("$(f $(g) h) i", Some(11)),

@@ -1,23 +1,23 @@
-//! Ranges of numbers, as the parts of a `<date_spec>` are written.
+//! Parses the number ranges of `<date_spec>` attributes, such as `9-17`.
 
 use super::{InvalidValue, Scalar};
 
-/// `N`, `N-M`, and with an open end `N-` or `-M`; both ends belong to it.
+/// An inclusive range of numbers: `N`, `N-M`, or open-ended `N-` and `-M`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct NumberRange {
-    /// The lowest number; none where it is open.
+    /// The lower bound, or `None` if the range is open below.
     pub low: Option<i64>,
-    /// The highest number; none where it is open.
+    /// The upper bound, or `None` if the range is open above.
     pub high: Option<i64>,
 }
 
 impl NumberRange {
-    /// Whether the number is in the range.
+    /// Returns whether `number` is in the range.
     pub fn contains(self, number: i64) -> bool {
         self.low.is_none_or(|low| low <= number) && self.high.is_none_or(|high| number <= high)
     }
 
-    /// Whether nothing is in it, because its ends are the wrong way round.
+    /// Returns whether the range is empty because its lower bound exceeds its upper bound.
     pub fn is_reversed(self) -> bool {
         self.low
             .zip(self.high)
@@ -28,15 +28,15 @@ impl NumberRange {
 impl Scalar for NumberRange {
     type Value = Self;
 
-    /// Blanks and a plus may stand before a number, and nothing behind it (`lib/common/strings.c`,
+    /// Parses a range. A number may have leading whitespace and `+`, but no trailing text (`lib/common/strings.c`,
     /// `pcmk__parse_ll_range`).
     fn read(text: &str) -> Result<Self, InvalidValue> {
         let range = match text.split_once('-') {
-            None => number(text).map(|number| (Some(number), Some(number))),
-            Some(("", high)) => number(high).map(|high| (None, Some(high))),
-            Some((low, "")) => number(low).map(|low| (Some(low), None)),
-            Some((low, high)) => number(low)
-                .zip(number(high))
+            None => parse_bound(text).map(|number| (Some(number), Some(number))),
+            Some(("", high)) => parse_bound(high).map(|high| (None, Some(high))),
+            Some((low, "")) => parse_bound(low).map(|low| (Some(low), None)),
+            Some((low, high)) => parse_bound(low)
+                .zip(parse_bound(high))
                 .map(|(low, high)| (Some(low), Some(high))),
         };
         let (low, high) = range.ok_or(InvalidValue {
@@ -46,7 +46,7 @@ impl Scalar for NumberRange {
     }
 }
 
-fn number(text: &str) -> Option<i64> {
+fn parse_bound(text: &str) -> Option<i64> {
     let text = text.trim_ascii_start();
     let digits = text.strip_prefix('+').unwrap_or(text);
     let is_number = digits.bytes().all(|byte| byte.is_ascii_digit());

@@ -1,4 +1,4 @@
-//! Scores: how much a resource likes a node.
+//! Scores, which express placement preferences.
 
 use std::fmt;
 
@@ -9,30 +9,30 @@ use super::{InvalidValue, Scalar, leading_integer};
 pub struct Score(i32);
 
 impl Score {
-    /// `INFINITY`: must.
+    /// `INFINITY`: a mandatory preference.
     pub const INFINITY: Self = Self(1_000_000);
-    /// `-INFINITY`: must not.
+    /// `-INFINITY`: a ban.
     pub const MINUS_INFINITY: Self = Self(-1_000_000);
     /// No preference.
     pub const ZERO: Self = Self(0);
 
-    /// The score of a number, which is cut to the range of scores.
+    /// Creates a score, clamping `number` to the valid range.
     pub fn new(number: i64) -> Self {
         let cut = number.clamp(-1_000_000, 1_000_000);
         Self(i32::try_from(cut).unwrap_or_default())
     }
 
-    /// The number, with ±1,000,000 for ±INFINITY.
+    /// Returns the score as a number, with ±1,000,000 for ±INFINITY.
     pub const fn number(self) -> i32 {
         self.0
     }
 
-    /// Whether this score alone forbids: -INFINITY.
+    /// Returns whether the score is `-INFINITY`.
     pub const fn is_ban(self) -> bool {
         self.0 == Self::MINUS_INFINITY.0
     }
 
-    /// The sum as the scheduler adds: -INFINITY wins over everything, then INFINITY
+    /// Adds two scores as the scheduler does: `-INFINITY` overrides everything, then `INFINITY` does
     /// (`lib/common/scores.c`, `pcmk__add_scores`).
     #[must_use]
     pub fn plus(self, other: Self) -> Self {
@@ -65,7 +65,8 @@ impl fmt::Debug for Score {
 impl Scalar for Score {
     type Value = Self;
 
-    /// `INFINITY` is case-sensitive; red, yellow and green (node health) are not; text behind a number is ignored.
+    /// Parses a score. `INFINITY` is case-sensitive, the node health values red, yellow and green are not. Text after a
+    /// number is ignored.
     fn read(text: &str) -> Result<Self, InvalidValue> {
         match text {
             "INFINITY" | "+INFINITY" => return Ok(Self::INFINITY),
@@ -89,7 +90,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn scores_clamp_and_ignore_what_follows() {
+    fn scores_clamp_and_ignore_trailing_text() {
         assert_eq!(Score::read("-INFINITY"), Ok(Score::MINUS_INFINITY));
         assert_eq!(Score::read("9999999"), Ok(Score::INFINITY));
         assert_eq!(Score::read("100x"), Ok(Score::new(100)));

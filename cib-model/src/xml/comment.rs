@@ -2,13 +2,13 @@
 
 use crate::text::Span;
 
-/// A comment, and the element that it stands before.
+/// A comment and the element or command that follows it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Comment<'a> {
-    /// The text between `<!--` and `-->`, or behind `#`.
+    /// The text between `<!--` and `-->`, or after `#`.
     pub text: &'a str,
-    /// Where the text is.
+    /// The span of the comment text.
     pub span: Span,
-    /// The next element, with all that is in it, or the next command; none if the comment is the last thing in its parent.
+    /// The span of the whole next element or command. `None` if the comment is last in its parent.
     pub covers: Option<Span>,
 }

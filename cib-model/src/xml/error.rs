@@ -1,21 +1,21 @@
-//! The errors of the parser, as messages for users.
+//! Converts the XML parser's errors into messages for users.
 
 use roxmltree::Error as E;
 
 use crate::secrets;
 use crate::text::{Position, SourceFile, Span, is_printable};
 
-/// Why a text is not well-formed XML, or not XML that this crate reads.
+/// An error for text that is not well-formed XML, or that uses unsupported XML features.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{message}")]
 pub struct XmlError {
-    /// What is wrong, without the place.
+    /// The error message, without the location.
     pub message: String,
-    /// Where it was noticed.
+    /// The location at which the error was detected.
     pub span: Span,
 }
 
-/// Why a text is refused, and where.
+/// A parser error with its span, before it is turned into a message.
 #[derive(Debug)]
 pub(crate) struct Malformed {
     error: roxmltree::Error,
@@ -24,31 +24,31 @@ pub(crate) struct Malformed {
 
 impl Malformed {
     pub(super) fn new(source: &SourceFile, error: roxmltree::Error) -> Self {
-        let span = place(source, &error);
+        let span = error_span(source, &error);
         Self { error, span }
     }
 
-    /// The message, without secrets.
+    /// Converts the error to a message that contains no secrets.
     pub(crate) fn explained(&self, source: &SourceFile) -> XmlError {
         self.explained_at(self.span, source)
     }
 
-    /// The message for the original of a corrected copy, where the place is another.
+    /// Converts the error to a message at `span` of `source`, for an error that was found in a corrected copy.
     pub(crate) fn explained_at(&self, span: Span, source: &SourceFile) -> XmlError {
         let found = source.slice(span).chars().next();
-        let (message, reserved) = (message(&self.error, found), reserved_message(&self.error));
-        // To look for secrets takes long in a large text, and most messages quote nothing of it.
-        let is_told = message == reserved || !secrets::is_secret_at(source, &span.range());
-        let message = if is_told { message } else { reserved };
+        let (message, redacted) = (message(&self.error, found), redacted_message(&self.error));
+        // Searching a large text for secrets is slow, so skip it if the message quotes nothing.
+        let is_safe = message == redacted || !secrets::is_secret_at(source, &span.range());
+        let message = if is_safe { message } else { redacted };
         XmlError { message, span }
     }
 
-    /// Whether the text is refused for what it could name, and not for a mistake.
+    /// Returns whether the text was rejected for its document type declaration rather than for a syntax error.
     pub(crate) fn is_type_declaration(&self) -> bool {
         matches!(self.error, E::DtdDetected)
     }
 
-    /// How to correct it.
+    /// Returns advice on how to correct the error.
     pub(crate) fn help(&self) -> &'static str {
         match self.error {
             E::DtdDetected => "remove `<!DOCTYPE ... >`",
@@ -64,8 +64,8 @@ impl Malformed {
     }
 }
 
-/// The message without any part of the text, which may be secret.
-fn reserved_message(error: &roxmltree::Error) -> String {
+/// Returns a message that quotes none of the input, for use where the input may be secret.
+fn redacted_message(error: &roxmltree::Error) -> String {
     let text = match error {
         E::UnknownEntityReference(..) => "XML does not define this entity",
         E::DuplicatedNamespace(..) => "a namespace prefix is declared twice on this element",
@@ -80,15 +80,15 @@ fn reserved_message(error: &roxmltree::Error) -> String {
     text.to_owned()
 }
 
-/// A name as a message shows it: a document decides how long it is.
-fn shown(name: &str) -> &str {
-    const LONGEST: usize = 60;
-    let end = name.char_indices().nth(LONGEST);
+/// Truncates a name from the input to a length that fits in a message.
+fn truncate_name(name: &str) -> &str {
+    const MAX_LENGTH: usize = 60;
+    let end = name.char_indices().nth(MAX_LENGTH);
     end.map_or(name, |(end, _)| &name[..end])
 }
 
-/// The character at the place, which the parser knows only by its first byte.
-fn found(character: Option<char>) -> String {
+/// Describes an unexpected character. The caller supplies it, since the parser reports only its first byte.
+fn describe_character(character: Option<char>) -> String {
     match character {
         Some(c) if c.is_ascii_graphic() => format!("unexpected character `{c}`"),
         Some(c) if is_printable(c) && !c.is_whitespace() => {
@@ -106,21 +106,24 @@ fn message(error: &roxmltree::Error, character: Option<char>) -> String {
         | E::UnexpectedXmlnsUri(_)
         | E::InvalidElementNamePrefix(_) => "invalid use of a namespace prefix",
         E::DuplicatedNamespace(prefix, _) => {
-            let prefix = shown(prefix);
+            let prefix = truncate_name(prefix);
             return format!("the namespace prefix `{prefix}` is declared twice on this element");
         }
         E::UnknownNamespace(prefix, _) => {
-            return format!("the namespace prefix `{}` is not declared", shown(prefix));
+            return format!(
+                "the namespace prefix `{}` is not declared",
+                truncate_name(prefix)
+            );
         }
         E::UnexpectedCloseTag(expected, found, _) => {
-            let (expected, found) = (shown(expected), shown(found));
+            let (expected, found) = (truncate_name(expected), truncate_name(found));
             return format!(
                 "expected `</{expected}>`, found `</{found}>`: an end tag is missing or misspelt"
             );
         }
         E::UnexpectedEntityCloseTag(_) => "an end tag without a start tag",
         E::UnknownEntityReference(name, _) => {
-            return format!("XML does not define the entity `&{};`", shown(name));
+            return format!("XML does not define the entity `&{};`", truncate_name(name));
         }
         E::MalformedEntityReference(_) => "`&` is not escaped",
         E::EntityResolver(..) => "an entity cannot be read",
@@ -129,7 +132,7 @@ fn message(error: &roxmltree::Error, character: Option<char>) -> String {
         E::DuplicatedAttribute(name, _) => {
             return format!(
                 "the attribute `{}` is set twice on this element",
-                shown(name)
+                truncate_name(name)
             );
         }
         E::NoRootNode => "the file contains no XML element",
@@ -144,7 +147,7 @@ fn message(error: &roxmltree::Error, character: Option<char>) -> String {
         E::NamespacesLimitReached => {
             "the document declares too many XML namespaces: a configuration has none"
         }
-        E::InvalidName(_) => return format!("{}, expected a name", found(character)),
+        E::InvalidName(_) => return format!("{}, expected a name", describe_character(character)),
         E::NonXmlChar(character, _) => {
             let code = *character as u32;
             return format!("XML does not allow the character U+{code:04X}");
@@ -152,12 +155,12 @@ fn message(error: &roxmltree::Error, character: Option<char>) -> String {
         E::InvalidChar(expected, ..) => {
             return format!(
                 "{}, expected `{}`",
-                found(character),
+                describe_character(character),
                 expected.escape_ascii()
             );
         }
         E::InvalidChar2(expected, ..) => {
-            return format!("{}, expected {expected}", found(character));
+            return format!("{}, expected {expected}", describe_character(character));
         }
         E::InvalidString(expected, _) => return format!("expected `{expected}`"),
         E::InvalidExternalID(_) => "an external id is invalid",
@@ -169,13 +172,13 @@ fn message(error: &roxmltree::Error, character: Option<char>) -> String {
     text.to_owned()
 }
 
-/// The character at which the parser stopped, or for errors without a place what they are about.
-fn place(source: &SourceFile, error: &roxmltree::Error) -> Span {
+/// Returns the span at which the parser stopped, or the relevant construct if the error has no position.
+fn error_span(source: &SourceFile, error: &roxmltree::Error) -> Span {
     let text = source.text();
     let start = match error {
         E::DtdDetected => text.find("<!DOCTYPE").unwrap_or_default(),
         E::NamespacesLimitReached => text.find(super::NAMESPACE).unwrap_or_default(),
-        E::UnclosedRootNode => first_tag(text),
+        E::UnclosedRootNode => first_tag_offset(text),
         E::UnexpectedEndOfStream => text.trim_end().len().saturating_sub(1),
         _ => {
             let at = error.pos();
@@ -202,7 +205,7 @@ fn place(source: &SourceFile, error: &roxmltree::Error) -> Span {
     Span::from_range(&(start..start + width))
 }
 
-fn first_tag(text: &str) -> usize {
+fn first_tag_offset(text: &str) -> usize {
     let mut at = 0;
     while let Some(found) = text[at..].find('<') {
         at += found;

@@ -1,33 +1,33 @@
-//! An element of a document, and the ways from it to others.
+//! A handle to an XML element, with access to its attributes and children.
 
 use std::borrow::Cow;
 
 use super::tree::{Document, Entry};
 use crate::text::{SourceFile, Span};
 
-/// An element of a document. `'d` is the document, `'a` the text.
+/// A handle to an XML element. `'d` is the lifetime of the document, `'a` that of the text.
 #[derive(Clone, Copy)]
 pub(crate) struct Node<'d, 'a> {
     document: &'d Document<'a>,
-    /// The number of its entry.
+    /// The index into the document's entries.
     at: usize,
-    /// The name with its prefix, which is asked for many times.
+    /// The element name with any prefix, cached because it is used often.
     tag: &'a str,
 }
 
-/// An attribute as it stands in the text.
+/// An untyped XML attribute with its spans.
 pub(crate) struct RawAttr<'a> {
-    /// The name with its prefix.
+    /// The attribute name, including any namespace prefix.
     pub(crate) name: &'a str,
     pub(crate) value: Cow<'a, str>,
     pub(crate) name_span: Span,
     pub(crate) value_span: Span,
 }
 
-/// What stands between the tags of an element.
+/// A child of an element: another element or text.
 pub(crate) enum Content<'d, 'a> {
     Element(Node<'d, 'a>),
-    /// Text other than blanks, which a CIB never holds where Pacemaker reads it.
+    /// Text other than whitespace. No part of a CIB that Pacemaker reads contains any.
     Text(Cow<'a, str>, Span),
 }
 
@@ -44,7 +44,7 @@ impl<'a> Document<'a> {
         }
     }
 
-    /// What a text or a value says, without escapes.
+    /// Returns the unescaped text or attribute value at `span`.
     fn value(&self, span: Span) -> Cow<'a, str> {
         match self.values.get(&span.start()) {
             Some(value) => value.clone(),
@@ -52,8 +52,8 @@ impl<'a> Document<'a> {
         }
     }
 
-    /// The first entry behind all that is within this one.
-    fn behind(&self, at: usize) -> usize {
+    /// Returns the index of the first entry after the entry `at` and its descendants.
+    fn subtree_end(&self, at: usize) -> usize {
         at + 1 + self.entries[at].descendants as usize
     }
 }
@@ -74,7 +74,7 @@ impl<'d, 'a> Node<'d, 'a> {
         &self.document.entries[self.at]
     }
 
-    /// The name with its prefix, as written.
+    /// Returns the element name as written, including any namespace prefix.
     pub(crate) fn tag(self) -> &'a str {
         self.tag
     }
@@ -83,29 +83,29 @@ impl<'d, 'a> Node<'d, 'a> {
         self.entry().tag_span()
     }
 
-    /// From the `<` of the start tag to the `>` of the end tag.
+    /// Returns the span from the `<` of the start tag to the `>` of the end tag.
     pub(crate) fn span(self) -> Span {
         self.entry().span
     }
 
-    /// See [`Place::index`](crate::cib::ElementSpans::index).
+    /// Returns the position among the siblings: see [`ElementSpans::index`](crate::cib::ElementSpans::index).
     pub(crate) fn index(self) -> u32 {
         self.entry().index
     }
 
-    /// How many of the elements behind it in its parent have one of these names, up to the next text.
-    pub(crate) fn count_behind(self, tags: &[&str]) -> usize {
+    /// Counts the following siblings that have one of these names, stopping at the next text node.
+    pub(crate) fn count_following_siblings(self, tags: &[&str]) -> usize {
         let document = self.document;
         let is_sibling = |it: &Entry| it.is_element() && it.depth == self.entry().depth;
-        let (mut at, mut count) = (document.behind(self.at), 0);
+        let (mut at, mut count) = (document.subtree_end(self.at), 0);
         while document.entries.get(at).is_some_and(is_sibling) {
             count += usize::from(tags.contains(&document.node(at).tag));
-            at = document.behind(at);
+            at = document.subtree_end(at);
         }
         count
     }
 
-    /// How many elements and texts are in it, however deep.
+    /// Returns the number of descendant elements and text nodes.
     pub(crate) fn descendant_count(self) -> usize {
         self.entry().descendants as usize
     }
@@ -125,12 +125,12 @@ impl<'d, 'a> Node<'d, 'a> {
         })
     }
 
-    /// The text that it stands in.
+    /// Returns the source file that contains the element.
     pub(crate) fn source(self) -> &'a SourceFile {
         self.document.source
     }
 
-    /// The namespace that the element is in, which none of a configuration is.
+    /// Returns the element's namespace URI. Elements of a valid CIB have none.
     pub(crate) fn namespace(self) -> Option<&'d str> {
         let uri = self.document.namespaces.get(&self.span().start())?;
         Some(uri)
@@ -138,10 +138,10 @@ impl<'d, 'a> Node<'d, 'a> {
 
     pub(crate) fn content(self) -> impl Iterator<Item = Content<'d, 'a>> + use<'d, 'a> {
         let document = self.document;
-        let mut rest = self.at + 1..document.behind(self.at);
+        let mut rest = self.at + 1..document.subtree_end(self.at);
         std::iter::from_fn(move || {
             let at = rest.next()?;
-            rest.start = document.behind(at);
+            rest.start = document.subtree_end(at);
             Some(match &document.entries[at] {
                 entry if entry.is_element() => Content::Element(document.node(at)),
                 text => Content::Text(document.value(text.span), text.span),
@@ -149,10 +149,10 @@ impl<'d, 'a> Node<'d, 'a> {
         })
     }
 
-    /// This element and all below it in document order, each with its depth below this one.
+    /// Iterates over this element and its descendants in document order, each with its relative depth.
     pub(crate) fn walk(self) -> impl Iterator<Item = (u32, Self)> + use<'d, 'a> {
         let (document, depth) = (self.document, self.entry().depth);
-        let all = self.at..document.behind(self.at);
+        let all = self.at..document.subtree_end(self.at);
         let elements = all.filter(|at| document.entries[*at].is_element());
         elements.map(move |at| (document.entries[at].depth - depth, document.node(at)))
     }

@@ -1,9 +1,9 @@
-//! What is wrong with a text that is not well-formed, in plain words, and what of it can be read all the same.
+//! Explains why a text is not well-formed XML, and recovers the configuration from it where possible.
 //!
-//! People edit configurations in word processors, copy them from terminals and web pages, and save the messages of a
-//! command along with its result. A parser stops there at some byte and knows no cause. Here the cause is named and undone
-//! in a copy of the text, and each place of the copy is known in the original. Nothing is guessed: where a value could
-//! have meant something else, there is no copy.
+//! People edit configurations in word processors, copy them from terminals and web pages, and save a command's messages
+//! along with its output. A parser only reports the byte at which it stopped. This module names the cause, corrects it
+//! in a copy of the text, and maps positions in the copy back to the original. It never guesses: if a value is
+//! ambiguous, no copy is made.
 
 mod cause;
 mod copy;
@@ -17,24 +17,24 @@ mod unescape;
 mod words;
 mod wrapped;
 
-use copy::Copy;
+use copy::EditedCopy;
 use repair::Repair;
 
 use crate::text::{SourceFile, Span, SyntaxError};
 use crate::xml::root::{Root, is_page};
 use crate::xml::{Document, Malformed, XmlError};
 
-/// What is wrong with a text as XML, and the configuration that can be read in it all the same.
+/// The XML syntax errors of a text, and the configuration that could be recovered from it.
 #[derive(Debug, Default)]
 #[doc(alias = "Salvage")]
 pub struct XmlRecovery {
     flaws: Vec<SyntaxError>,
-    /// Each is a copy of the one before, the first of the text itself.
-    copies: Vec<Copy>,
+    /// Successive corrected copies. The first is made from the original text, each later one from its predecessor.
+    copies: Vec<EditedCopy>,
 }
 
 impl XmlRecovery {
-    /// Looks at a text that [`parse`](crate::cib::parse) refuses, or in which it finds no configuration.
+    /// Analyzes a text that [`parse`](crate::cib::parse) rejects, or in which it finds no configuration.
     ///
     /// ```
     /// use cib_model::xml::XmlRecovery;
@@ -49,29 +49,32 @@ impl XmlRecovery {
     /// ```
     pub fn of(source: &SourceFile) -> Self {
         match Document::check(source) {
-            // A web page may be well-formed, and the configuration in it is what counts.
-            Ok(_) if is_page(source.content()) => Self::repaired(source, Repair::of(source, None)),
-            Ok(_) => Self::default().unwrapped(source),
+            // A web page may be well-formed, but the goal is the configuration inside it.
+            Ok(_) if is_page(source.content()) => {
+                Self::from_repair(source, Repair::run(source, None))
+            }
+            Ok(_) => Self::default().extract_configuration(source),
             Err(error) => Self::of_malformed(source, &error),
         }
     }
 
     pub(crate) fn of_malformed(source: &SourceFile, error: &Malformed) -> Self {
-        Self::repaired(source, Repair::of(source, Some(error)))
+        Self::from_repair(source, Repair::run(source, Some(error)))
     }
 
-    fn repaired(source: &SourceFile, repair: Repair<'_>) -> Self {
-        let copies = if repair.is_sure {
+    fn from_repair(source: &SourceFile, repair: Repair<'_>) -> Self {
+        let copies = if repair.is_reliable {
             repair.copies
         } else {
             Vec::new()
         };
         let flaws = repair.flaws;
-        Self { flaws, copies }.unwrapped(source)
+        Self { flaws, copies }.extract_configuration(source)
     }
 
-    /// Takes out what another document is around, and keeps only a configuration.
-    fn unwrapped(mut self, source: &SourceFile) -> Self {
+    /// Extracts a configuration that is wrapped in another document, and discards the copies unless they yield a
+    /// configuration.
+    fn extract_configuration(mut self, source: &SourceFile) -> Self {
         if self.flaws.is_empty() || !self.copies.is_empty() {
             let last = self.rest().unwrap_or(source);
             self.copies.extend(wrapped::unwrap(last));
@@ -83,26 +86,26 @@ impl XmlRecovery {
         self
     }
 
-    /// What is wrong, in the order of the text. Nothing where the text is well-formed.
+    /// Returns the syntax errors in source order. The list is empty if the text is well-formed.
     pub fn flaws(&self) -> &[SyntaxError] {
         &self.flaws
     }
 
-    /// A well-formed copy of the configuration in the text. None where there is none, where what is wrong may have changed
-    /// what the text says, and where the text itself can be read.
+    /// Returns a well-formed copy of the configuration. Returns `None` if the text has no configuration, if an error
+    /// makes its meaning ambiguous, or if no recovery was needed.
     pub fn rest(&self) -> Option<&SourceFile> {
-        self.copies.last().map(Copy::source)
+        self.copies.last().map(EditedCopy::source)
     }
 
-    /// Where a place of the [rest](Self::rest) is in the text.
+    /// Maps a span in the [recovered copy](Self::rest) back to the original text.
     pub fn original(&self, place: Span) -> Span {
-        copy::original(&self.copies, place)
+        copy::original_span(&self.copies, place)
     }
 }
 
-/// The cause for which a text is refused.
+/// Returns the first diagnosed cause of a parser error, or else the parser's own message.
 pub(crate) fn cause(source: &SourceFile, error: &Malformed) -> XmlError {
-    let flaws = Repair::of(source, Some(error)).flaws.into_iter();
+    let flaws = Repair::run(source, Some(error)).flaws.into_iter();
     let first = flaws.min_by_key(|flaw| flaw.span);
     first.map_or_else(
         || error.explained(source),

@@ -1,24 +1,24 @@
-//! What a document is by its first tags, without a parser: a text may not be well-formed, or not be XML.
+//! Classifies a document by its first tags. Uses no XML parser, because the text may be malformed or not XML at all.
 
 use std::ops::Range;
 
-/// Which part of a CIB a document is.
+/// The part of a CIB that a document contains, according to its root element.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Root {
-    /// The whole of it.
+    /// A whole CIB, with the root `<cib>`.
     Cib,
-    /// `<configuration>` or one section of it, as `cibadmin --query --scope` prints it, or elements from anywhere in it,
-    /// as `cibadmin --query --xpath` prints them. What is not there is not known.
+    /// `<configuration>` or one of its sections (`cibadmin --query --scope`), or individual elements (`cibadmin --query
+    /// --xpath`). The rest of the configuration is unknown.
     Section,
-    /// Something else.
+    /// The root element is not part of a CIB.
     Unknown,
 }
 
-/// What `cibadmin --query --xpath` puts around what it finds.
+/// The element in which `cibadmin --query --xpath` wraps its results.
 pub(crate) const XPATH_QUERY: &str = "xpath-query";
 
 impl Root {
-    /// The kind of document that starts with this tag.
+    /// Classifies a document by the name of its root element.
     pub fn of_tag(tag: &str) -> Self {
         match tag {
             "cib" => Self::Cib,
@@ -30,8 +30,9 @@ impl Root {
     }
 }
 
-/// Elements of sections, each with what tells it from those of other documents that are called the same.
-const PARTS: [(&str, &str); 18] = [
+/// The direct children of CIB sections, each with a substring that distinguishes it from same-named elements of other
+/// formats.
+const SECTION_CHILDREN: [(&str, &str); 18] = [
     ("acl_group", " id="),
     ("acl_role", " id="),
     ("acl_target", " id="),
@@ -52,15 +53,15 @@ const PARTS: [(&str, &str); 18] = [
     ("template", " class="),
 ];
 
-/// Whether a document that starts with this tag is one element of a section: `cibadmin --query --xpath` puts nothing around
-/// what it finds if that is only one.
+/// Returns whether a document with the root `tag` is a single element of a section. `cibadmin --query --xpath` does not
+/// wrap a single result.
 pub(crate) fn is_part(tag: &str, text: &str) -> bool {
-    PARTS
+    SECTION_CHILDREN
         .iter()
         .any(|(part, sign)| *part == tag && text.contains(sign))
 }
 
-/// The name in the first start tag of what may be XML, where one can be seen without reading all of it.
+/// Returns the name of the first start tag, skipping comments and processing instructions, without parsing the text.
 pub(crate) fn root_tag(text: &str) -> Option<&str> {
     let mut rest = text;
     loop {
@@ -78,7 +79,7 @@ pub(crate) fn root_tag(text: &str) -> Option<&str> {
     Some(&tag[..end]).filter(|tag| !tag.is_empty() && !tag.starts_with('!'))
 }
 
-/// Whether a text is a web page, whose type declaration names no entities of anybody.
+/// Returns whether `text` is an HTML page. Its `<!DOCTYPE html>` declares no entities and is harmless.
 pub(crate) fn is_page(text: &str) -> bool {
     let starts_with = |start: &str| {
         let head = text.get(..start.len());
@@ -87,23 +88,23 @@ pub(crate) fn is_page(text: &str) -> bool {
     starts_with("<!doctype html") || starts_with("<html")
 }
 
-/// Whether a document that people give to this tool starts with such a tag.
+/// Returns whether `tag` is the root element of a supported kind of input.
 pub(crate) fn is_root(tag: &str) -> bool {
     Root::of_tag(tag) != Root::Unknown || matches!(tag, "pacemaker-result" | "domain" | "domstatus")
 }
 
-/// Where the first element of the document begins.
+/// Returns the offset of the document's root element, skipping any text before it.
 pub(crate) fn start_of_root(text: &str) -> Option<usize> {
     let content = text.trim_start_matches('\u{feff}').trim_start();
     let is_text = !content.starts_with('<') || is_page(content);
     let mut first = None;
     let mut known = None;
-    for (at, tag) in tags(text) {
+    for (at, tag) in start_tags(text) {
         if tag == "cib" {
             return Some(at);
         }
         if is_root(tag) {
-            // A section may stand in a CIB whose tag is mistyped.
+            // If another tag came first, it may be a misspelled `<cib>` around this section.
             if first.is_none() {
                 return Some(at);
             }
@@ -114,10 +115,10 @@ pub(crate) fn start_of_root(text: &str) -> Option<usize> {
     if is_text { known } else { first }
 }
 
-/// The names of all start tags, but for those in comments.
-fn tags(text: &str) -> impl Iterator<Item = (usize, &str)> {
+/// Iterates over the offsets and names of all start tags outside comments.
+fn start_tags(text: &str) -> impl Iterator<Item = (usize, &str)> {
     let mut at = 0;
-    // Nobody looks for the end of a comment behind the last one, again and again.
+    // Avoid quadratic time: do not search for `-->` beyond its last occurrence.
     let last_end = text.rfind("-->").unwrap_or_default();
     std::iter::from_fn(move || {
         loop {
@@ -139,7 +140,7 @@ fn tags(text: &str) -> impl Iterator<Item = (usize, &str)> {
     })
 }
 
-/// Where the configuration is in what `cibadmin --query --output-as=xml` prints: as text in another document.
+/// Returns the range of the configuration that `cibadmin --query --output-as=xml` embeds as CDATA in its output.
 pub(crate) fn configuration_in(text: &str) -> Option<Range<usize>> {
     const OPEN: &str = "<![CDATA[";
     let content = text.trim_start_matches('\u{feff}');

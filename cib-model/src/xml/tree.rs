@@ -1,7 +1,7 @@
-//! The elements of a document as two flat lists of places.
+//! A compact XML tree, stored as flat lists of element and attribute spans.
 //!
-//! The tree of roxmltree is five times as large as its text. These lists are about as large as the text, and the model is built
-//! in the memory that the tree leaves.
+//! roxmltree's tree is five times as large as the text. These lists are about as large as the text, and the typed model
+//! reuses the memory that is freed when roxmltree's tree is dropped.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -11,37 +11,37 @@ use std::sync::Arc;
 use super::{BLANKS, is_blank};
 use crate::text::{SourceFile, Span};
 
-/// A well-formed document.
+/// A parsed, well-formed XML document.
 #[derive(Debug)]
 pub(crate) struct Document<'a> {
     pub(super) source: &'a SourceFile,
     pub(super) text: &'a str,
-    /// In the order of the text. The first is the root element.
+    /// All elements and text nodes in document order. The first is the root element.
     pub(super) entries: Vec<Entry>,
-    /// The places of each name and value.
+    /// The name span and value span of each attribute.
     pub(super) attributes: Vec<(Span, Span)>,
-    /// Texts, and the values of attributes that have escapes, by where they start.
+    /// The unescaped content of text nodes and of attribute values with escapes, keyed by start offset.
     pub(super) values: BTreeMap<u32, Cow<'a, str>>,
-    /// The namespaces of elements, by where these start.
+    /// The namespace URIs of elements, keyed by the element's start offset.
     pub(super) namespaces: BTreeMap<u32, Arc<str>>,
 }
 
-/// An element, or a text other than blanks.
+/// An element, or a text node that is not only whitespace.
 #[derive(Debug)]
 pub(super) struct Entry {
     pub(super) span: Span,
-    /// The length of the name with its prefix; 0 for a text.
+    /// The length of the element name including any prefix, or 0 for a text node.
     pub(super) tag_length: u32,
     pub(super) attributes: Range<u32>,
-    /// How many of the next entries are within it.
+    /// The number of following entries that are descendants of this one.
     pub(super) descendants: u32,
     pub(super) depth: u32,
-    /// How many elements, comments and processing instructions stand before it in its parent.
+    /// The number of preceding sibling elements, comments and processing instructions.
     pub(super) index: u32,
 }
 
 impl<'a> Document<'a> {
-    /// Walks without recursion, however deep the document is.
+    /// Converts roxmltree's tree. Iterative, so that deep nesting cannot overflow the stack.
     pub(super) fn new(source: &'a SourceFile, parsed: &roxmltree::Document<'a>) -> Self {
         let mut document = Self {
             source,
@@ -55,23 +55,23 @@ impl<'a> Document<'a> {
         let count = |byte| memchr::memchr_iter(byte, bytes).count();
         document.entries.reserve_exact(count(b'<'));
         document.attributes.reserve_exact(count(b'='));
-        // One long name may be the namespace of all elements: it is copied once.
+        // Share each namespace URI: one long URI may apply to every element.
         let mut uris: BTreeMap<*const u8, Arc<str>> = BTreeMap::new();
-        // The open elements, each with the number of its entry.
+        // The stack of open elements, each with its entry index.
         let mut open = Vec::new();
         let (mut next, mut index) = (Some(parsed.root_element()), 0);
         loop {
             match next {
                 Some(node) if node.is_element() => {
-                    // `xmlns=""` says that there is none.
+                    // `xmlns=""` means no namespace.
                     if let Some(uri) = node.tag_name().namespace().filter(|it| !it.is_empty()) {
                         let uri = uris.entry(uri.as_ptr()).or_insert_with(|| uri.into());
                         document
                             .namespaces
-                            .insert(small(node.range().start), Arc::clone(uri));
+                            .insert(to_u32(node.range().start), Arc::clone(uri));
                     }
                     let at = document.entries.len();
-                    document.add_element(node, small(open.len()), index);
+                    document.add_element(node, to_u32(open.len()), index);
                     open.push((node, at));
                     (next, index) = (node.first_child(), 0);
                 }
@@ -87,7 +87,7 @@ impl<'a> Document<'a> {
                     let Some((node, at)) = open.pop() else {
                         return document;
                     };
-                    document.entries[at].descendants = small(document.entries.len() - at - 1);
+                    document.entries[at].descendants = to_u32(document.entries.len() - at - 1);
                     (next, index) = (node.next_sibling(), document.entries[at].index + 1);
                 }
             }
@@ -95,23 +95,23 @@ impl<'a> Document<'a> {
     }
 
     fn add_element(&mut self, node: roxmltree::Node<'_, 'a>, depth: u32, index: u32) {
-        let first = small(self.attributes.len());
+        let first = to_u32(self.attributes.len());
         for attribute in node.attributes() {
             let name = Span::from_range(&attribute.range_qname());
             let value = Span::from_range(&value_range(self.text, &attribute));
-            if let unescaped @ Cow::Owned(_) = storage(attribute.value_storage()) {
+            if let unescaped @ Cow::Owned(_) = storage_to_cow(attribute.value_storage()) {
                 self.values.insert(value.start(), unescaped);
             }
             self.attributes.push((name, value));
         }
-        // A name is as long as its local part, unless it has a prefix.
+        // A prefixed name is longer than its local part, so scan on to its end.
         let local = node.tag_name().name().len();
         let rest = self.text.bytes().skip(node.range().start + 1 + local);
         let more = rest.take_while(|byte| !is_blank(*byte) && !matches!(byte, b'/' | b'>'));
         self.entries.push(Entry {
             span: Span::from_range(&node.range()),
-            tag_length: small(local + more.count()),
-            attributes: first..small(self.attributes.len()),
+            tag_length: to_u32(local + more.count()),
+            attributes: first..to_u32(self.attributes.len()),
             descendants: 0,
             depth,
             index,
@@ -123,11 +123,11 @@ impl<'a> Document<'a> {
         let Some(words) = words.filter(|it| !it.as_str().bytes().all(is_blank)) else {
             return;
         };
-        let trimmed = match storage(words) {
+        let trimmed = match storage_to_cow(words) {
             Cow::Borrowed(words) => Cow::Borrowed(words.trim_matches(BLANKS)),
             Cow::Owned(words) => Cow::Owned(words.trim_matches(BLANKS).to_owned()),
         };
-        let span = Span::from_range(&within(self.text, node.range()));
+        let span = Span::from_range(&trim_range(self.text, node.range()));
         self.values.insert(span.start(), trimmed);
         self.entries.push(Entry {
             span,
@@ -140,29 +140,29 @@ impl<'a> Document<'a> {
     }
 }
 
-/// A number that is less than the length of a text.
-fn small(number: usize) -> u32 {
+/// Converts an offset or count to `u32`. It fits because it is bounded by the length of the text.
+fn to_u32(number: usize) -> u32 {
     u32::try_from(number).unwrap_or(u32::MAX)
 }
 
-/// A range without the blanks at its ends.
-fn within(text: &str, range: Range<usize>) -> Range<usize> {
+/// Shrinks `range` to exclude leading and trailing XML whitespace.
+fn trim_range(text: &str, range: Range<usize>) -> Range<usize> {
     let words = text.get(range.clone()).unwrap_or_default();
     let start = range.start + words.len() - words.trim_start_matches(BLANKS).len();
     start..start + words.trim_matches(BLANKS).len()
 }
 
-fn storage<'a>(text: &roxmltree::StringStorage<'a>) -> Cow<'a, str> {
+fn storage_to_cow<'a>(text: &roxmltree::StringStorage<'a>) -> Cow<'a, str> {
     match text {
         roxmltree::StringStorage::Borrowed(text) => Cow::Borrowed(text),
         roxmltree::StringStorage::Owned(text) => Cow::Owned(text.as_ref().to_owned()),
     }
 }
 
-/// The value without its quotes.
+/// Returns the range of an attribute's value, without its quotes.
 ///
-/// roxmltree keeps the distance from name to value in one byte, so behind more than 255 blanks around the `=` its
-/// range is wrong; there the quote is searched.
+/// roxmltree stores the distance from name to value in one byte, so its range is wrong if more than 255 spaces surround
+/// the `=`. In that case this function searches for the quote.
 fn value_range(text: &str, attribute: &roxmltree::Attribute<'_, '_>) -> Range<usize> {
     let range = attribute.range_value();
     let bytes = text.as_bytes();

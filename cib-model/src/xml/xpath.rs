@@ -1,30 +1,30 @@
-//! As much of `XPath` as permissions need: whether an expression can match anything at all.
+//! Minimal `XPath` analysis for ACL permissions: checks whether an expression can match anything.
 //!
-//! What is claimed here was tried with `cibadmin --show-access` (`tests/tests/pacemaker/harm/acls.rs`).
+//! The behavior was tested with `cibadmin --show-access` (`tests/tests/pacemaker/harm/acls.rs`).
 
 use std::ops::Range;
 
-/// Why an expression matches nothing, whatever the document.
+/// A reason why an `XPath` expression cannot match in any document.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum XpathProblem {
-    /// It is empty or has only spaces.
+    /// The expression is empty or only whitespace.
     #[error("is empty")]
     Empty,
     /// A quotation mark, bracket or parenthesis is not closed.
     #[error("has an unclosed bracket or quotation mark")]
     Unclosed,
-    /// It ends where a name must follow.
+    /// The expression ends where a name must follow, as in `//primitive/`.
     #[error("ends where a name must follow")]
     Incomplete,
-    /// It does not start at the root, and Pacemaker evaluates it without another starting point.
+    /// The path is relative, but Pacemaker evaluates it without a context node.
     #[error("does not start with `/`")]
     Relative,
-    /// A name has a prefix, but there are no namespaces.
+    /// A name has a namespace prefix, but no namespaces are declared.
     #[error("has a prefix that is not declared")]
     Prefix,
 }
 
-/// Why an expression matches nothing, if it does: as Pacemaker evaluates it, with no node to start from and no
+/// Returns the reason why an expression cannot match, if any. Pacemaker evaluates it without a context node or
 /// namespaces.
 ///
 /// ```
@@ -38,7 +38,7 @@ pub fn xpath_problem(expression: &str) -> Option<XpathProblem> {
     if expression.trim().is_empty() {
         return Some(XpathProblem::Empty);
     }
-    let Some(plain) = outside(expression) else {
+    let Some(plain) = blank_literals_and_predicates(expression) else {
         return Some(XpathProblem::Unclosed);
     };
     if plain.trim_end().ends_with(['/', '|', '@', ':']) && plain.trim() != "/" {
@@ -55,7 +55,7 @@ pub fn xpath_problem(expression: &str) -> Option<XpathProblem> {
     has_prefix.then_some(XpathProblem::Prefix)
 }
 
-/// The texts between quotation marks in an expression: ids, most often.
+/// Returns the string literals in an `XPath` expression, which are usually ids.
 pub(crate) fn xpath_words(expression: &str) -> Vec<String> {
     let mut words = Vec::new();
     let mut rest = expression;
@@ -70,8 +70,8 @@ pub(crate) fn xpath_words(expression: &str) -> Vec<String> {
     words
 }
 
-/// The names of an expression that is nothing but names behind slashes (`/cib/configuration`, `//primitive`), each with
-/// its bytes. None for one that is more.
+/// Splits a simple path such as `/cib/configuration` or `//primitive` into its names and their byte ranges. Returns
+/// `None` for more complex expressions.
 pub fn xpath_steps(expression: &str) -> Option<Vec<(&str, Range<usize>)>> {
     let trimmed = expression.trim();
     let start = expression.len() - expression.trim_start().len();
@@ -94,8 +94,8 @@ pub fn xpath_steps(expression: &str) -> Option<Vec<(&str, Range<usize>)>> {
     Some(steps)
 }
 
-/// An expression with blanks for what is in quotation marks and in brackets. None where something is not closed.
-fn outside(expression: &str) -> Option<String> {
+/// Replaces string literals and bracketed predicates with spaces. Returns `None` if quotes or brackets are unbalanced.
+fn blank_literals_and_predicates(expression: &str) -> Option<String> {
     let mut plain = String::with_capacity(expression.len());
     let mut quote = None;
     let mut open = Vec::new();
@@ -126,7 +126,7 @@ mod tests {
     use super::{XpathProblem, xpath_problem, xpath_steps};
 
     #[test]
-    fn what_can_match_is_no_problem() {
+    fn accepts_expressions_that_can_match() {
         for fine in [
             "/",
             "/cib",
@@ -142,7 +142,7 @@ mod tests {
     }
 
     #[test]
-    fn what_matches_nothing_is_one() {
+    fn reports_expressions_that_cannot_match() {
         for (text, problem) in [
             ("", XpathProblem::Empty),
             ("cib", XpathProblem::Relative),
@@ -159,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn names_behind_slashes_are_steps() {
+    fn splits_simple_path_into_steps() {
         let names = |text| xpath_steps(text).map(|steps| steps.len());
         assert_eq!(names("/cib/configuration"), Some(2));
         assert_eq!(names("//primitive"), Some(1));

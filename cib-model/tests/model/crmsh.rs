@@ -1,4 +1,4 @@
-//! Texts in the language of crmsh, against the XML that crmsh makes of them.
+//! Compares the translation of crm syntax with the XML that crmsh produces.
 
 #![expect(
     clippy::unwrap_used,
@@ -11,10 +11,10 @@ use cib_model::cib::{RawElement, RawNode};
 use cib_model::input::Translation;
 use cib_model::{SourceFile, parse};
 
-/// What crmsh made of each text.
+/// The recorded cases: each input with crmsh's result.
 const TRIALS: &str = include_str!("crmsh/trials.txt");
 
-/// The configuration that each text was loaded into.
+/// The base configuration that each case was loaded into.
 const BASE: &str = "node 1: node1
 node 2: node2
 primitive A ocf:pacemaker:Dummy
@@ -27,8 +27,8 @@ primitive dev2 stonith:fence_dummy
 property cib-bootstrap-options: stonith-enabled=false
 ";
 
-/// Texts that are read otherwise than crmsh reads them, with the reason.
-const READ_OTHERWISE: [(&str, &str); 13] = [
+/// The cases that are deliberately translated differently from crmsh, each with the reason.
+const KNOWN_DIFFERENCES: [(&str, &str); 13] = [
     (
         "unicode",
         "crmsh 4.4.1 turns such characters into references, which nobody means",
@@ -56,8 +56,8 @@ const READ_OTHERWISE: [(&str, &str); 13] = [
     ),
 ];
 
-/// Texts that crmsh refuses and that are read without a complaint, with the reason.
-const READ_ALL_THE_SAME: [(&str, &str); 23] = [
+/// The cases that crmsh rejects but this crate accepts, each with the reason.
+const ACCEPTED_UNLIKE_CRMSH: [(&str, &str); 23] = [
     ("node normal type (heartbeat)", "old clusters have it"),
     ("bundle podman", "newer releases of crmsh read it"),
     ("colocation with instance", "the schema tells"),
@@ -86,14 +86,14 @@ const READ_ALL_THE_SAME: [(&str, &str); 23] = [
     ("fencing topology spaces around comma", "the schema tells"),
 ];
 
-struct Trial<'t> {
+struct RecordedCase<'t> {
     name: &'t str,
     text: String,
-    /// None for a text that crmsh refuses.
+    /// The XML that crmsh produced, or `None` if it rejected the input.
     xml: Option<&'t str>,
 }
 
-fn trials() -> Vec<Trial<'static>> {
+fn recorded_cases() -> Vec<RecordedCase<'static>> {
     let trials = TRIALS.split("\n=== ").skip(1);
     let trials = trials.map(|trial| {
         let (name, rest) = trial.split_once('\n').unwrap_or((trial, ""));
@@ -108,25 +108,25 @@ fn trials() -> Vec<Trial<'static>> {
         }
         let xml = result.strip_prefix("xml\n");
         let xml = xml.or_else(|| result.starts_with("nothing").then_some(""));
-        Trial { name, text, xml }
+        RecordedCase { name, text, xml }
     });
     trials.collect()
 }
 
-/// All elements of a configuration, each as a text that has neither the order of its attributes nor made-up ids.
-fn elements(configuration: &RawElement<'_>) -> BTreeSet<String> {
+/// Returns a canonical text for each element, with sorted attributes and without generated ids.
+fn canonical_elements(configuration: &RawElement<'_>) -> BTreeSet<String> {
     let nodes = &configuration.nodes;
     let element = |at: usize| {
         let first = nodes[at].depth;
         let below = nodes[at + 1..].iter().take_while(|node| node.depth > first);
         let all = std::iter::once(&nodes[at]).chain(below);
-        let lines = all.map(|node| line(node, first));
+        let lines = all.map(|node| canonical_line(node, first));
         lines.collect::<String>()
     };
     (0..nodes.len()).map(element).collect()
 }
 
-fn line(node: &RawNode<'_>, first: u32) -> String {
+fn canonical_line(node: &RawNode<'_>, first: u32) -> String {
     const WITHOUT_ID: [&str; 19] = [
         "instance_attributes",
         "meta_attributes",
@@ -161,19 +161,19 @@ fn line(node: &RawNode<'_>, first: u32) -> String {
 fn configuration(xml: &str) -> BTreeSet<String> {
     let source = SourceFile::new("xml", xml);
     let parsed = parse(&source).unwrap();
-    elements(&parsed.raw_configuration().unwrap())
+    canonical_elements(&parsed.raw_configuration().unwrap())
 }
 
 #[test]
-fn a_text_is_read_as_crmsh_reads_it() {
+fn translation_matches_recorded_crmsh_output() {
     let mut wrong = Vec::new();
-    for trial in trials() {
+    for trial in recorded_cases() {
         let source = SourceFile::new("crm", format!("{BASE}{}", trial.text));
         let translation = Translation::of(&source).unwrap();
         let known = |all: &[(&str, &str)]| all.iter().any(|(name, _)| *name == trial.name);
         let unread = translation.unread();
         let Some(expected) = trial.xml else {
-            if unread.is_empty() != known(&READ_ALL_THE_SAME) {
+            if unread.is_empty() != known(&ACCEPTED_UNLIKE_CRMSH) {
                 wrong.push(format!(
                     "{}: refused by crmsh, but {unread:?}\n",
                     trial.name
@@ -196,13 +196,15 @@ fn a_text_is_read_as_crmsh_reads_it() {
                 .iter()
                 .take_while(|node| node.depth > 1);
             let lines = std::iter::once(&expected.nodes[at]).chain(below);
-            lines.map(|node| line(node, 1)).collect::<String>()
+            lines
+                .map(|node| canonical_line(node, 1))
+                .collect::<String>()
         };
         let missing: Vec<_> = top
             .map(|(at, _)| all(at))
             .filter(|it| !found.contains(it))
             .collect();
-        if (missing.is_empty() && unread.is_empty()) == known(&READ_OTHERWISE) {
+        if (missing.is_empty() && unread.is_empty()) == known(&KNOWN_DIFFERENCES) {
             wrong.push(format!(
                 "{}: {unread:?}\nmissing:\n{}in:\n{}\n",
                 trial.name,

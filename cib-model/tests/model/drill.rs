@@ -1,4 +1,5 @@
-//! What happens to small clusters: one for each kind of decision, with what `crm_simulate` (Pacemaker 2.1.5) makes of it.
+//! Tests of the drill on small clusters, one per kind of decision, with expected results from `crm_simulate` (Pacemaker
+//! 2.1.5).
 
 mod capacity;
 mod choices;
@@ -11,13 +12,13 @@ use std::fmt::Write as _;
 use cib_model::drill::{Drill, Event, InstanceRole, Placement};
 use cib_model::{Cluster, SourceFile, parse};
 
-/// A cluster of three nodes, the first in the west and the others in the east.
+/// A test cluster with three nodes: `n1` at the site `west`, `n2` and `n3` at `east`.
 struct Case {
     name: &'static str,
-    /// Primitives are Dummies.
+    /// The resources as XML. All primitives get the agent `Dummy`.
     resources: &'static str,
     constraints: &'static str,
-    /// What happens, and what then runs where; `-` is nowhere, and `*` promoted.
+    /// Each event with the expected placement after it. `-` means stopped, and `*` promoted.
     events: &'static [(Event<'static>, &'static str)],
 }
 
@@ -230,7 +231,7 @@ const CASES: &[Case] = &[
     },
 ];
 
-/// `<primitive id="a"/>` stands for one with an agent.
+/// Builds the CIB for a case, adding the `Dummy` agent to each primitive.
 fn document(case: &Case) -> String {
     let resources = case.resources.replace(
         "<primitive ",
@@ -257,15 +258,15 @@ fn document(case: &Case) -> String {
     )
 }
 
-/// `a n1, b n2* n3`
-fn told(placement: &Placement<'_>) -> String {
-    let mut told = String::new();
+/// Formats a placement, as in `a n1, b n2* n3`.
+fn format_placement(placement: &Placement<'_>) -> String {
+    let mut text = String::new();
     let mut last = None;
     for it in &placement.instances {
         if last != Some((it.resource, it.instance)) {
-            let comma = if told.is_empty() { "" } else { ", " };
+            let comma = if text.is_empty() { "" } else { ", " };
             let number = it.instance.map(|it| format!(":{it}")).unwrap_or_default();
-            let _ = write!(told, "{comma}{}{number}", it.resource);
+            let _ = write!(text, "{comma}{}{number}", it.resource);
         }
         last = Some((it.resource, it.instance));
         let star = if it.role == InstanceRole::Promoted {
@@ -273,13 +274,13 @@ fn told(placement: &Placement<'_>) -> String {
         } else {
             ""
         };
-        let _ = write!(told, " {}{star}", it.node.unwrap_or("-"));
+        let _ = write!(text, " {}{star}", it.node.unwrap_or("-"));
     }
-    told
+    text
 }
 
 #[test]
-fn small_clusters_do_what_the_scheduler_decides() {
+fn placements_match_crm_simulate() {
     for case in CASES.iter().chain(clones::CASES) {
         let text = document(case);
         let source = SourceFile::new("cib.xml", text.as_str());
@@ -288,12 +289,17 @@ fn small_clusters_do_what_the_scheduler_decides() {
         let drill = Drill::new(&cluster);
         for (event, expected) in case.events {
             let after = drill.play(event).after.unwrap();
-            assert_eq!(told(&after), *expected, "{}: {event:?}", case.name);
+            assert_eq!(
+                format_placement(&after),
+                *expected,
+                "{}: {event:?}",
+                case.name
+            );
         }
     }
 }
 
-/// Two nodes with a device for each, a database with a promoted instance, and a shop that follows it.
+/// Two nodes with a fence device each, a promotable database, and a shop that follows the promoted instance.
 const SHOP: &str = r#"<cib validate-with="pacemaker-3.9"><configuration><crm_config/>
 <nodes><node id="1" uname="web1"/><node id="2" uname="web2"/></nodes><resources>
 <primitive id="fence-web1" class="stonith" type="fence_ipmilan"><instance_attributes id="f1"><nvpair id="f1-l" name="pcmk_host_list" value="web1"/><nvpair id="f1-ip" name="ip" value="bmc-web1"/></instance_attributes></primitive>
@@ -308,9 +314,9 @@ const SHOP: &str = r#"<cib validate-with="pacemaker-3.9"><configuration><crm_con
 </constraints><rsc_defaults><meta_attributes id="d"><nvpair id="d-s" name="resource-stickiness" value="100"/></meta_attributes></rsc_defaults>
 </configuration>STATUS</cib>"#;
 
-/// Plays the drill of the shop, with operations and a status section.
+/// Runs `check` on a drill of the `SHOP` cluster with the given operations and status section.
 #[expect(clippy::unwrap_used, reason = "this is how a test fails")]
-fn in_shop(operations: &str, status: &str, check: impl Fn(&Drill<'_, '_>)) {
+fn with_shop_drill(operations: &str, status: &str, check: impl Fn(&Drill<'_, '_>)) {
     let text = SHOP
         .replace("OPERATIONS", operations)
         .replace("STATUS", status);
@@ -321,8 +327,8 @@ fn in_shop(operations: &str, status: &str, check: impl Fn(&Drill<'_, '_>)) {
 }
 
 #[test]
-fn a_node_that_fails_is_fenced_by_its_device() {
-    in_shop("", "", |drill| {
+fn failed_node_is_fenced_by_its_device() {
+    with_shop_drill("", "", |drill| {
         assert_eq!(
             drill.play(&Event::NodeFails("web1")).fenced_by,
             ["fence-web1"]
@@ -333,8 +339,8 @@ fn a_node_that_fails_is_fenced_by_its_device() {
 }
 
 #[test]
-fn a_score_has_its_reasons() {
-    in_shop("", "", |drill| {
+fn explains_node_scores() {
+    with_shop_drill("", "", |drill| {
         let why = |event, resource| {
             let scores = drill.why(event, resource).unwrap();
             let words = scores.iter().map(|node| {
@@ -347,7 +353,11 @@ fn a_score_has_its_reasons() {
         };
         let event = fails("shop", "web2");
         let started = drill.play(&Event::Start).after.unwrap();
-        assert!(told(&started).contains("shop web2"), "{}", told(&started));
+        assert!(
+            format_placement(&started).contains("shop web2"),
+            "{}",
+            format_placement(&started)
+        );
         let shop = why(&event, "shop");
         assert!(
             shop[1].starts_with("web2 -1000000: it has failed there"),
@@ -355,7 +365,7 @@ fn a_score_has_its_reasons() {
         );
         let lost = why(&Event::NodeFails("web2"), "shop");
         assert_eq!(lost[1], "web2 -1000000: the node is down");
-        // The shop takes the promoted instance along.
+        // The failed shop pulls the promoted instance to the other node.
         let db = drill.why(&event, "db").unwrap();
         assert!(db[0].score > db[1].score, "{db:?}");
         let shop = &db[1].parts[..];
@@ -364,7 +374,7 @@ fn a_score_has_its_reasons() {
             matches!(shop, [part] if part.words == words && part.through == Some("vip")),
             "{shop:?}"
         );
-        // Where the address runs, the database decides.
+        // The IP address follows the database.
         let vip = drill.why(&Event::Start, "vip").unwrap();
         assert_eq!(vip[0].parts[0].follows, Some("db"), "{vip:?}");
         assert!(drill.why(&event, "nobody").is_err());
@@ -372,7 +382,7 @@ fn a_score_has_its_reasons() {
 }
 
 #[test]
-fn operations_say_what_follows_a_failure() {
+fn on_fail_decides_recovery() {
     let cases = [
         ("ignore", "shop web2", true),
         ("restart", "shop web1", false),
@@ -384,9 +394,9 @@ fn operations_say_what_follows_a_failure() {
         let operations = format!(
             r#"<operations><op id="m" name="monitor" interval="10s" on-fail="{answer}"/></operations>"#
         );
-        in_shop(&operations, "", |drill| {
+        with_shop_drill(&operations, "", |drill| {
             let outcome = drill.play(&fails("shop", "web2"));
-            let after = told(&outcome.after.unwrap());
+            let after = format_placement(&outcome.after.unwrap());
             assert!(after.contains(expected), "{answer}: {after}");
             assert_eq!(outcome.is_left_alone, is_left_alone, "{answer}");
             let is_enough = ["stop", "standby", "fence"].contains(&answer);
@@ -399,16 +409,16 @@ fn operations_say_what_follows_a_failure() {
             assert_eq!(outcome.fenced_by, fenced_by, "{answer}");
         });
     }
-    // Others depend on what it does.
+    // With `on-fail="block"`, the placement of dependent resources is unknown.
     let blocking =
         r#"<operations><op id="m" name="monitor" interval="10s" on-fail="block"/></operations>"#;
-    in_shop(blocking, "", |drill| {
+    with_shop_drill(blocking, "", |drill| {
         assert!(drill.play(&fails("shop", "web2")).after.is_err());
     });
 }
 
 #[test]
-fn the_drill_starts_from_what_runs() {
+fn drill_starts_from_status_section() {
     let ran = |node: &str, id: &str, operation: &str| {
         format!(
             r#"<lrm_resource id="{id}" class="ocf" provider="heartbeat" type="x"><lrm_rsc_op id="{node}-{id}" operation="{operation}" interval="0" call-id="5" rc-code="0" op-status="0"/></lrm_resource>"#
@@ -427,9 +437,9 @@ fn the_drill_starts_from_what_runs() {
         state("web1", "1", web1 + &ran("web1", "fence-web2", "start")),
         state("web2", "2", web2)
     );
-    in_shop("", &status, |drill| {
+    with_shop_drill("", &status, |drill| {
         let outcome = drill.play(&Event::NodeFails("web2"));
-        let before = told(&outcome.before);
+        let before = format_placement(&outcome.before);
         assert!(before.contains("db web1* web2"), "{before}");
     });
 }

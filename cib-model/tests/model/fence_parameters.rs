@@ -1,4 +1,4 @@
-//! The parameters of fence devices as the view gives them to rules.
+//! Tests of the fence device parameters that `Cluster` provides to rules.
 
 #![expect(
     clippy::unwrap_used,
@@ -7,13 +7,13 @@
 
 use cib_model::{Cluster, SourceFile, parse};
 
-fn ask<T>(resources: &str, question: impl FnOnce(&Cluster<'_>) -> T) -> T {
+fn query_cluster<T>(resources: &str, query: impl FnOnce(&Cluster<'_>) -> T) -> T {
     let topology = r#"<fencing-topology><fencing-level id="l" target="a" index="1" devices="x,f2"/></fencing-topology>"#;
     let text =
         format!("<configuration><resources>{resources}</resources>{topology}</configuration>");
     let source = SourceFile::new("cib.xml", text);
     let parsed = parse(&source).unwrap();
-    question(&Cluster::new(&parsed, None))
+    query(&Cluster::new(&parsed, None))
 }
 
 fn device(id: &str, agent: &str, parameters: &[(&str, &str)]) -> String {
@@ -27,7 +27,7 @@ fn device(id: &str, agent: &str, parameters: &[(&str, &str)]) -> String {
 }
 
 fn plugs(agent: &str, parameters: &[(&str, &str)]) -> Vec<(String, String)> {
-    ask(&device("f", agent, parameters), |cluster| {
+    query_cluster(&device("f", agent, parameters), |cluster| {
         let plugs = cluster.plugs(&cluster.fence_devices()[0]).into_iter();
         plugs
             .map(|plug| (plug.node.to_owned(), plug.name.to_owned()))
@@ -40,7 +40,7 @@ fn pair(node: &str, plug: &str) -> (String, String) {
 }
 
 #[test]
-fn a_plug_comes_from_the_map_or_is_that_of_the_only_target() {
+fn plug_comes_from_host_map_or_single_target() {
     let map = ("pcmk_host_map", "a:1;b:2,3");
     assert_eq!(
         plugs("fence_apc", &[map]),
@@ -53,7 +53,7 @@ fn a_plug_comes_from_the_map_or_is_that_of_the_only_target() {
 }
 
 #[test]
-fn an_agent_of_cluster_glue_never_sees_the_map() {
+fn cluster_glue_agent_ignores_host_map() {
     let map = ("pcmk_host_map", "a:1");
     assert_eq!(plugs("external/ssh", &[("hostlist", "a"), map]), []);
     let list = ("hostlist", "a:ct1 b");
@@ -61,10 +61,10 @@ fn an_agent_of_cluster_glue_never_sees_the_map() {
 }
 
 #[test]
-fn a_parameter_is_given_once_however_many_devices_share_it() {
+fn shared_template_parameter_is_listed_once() {
     let template = r#"<template id="t" class="stonith" type="fence_xvm"><instance_attributes id="t-p"><nvpair id="t-1" name="delay" value="1"/><nvpair id="t-2" name="delay" value="2"/></instance_attributes></template>"#;
     let primitives = r#"<primitive id="f1" template="t"/><primitive id="f2" template="t"/>"#;
-    ask(&format!("{template}{primitives}"), |cluster| {
+    query_cluster(&format!("{template}{primitives}"), |cluster| {
         let all: Vec<_> = cluster
             .fence_parameters()
             .into_iter()
@@ -75,12 +75,12 @@ fn a_parameter_is_given_once_however_many_devices_share_it() {
 }
 
 #[test]
-fn a_value_in_a_set_with_a_rule_hides_none() {
+fn conditional_value_does_not_override_others() {
     let sets = r#"<primitive id="f" class="stonith" type="fence_xvm">
 <instance_attributes id="p"><nvpair id="p-1" name="delay" value="1"/></instance_attributes>
 <instance_attributes id="q" score="9"><rule id="r" score="0"><date_expression id="d" operation="gt" start="2030-01-01"/></rule><nvpair id="q-1" name="delay" value="2"/></instance_attributes>
 </primitive>"#;
-    ask(sets, |cluster| {
+    query_cluster(sets, |cluster| {
         let all = cluster.fence_parameters();
         let values: Vec<_> = all.iter().map(|(_, it)| it.value.as_str()).collect();
         assert_eq!(values, ["2", "1"]);
@@ -88,7 +88,7 @@ fn a_value_in_a_set_with_a_rule_hides_none() {
 }
 
 #[test]
-fn agents_know_four_words_for_yes() {
+fn agent_flags_use_fence_agent_booleans() {
     for (value, is_on) in [
         ("1", true),
         ("Yes", true),
@@ -97,7 +97,7 @@ fn agents_know_four_words_for_yes() {
         ("0", false),
     ] {
         let device = device("f", "fence_virsh", &[("sudo", value)]);
-        let flag = ask(&device, |cluster| {
+        let flag = query_cluster(&device, |cluster| {
             let device = &cluster.fence_devices()[0];
             cluster.agent_flag(device, &["use_sudo", "sudo"]).is_some()
         });
@@ -106,9 +106,9 @@ fn agents_know_four_words_for_yes() {
 }
 
 #[test]
-fn a_level_names_its_devices() {
+fn device_in_level_is_in_topology() {
     let devices = device("f1", "fence_xvm", &[]) + &device("f2", "fence_xvm", &[]);
-    ask(&devices, |cluster| {
+    query_cluster(&devices, |cluster| {
         let named: Vec<_> = cluster
             .fence_devices()
             .iter()

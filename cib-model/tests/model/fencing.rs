@@ -1,4 +1,4 @@
-//! How nodes are fenced, worked out from a document alone.
+//! Tests of the fencing analysis: verdicts, levels, weaknesses and splits.
 
 #![expect(
     clippy::unwrap_used,
@@ -11,13 +11,14 @@ use cib_model::cluster::{
 use cib_model::value::Duration;
 use cib_model::{Cluster, SourceFile, Version, parse};
 
-/// A cluster of the members `a`, `b` and `c`.
-const THREE: &str = r#"<node id="1" uname="a"/><node id="2" uname="b"/><node id="3" uname="c"/>"#;
-const TWO: &str = r#"<node id="1" uname="a"/><node id="2" uname="b"/>"#;
+/// The nodes `a`, `b` and `c`.
+const THREE_NODES: &str =
+    r#"<node id="1" uname="a"/><node id="2" uname="b"/><node id="3" uname="c"/>"#;
+const TWO_NODES: &str = r#"<node id="1" uname="a"/><node id="2" uname="b"/>"#;
 
-/// A document and what is asked of it.
+/// The sections of a test CIB, with helpers to query its fencing.
 #[derive(Clone, Copy)]
-struct Document<'t> {
+struct TestCib<'t> {
     options: &'t str,
     nodes: &'t str,
     resources: &'t str,
@@ -25,39 +26,43 @@ struct Document<'t> {
     topology: &'t str,
 }
 
-const EMPTY: Document<'_> = Document {
+const EMPTY: TestCib<'_> = TestCib {
     options: "",
-    nodes: THREE,
+    nodes: THREE_NODES,
     resources: "",
     constraints: "",
     topology: "",
 };
 
-impl Document<'_> {
-    fn ask<T>(&self, question: impl FnOnce(&Cluster<'_>) -> T) -> T {
-        self.ask_as(None, question)
+impl TestCib<'_> {
+    fn query_cluster<T>(&self, query: impl FnOnce(&Cluster<'_>) -> T) -> T {
+        self.query_cluster_for_version(None, query)
     }
 
-    fn ask_as<T>(&self, version: Option<Version>, question: impl FnOnce(&Cluster<'_>) -> T) -> T {
+    fn query_cluster_for_version<T>(
+        &self,
+        version: Option<Version>,
+        query: impl FnOnce(&Cluster<'_>) -> T,
+    ) -> T {
         let text = format!(
             r#"<cib><configuration><crm_config><cluster_property_set id="o">{}</cluster_property_set></crm_config><nodes>{}</nodes><resources>{}</resources><constraints>{}</constraints><fencing-topology>{}</fencing-topology></configuration></cib>"#,
             self.options, self.nodes, self.resources, self.constraints, self.topology
         );
         let source = SourceFile::new("cib.xml", text);
         let parsed = parse(&source).unwrap();
-        question(&Cluster::new(&parsed, version))
+        query(&Cluster::new(&parsed, version))
     }
 
     fn verdict(&self, node: &str) -> FencingVerdict {
-        self.ask(|cluster| {
+        self.query_cluster(|cluster| {
             let mut all = cluster.fencing().unwrap();
             all.find(|own| own.node.is_named(node)).unwrap().verdict
         })
     }
 
-    /// The names of what is in each step for a node.
+    /// Returns the device names of each fencing step for `node`, joined by `+`.
     fn steps(&self, node: &str) -> Vec<String> {
-        self.ask(|cluster| {
+        self.query_cluster(|cluster| {
             let fencing = cluster.fencing_of(cluster.node(node).unwrap());
             let names = fencing.steps.iter().map(|step| {
                 let devices: Vec<_> = step.devices.iter().map(|device| device.name).collect();
@@ -68,14 +73,14 @@ impl Document<'_> {
     }
 
     fn weaknesses(&self, node: &str) -> Vec<String> {
-        self.ask(|cluster| {
+        self.query_cluster(|cluster| {
             let fencing = cluster.fencing_of(cluster.node(node).unwrap());
-            fencing.weaknesses.iter().map(name).collect()
+            fencing.weaknesses.iter().map(describe_weakness).collect()
         })
     }
 
     fn outcome(&self, half: &[&str]) -> SplitOutcome {
-        self.ask(|cluster| {
+        self.query_cluster(|cluster| {
             let half: Vec<&ClusterNode<'_>> = half
                 .iter()
                 .map(|name| cluster.node(name).unwrap())
@@ -85,7 +90,7 @@ impl Document<'_> {
     }
 }
 
-fn name(weakness: &Weakness<'_, '_>) -> String {
+fn describe_weakness(weakness: &Weakness<'_, '_>) -> String {
     match weakness {
         Weakness::FencesNothing(device) => format!("{} fences nothing", device.id()),
         Weakness::ForTestsOnly(device) => format!("{} is for tests", device.id()),
@@ -113,8 +118,8 @@ fn device(id: &str, agent: &str, pairs: &[(&str, &str)]) -> String {
     format!(r#"<primitive id="{id}" class="stonith" type="{agent}">{parameters}</primitive>"#)
 }
 
-/// A device of an agent that nothing is known of.
-fn with_login(id: &str, agent: &str, ip: &str, hosts: &str) -> String {
+/// Builds a fence device with an address, login parameters and a host list.
+fn device_with_login(id: &str, agent: &str, ip: &str, hosts: &str) -> String {
     let login = [("username", "root"), ("identity_file", "/key")];
     device(
         id,
@@ -123,15 +128,15 @@ fn with_login(id: &str, agent: &str, ip: &str, hosts: &str) -> String {
     )
 }
 
-fn plain(id: &str, hosts: &str) -> String {
+fn simple_device(id: &str, hosts: &str) -> String {
     device(id, "fence_x", &[("pcmk_host_list", hosts)])
 }
 
-fn stopped(id: &str, hosts: &str) -> String {
+fn stopped_device(id: &str, hosts: &str) -> String {
     let meta = format!(
         r#"<meta_attributes id="{id}-m"><nvpair id="{id}-r" name="target-role" value="Stopped"/></meta_attributes></primitive>"#
     );
-    plain(id, hosts).replace("</primitive>", &meta)
+    simple_device(id, hosts).replace("</primitive>", &meta)
 }
 
 fn ban(device: &str, node: &str) -> String {
@@ -149,10 +154,11 @@ fn option(name: &str, value: &str) -> String {
 }
 
 #[test]
-fn a_node_is_fenced_by_what_another_member_may_use() {
-    let resources = plain("f", "a") + &stopped("s", "b") + &plain("own", "c");
+fn node_needs_device_usable_by_another_node() {
+    let resources =
+        simple_device("f", "a") + &stopped_device("s", "b") + &simple_device("own", "c");
     let constraints = ban("own", "a") + &ban("own", "b");
-    let document = Document {
+    let document = TestCib {
         resources: &resources,
         constraints: &constraints,
         ..EMPTY
@@ -161,7 +167,7 @@ fn a_node_is_fenced_by_what_another_member_may_use() {
     assert_eq!(document.verdict("b"), FencingVerdict::Uncovered);
     assert_eq!(document.verdict("c"), FencingVerdict::OnlyByItself);
     let off = option("stonith-enabled", "false");
-    let disabled = Document {
+    let disabled = TestCib {
         options: &off,
         ..document
     };
@@ -169,9 +175,9 @@ fn a_node_is_fenced_by_what_another_member_may_use() {
 }
 
 #[test]
-fn the_agent_alone_may_know() {
+fn device_without_host_list_is_undecided() {
     let resources = device("f", "fence_x", &[]);
-    let document = Document {
+    let document = TestCib {
         resources: &resources,
         ..EMPTY
     };
@@ -179,15 +185,15 @@ fn the_agent_alone_may_know() {
 }
 
 #[test]
-fn a_guest_goes_with_the_resource_that_it_runs_in() {
+fn guest_node_is_fenced_with_its_host() {
     let resources = r#"<primitive id="vm" class="ocf" provider="heartbeat" type="VirtualDomain"><meta_attributes id="m"><nvpair id="n" name="remote-node" value="guest"/></meta_attributes></primitive>"#;
-    let document = Document { resources, ..EMPTY };
+    let document = TestCib { resources, ..EMPTY };
     assert_eq!(document.verdict("guest"), FencingVerdict::WithItsHost);
     assert!(document.steps("guest").is_empty());
 }
 
 #[test]
-fn containers_that_can_be_reached_are_guests() {
+fn reachable_bundle_replicas_are_guest_nodes() {
     let bundle = |network| {
         format!(
             r#"<bundle id="web"><podman image="i" replicas="2"/>{network}<primitive id="p" class="ocf" provider="heartbeat" type="apache"/></bundle>"#
@@ -200,34 +206,35 @@ fn containers_that_can_be_reached_are_guests() {
         (r#"<network control-port="3121"/>"#, 2),
     ] {
         let resources = bundle(network);
-        let document = Document {
+        let document = TestCib {
             resources: &resources,
             ..EMPTY
         };
-        let nodes = document.ask(|cluster| cluster.nodes().unwrap().len());
+        let nodes = document.query_cluster(|cluster| cluster.nodes().unwrap().len());
         assert_eq!(nodes, 3 + guests, "{network}");
     }
 }
 
 #[test]
-fn a_watchdog_is_the_last_resort() {
+fn watchdog_covers_nodes_without_device() {
     let options = option("have-watchdog", "true") + &option("stonith-watchdog-timeout", "-1");
-    let resources = plain("f", "a");
-    let document = Document {
+    let resources = simple_device("f", "a");
+    let document = TestCib {
         options: &options,
         resources: &resources,
         ..EMPTY
     };
     assert_eq!(document.verdict("a"), FencingVerdict::Covered);
     assert_eq!(document.verdict("b"), FencingVerdict::ByWatchdog);
-    let only_a = plain("f", "a") + &device("w", "fence_watchdog", &[("pcmk_host_list", "a")]);
-    let limited = Document {
+    let only_a =
+        simple_device("f", "a") + &device("w", "fence_watchdog", &[("pcmk_host_list", "a")]);
+    let limited = TestCib {
         resources: &only_a,
         ..document
     };
     assert_eq!(limited.verdict("b"), FencingVerdict::Uncovered);
     let topology = level("l", r#"target="b""#, "1", "watchdog");
-    let level = Document {
+    let level = TestCib {
         topology: &topology,
         ..document
     };
@@ -235,12 +242,12 @@ fn a_watchdog_is_the_last_resort() {
 }
 
 #[test]
-fn the_entry_for_the_name_comes_before_patterns_and_attributes() {
-    let resources = plain("f", "a b c") + &plain("g", "a b c");
+fn level_by_name_overrides_pattern() {
+    let resources = simple_device("f", "a b c") + &simple_device("g", "a b c");
     let topology = level("l1", r#"target="A""#, "2", "f")
         + &level("l2", r#"target="a""#, "1", "g,f")
         + &level("l3", r#"target-pattern="^[ab]$""#, "1", "g");
-    let document = Document {
+    let document = TestCib {
         resources: &resources,
         topology: &topology,
         ..EMPTY
@@ -251,17 +258,17 @@ fn the_entry_for_the_name_comes_before_patterns_and_attributes() {
 }
 
 #[test]
-fn levels_are_for_attributes_that_nodes_list() {
+fn level_matches_node_attribute() {
     let nodes = r#"<node id="1" uname="a"><instance_attributes id="i"><nvpair id="r" name="rack" value="1"/></instance_attributes></node><node id="2" uname="b"/>"#;
-    let resources = plain("f", "a b");
+    let resources = simple_device("f", "a b");
     let topology = level("l", r#"target-attribute="rack" target-value="1""#, "1", "f");
-    let document = Document {
+    let document = TestCib {
         nodes,
         resources: &resources,
         topology: &topology,
         ..EMPTY
     };
-    document.ask(|cluster| {
+    document.query_cluster(|cluster| {
         let levels = |name| {
             cluster
                 .levels_for(cluster.node(name).unwrap())
@@ -273,11 +280,11 @@ fn levels_are_for_attributes_that_nodes_list() {
 }
 
 #[test]
-fn of_several_entries_that_match_the_fencer_takes_any() {
-    let resources = plain("f", "a");
+fn several_matching_patterns_are_undecided() {
+    let resources = simple_device("f", "a");
     let topology = level("l1", r#"target-pattern="a""#, "1", "f")
         + &level("l2", r#"target-pattern=".""#, "1", "nothing");
-    let document = Document {
+    let document = TestCib {
         resources: &resources,
         topology: &topology,
         ..EMPTY
@@ -287,14 +294,14 @@ fn of_several_entries_that_match_the_fencer_takes_any() {
 }
 
 #[test]
-fn of_a_level_every_device_has_to_work() {
-    let resources = plain("f", "a") + &stopped("s", "a");
+fn level_needs_all_its_devices() {
+    let resources = simple_device("f", "a") + &stopped_device("s", "a");
     let fails = [
         level("l", r#"target="a""#, "1", "f,s"),
         level("l", r#"target="a""#, "1", "f,nothing"),
     ];
     for topology in fails {
-        let document = Document {
+        let document = TestCib {
             resources: &resources,
             topology: &topology,
             ..EMPTY
@@ -305,7 +312,7 @@ fn of_a_level_every_device_has_to_work() {
             "{topology}"
         );
         let second = topology.clone() + &level("m", r#"target="a""#, "2", "f");
-        let document = Document {
+        let document = TestCib {
             topology: &second,
             ..document
         };
@@ -314,11 +321,11 @@ fn of_a_level_every_device_has_to_work() {
 }
 
 #[test]
-fn an_index_that_the_fencer_refuses_makes_no_level() {
-    let resources = plain("f", "a");
+fn ignores_level_with_invalid_index() {
+    let resources = simple_device("f", "a");
     for index in ["0", "10", "-1", "x"] {
         let topology = level("l", r#"target="a""#, index, "nothing");
-        let document = Document {
+        let document = TestCib {
             resources: &resources,
             topology: &topology,
             ..EMPTY
@@ -328,8 +335,8 @@ fn an_index_that_the_fencer_refuses_makes_no_level() {
 }
 
 #[test]
-fn several_devices_of_a_level_are_told_to_switch_off() {
-    let resources = plain("f", "a")
+fn multi_device_level_uses_off_action() {
+    let resources = simple_device("f", "a")
         + &device(
             "g",
             "fence_x",
@@ -343,12 +350,12 @@ fn several_devices_of_a_level_are_told_to_switch_off() {
     let topology = level("l", r#"target="a""#, "1", "f,g")
         + &level("m", r#"target="a""#, "2", "g")
         + &level("n", r#"target="a""#, "3", "k");
-    let document = Document {
+    let document = TestCib {
         resources: &resources,
         topology: &topology,
         ..EMPTY
     };
-    document.ask(|cluster| {
+    document.query_cluster(|cluster| {
         let fencing = cluster.fencing_of(cluster.node("a").unwrap());
         let devices = fencing.steps.iter().flat_map(|step| &step.devices);
         let told = devices.map(|device| {
@@ -369,15 +376,15 @@ fn several_devices_of_a_level_are_told_to_switch_off() {
 }
 
 #[test]
-fn a_node_whose_only_device_waits_for_a_message_is_not_covered() {
+fn kdump_alone_does_not_cover_node() {
     let kdump = device("f", "fence_kdump", &[("pcmk_host_list", "a")]);
-    let document = Document {
+    let document = TestCib {
         resources: &kdump,
         ..EMPTY
     };
     assert_eq!(document.verdict("a"), FencingVerdict::Uncovered);
-    let resources = kdump.clone() + &plain("g", "a");
-    let document = Document {
+    let resources = kdump.clone() + &simple_device("g", "a");
+    let document = TestCib {
         resources: &resources,
         ..EMPTY
     };
@@ -385,8 +392,8 @@ fn a_node_whose_only_device_waits_for_a_message_is_not_covered() {
 }
 
 #[test]
-fn what_would_stop_it_is_named() {
-    let virsh = |id, ip, host| with_login(id, "fence_virsh", ip, host);
+fn reports_each_kind_of_weakness() {
+    let virsh = |id, ip, host| device_with_login(id, "fence_virsh", ip, host);
     let address = format!(
         r#"<primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2">{}</primitive>"#,
         parameters("vip", &[("ip", "10.0.0.9")])
@@ -398,7 +405,7 @@ fn what_would_stop_it_is_named() {
             "f is for tests",
         ),
         (
-            with_login("f", "fence_apc", "A", "a"),
+            device_with_login("f", "fence_apc", "A", "a"),
             "",
             "through itself, a",
         ),
@@ -416,7 +423,7 @@ fn what_would_stop_it_is_named() {
             "",
             "onboard bmc-a",
         ),
-        (plain("f", "a"), "f", "only c may"),
+        (simple_device("f", "a"), "f", "only c may"),
         (virsh("f", "hv", "a b c"), "", "all through hv"),
     ];
     for (resources, banned, weakness) in cases {
@@ -425,7 +432,7 @@ fn what_would_stop_it_is_named() {
         } else {
             ban(banned, "b")
         };
-        let document = Document {
+        let document = TestCib {
             resources: &resources,
             constraints: &constraints,
             ..EMPTY
@@ -440,21 +447,21 @@ fn what_would_stop_it_is_named() {
 }
 
 #[test]
-fn a_second_way_takes_a_weakness_away() {
+fn second_device_removes_weakness() {
     let onboard = device(
         "f",
         "fence_idrac",
         &[("ip", "bmc"), ("pcmk_host_list", "a")],
     );
-    let resources = onboard + &with_login("g", "fence_apc", "pdu", "a");
-    let document = Document {
+    let resources = onboard + &device_with_login("g", "fence_apc", "pdu", "a");
+    let document = TestCib {
         resources: &resources,
         ..EMPTY
     };
     assert!(document.weaknesses("a").is_empty());
     let topology =
         level("l", r#"target="a""#, "1", "f") + &level("m", r#"target="a""#, "2", "gone");
-    let document = Document {
+    let document = TestCib {
         topology: &topology,
         ..document
     };
@@ -462,7 +469,7 @@ fn a_second_way_takes_a_weakness_away() {
 }
 
 #[test]
-fn delays_decide_who_survives_the_split_of_two() {
+fn delays_decide_two_node_split() {
     let delayed = |id, host, delay| {
         device(
             id,
@@ -484,27 +491,28 @@ fn delays_decide_who_survives_the_split_of_two() {
             SplitOutcome::FirstWins(1),
         ),
         (delayed("f", "a b", "a:9;b:1"), SplitOutcome::FirstWins(0)),
-        // The agent may wait by itself.
+        // The agent's own `delay` parameter counts too.
         (
-            device("f", "fence_x", &[("pcmk_host_list", "a"), ("delay", "5")]) + &plain("g", "b"),
+            device("f", "fence_x", &[("pcmk_host_list", "a"), ("delay", "5")])
+                + &simple_device("g", "b"),
             SplitOutcome::FirstWins(0),
         ),
-        (plain("g", "b"), SplitOutcome::OnlyOne(0)),
+        (simple_device("g", "b"), SplitOutcome::OnlyOne(0)),
         (String::new(), SplitOutcome::NobodyFences),
         (device("f", "fence_x", &[]), SplitOutcome::Undecided),
     ];
     for (resources, outcome) in cases {
-        let document = Document {
-            nodes: TWO,
+        let document = TestCib {
+            nodes: TWO_NODES,
             resources: &resources,
             ..EMPTY
         };
         assert_eq!(document.outcome(&["a"]), outcome, "{resources}");
     }
-    let resources = plain("f", "a b");
+    let resources = simple_device("f", "a b");
     let options = option("priority-fencing-delay", "15s");
-    let document = Document {
-        nodes: TWO,
+    let document = TestCib {
+        nodes: TWO_NODES,
         resources: &resources,
         options: &options,
         ..EMPTY
@@ -513,15 +521,15 @@ fn delays_decide_who_survives_the_split_of_two() {
 }
 
 #[test]
-fn the_devices_of_a_level_wait_one_after_the_other() {
+fn delays_within_level_add_up() {
     let delayed = |id, host, delay| {
         let pairs = [("pcmk_host_list", host), ("pcmk_delay_base", delay)];
         device(id, "fence_x", &pairs)
     };
     let resources = delayed("f", "a", "2s") + &delayed("g", "a", "3s") + &delayed("h", "b", "4s");
     let topology = level("l", r#"target="a""#, "1", "f,g");
-    let document = Document {
-        nodes: TWO,
+    let document = TestCib {
+        nodes: TWO_NODES,
         resources: &resources,
         topology: &topology,
         ..EMPTY
@@ -530,15 +538,15 @@ fn the_devices_of_a_level_wait_one_after_the_other() {
 }
 
 #[test]
-fn the_smaller_half_fences_nobody() {
-    let resources = plain("f", "a b c");
-    let document = Document {
+fn partition_without_quorum_cannot_fence() {
+    let resources = simple_device("f", "a b c");
+    let document = TestCib {
         resources: &resources,
         ..EMPTY
     };
     assert_eq!(document.outcome(&["a"]), SplitOutcome::OnlyOne(1));
     let options = option("no-quorum-policy", "ignore");
-    let document = Document {
+    let document = TestCib {
         options: &options,
         ..document
     };
@@ -546,10 +554,10 @@ fn the_smaller_half_fences_nobody() {
 }
 
 #[test]
-fn a_half_fences_with_what_its_own_members_may_use() {
-    let resources = plain("f", "a b c");
+fn partition_uses_only_devices_of_its_nodes() {
+    let resources = simple_device("f", "a b c");
     let constraints = ban("f", "b") + &ban("f", "c");
-    let document = Document {
+    let document = TestCib {
         resources: &resources,
         constraints: &constraints,
         ..EMPTY
@@ -558,12 +566,12 @@ fn a_half_fences_with_what_its_own_members_may_use() {
 }
 
 #[test]
-fn a_level_is_meant_for_whom_its_words_fit() {
+fn resolves_target_nodes_of_level() {
     let topology = r#"<fencing-level id="l1" target="B" index="1" devices="f"/>
         <fencing-level id="l2" target-pattern="[ab]" index="1" devices="f"/>
         <fencing-level id="l3" target="d" index="1" devices="f"/>"#;
-    let document = Document { topology, ..EMPTY };
-    let meant = document.ask(|cluster| {
+    let document = TestCib { topology, ..EMPTY };
+    let meant = document.query_cluster(|cluster| {
         let levels = cluster.cib.fencing_levels();
         let meant = levels.map(|level| {
             let nodes = cluster.meant_by(level).unwrap().into_iter();
@@ -575,15 +583,15 @@ fn a_level_is_meant_for_whom_its_words_fit() {
 }
 
 #[test]
-fn a_device_with_company_in_its_levels_is_told_to_switch_off() {
-    let resources = plain("f", "a") + &plain("g", "a b");
+fn device_sharing_all_its_levels_gets_off_action() {
+    let resources = simple_device("f", "a") + &simple_device("g", "a b");
     let told = |topology: &str, id: &str| {
-        let document = Document {
+        let document = TestCib {
             resources: &resources,
             topology,
             ..EMPTY
         };
-        document.ask(|cluster| {
+        document.query_cluster(|cluster| {
             let device = cluster.fence_device(id).unwrap();
             cluster.told_everywhere(device).map(|told| told.action)
         })
@@ -591,32 +599,32 @@ fn a_device_with_company_in_its_levels_is_told_to_switch_off() {
     let shared = r#"<fencing-level id="l1" target="a" index="1" devices="f,g"/>"#;
     assert_eq!(told("", "f").as_deref(), Some("reboot"));
     assert_eq!(told(shared, "f").as_deref(), Some("off"));
-    // Against b, which has no level, it is told to reboot.
+    // For b, which has no level, g gets `reboot`, so it has no single action.
     assert_eq!(told(shared, "g"), None);
 }
 
 #[test]
-fn a_device_whose_action_stops_nothing_fences_nobody() {
+fn device_with_harmless_action_does_not_fence() {
     let told = |id: &str, parameter, action| {
         let parameters = [("ip", id), ("pcmk_host_list", "a"), (parameter, action)];
         device(id, "fence_ipmilan", &parameters)
     };
-    let document = Document {
-        nodes: TWO,
+    let document = TestCib {
+        nodes: TWO_NODES,
         ..EMPTY
     };
     let cases = [
         ("action", "monitor", FencingVerdict::Uncovered),
         ("action", "on", FencingVerdict::Uncovered),
         ("pcmk_reboot_action", "status", FencingVerdict::Uncovered),
-        // Nobody is told to switch off.
+        // The `off` action is never requested here.
         ("pcmk_off_action", "status", FencingVerdict::Covered),
         ("action", "off", FencingVerdict::Covered),
         ("action", "reboot", FencingVerdict::Covered),
     ];
     for (parameter, action, verdict) in cases {
-        let resources = told("f", parameter, action) + &plain("g", "b");
-        let document = Document {
+        let resources = told("f", parameter, action) + &simple_device("g", "b");
+        let document = TestCib {
             resources: &resources,
             ..document
         };
@@ -635,20 +643,20 @@ fn a_device_whose_action_stops_nothing_fences_nobody() {
         };
         assert_eq!(document.outcome(&["a"]), outcome, "{parameter}={action}");
     }
-    // Which of them the fencer takes is not known, and after the first success it stops.
-    let resources = told("f", "action", "monitor") + &plain("g", "a");
-    let both = Document {
+    // The fencer may try either device first, and stops after the first success.
+    let resources = told("f", "action", "monitor") + &simple_device("g", "a");
+    let both = TestCib {
         resources: &resources,
         ..document
     };
     assert_eq!(both.verdict("a"), FencingVerdict::Undecided);
-    let first = Document {
+    let first = TestCib {
         topology: r#"<fencing-level id="l1" target="a" index="1" devices="f"/>
             <fencing-level id="l2" target="a" index="2" devices="g"/>"#,
         ..both
     };
     assert_eq!(first.verdict("a"), FencingVerdict::Uncovered);
-    let together = Document {
+    let together = TestCib {
         topology: r#"<fencing-level id="l1" target="a" index="1" devices="f,g"/>"#,
         ..both
     };
@@ -656,7 +664,7 @@ fn a_device_whose_action_stops_nothing_fences_nobody() {
 }
 
 #[test]
-fn a_device_reaches_what_its_address_allows() {
+fn device_address_decides_connection_and_verdict() {
     let uri = |uri| ("external/libvirt", "hypervisor_uri", uri);
     for ((agent, parameter, value), connection) in [
         (uri("lxc+ssh://root@hv/"), Connection::Possible),
@@ -682,7 +690,7 @@ fn a_device_reaches_what_its_address_allows() {
             ("fence_xvm", "multicast_address", "225.0.0.12"),
             Connection::Possible,
         ),
-        // Another agent resolves names.
+        // Unlike the fence-virt agents, this one resolves host names.
         (("fence_ipmilan", "ip", "bmc"), Connection::Possible),
         (("fence_ipmilan", "ip", "bmc:623"), Connection::Refused),
         (
@@ -701,11 +709,12 @@ fn a_device_reaches_what_its_address_allows() {
             agent,
             &[targets, ("hostlist", "a"), (parameter, value)],
         );
-        let document = Document {
+        let document = TestCib {
             resources: &resources,
             ..EMPTY
         };
-        let found = document.ask(|cluster| cluster.connection(&cluster.fence_devices()[0]));
+        let found =
+            document.query_cluster(|cluster| cluster.connection(&cluster.fence_devices()[0]));
         assert_eq!(found, connection, "{value}");
         let verdict = match connection {
             Connection::Possible => FencingVerdict::Covered,
@@ -717,14 +726,14 @@ fn a_device_reaches_what_its_address_allows() {
 }
 
 #[test]
-fn an_action_of_a_device_counts_before_pacemaker_3() {
+fn action_parameter_applies_before_pacemaker_3() {
     let resources = device("f", "fence_ipmilan", &[("action", "off")]);
-    let document = Document {
+    let document = TestCib {
         resources: &resources,
         ..EMPTY
     };
     let told = |version: Option<Version>| {
-        document.ask_as(version, |cluster| {
+        document.query_cluster_for_version(version, |cluster| {
             let device = cluster.fence_device("f").unwrap();
             cluster.told_everywhere(device).unwrap().action
         })
@@ -735,15 +744,15 @@ fn an_action_of_a_device_counts_before_pacemaker_3() {
 }
 
 #[test]
-fn a_device_is_outside_a_topology_that_all_its_nodes_have() {
-    let resources = plain("f", "a") + &plain("g", "a") + &plain("h", "a b");
+fn finds_device_unused_by_topology() {
+    let resources = simple_device("f", "a") + &simple_device("g", "a") + &simple_device("h", "a b");
     let topology = r#"<fencing-level id="l1" target="a" index="1" devices="f"/>"#;
-    let document = Document {
+    let document = TestCib {
         resources: &resources,
         topology,
         ..EMPTY
     };
-    let outside = document.ask(|cluster| {
+    let outside = document.query_cluster(|cluster| {
         let devices = cluster.fence_devices().iter();
         let outside = devices.filter(|device| cluster.is_outside_topology(device));
         let ids = outside.map(|device| device.id().to_owned());
@@ -753,17 +762,17 @@ fn a_device_is_outside_a_topology_that_all_its_nodes_have() {
 }
 
 #[test]
-fn a_node_is_tried_first_with_the_first_level_that_may_work() {
-    let resources = plain("f", "a") + &plain("g", "a");
+fn first_usable_level_is_tried_first() {
+    let resources = simple_device("f", "a") + &simple_device("g", "a");
     let topology = r#"<fencing-level id="l1" target="a" index="1" devices="nobody"/>
         <fencing-level id="l2" target="a" index="2" devices="g"/>"#;
     let first = |topology: &str| {
-        let document = Document {
+        let document = TestCib {
             resources: &resources,
             topology,
             ..EMPTY
         };
-        document.ask(|cluster| {
+        document.query_cluster(|cluster| {
             let fencing = cluster.fencing_of(cluster.node("a").unwrap());
             let first = fencing.tried_first().unwrap().into_iter();
             first
@@ -776,7 +785,7 @@ fn a_node_is_tried_first_with_the_first_level_that_may_work() {
 }
 
 #[test]
-fn levels_that_only_find_something_out_shoot_nobody() {
+fn heuristic_levels_do_not_fence() {
     let looks = |agent| {
         device(
             "look",
@@ -792,20 +801,20 @@ fn levels_that_only_find_something_out_shoot_nobody() {
         &[("pcmk_host_list", "a"), ("pcmk_delay_base", "5s")],
     );
     let cases = [
-        // A node that lives has sent no message of a crash: the next level is tried.
+        // A live node sends no crash message, so the next level is tried.
         ("fence_kdump", ["f"].as_slice(), SplitOutcome::FirstWins(0)),
-        // That it can be pinged is taken for success, and nothing else is done.
+        // A successful ping counts as successful fencing, so no further level is tried.
         ("fence_heuristics_ping", &[], SplitOutcome::OnlyOne(0)),
     ];
     for (agent, first, outcome) in cases {
-        let resources = looks(agent) + &slow + &plain("g", "b");
-        let document = Document {
-            nodes: TWO,
+        let resources = looks(agent) + &slow + &simple_device("g", "b");
+        let document = TestCib {
+            nodes: TWO_NODES,
             resources: &resources,
             topology,
             ..EMPTY
         };
-        let tried = document.ask(|cluster| {
+        let tried = document.query_cluster(|cluster| {
             let fencing = cluster.fencing_of(cluster.node("a").unwrap());
             let tried = fencing.tried_first().unwrap().into_iter();
             tried
@@ -818,14 +827,14 @@ fn levels_that_only_find_something_out_shoot_nobody() {
 }
 
 #[test]
-fn what_is_no_time_for_the_watchdog_is_automatic() {
+fn invalid_watchdog_timeout_is_automatic() {
     let read = |value: &str| {
         let options = option("stonith-watchdog-timeout", value);
-        let document = Document {
+        let document = TestCib {
             options: &options,
             ..EMPTY
         };
-        document.ask(|cluster| cluster.watchdog_timeout().map(|(timeout, _)| timeout))
+        document.query_cluster(|cluster| cluster.watchdog_timeout().map(|(timeout, _)| timeout))
     };
     let fixed = WatchdogTimeout::Fixed(Duration::from_seconds(10));
     assert_eq!(read("10s"), Some(fixed));
@@ -835,7 +844,7 @@ fn what_is_no_time_for_the_watchdog_is_automatic() {
 }
 
 #[test]
-fn who_may_use_a_device_is_found_without_asking_for_every_member() {
+fn finds_only_node_allowed_to_run_device() {
     let nodes = [1, 2, 3, 4, 5, 6].map(|at| format!(r#"<node id="{at}" uname="n{at}"/>"#));
     let nodes = nodes.concat();
     let only = |banned: &[u8]| {
@@ -843,13 +852,13 @@ fn who_may_use_a_device_is_found_without_asking_for_every_member() {
             .iter()
             .map(|node| ban("f", &format!("n{node}")))
             .collect();
-        let document = Document {
+        let document = TestCib {
             nodes: &nodes,
-            resources: &plain("f", "n1"),
+            resources: &simple_device("f", "n1"),
             constraints: &constraints,
             ..EMPTY
         };
-        document.ask(|cluster| {
+        document.query_cluster(|cluster| {
             let device = &cluster.fence_devices()[0];
             let only = cluster.only_runner_beside(device, cluster.node("n1").unwrap());
             only.map(|node| node.name.to_string())
@@ -863,13 +872,13 @@ fn who_may_use_a_device_is_found_without_asking_for_every_member() {
 }
 
 #[test]
-fn levels_are_alike_by_the_words_that_say_whom_they_are_for() {
+fn groups_levels_by_target_specification() {
     let topology = r#"<fencing-level id="l1" target="a" index="1" devices="f"/>
         <fencing-level id="l2" target="A" index="2" devices="f,f"/>
         <fencing-level id="l3" target="b" index="1" devices="f"/>
         <fencing-level id="l4" target-pattern="a" index="1" devices="f"/>"#;
-    let document = Document { topology, ..EMPTY };
-    let alike = document.ask(|cluster| {
+    let document = TestCib { topology, ..EMPTY };
+    let alike = document.query_cluster(|cluster| {
         let levels = cluster.cib.fencing_levels();
         let alike = levels.map(|level| cluster.levels_like(level).len());
         alike.collect::<Vec<_>>()

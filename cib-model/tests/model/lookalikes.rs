@@ -1,14 +1,14 @@
-//! Files that tell of a cluster and are no configuration in XML, and those that must never be taken for one of them.
+//! Tests the detection of cluster-related files that are not CIB XML, including false positives.
 
 use cib_model::SourceFile;
 use cib_model::input::OtherFormat;
 
-fn of(text: &str) -> Option<OtherFormat> {
+fn detect(text: &str) -> Option<OtherFormat> {
     OtherFormat::of(&SourceFile::new("t", text))
 }
 
 #[test]
-fn each_kind_is_told() {
+fn detects_each_other_format() {
     let kinds: &[(OtherFormat, &[&str])] = &[
         (
             OtherFormat::Crm,
@@ -80,13 +80,13 @@ fn each_kind_is_told() {
     ];
     for (kind, texts) in kinds {
         for text in *texts {
-            assert_eq!(of(text), Some(*kind), "{text}");
+            assert_eq!(detect(text), Some(*kind), "{text}");
         }
     }
 }
 
 #[test]
-fn nothing_else_is_taken_for_one() {
+fn does_not_misdetect_unrelated_files() {
     for text in [
         "totem {\n  version: 2\n  cluster_name: greek\n}\nnodelist {\n  node {\n    name: alpha\n  }\n}\n",
         "[[hypervisor]]\nuri = \"qemu+ssh://root@host1/system\"\nguests = [\"alpha\", \"beta\"]\n",
@@ -101,6 +101,6 @@ fn nothing_else_is_taken_for_one() {
         "<pacemaker-result request=\"cibadmin\"><output><![CDATA[<cib/>]]></output></pacemaker-result>",
         "",
     ] {
-        assert_eq!(of(text), None, "{text}");
+        assert_eq!(detect(text), None, "{text}");
     }
 }

@@ -1,4 +1,4 @@
-//! The model, by whole documents.
+//! Integration tests of cib-model on whole documents.
 
 mod crmsh;
 mod drill;

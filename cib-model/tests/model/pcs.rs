@@ -1,4 +1,4 @@
-//! Commands of pcs, against the XML that pcs 0.11.5 makes of them.
+//! Compares the translation of pcs commands with the XML that pcs 0.11.5 produces.
 
 #![expect(
     clippy::panic,
@@ -12,13 +12,14 @@ use cib_model::cib::RawNode;
 use cib_model::input::Translation;
 use cib_model::{SourceFile, parse};
 
-/// Each command, and the elements that are new or changed then.
+/// The recorded cases: each command with the elements that it adds or changes.
 const TRIALS: &str = include_str!("pcs/trials.txt");
 
-/// Several commands, of which later ones change what earlier ones made: what of the base is gone then, and what is new or changed.
+/// The recorded command sequences in which later commands modify earlier results, each with the elements removed, added
+/// or changed.
 const HISTORIES: &str = include_str!("pcs/histories.txt");
 
-/// What is in the configuration before each command.
+/// The commands that build the base configuration for each case.
 const BASE: &str = "pcs resource create A ocf:pacemaker:Dummy
 pcs resource create B ocf:pacemaker:Dummy
 pcs resource create C ocf:pacemaker:Dummy
@@ -29,8 +30,8 @@ pcs stonith create dev2 fence_dummy
 pcs property set stonith-enabled=false
 ";
 
-/// Commands that are read otherwise than pcs reads them, with the reason.
-const READ_OTHERWISE: [(&str, &str); 7] = [
+/// The commands that are deliberately translated differently from pcs, each with the reason.
+const KNOWN_DIFFERENCES: [(&str, &str); 7] = [
     (
         "pcs tag create T A B\npcs resource delete A",
         "pcs asks to change the tag first: whoever deletes a resource wants it gone",
@@ -47,16 +48,16 @@ const READ_OTHERWISE: [(&str, &str); 7] = [
         "pcs acl role create r description=x read xpath /cib write id A",
         "permissions of a script are not read",
     ),
-    ("pcs node attribute node1 rack=1", OF_NODES),
-    ("pcs node standby node1", OF_NODES),
-    ("pcs node utilization node1 cpu=2", OF_NODES),
+    ("pcs node attribute node1 rack=1", NODES_UNKNOWN),
+    ("pcs node standby node1", NODES_UNKNOWN),
+    ("pcs node utilization node1 cpu=2", NODES_UNKNOWN),
 ];
 
-const OF_NODES: &str = "a script does not say which nodes there are";
+const NODES_UNKNOWN: &str = "a script does not say which nodes there are";
 
-/// An element with all that is in it, whatever its order and its made-up ids. Operations are compared elsewhere: the agents that
-/// are installed decide which ones pcs adds.
-fn canonical(nodes: &[RawNode<'_>]) -> String {
+/// Returns a canonical text for an element, ignoring order and generated ids. Operations are tested elsewhere, because
+/// the installed agents decide which ones pcs adds.
+fn canonical_form(nodes: &[RawNode<'_>]) -> String {
     const WITH_ID: [&str; 12] = [
         "primitive",
         "group",
@@ -79,7 +80,9 @@ fn canonical(nodes: &[RawNode<'_>]) -> String {
         .map(|it| format!("{}={:?}", it.name, it.value.as_str()))
         .collect();
     parts.sort();
-    let mut children: Vec<_> = children(inner, first.depth + 1).map(canonical).collect();
+    let mut children: Vec<_> = children(inner, first.depth + 1)
+        .map(canonical_form)
+        .collect();
     children.sort();
     children.retain(|child| !child.starts_with("operations"));
     format!(
@@ -90,7 +93,7 @@ fn canonical(nodes: &[RawNode<'_>]) -> String {
     )
 }
 
-/// The elements at this depth, each with those in it.
+/// Iterates over the subtrees whose root is at `depth`.
 fn children<'n, 'a>(
     nodes: &'n [RawNode<'a>],
     depth: u32,
@@ -103,18 +106,18 @@ fn children<'n, 'a>(
     })
 }
 
-/// All elements of a document, or those at its top.
-fn elements(xml: &str, is_deep: bool) -> BTreeSet<String> {
+/// Returns the canonical text of the top-level elements, or of nested ones too if `is_deep` is set.
+fn canonical_elements(xml: &str, is_deep: bool) -> BTreeSet<String> {
     let source = SourceFile::new("xml", xml);
     let parsed = parse(&source).unwrap_or_else(|error| panic!("{error:?}\n{xml}"));
     let raw = parsed.raw_configuration().unwrap();
     let depths = if is_deep { 1..=5 } else { 1..=1 };
-    let all = depths.flat_map(|depth| children(&raw.nodes, depth).map(canonical));
+    let all = depths.flat_map(|depth| children(&raw.nodes, depth).map(canonical_form));
     all.collect()
 }
 
 #[test]
-fn a_command_makes_what_pcs_makes() {
+fn translation_matches_recorded_pcs_output() {
     let mut wrong = Vec::new();
     let mut count = 0;
     for trial in format!("\n{TRIALS}").split("\n=== ").skip(1) {
@@ -126,11 +129,12 @@ fn a_command_makes_what_pcs_makes() {
         let source = SourceFile::new("pcs", format!("{BASE}{command}\n"));
         let translation = Translation::of(&source).unwrap();
         let unread = translation.unread();
-        let found = elements(translation.source().text(), true);
-        let expected = elements(&format!("<configuration>{expected}</configuration>"), false);
+        let found = canonical_elements(translation.source().text(), true);
+        let expected =
+            canonical_elements(&format!("<configuration>{expected}</configuration>"), false);
         let missing: Vec<_> = expected.difference(&found).collect();
         let is_same = missing.is_empty() && unread.is_empty();
-        if is_same == READ_OTHERWISE.iter().any(|(known, _)| *known == command) {
+        if is_same == KNOWN_DIFFERENCES.iter().any(|(known, _)| *known == command) {
             let xml = translation.source().text();
             wrong.push(format!(
                 "{command}\n{unread:?}\nmissing: {missing:#?}\n{xml}\n"
@@ -146,36 +150,36 @@ fn a_command_makes_what_pcs_makes() {
     );
 }
 
-/// What is in the sections of a configuration that commands make.
-fn made(commands: &str) -> BTreeMap<String, String> {
+/// Translates `commands` after the base, and returns the children of all sections by id.
+fn translate_commands(commands: &str) -> BTreeMap<String, String> {
     let source = SourceFile::new("pcs", format!("{BASE}{commands}"));
     let translation = Translation::of(&source).unwrap();
-    // pcs refuses to create a resource of the base again.
+    // pcs refuses to create a resource that already exists in the base.
     let is_refused = commands.starts_with("pcs resource create A ");
     assert_eq!(
         translation.unread().len(),
         usize::from(is_refused),
         "{commands}"
     );
-    entries(translation.source().text(), 2)
+    elements_by_id(translation.source().text(), 2)
 }
 
-/// The elements at a depth, by their ids.
-fn entries(xml: &str, depth: u32) -> BTreeMap<String, String> {
+/// Maps the ids of the elements at `depth` to their canonical text.
+fn elements_by_id(xml: &str, depth: u32) -> BTreeMap<String, String> {
     let source = SourceFile::new("xml", xml);
     let parsed = parse(&source).unwrap_or_else(|error| panic!("{error:?}\n{xml}"));
     let raw = parsed.raw_configuration().unwrap();
     let entry = |nodes: &[RawNode<'_>]| {
         let mut attributes = nodes[0].attributes.iter();
         let id = attributes.find(|it| it.name == "id").unwrap();
-        (id.value.as_str().to_owned(), canonical(nodes))
+        (id.value.as_str().to_owned(), canonical_form(nodes))
     };
     children(&raw.nodes, depth).map(entry).collect()
 }
 
 #[test]
-fn later_commands_change_what_pcs_changes() {
-    let base = made("");
+fn command_sequences_match_recorded_pcs_output() {
+    let base = translate_commands("");
     let mut wrong = Vec::new();
     let histories = format!("\n{HISTORIES}");
     for history in histories.split("\n=== ").skip(1) {
@@ -189,12 +193,16 @@ fn later_commands_change_what_pcs_changes() {
         let xml = format!("<configuration>{}</configuration>", xml.concat());
         let mut expected = base.clone();
         expected.retain(|id, _| !gone.split(' ').any(|known| known == id));
-        expected.extend(entries(&xml, 1));
+        expected.extend(elements_by_id(&xml, 1));
         let commands = commands.join("\n");
-        let found = made(&commands);
+        let found = translate_commands(&commands);
         let texts = |all: BTreeMap<_, _>| all.into_values().collect::<BTreeSet<_>>();
         let [found, expected] = [found, expected].map(texts);
-        if (found == expected) == READ_OTHERWISE.iter().any(|(known, _)| *known == commands) {
+        if (found == expected)
+            == KNOWN_DIFFERENCES
+                .iter()
+                .any(|(known, _)| *known == commands)
+        {
             let only =
                 |one: &BTreeSet<_>, other| one.difference(other).cloned().collect::<Vec<String>>();
             let [more, less] = [only(&found, &expected), only(&expected, &found)];

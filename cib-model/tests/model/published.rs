@@ -1,4 +1,4 @@
-//! Scripts and guides as people publish them: what shells, templates and readers make of them counts.
+//! Tests of crm and pcs commands as they appear in published scripts and guides, with shell syntax and placeholders.
 
 #![expect(
     clippy::unwrap_used,
@@ -10,13 +10,13 @@ use cib_model::input::Translation;
 use cib_model::schema::ValidationReport;
 use cib_model::{Cluster, SourceFile};
 
-/// The operations of the first resource, each with all that it is told.
+/// Returns the operations of the first resource, each with its interval, role and timeout.
 fn operations(text: &str) -> Vec<String> {
     let translation = Translation::of(&SourceFile::new("text", text)).unwrap();
     assert_eq!(translation.unread(), [], "{text}");
     let parsed = translation.parse().unwrap();
     let primitive = parsed.cib.primitives().next().unwrap();
-    let told = |operation: &Operation<'_>| {
+    let describe = |operation: &Operation<'_>| {
         let mut words = vec![operation.action().to_owned()];
         let role = operation.role.as_ref().map(|it| it.as_str().to_owned());
         let timeout = operation.timeout.as_ref().map(|it| it.as_str().to_owned());
@@ -24,11 +24,11 @@ fn operations(text: &str) -> Vec<String> {
         words.extend(role.into_iter().chain(timeout));
         words.join(" ")
     };
-    primitive.own_operations().map(told).collect()
+    primitive.own_operations().map(describe).collect()
 }
 
-/// What the schema says against a text, and whether all its nodes are known.
-fn judged(text: &str) -> (usize, bool) {
+/// Returns the number of schema violations in `text`, and whether all its nodes are known.
+fn validate_text(text: &str) -> (usize, bool) {
     let translation = Translation::of(&SourceFile::new("text", text)).unwrap();
     let parsed = translation.parse().unwrap();
     let violations = ValidationReport::new(&parsed, None, None).violations;
@@ -37,7 +37,7 @@ fn judged(text: &str) -> (usize, bool) {
 }
 
 #[test]
-fn a_shell_keeps_the_blanks_before_a_continued_line() {
+fn shell_keeps_indentation_of_continued_line() {
     let primitive = "primitive a IPaddr2 params ip=192.0.2.1\\\n  op monitor interval=10s\n";
     for text in [
         format!("crm configure {primitive}"),
@@ -55,7 +55,7 @@ fn a_shell_keeps_the_blanks_before_a_continued_line() {
 }
 
 #[test]
-fn pcs_adds_the_interval_that_a_command_leaves_out() {
+fn pcs_adds_default_interval() {
     let create = "pcs resource create a ocf:example:a";
     let found = operations(&format!(
         "{create} op monitor timeout=9s op start timeout=60s\n"
@@ -64,7 +64,7 @@ fn pcs_adds_the_interval_that_a_command_leaves_out() {
 }
 
 #[test]
-fn an_updated_operation_takes_the_place_of_that_with_its_role() {
+fn update_replaces_operation_with_same_role() {
     let create = "pcs resource create a ocf:example:a op monitor interval=10s role=Master monitor interval=11s";
     let updates = [
         (
@@ -88,7 +88,7 @@ fn an_updated_operation_takes_the_place_of_that_with_its_role() {
 }
 
 #[test]
-fn the_case_of_a_role_is_no_mistake() {
+fn accepts_lowercase_roles_in_pcs_commands() {
     for command in [
         "colocation add a with master s-clone",
         "colocation add slave s-clone with a",
@@ -96,18 +96,18 @@ fn the_case_of_a_role_is_no_mistake() {
         "location s-clone rule role=master #uname eq node1",
     ] {
         assert_eq!(
-            judged(&format!("pcs constraint {command}\n")).0,
+            validate_text(&format!("pcs constraint {command}\n")).0,
             0,
             "{command}"
         );
     }
     // pcs refuses this, too.
     let set = "pcs constraint colocation set s-clone role=master\n";
-    assert_eq!(judged(set).0, 1);
+    assert_eq!(validate_text(set).0, 1);
 }
 
 #[test]
-fn what_is_yet_to_be_filled_in_is_unknown() {
+fn placeholders_are_unknown_not_invalid() {
     for name in [
         "$NAME",
         "${NAME}",
@@ -127,21 +127,31 @@ fn what_is_yet_to_be_filled_in_is_unknown() {
              pcs constraint location a-{name} prefers node1\n"
         );
         for text in [crm, pcs] {
-            assert_eq!(judged(&text).0, 0, "{text}");
+            assert_eq!(validate_text(&text).0, 0, "{text}");
         }
-        assert_eq!(judged(&format!("node 1: {name}\nnode 2: b\n")), (0, false));
+        assert_eq!(
+            validate_text(&format!("node 1: {name}\nnode 2: b\n")),
+            (0, false)
+        );
         let location = format!("node 1: a\nlocation l r 100: {name}\n");
-        assert_eq!(judged(&location), (0, false));
+        assert_eq!(validate_text(&location), (0, false));
     }
-    assert_eq!(judged("node 1: a\nlocation l r 100: b\n"), (0, true));
-    assert_eq!(judged("primitive a/b IPaddr2 params ip=192.0.2.1\n").0, 1);
+    assert_eq!(validate_text("node 1: a\nlocation l r 100: b\n"), (0, true));
+    assert_eq!(
+        validate_text("primitive a/b IPaddr2 params ip=192.0.2.1\n").0,
+        1
+    );
 }
 
 #[test]
-fn a_text_without_a_schema_breaks_no_version_of_it() {
+fn crm_text_has_no_version_specific_violations() {
     let text =
         "primitive a ocf:linbit:drbd op monitor interval=10 role=Master\nms m a\norder o/x a m\n";
-    assert_eq!(judged(text).0, 1, "only the name with a slash is wrong");
+    assert_eq!(
+        validate_text(text).0,
+        1,
+        "only the name with a slash is wrong"
+    );
     let translation = Translation::of(&SourceFile::new("text", text)).unwrap();
     let parsed = translation.parse().unwrap();
     let newest = cib_model::facts::schemas().last();
@@ -154,7 +164,7 @@ fn a_text_without_a_schema_breaks_no_version_of_it() {
 }
 
 #[test]
-fn a_command_that_is_not_carried_out_is_no_mistake() {
+fn unsupported_command_is_ignored_without_error() {
     let text = "primitive a IPaddr2\ngroup g a\nmodgroup g add b\n";
     let translation = Translation::of(&SourceFile::new("text", text)).unwrap();
     assert_eq!(translation.unread(), []);
@@ -181,7 +191,7 @@ fn a_script_may_define_a_resource_again() {
 }
 
 #[test]
-fn a_guide_may_leave_out_the_program_or_the_line_ends() {
+fn accepts_missing_program_name_and_line_breaks() {
     let text =
         "$ configure primitive a IPaddr2 \\\n  params ip=192.0.2.1 \\\n  op monitor interval=10s\n";
     assert_eq!(operations(text), ["monitor 10s"]);

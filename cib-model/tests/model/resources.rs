@@ -1,4 +1,4 @@
-//! Resources, what they are in, and what a name means.
+//! Tests of the resource tree, name resolution and meta-attribute inheritance.
 
 #![expect(
     clippy::unwrap_used,
@@ -36,7 +36,7 @@ fn ids<'r, 'c: 'r>(resources: impl IntoIterator<Item = &'r ClusterResource<'c>>)
 }
 
 #[test]
-fn resources_stand_before_what_is_in_them() {
+fn lists_parents_before_their_members() {
     with_cluster(|cluster| {
         assert_eq!(ids(cluster.resources()), "a c g x y h z");
         let clone = cluster.resource("c").unwrap();
@@ -54,7 +54,7 @@ fn resources_stand_before_what_is_in_them() {
 }
 
 #[test]
-fn a_name_means_a_resource_or_what_is_made_from_a_template_or_tagged() {
+fn resolves_resource_template_and_tag_names() {
     with_cluster(|cluster| {
         let meant = |name| {
             cluster
@@ -69,7 +69,7 @@ fn a_name_means_a_resource_or_what_is_made_from_a_template_or_tagged() {
 }
 
 #[test]
-fn meta_attributes_come_from_the_innermost_that_has_them() {
+fn innermost_meta_attribute_wins() {
     with_cluster(|cluster| {
         let meta = |id, name| {
             let setting = cluster.meta_of(cluster.resource(id).unwrap(), name);
@@ -89,7 +89,7 @@ fn meta_attributes_come_from_the_innermost_that_has_them() {
 }
 
 #[test]
-fn meta_attributes_are_told_with_what_they_stand_on() {
+fn lists_meta_attributes_with_their_owners() {
     with_cluster(|cluster| {
         let metas = cluster.cib.held_metas();
         let metas: Vec<_> = metas
@@ -106,7 +106,7 @@ fn meta_attributes_are_told_with_what_they_stand_on() {
 }
 
 #[test]
-fn what_is_configured_has_ids_and_references_do_not_count() {
+fn configured_ids_exclude_references() {
     let text = r#"<cib><configuration><resources>
 <primitive id="a" class="ocf" provider="heartbeat" type="Dummy"/></resources><constraints>
 <rsc_location id="l" rsc="mine" node="n" score="1"/>
@@ -125,7 +125,7 @@ fn what_is_configured_has_ids_and_references_do_not_count() {
 }
 
 #[test]
-fn a_value_is_hidden_by_the_set_before_it_unless_that_has_a_rule() {
+fn only_unconditional_set_overrides_later_value() {
     let text = r#"<configuration><rsc_defaults>
 <meta_attributes id="weak"><nvpair id="w1" name="priority" value="1"/></meta_attributes>
 <meta_attributes id="ruled" score="5"><rule id="r" score="0"><date_expression id="e" operation="gt" start="2030-01-01"/></rule>
@@ -145,7 +145,7 @@ fn a_value_is_hidden_by_the_set_before_it_unless_that_has_a_rule() {
 }
 
 #[test]
-fn the_longest_timeout_is_that_of_an_operation_or_of_them_all() {
+fn longest_timeout_considers_operations_and_defaults() {
     let longest = |text: &str| {
         let source = SourceFile::new("cib.xml", text);
         let parsed = parse(&source).unwrap();

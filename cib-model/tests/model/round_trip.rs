@@ -1,4 +1,4 @@
-//! What is written is read back the same, and reading never fails on what a document says.
+//! Property tests: writing and parsing round-trip, and no content makes parsing panic.
 
 #![expect(
     clippy::unwrap_used,
@@ -14,7 +14,7 @@ use cib_model::cib::{
 use cib_model::{Cib, Cluster, SourceFile, parse};
 use proptest::prelude::*;
 
-/// Any text that XML can hold.
+/// Generates text that XML can represent.
 fn text() -> impl Strategy<Value = String> {
     proptest::string::string_regex("[ -~\\t\\n\\ré★\u{85}\u{2028}𝄞]{0,12}").unwrap()
 }
@@ -154,7 +154,7 @@ prop_compose! {
     }
 }
 
-/// A document of known and unknown names in any place, as text.
+/// Generates XML with known and unknown names in arbitrary positions.
 fn document() -> impl Strategy<Value = String> {
     const TAGS: [&str; 14] = [
         "cib",
@@ -200,14 +200,14 @@ fn document() -> impl Strategy<Value = String> {
 
 proptest! {
     #[test]
-    fn a_model_that_is_written_is_read_back_equal(cib in cib()) {
+    fn model_round_trips_through_xml(cib in cib()) {
         let source = SourceFile::new("written", cib.to_xml("cib"));
         let parsed = parse(&source).unwrap();
         prop_assert_eq!(&parsed.cib, &cib, "{}", source.text());
     }
 
     #[test]
-    fn a_document_that_is_read_and_written_stays_the_same(text in document()) {
+    fn document_round_trips_through_model(text in document()) {
         let source = SourceFile::new("document", text);
         let parsed = parse(&source).unwrap();
         let written = SourceFile::new("written", parsed.cib.to_xml("cib"));
@@ -216,7 +216,7 @@ proptest! {
     }
 
     #[test]
-    fn no_text_makes_reading_panic(text in "[<>/a-z=\"'& \\[\\]!?é-]{0,40}") {
+    fn parses_arbitrary_text_without_panic(text in "[<>/a-z=\"'& \\[\\]!?é-]{0,40}") {
         let source = SourceFile::new("text", text);
         match parse(&source) {
             Ok(parsed) => drop(Cluster::new(&parsed, None)),

@@ -1,4 +1,5 @@
-//! Texts that are broken as people break them: what is said of each, where, and whether the rest can be read.
+//! Tests of XML error recovery: the message and span for each typical mistake, and whether the configuration is
+//! recovered.
 
 #![expect(
     clippy::unwrap_used,
@@ -13,7 +14,7 @@ use cib_model::{SourceFile, Span, parse};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
-const SOUND: &str = r#"<configuration>
+const VALID_DOCUMENT: &str = r#"<configuration>
   <nodes>
     <!-- the first -->
     <node id="1" uname="n1"/>
@@ -21,16 +22,16 @@ const SOUND: &str = r#"<configuration>
 </configuration>
 "#;
 
-/// A change of the sound document: what stood there, what stands there now, and then the beginning of each message with what
-/// is at its place.
-type Change = (
+/// A mutation of the valid document: the old text, its replacement, and for each expected error the start of its
+/// message and the text at its span.
+type Mutation = (
     &'static str,
     &'static str,
     &'static [(&'static str, &'static str)],
 );
 
-/// After these, the text still says what it said.
-const HARMLESS: &[Change] = &[
+/// Mutations that leave the meaning unambiguous, so that the configuration is recovered.
+const RECOVERABLE: &[Mutation] = &[
     (r#""n1""#, "“n1”", &[("typographic quote `“`", "“")]),
     (r#""n1""#, "\"n1”", &[("typographic quote `”`", "”")]),
     (r#""n1""#, "“n1\"", &[("typographic quote `“`", "“")]),
@@ -99,8 +100,8 @@ const HARMLESS: &[Change] = &[
     ),
 ];
 
-/// After these, nobody knows for sure what the text was to say.
-const HARMFUL: &[Change] = &[
+/// Mutations that make the meaning ambiguous, so that nothing is recovered.
+const UNRECOVERABLE: &[Mutation] = &[
     (r#""n1""#, "n1", &[("value without quotes", "n1")]),
     (r#""n1""#, "my node", &[("value without quotes", "my")]),
     (r#""n1""#, r#""n1"#, &[("the closing quote", "\"")]),
@@ -155,8 +156,9 @@ const HARMFUL: &[Change] = &[
     ),
 ];
 
-/// What is wrong, and whether the rest says what the sound document says.
-fn salvaged(text: &str) -> (Vec<(String, String)>, bool) {
+/// Returns each error's message and text, and whether a configuration was recovered. Asserts that it equals the valid
+/// document.
+fn recover(text: &str) -> (Vec<(String, String)>, bool) {
     let source = SourceFile::new("t", text);
     let salvage = XmlRecovery::of(&source);
     let flaws = salvage.flaws().iter();
@@ -165,7 +167,7 @@ fn salvaged(text: &str) -> (Vec<(String, String)>, bool) {
         .collect();
     let error = parse(&source).unwrap_err();
     assert_eq!(flaws[0].0, error.message, "{text}");
-    let sound = SourceFile::new("t", SOUND);
+    let sound = SourceFile::new("t", VALID_DOCUMENT);
     let is_same = salvage.rest().map(|rest| {
         assert_eq!(
             parse(rest).unwrap().cib,
@@ -177,12 +179,14 @@ fn salvaged(text: &str) -> (Vec<(String, String)>, bool) {
 }
 
 #[test]
-fn each_cause_is_named_at_its_place() {
-    let all = HARMLESS.iter().map(|change| (change, true));
-    for ((old, new, expected), is_read) in all.chain(HARMFUL.iter().map(|change| (change, false))) {
-        assert!(SOUND.contains(old), "{old}");
-        let text = SOUND.replacen(old, new, 1);
-        let (flaws, is_same) = salvaged(&text);
+fn reports_each_cause_with_its_span() {
+    let all = RECOVERABLE.iter().map(|change| (change, true));
+    for ((old, new, expected), is_read) in
+        all.chain(UNRECOVERABLE.iter().map(|change| (change, false)))
+    {
+        assert!(VALID_DOCUMENT.contains(old), "{old}");
+        let text = VALID_DOCUMENT.replacen(old, new, 1);
+        let (flaws, is_same) = recover(&text);
         let is_found = flaws.len() == expected.len()
             && flaws
                 .iter()
@@ -194,16 +198,16 @@ fn each_cause_is_named_at_its_place() {
 }
 
 #[test]
-fn what_was_done_to_the_whole_text_is_undone() {
+fn undoes_line_prefixes_and_html_escapes() {
     let mut numbered = String::new();
-    for (number, line) in (1..).zip(SOUND.lines()) {
+    for (number, line) in (1..).zip(VALID_DOCUMENT.lines()) {
         writeln!(numbered, "{number:6}\t{line}").unwrap();
     }
     let quoted = format!(
         "You wrote:\n> {}\nbye\n",
-        SOUND.trim_end().replace('\n', "\n> ")
+        VALID_DOCUMENT.trim_end().replace('\n', "\n> ")
     );
-    let escaped = SOUND
+    let escaped = VALID_DOCUMENT
         .replace('<', "&lt;")
         .replace('>', "&gt;")
         .replace('"', "&quot;");
@@ -212,13 +216,13 @@ fn what_was_done_to_the_whole_text_is_undone() {
         (quoted, "the lines start with `>`"),
         (format!("From the web:\n{escaped}"), "the tags are escaped"),
         (escaped, "the tags are escaped"),
-        (SOUND.replace('"', "”"), "typographic quote `”`"),
+        (VALID_DOCUMENT.replace('"', "”"), "typographic quote `”`"),
         (
-            format!("<!DOCTYPE html><html><pre>{SOUND}</pre></html>"),
+            format!("<!DOCTYPE html><html><pre>{VALID_DOCUMENT}</pre></html>"),
             "text before",
         ),
     ] {
-        let (flaws, is_same) = salvaged(&text);
+        let (flaws, is_same) = recover(&text);
         assert!(
             flaws.iter().any(|flaw| flaw.0.starts_with(message)),
             "{text}\n{flaws:#?}"
@@ -228,7 +232,7 @@ fn what_was_done_to_the_whole_text_is_undone() {
 }
 
 #[test]
-fn what_should_be_escaped_is_what_was_written() {
+fn escapes_bare_ampersand_and_less_than() {
     for (written, meant) in [
         ("a & b", "a &amp; b"),
         ("a&b;", "a&amp;b;"),
@@ -250,7 +254,7 @@ fn what_should_be_escaped_is_what_was_written() {
 }
 
 #[test]
-fn the_same_flaw_is_said_once_with_its_lines() {
+fn reports_repeated_error_once_with_lines() {
     let nodes = "  <node id=“1”/>\n".repeat(9);
     let source = SourceFile::new("t", format!("<nodes>\n{nodes}</nodes>\n"));
     let salvage = XmlRecovery::of(&source);
@@ -267,9 +271,9 @@ fn the_same_flaw_is_said_once_with_its_lines() {
 }
 
 #[test]
-fn a_configuration_in_another_document_is_read_in_its_place() {
+fn extracts_configuration_from_cibadmin_result() {
     let text = format!(
-        "<pacemaker-result request=\"cibadmin\"><output><![CDATA[{SOUND}]]></output><status code=\"0\"/></pacemaker-result>"
+        "<pacemaker-result request=\"cibadmin\"><output><![CDATA[{VALID_DOCUMENT}]]></output><status code=\"0\"/></pacemaker-result>"
     );
     let source = SourceFile::new("t", text);
     let salvage = XmlRecovery::of(&source);
@@ -281,8 +285,8 @@ fn a_configuration_in_another_document_is_read_in_its_place() {
     assert_eq!(source.position(place.start()).line, 4);
 }
 
-/// Whether each value that is written as it is read is found again in the text.
-fn check_places(source: &SourceFile, salvage: &XmlRecovery, element: &RawElement<'_>) {
+/// Asserts that the span of each unescaped value maps back to the same text in the original.
+fn assert_spans_map_back(source: &SourceFile, salvage: &XmlRecovery, element: &RawElement<'_>) {
     for attribute in element.nodes.iter().flat_map(|node| &node.attributes) {
         if attribute.value.is_verbatim() {
             let place = salvage.original(attribute.value.span());
@@ -296,16 +300,16 @@ fn check_places(source: &SourceFile, salvage: &XmlRecovery, element: &RawElement
     }
 }
 
-fn damaged() -> impl Strategy<Value = String> {
+fn damaged_document() -> impl Strategy<Value = String> {
     const PIECES: [&str; 24] = [
         "\"", "'", "“", "”", "\u{a0}", "&", "&lt;", "<", ">", "/", "=", "-", "--", "<!--", "-->",
         "<?xml ", "?>", "\n", " ", "]]>", "</nodes>", "<cib>", "> ", "1 ",
     ];
-    let length = SOUND.len();
+    let length = VALID_DOCUMENT.len();
     let change = (0..length, 0..4_usize, proptest::sample::select(&PIECES[..]));
     let end = prop_oneof![3 => Just(length * 9), 1 => 0..length];
     (proptest::collection::vec(change, 0..4), end).prop_map(|(changes, end)| {
-        let mut text = SOUND.to_owned();
+        let mut text = VALID_DOCUMENT.to_owned();
         for (start, length, piece) in changes {
             let floor = |at: usize| {
                 (0..=at.min(text.len()))
@@ -329,7 +333,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 4000, rng_seed: RngSeed::Fixed(15), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn whatever_is_damaged_is_said_within_the_text(text in damaged()) {
+    fn error_spans_stay_within_damaged_text(text in damaged_document()) {
         let source = SourceFile::new("t", text);
         let salvage = XmlRecovery::of(&source);
         let parsed = parse(&source);
@@ -344,7 +348,7 @@ proptest! {
             let rest = parse(rest).unwrap();
             prop_assert!(source.text().get(salvage.original(Span::new(0, 9)).range()).is_some());
             if let Some(configuration) = rest.raw_configuration() {
-                check_places(&source, &salvage, &configuration);
+                assert_spans_map_back(&source, &salvage, &configuration);
             }
         }
     }

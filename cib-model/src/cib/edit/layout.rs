@@ -1,29 +1,30 @@
-//! How a text is laid out, so that what is added looks like what is there.
+//! Detects the indentation and line endings of a file, so that added XML matches them.
 
 use crate::cib::elements::document::Cib;
 use crate::text::{SourceFile, Span};
 
-/// The habits of a text.
+/// The indentation style and line endings of a source file.
 #[derive(Debug)]
 pub(super) struct Layout<'s> {
     text: &'s str,
-    unit: String,
+    indent_unit: String,
 }
 
 impl<'s> Layout<'s> {
     pub(super) fn new(source: &'s SourceFile, cib: &Cib<'_>) -> Self {
         let mut layout = Self {
             text: source.text(),
-            unit: "  ".to_owned(),
+            indent_unit: "  ".to_owned(),
         };
-        if let Some(unit) = layout.step(cib) {
-            layout.unit = unit;
+        if let Some(indent_unit) = layout.detect_indent_unit(cib) {
+            layout.indent_unit = indent_unit;
         }
         layout
     }
 
-    /// How much deeper the first child of an element stands: the configuration in the document, or a section in it.
-    fn step(&self, cib: &Cib<'_>) -> Option<String> {
+    /// Detects one level of indentation, from `<configuration>` within `<cib>` or from a section within
+    /// `<configuration>`.
+    fn detect_indent_unit(&self, cib: &Cib<'_>) -> Option<String> {
         let configuration = cib.configuration.as_ref()?;
         let sections = [
             configuration
@@ -52,12 +53,12 @@ impl<'s> Layout<'s> {
         self.text.get(span.range()).unwrap_or_default()
     }
 
-    /// The text from a byte on.
+    /// Returns the text from byte offset `at` to the end.
     pub(super) fn rest(&self, at: u32) -> &'s str {
         self.text.get(at as usize..).unwrap_or_default()
     }
 
-    /// The blanks before a byte that is the first of its line. None where something else stands before it.
+    /// Returns the indentation before offset `at`, or `None` if other text precedes it on its line.
     pub(super) fn indent(&self, at: u32) -> Option<&'s str> {
         let before = self.text.get(..at as usize)?;
         let end = before.trim_end_matches([' ', '\t']);
@@ -72,25 +73,24 @@ impl<'s> Layout<'s> {
         }
     }
 
-    /// One level deeper.
-    pub(super) fn deeper(&self, indent: &str) -> String {
-        format!("{indent}{}", self.unit)
+    /// Returns `indent` plus one level.
+    pub(super) fn deeper_indent(&self, indent: &str) -> String {
+        format!("{indent}{}", self.indent_unit)
     }
 
-    /// An element on lines of its own, the first of which is already indented. The text has two blanks a level, as the
-    /// model writes it.
-    pub(super) fn lines(&self, element: &str, indent: &str) -> String {
+    /// Re-indents `element`, which has two spaces per level, in the style of this file. The first line is not indented.
+    pub(super) fn reindent(&self, element: &str, indent: &str) -> String {
         let line = |line: &str| {
             let content = line.trim_start_matches(' ');
             let level = (line.len() - content.len()) / 2;
-            format!("{}{content}", self.unit.repeat(level))
+            format!("{}{content}", self.indent_unit.repeat(level))
         };
         let lines: Vec<_> = element.trim_end().lines().map(line).collect();
         lines.join(&format!("{}{indent}", self.newline()))
     }
 }
 
-/// An element on one line.
-pub(super) fn compact(element: &str) -> String {
+/// Joins the lines of `element` into one, without indentation.
+pub(super) fn join_lines(element: &str) -> String {
     element.lines().map(str::trim).collect()
 }

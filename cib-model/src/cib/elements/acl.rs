@@ -1,10 +1,10 @@
-//! Who may read and change what.
+//! Access control lists: roles, permissions, users and groups.
 
 use crate::cib::element::elements;
 use crate::value::{Id, IdRef, Text};
 
 elements! {
-    /// All access control lists.
+    /// The `<acls>` section.
     Acls {
         attributes {}
         children {
@@ -15,7 +15,7 @@ elements! {
         }
     }
 
-    /// A named set of permissions.
+    /// An `<acl_role>`: a named set of permissions.
     AclRole {
         attributes {
             id: Id = "id",
@@ -29,7 +29,7 @@ elements! {
         }
     }
 
-    /// One permission.
+    /// An `<acl_permission>`: grants or denies access to a part of the CIB.
     AclPermission {
         attributes {
             id: Id = "id",
@@ -43,10 +43,10 @@ elements! {
         children {}
     }
 
-    /// A user (`<acl_target>`) or a group of the system.
+    /// A system user (`<acl_target>`) or group (`<acl_group>`) with its roles.
     AclSubject {
         attributes {
-            /// Plain text on a target, an XML ID on a group.
+            /// Plain text on `<acl_target>`, an XML ID on `<acl_group>`.
             id: Text = "id",
             name: Text = "name",
         }
@@ -55,7 +55,7 @@ elements! {
         }
     }
 
-    /// A role by its id.
+    /// A reference to an ACL role.
     RoleRef {
         attributes {
             id: IdRef = "id",
@@ -63,7 +63,7 @@ elements! {
         children {}
     }
 
-    /// A user as schemas before 2.0 write it.
+    /// An `<acl_user>`, from schemas before 2.0.
     AclUser {
         attributes {
             id: Id = "id",
@@ -76,7 +76,7 @@ elements! {
         }
     }
 
-    /// A permission as schemas before 2.0 write it.
+    /// A `<read>`, `<write>` or `<deny>` permission, from schemas before 2.0.
     AclRight {
         attributes {
             id: Id = "id",

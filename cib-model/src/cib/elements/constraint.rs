@@ -1,11 +1,11 @@
-//! Where resources may run, with whom, and in which order.
+//! Location, colocation, order and ticket constraints.
 
 use crate::cib::element::elements;
 use crate::cib::elements::nvset::Rule;
 use crate::value::{Boolean, Id, IdRef, Role, Score, Text};
 
 elements! {
-    /// All constraints.
+    /// The `<constraints>` section.
     Constraints {
         attributes {}
         children {
@@ -16,12 +16,12 @@ elements! {
         }
     }
 
-    /// How much a resource likes a node; with -INFINITY, a ban.
+    /// A location constraint: a resource's preference for a node. A score of `-INFINITY` is a ban.
     Location {
         attributes {
             id: Id = "id",
             rsc: IdRef = "rsc",
-            /// A regular expression for ids, instead of `rsc`.
+            /// A regular expression that matches resource ids, used instead of `rsc`.
             rsc_pattern: Text = "rsc-pattern",
             node: Text = "node",
             score: Score = "score",
@@ -35,7 +35,7 @@ elements! {
         }
     }
 
-    /// How much a resource likes the node of another.
+    /// A colocation constraint: places a resource with or apart from another.
     Colocation {
         attributes {
             id: Id = "id",
@@ -55,7 +55,7 @@ elements! {
         }
     }
 
-    /// Which action comes before which.
+    /// An order constraint: one resource's action must precede another's.
     Order {
         attributes {
             id: Id = "id",
@@ -74,7 +74,7 @@ elements! {
         }
     }
 
-    /// Which resources need a ticket, and what happens when it is lost.
+    /// A ticket constraint: the resources that need a ticket, and the policy for its loss.
     Ticket {
         attributes {
             id: Id = "id",
@@ -88,7 +88,7 @@ elements! {
         }
     }
 
-    /// Several resources in one constraint.
+    /// A `<resource_set>`: several resources in one constraint.
     ResourceSet {
         attributes {
             id: Id = "id",
@@ -114,7 +114,7 @@ elements! {
         children {}
     }
 
-    /// When a constraint holds; gone since schema 4.0.
+    /// The rules that limit when a constraint applies. Removed in schema 4.0.
     Lifetime {
         attributes {}
         children {

@@ -1,4 +1,4 @@
-//! The document and its sections: everything in a CIB that has no file of its own here.
+//! The `<cib>` root and its smaller sections: options, nodes, fencing topology, defaults, tags and alerts.
 
 use crate::cib::element::elements;
 use crate::cib::elements::acl::Acls;
@@ -9,20 +9,20 @@ use crate::cib::elements::status::Status;
 use crate::value::{Boolean, Id, Integer, Score, Text, Version};
 
 elements! {
-    /// A whole Cluster Information Base: what the cluster should be, and what it was last seen to be.
+    /// A whole Cluster Information Base: the configuration and the last known status of a cluster.
     ///
-    /// A document that holds one section only, as `cibadmin --query --scope resources` prints it, is read as a CIB
-    /// in which every other section is absent.
+    /// A document with only one section, as printed by `cibadmin --query --scope resources`, is parsed as a CIB in
+    /// which all other sections are absent.
     Cib {
         attributes {
             crm_feature_set: Version = "crm_feature_set",
-            /// The schema that Pacemaker judges the document by, such as `pacemaker-3.9`.
+            /// The schema that Pacemaker validates the document against, such as `pacemaker-3.9`.
             validate_with: Text = "validate-with",
-            /// The first number of the version triple; only administrators raise it.
+            /// The first part of the CIB version. Only administrators increment it.
             admin_epoch: Integer = "admin_epoch",
-            /// The second number; every change of the configuration raises it.
+            /// The second part of the CIB version. Every configuration change increments it.
             epoch: Integer = "epoch",
-            /// The third number; every change of the status raises it.
+            /// The third part of the CIB version. Every status change increments it.
             num_updates: Integer = "num_updates",
             cib_last_written: Text = "cib-last-written",
             update_origin: Text = "update-origin",
@@ -41,7 +41,8 @@ elements! {
         }
     }
 
-    /// What administrators write. An absent section says nothing; an empty one says that there is nothing.
+    /// The `<configuration>` section. The content of an absent subsection is unknown; an empty one is known to be
+    /// empty.
     Configuration {
         attributes {}
         children {
@@ -66,7 +67,8 @@ elements! {
         }
     }
 
-    /// The cluster's members and remote nodes. Empty means "not known yet": the controller fills it.
+    /// The `<nodes>` section: cluster nodes and remote nodes. Empty means "not known yet", because the controller fills
+    /// it.
     Nodes {
         attributes {}
         children {
@@ -74,10 +76,10 @@ elements! {
         }
     }
 
-    /// One node.
+    /// A `<node>` entry in the configuration.
     Node {
         attributes {
-            /// Corosync's number for a member, the name for a remote node: plain text, not an XML ID.
+            /// The corosync node id, or the name of a remote node. Plain text, not an XML ID.
             id: Text = "id",
             /// The name that constraints and fence devices use.
             uname: Text = "uname",
@@ -99,7 +101,7 @@ elements! {
         }
     }
 
-    /// One level of one target: all its devices must succeed.
+    /// One fencing level of a target. All its devices must succeed.
     FencingLevel {
         attributes {
             id: Id = "id",
@@ -130,7 +132,7 @@ elements! {
         }
     }
 
-    /// Names for sets of objects.
+    /// The `<tags>` section.
     Tags {
         attributes {}
         children {
@@ -138,7 +140,7 @@ elements! {
         }
     }
 
-    /// One name and what it stands for.
+    /// A `<tag>`: a name for a set of configuration elements.
     Tag {
         attributes {
             id: Id = "id",
@@ -157,7 +159,7 @@ elements! {
         children {}
     }
 
-    /// Programs to call when something happens.
+    /// The `<alerts>` section.
     Alerts {
         attributes {}
         children {
@@ -165,7 +167,7 @@ elements! {
         }
     }
 
-    /// One program.
+    /// An `<alert>`: a program that Pacemaker calls on cluster events.
     Alert {
         attributes {
             id: Id = "id",
@@ -180,7 +182,7 @@ elements! {
         }
     }
 
-    /// Whom an alert is for.
+    /// A recipient of an alert.
     Recipient {
         attributes {
             id: Id = "id",
@@ -193,7 +195,7 @@ elements! {
         }
     }
 
-    /// Which events an alert is for.
+    /// A `<select>` filter: the kinds of events that trigger an alert.
     Select {
         attributes {}
         children {
@@ -204,13 +206,13 @@ elements! {
         }
     }
 
-    /// All events of a kind.
+    /// An alert filter that selects all fencing, node or resource events.
     SelectAll {
         attributes {}
         children {}
     }
 
-    /// Changes of node attributes.
+    /// An alert filter that selects changes of node attributes.
     SelectAttributes {
         attributes {}
         children {
@@ -218,7 +220,7 @@ elements! {
         }
     }
 
-    /// One node attribute to watch.
+    /// A node attribute whose changes trigger an alert.
     SelectedAttribute {
         attributes {
             id: Id = "id",

@@ -1,4 +1,4 @@
-//! Sets of name and value, and the rules that say when a set holds.
+//! Sets of name-value pairs (nvsets), and the rules that decide when a set applies.
 
 use crate::cib::attr::Attr;
 use crate::cib::element::{choice, elements};
@@ -6,13 +6,14 @@ use crate::text::hash::HashMap;
 use crate::value::{Id, IdRef, Score, Text};
 
 elements! {
-    /// Names and values: cluster options, instance attributes, meta-attributes or utilization, as the tag says.
+    /// A set of name-value pairs: cluster options, instance attributes, meta-attributes or utilization, depending on
+    /// the tag.
     AttributeSet {
         attributes {
             id: Id = "id",
-            /// Another set that stands here too.
+            /// The id of another set to use in place of this one.
             id_ref: IdRef = "id-ref",
-            /// Of several sets the one with the highest score wins.
+            /// The priority of the set. If several sets have the same name in them, the highest score wins.
             score: Score = "score",
         }
         children {
@@ -21,7 +22,7 @@ elements! {
         }
     }
 
-    /// One name and its value. Within a set the first of a name wins.
+    /// An `<nvpair>`. If a set repeats a name, the first pair wins.
     NvPair {
         attributes {
             id: Id = "id",
@@ -32,7 +33,7 @@ elements! {
         children {}
     }
 
-    /// Conditions that are evaluated when the cluster decides.
+    /// A `<rule>`: conditions that the scheduler evaluates.
     Rule {
         attributes {
             id: Id = "id",
@@ -44,12 +45,12 @@ elements! {
             role: Text = "role",
         }
         children {
-            /// What must hold: all of it, or with `boolean-op="or"` any of it.
+            /// The conditions. All must be true, or at least one with `boolean-op="or"`.
             conditions: any Condition,
         }
     }
 
-    /// A comparison of a node attribute.
+    /// A rule condition that tests a node attribute.
     Expression {
         attributes {
             id: Id = "id",
@@ -62,7 +63,7 @@ elements! {
         children {}
     }
 
-    /// A comparison with the clock.
+    /// A rule condition that tests the current date and time.
     DateExpression {
         attributes {
             id: Id = "id",
@@ -87,7 +88,7 @@ elements! {
             monthdays: Text = "monthdays",
             weekdays: Text = "weekdays",
             yeardays: Text = "yeardays",
-            /// The name that older schemas had by mistake.
+            /// A misspelling of `yeardays` in older schemas.
             yearsdays: Text = "yearsdays",
             months: Text = "months",
             weeks: Text = "weeks",
@@ -98,7 +99,7 @@ elements! {
         children {}
     }
 
-    /// A comparison of a resource's agent.
+    /// A rule condition that matches a resource's agent.
     RscExpression {
         attributes {
             id: Id = "id",
@@ -109,7 +110,7 @@ elements! {
         children {}
     }
 
-    /// A comparison of an operation.
+    /// A rule condition that matches an operation's name and interval.
     OpExpression {
         attributes {
             id: Id = "id",
@@ -132,13 +133,13 @@ choice! {
 }
 
 impl<'a> AttributeSet<'a> {
-    /// The first pair of that name, which is the one that counts.
+    /// Returns the first pair with this name, which is the one that Pacemaker uses.
     pub fn pair(&self, name: &str) -> Option<&NvPair<'a>> {
         self.pairs.iter().find(|pair| pair.is_named(name))
     }
 
-    /// Pairs that do not count, each with the one of the same name that decides so: the first, or a later one that
-    /// unsets what stands before it with `#default`.
+    /// Returns each ignored pair together with the pair that overrides it: an earlier one with the same name, or a
+    /// later one that unsets it with `#default`.
     pub fn dropped_pairs(&self) -> Vec<(&NvPair<'a>, &NvPair<'a>)> {
         if self.has_each_name_once() {
             return Vec::new();
@@ -161,7 +162,8 @@ impl<'a> AttributeSet<'a> {
         dropped
     }
 
-    /// Whether the set has few pairs, all with a name of their own, as nearly every set: that is told without a table.
+    /// Returns whether the set is small and all its names are distinct. This fast path avoids a hash map for nearly all
+    /// sets.
     pub(crate) fn has_each_name_once(&self) -> bool {
         const FEW: usize = 12;
         let pairs = self.pairs.as_slice();
@@ -174,7 +176,7 @@ impl<'a> AttributeSet<'a> {
 }
 
 impl<'a> DateParts<'a> {
-    /// The part of that name.
+    /// Returns the attribute with this name, such as `hours`.
     pub fn part(&self, name: &str) -> Option<&Attr<'a>> {
         let part = match name {
             "seconds" => &self.seconds,
@@ -195,7 +197,7 @@ impl<'a> DateParts<'a> {
 }
 
 impl NvPair<'_> {
-    /// Whether the pair has that name.
+    /// Returns whether the pair has this name.
     pub fn is_named(&self, name: &str) -> bool {
         self.name.as_ref().is_some_and(|own| own.as_str() == name)
     }

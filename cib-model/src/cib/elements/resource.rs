@@ -1,11 +1,11 @@
-//! What the cluster runs.
+//! Resource elements: primitives, templates, groups, clones, bundles and their operations.
 
 use crate::cib::element::{choice, elements};
 use crate::cib::elements::nvset::AttributeSet;
 use crate::value::{Boolean, Id, IdRef, Integer, Role, Text};
 
 elements! {
-    /// All resources and the templates that they are made from.
+    /// The `<resources>` section: all resources and templates.
     Resources {
         attributes {}
         children {
@@ -15,14 +15,14 @@ elements! {
         }
     }
 
-    /// One thing that an agent manages. With the class `stonith` it is a fence device.
+    /// A primitive: a single resource managed by an agent. With the class `stonith` it is a fence device.
     Primitive {
         attributes {
             id: Id = "id",
             class: Text = "class",
             provider: Text = "provider",
             kind: Text = "type",
-            /// The [`Template`] that everything not said here comes from.
+            /// The id of the [`Template`] from which the primitive inherits its settings.
             template: IdRef = "template",
             description: Text = "description",
         }
@@ -34,7 +34,7 @@ elements! {
         }
     }
 
-    /// What several primitives have in common.
+    /// A resource template: settings that several primitives share.
     Template {
         attributes {
             id: Id = "id",
@@ -51,7 +51,7 @@ elements! {
         }
     }
 
-    /// Primitives that run together, one after the other.
+    /// A group: primitives that run on the same node and start in order.
     Group {
         attributes {
             id: Id = "id",
@@ -64,7 +64,7 @@ elements! {
         }
     }
 
-    /// A primitive or group that runs on several nodes; as `<master>`, the old way to write a promotable clone.
+    /// A clone: a primitive or group that runs on several nodes. `<master>` is the legacy form of a promotable clone.
     CloneResource {
         attributes {
             id: Id = "id",
@@ -78,7 +78,7 @@ elements! {
         }
     }
 
-    /// A container with what it needs, and possibly a primitive that runs in it.
+    /// A bundle: a container with its network and storage, and optionally a primitive that runs inside it.
     Bundle {
         attributes {
             id: Id = "id",
@@ -96,7 +96,7 @@ elements! {
         }
     }
 
-    /// How a bundle's container is made.
+    /// The container settings of a bundle: `<docker>`, `<podman>` or `<rkt>`.
     Container {
         attributes {
             image: Text = "image",
@@ -126,7 +126,7 @@ elements! {
         }
     }
 
-    /// One port of a bundle.
+    /// A port that is forwarded to a bundle's container.
     PortMapping {
         attributes {
             id: Id = "id",
@@ -137,7 +137,7 @@ elements! {
         children {}
     }
 
-    /// A bundle's file systems.
+    /// The `<storage>` element of a bundle.
     Storage {
         attributes {}
         children {
@@ -145,7 +145,7 @@ elements! {
         }
     }
 
-    /// One file system of a bundle.
+    /// A host directory that is mounted in a bundle's container.
     StorageMapping {
         attributes {
             id: Id = "id",
@@ -157,7 +157,7 @@ elements! {
         children {}
     }
 
-    /// What is done to a resource, and how often.
+    /// The `<operations>` list of a primitive or template.
     Operations {
         attributes {
             id: Id = "id",
@@ -168,7 +168,7 @@ elements! {
         }
     }
 
-    /// One operation.
+    /// An `<op>`: the settings of an action such as `start` or `monitor`.
     Operation {
         attributes {
             id: Id = "id",
@@ -192,7 +192,7 @@ elements! {
 }
 
 choice! {
-    /// One resource at the top level.
+    /// A top-level resource of any kind.
     Resource {
         Primitive(Primitive) = "primitive",
         Group(Group) = "group",

@@ -1,4 +1,4 @@
-//! What the cluster was last seen to be. Pacemaker alone writes it, no schema describes it, and ids repeat in it.
+//! The `<status>` section. Only Pacemaker writes it, no schema describes it, and its ids are not unique.
 
 use crate::cib::element::elements;
 use crate::cib::elements::nvset::AttributeSet;
@@ -19,9 +19,9 @@ elements! {
         attributes {
             id: Text = "id",
             uname: Text = "uname",
-            /// Whether the node is a member; since 2.1.7 the seconds since the epoch at which it became one.
+            /// Whether the node is a cluster member. In Pacemaker 2.1.7 and later, the Unix time at which it joined.
             in_ccm: Text = "in_ccm",
-            /// Whether its controller is online; since 2.1.7 a time as for `in_ccm`.
+            /// Whether the node's controller is online. In Pacemaker 2.1.7 and later, a Unix time as in `in_ccm`.
             crmd: Text = "crmd",
             join: Text = "join",
             expected: Text = "expected",
@@ -49,7 +49,7 @@ elements! {
         }
     }
 
-    /// What was done on a node.
+    /// The resource history of one node.
     Lrm {
         attributes {
             id: Text = "id",
@@ -69,7 +69,7 @@ elements! {
         }
     }
 
-    /// What was done to one resource on one node.
+    /// The operation history of one resource on one node.
     LrmResource {
         attributes {
             id: Text = "id",
@@ -84,7 +84,7 @@ elements! {
         }
     }
 
-    /// One result of one operation.
+    /// The recorded result of an operation: `<lrm_rsc_op>`.
     LrmOperation {
         attributes {
             id: Text = "id",

@@ -1,22 +1,23 @@
-//! Elements from anywhere in a configuration, as `cibadmin --query --xpath` prints them.
+//! Parses excerpts: elements from anywhere in a configuration, as printed by `cibadmin --query --xpath`.
 
 use std::borrow::Cow;
 use std::collections::HashSet;
 
-use crate::cib::element::{Element, RawElement, Room};
+use crate::cib::element::{DepthLimit, Element, RawElement};
 use crate::cib::elements::document::{Cib, Configuration};
 use crate::xml::{Content, Node};
 
 /// A configuration of which only some elements are known.
 pub(super) struct Excerpt<'a> {
     pub(super) cib: Cib<'a>,
-    /// Whether there are parts of sections: then nobody knows what else is in these.
+    /// Whether the excerpt has elements from within a section, so that the rest of that section is unknown.
     pub(super) has_parts: bool,
-    /// Whether nothing in it has a place of its own in a configuration, as a pair of name and value has none.
+    /// Whether no element could be assigned to a section, as with a lone `<nvpair>`.
     pub(super) is_unknown: bool,
 }
 
-/// The elements that were found, without those that are in one before them: `//clone|//group` finds a group twice.
+/// Returns the results of an `XPath` query, without those contained in an earlier result: `//clone|//group` returns a
+/// cloned group twice.
 pub(crate) fn pieces<'d, 'a>(query: Node<'d, 'a>) -> Vec<Node<'d, 'a>> {
     let mut known = HashSet::new();
     let mut pieces = Vec::new();
@@ -39,15 +40,15 @@ fn id<'a>(node: Node<'_, 'a>) -> Option<Cow<'a, str>> {
     id.map(|id| id.value)
 }
 
-/// Puts each element where it belongs.
+/// Builds a CIB by putting each element into the section that it belongs to.
 pub(super) fn read<'a>(found: Vec<Node<'_, 'a>>) -> Excerpt<'a> {
     let mut cib = Cib::default();
     let (mut has_parts, mut is_unknown) = (false, true);
     for node in found {
-        let is_section = cib.take_child(node, Room::FULL);
+        let is_section = cib.take_child(node, DepthLimit::MAX);
         let configuration = cib.configuration.get_or_insert_default();
-        let is_section = is_section || configuration.take_child(node, Room::FULL);
-        let is_part = !is_section && take_part(configuration, node);
+        let is_section = is_section || configuration.take_child(node, DepthLimit::MAX);
+        let is_part = !is_section && add_to_matching_section(configuration, node);
         has_parts |= is_part;
         is_unknown &= !is_section && !is_part;
         if !is_section && !is_part {
@@ -61,24 +62,24 @@ pub(super) fn read<'a>(found: Vec<Node<'_, 'a>>) -> Excerpt<'a> {
     }
 }
 
-/// An element of a section. What several sections may have, such as a set of meta-attributes, has no place that is known.
-fn take_part<'a>(configuration: &mut Configuration<'a>, node: Node<'_, 'a>) -> bool {
-    take(&mut configuration.resources, node)
-        || take(&mut configuration.constraints, node)
-        || take(&mut configuration.nodes, node)
-        || take(&mut configuration.crm_config, node)
-        || take(&mut configuration.fencing_topology, node)
-        || take(&mut configuration.acls, node)
-        || take(&mut configuration.tags, node)
-        || take(&mut configuration.alerts, node)
+/// Adds `node` to its section. Returns `false` if the tag does not identify a section, as with `<meta_attributes>`.
+fn add_to_matching_section<'a>(configuration: &mut Configuration<'a>, node: Node<'_, 'a>) -> bool {
+    try_add_to_section(&mut configuration.resources, node)
+        || try_add_to_section(&mut configuration.constraints, node)
+        || try_add_to_section(&mut configuration.nodes, node)
+        || try_add_to_section(&mut configuration.crm_config, node)
+        || try_add_to_section(&mut configuration.fencing_topology, node)
+        || try_add_to_section(&mut configuration.acls, node)
+        || try_add_to_section(&mut configuration.tags, node)
+        || try_add_to_section(&mut configuration.alerts, node)
 }
 
-fn take<'a, E: Element<'a>>(section: &mut Option<E>, node: Node<'_, 'a>) -> bool {
+fn try_add_to_section<'a, E: Element<'a>>(section: &mut Option<E>, node: Node<'_, 'a>) -> bool {
     if let Some(section) = section {
-        return section.take_child(node, Room::FULL);
+        return section.take_child(node, DepthLimit::MAX);
     }
     let mut new = E::default();
-    let is_taken = new.take_child(node, Room::FULL);
+    let is_taken = new.take_child(node, DepthLimit::MAX);
     *section = is_taken.then_some(new);
     is_taken
 }

@@ -1,4 +1,4 @@
-//! Every name by which a constraint means a resource, however it is written.
+//! Lists the references from constraints to resources, both in attributes and in resource sets.
 
 use crate::cib::attr::Attr;
 use crate::cib::element::ElementSpans;
@@ -6,17 +6,17 @@ use crate::cib::elements::constraint::ResourceSet;
 use crate::cib::elements::document::Cib;
 use crate::value::{Id, IdRef, Role};
 
-/// A name of a resource, template or tag in a constraint.
+/// A reference from a constraint to a resource, template or tag.
 #[derive(Debug, Clone, Copy)]
 #[doc(alias = "NamedByConstraint")]
 pub struct ConstraintRef<'c> {
-    /// The element of the constraint: `rsc_location`, `rsc_colocation`, `rsc_order` or `rsc_ticket`.
+    /// The constraint's element name: `rsc_location`, `rsc_colocation`, `rsc_order` or `rsc_ticket`.
     pub tag: &'static str,
-    /// The id of the constraint; nothing where it has none.
+    /// The id of the constraint, or an empty string if it has none.
     pub constraint: &'c str,
-    /// The name.
+    /// The referenced id.
     pub name: &'c Attr<'c, IdRef>,
-    /// The role in which the constraint means it, where it says one.
+    /// The resource role that the constraint specifies, if any.
     pub role: Option<&'c Attr<'c, Role>>,
 }
 
@@ -24,22 +24,22 @@ pub struct ConstraintRef<'c> {
 #[derive(Debug, Clone, Copy)]
 #[doc(alias = "HeldResourceSet")]
 pub struct ScopedResourceSet<'c> {
-    /// The element of the constraint.
+    /// The constraint's element name, such as `rsc_order`.
     pub tag: &'static str,
-    /// The id of the constraint; nothing where it has none.
+    /// The id of the constraint, or an empty string if it has none.
     pub constraint: &'c str,
-    /// Where the constraint stands.
+    /// The location of the constraint in the source.
     pub place: ElementSpans,
-    /// The set.
+    /// The resource set.
     pub set: &'c ResourceSet<'c>,
 }
 
 impl Cib<'_> {
-    /// All resource sets of all constraints.
+    /// Returns all resource sets, each with the constraint that contains it.
     pub fn held_resource_sets(&self) -> Vec<ScopedResourceSet<'_>> {
-        let mut held = Vec::new();
+        let mut scoped = Vec::new();
         for it in self.locations() {
-            held.extend(sets(
+            scoped.extend(scoped_sets(
                 "rsc_location",
                 it.id.as_ref(),
                 it.place,
@@ -47,7 +47,7 @@ impl Cib<'_> {
             ));
         }
         for it in self.colocations() {
-            held.extend(sets(
+            scoped.extend(scoped_sets(
                 "rsc_colocation",
                 it.id.as_ref(),
                 it.place,
@@ -55,7 +55,7 @@ impl Cib<'_> {
             ));
         }
         for it in self.orders() {
-            held.extend(sets(
+            scoped.extend(scoped_sets(
                 "rsc_order",
                 it.id.as_ref(),
                 it.place,
@@ -63,22 +63,27 @@ impl Cib<'_> {
             ));
         }
         for it in self.tickets() {
-            held.extend(sets(
+            scoped.extend(scoped_sets(
                 "rsc_ticket",
                 it.id.as_ref(),
                 it.place,
                 &it.resource_sets,
             ));
         }
-        held
+        scoped
     }
 
-    /// All names of resources in all constraints.
+    /// Returns all references from constraints to resources, templates and tags.
     pub fn named_by_constraints(&self) -> Vec<ConstraintRef<'_>> {
-        let mut named = Vec::new();
+        let mut refs = Vec::new();
         for it in self.locations() {
             let id = it.id.as_ref();
-            named.extend(name("rsc_location", id, it.rsc.as_ref(), it.role.as_ref()));
+            refs.extend(constraint_ref(
+                "rsc_location",
+                id,
+                it.rsc.as_ref(),
+                it.role.as_ref(),
+            ));
         }
         for it in self.colocations() {
             let id = it.id.as_ref();
@@ -86,41 +91,41 @@ impl Cib<'_> {
                 (it.rsc.as_ref(), it.rsc_role.as_ref()),
                 (it.with_rsc.as_ref(), it.with_rsc_role.as_ref()),
             ];
-            named.extend(
+            refs.extend(
                 ends.into_iter()
-                    .filter_map(|(end, role)| name("rsc_colocation", id, end, role)),
+                    .filter_map(|(end, role)| constraint_ref("rsc_colocation", id, end, role)),
             );
         }
         for it in self.orders() {
             let ends = [it.first.as_ref(), it.then.as_ref()];
-            named.extend(
+            refs.extend(
                 ends.into_iter()
-                    .filter_map(|end| name("rsc_order", it.id.as_ref(), end, None)),
+                    .filter_map(|end| constraint_ref("rsc_order", it.id.as_ref(), end, None)),
             );
         }
         for it in self.tickets() {
-            named.extend(name(
+            refs.extend(constraint_ref(
                 "rsc_ticket",
                 it.id.as_ref(),
                 it.rsc.as_ref(),
                 it.rsc_role.as_ref(),
             ));
         }
-        for held in self.held_resource_sets() {
-            let references = held.set.references.iter();
+        for scoped in self.held_resource_sets() {
+            let references = scoped.set.references.iter();
             let ids = references.filter_map(|it| it.id.as_ref());
-            named.extend(ids.map(|name| ConstraintRef {
-                tag: held.tag,
-                constraint: held.constraint,
+            refs.extend(ids.map(|name| ConstraintRef {
+                tag: scoped.tag,
+                constraint: scoped.constraint,
                 name,
-                role: held.set.role.as_ref(),
+                role: scoped.set.role.as_ref(),
             }));
         }
-        named
+        refs
     }
 }
 
-fn name<'c>(
+fn constraint_ref<'c>(
     tag: &'static str,
     id: Option<&'c Attr<'c, Id>>,
     name: Option<&'c Attr<'c, IdRef>>,
@@ -134,7 +139,7 @@ fn name<'c>(
     })
 }
 
-fn sets<'c>(
+fn scoped_sets<'c>(
     tag: &'static str,
     id: Option<&'c Attr<'c, Id>>,
     place: ElementSpans,

@@ -1,14 +1,14 @@
-//! Where elements are named by their ids: what would dangle if they went.
+//! Finds references to element ids, which would dangle if the element were removed.
 
 use std::collections::BTreeSet;
 
-use crate::cib::parse::{Parsed, REFERRING};
+use crate::cib::parse::{Parsed, REFERENCE_ELEMENTS};
 use crate::text::Span;
 use crate::xml::xpath::xpath_words;
 use crate::xml::{Node, RawAttr};
 
-/// Attributes that hold the id of another element, whatever they stand on.
-const REFERENCES: [&str; 8] = [
+/// Attributes whose value is the id of another element, on any element.
+const REFERENCE_ATTRIBUTES: [&str; 8] = [
     "first",
     "id-ref",
     "ref",
@@ -19,23 +19,22 @@ const REFERENCES: [&str; 8] = [
     "with-rsc",
 ];
 
-/// A place at which an element is named by its id.
+/// A reference to an element by its id.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Mention {
-    /// The id that is named.
+    /// The referenced id.
     pub id: String,
-    /// The element that names it.
+    /// The name of the element that contains the reference.
     pub tag: String,
-    /// The id of that element, or of the nearest around it that has one.
+    /// The id of the referring element, or of its nearest ancestor that has one.
     pub owner: String,
-    /// The bytes of the value.
+    /// The span of the attribute value that contains the reference.
     pub span: Span,
 }
 
 impl Parsed<'_> {
-    /// Every place of the configuration at which an element is named by its id: in constraints and their sets, tags,
-    /// permissions (`XPath` included), levels of fencing, and wherever one element stands for another. What the status
-    /// says is the cluster's own.
+    /// Returns all id references in the configuration: in constraints and their sets, tags, permissions (including
+    /// `XPath`), fencing levels, templates and `id-ref` attributes. The status section is skipped.
     ///
     /// ```
     /// use cib_model::{SourceFile, parse};
@@ -49,29 +48,29 @@ impl Parsed<'_> {
     /// ```
     pub fn mentions(&self) -> Vec<Mention> {
         let mut mentions = Vec::new();
-        let mut around: Vec<String> = Vec::new();
+        let mut ancestor_ids: Vec<String> = Vec::new();
         for (depth, node) in self.configured() {
-            around.truncate(depth as usize);
-            let above = around.last().cloned().unwrap_or_default();
+            ancestor_ids.truncate(depth as usize);
+            let above = ancestor_ids.last().cloned().unwrap_or_default();
             let own = node.attributes().find(|it| it.name == "id");
-            let own = own.filter(|_| !REFERRING.contains(&node.tag()));
+            let own = own.filter(|_| !REFERENCE_ELEMENTS.contains(&node.tag()));
             let owner = own.map_or(above, |id| id.value.into_owned());
             for attribute in node.attributes() {
-                let named = named(node, &attribute);
-                mentions.extend(named.into_iter().map(|id| Mention {
+                let referenced_ids = referenced_ids(node, &attribute);
+                mentions.extend(referenced_ids.into_iter().map(|id| Mention {
                     id,
                     tag: node.tag().to_owned(),
                     owner: owner.clone(),
                     span: attribute.value_span,
                 }));
             }
-            around.resize(depth as usize, String::new());
-            around.push(owner);
+            ancestor_ids.resize(depth as usize, String::new());
+            ancestor_ids.push(owner);
         }
         mentions
     }
 
-    /// The ids of an element and of all that is in it.
+    /// Returns the ids of all configuration elements within the span `whole`.
     pub fn ids_in(&self, whole: Span) -> BTreeSet<String> {
         let nodes = self.configured().map(|(_, node)| node);
         let within = nodes.filter(|node| {
@@ -84,14 +83,14 @@ impl Parsed<'_> {
     }
 }
 
-/// The ids that an attribute names.
-fn named(node: Node<'_, '_>, attribute: &RawAttr<'_>) -> Vec<String> {
+/// Returns the ids that an attribute refers to.
+fn referenced_ids(node: Node<'_, '_>, attribute: &RawAttr<'_>) -> Vec<String> {
     let value = &*attribute.value;
     match (node.tag(), attribute.name) {
         ("fencing-level", "devices") => value.split(',').map(|id| id.trim().to_owned()).collect(),
-        (tag, "id") if REFERRING.contains(&tag) => vec![value.trim().to_owned()],
+        (tag, "id") if REFERENCE_ELEMENTS.contains(&tag) => vec![value.trim().to_owned()],
         (_, "xpath") => xpath_words(value),
-        (_, name) if REFERENCES.contains(&name) => vec![value.trim().to_owned()],
+        (_, name) if REFERENCE_ATTRIBUTES.contains(&name) => vec![value.trim().to_owned()],
         _ => Vec::new(),
     }
 }
@@ -115,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn every_way_to_name_an_element_is_a_mention() {
+    fn finds_every_kind_of_id_reference() {
         let text = r#"<cib><configuration>
 <resources><template id="x"/><primitive id="p" template="x"><operations id-ref="x"/></primitive></resources>
 <constraints>
@@ -146,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn the_ids_of_an_element_are_those_in_it() {
+    fn ids_in_includes_element_and_descendants() {
         let source = SourceFile::new("t", r#"<a><b id="1"><c id="2"/></b><d id="3"/></a>"#);
         let parsed = parse(&source).unwrap();
         let start = u32::try_from(source.text().find("<b").unwrap()).unwrap();

@@ -1,4 +1,4 @@
-//! Every set of names and values and every rule, with what it belongs to, however deep that is.
+//! Lists all nvsets and rules of a configuration, each with the element that owns it.
 
 use crate::cib::attr::Attr;
 use crate::cib::element::ElementSpans;
@@ -9,44 +9,44 @@ use crate::cib::elements::resource::{Group, Operation, Operations, Primitive, Re
 use crate::cib::query::setting::Setting;
 use crate::facts::MetaKind;
 
-/// A set of names and values, and what it belongs to.
+/// A set of name-value pairs, with its kind and the element that owns it.
 #[derive(Debug, Clone, Copy)]
 #[doc(alias = "HeldSet")]
 pub struct ScopedSet<'c> {
-    /// The set.
+    /// The set of name-value pairs.
     pub set: &'c AttributeSet<'c>,
-    /// What its names are.
+    /// The kind of values in the set.
     pub kind: SetKind,
-    /// What it belongs to.
+    /// The element that owns the set.
     pub holder: Scope<'c>,
 }
 
-/// A meta-attribute of a resource, of a template, or of the defaults of them all.
+/// A meta-attribute of a resource, a template or `<rsc_defaults>`.
 #[derive(Debug, Clone, Copy)]
 #[doc(alias = "HeldMeta")]
 pub struct ScopedMeta<'c> {
-    /// The set that it stands in.
+    /// The set that contains the meta-attribute.
     pub held: ScopedSet<'c>,
-    /// Its name and value, in force or not.
+    /// The name and value, whether or not they take effect.
     pub setting: Setting<'c>,
-    /// What it is a meta-attribute of.
+    /// The kind of element that the meta-attribute is set on.
     pub kind: MetaKind,
 }
 
-/// What the names of a set are.
+/// The kind of values in an nvset.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SetKind {
-    /// Options of the cluster.
+    /// Cluster options: `<cluster_property_set>`.
     Property,
-    /// Instructions for the cluster.
+    /// Meta-attributes: `<meta_attributes>`.
     Meta,
-    /// Parameters of an agent, or attributes of a node.
+    /// Agent parameters or node attributes: `<instance_attributes>`.
     Instance,
-    /// What is used up, or there to be used.
+    /// A resource's requirements or a node's capacity: `<utilization>`.
     Utilization,
 }
 
-/// What a set belongs to.
+/// The element that owns an nvset.
 #[derive(Debug, Clone, Copy)]
 #[expect(missing_docs, reason = "the names are those of the elements")]
 #[doc(alias = "Holder")]
@@ -67,20 +67,20 @@ pub enum Scope<'c> {
     Recipient(&'c Recipient<'c>),
 }
 
-/// A rule that is not part of another, and what it decides.
+/// A top-level rule, with the element that it controls.
 #[derive(Debug, Clone, Copy)]
 #[doc(alias = "HeldRule")]
 pub enum ScopedRule<'c> {
-    /// Whether a set counts.
+    /// A rule that decides whether an nvset applies.
     Set(&'c Rule<'c>, ScopedSet<'c>),
-    /// Where a resource may run.
+    /// A rule of a location constraint.
     Location(&'c Rule<'c>, &'c Location<'c>),
-    /// When a constraint holds.
+    /// A rule in the `<lifetime>` of a constraint.
     Lifetime(&'c Rule<'c>),
 }
 
 impl<'c> Scope<'c> {
-    /// The name of the element.
+    /// Returns the name of the owning element, such as `primitive`.
     pub fn tag(self) -> &'static str {
         match self {
             Self::Cluster => "crm_config",
@@ -97,7 +97,7 @@ impl<'c> Scope<'c> {
         }
     }
 
-    /// Its id; empty where it has none.
+    /// Returns the id of the owning element, or an empty string if it has none.
     pub fn id(self) -> &'c str {
         let id = match self {
             Self::Cluster | Self::RscDefaults | Self::OpDefaults => None,
@@ -113,7 +113,7 @@ impl<'c> Scope<'c> {
         id.unwrap_or_default()
     }
 
-    /// What meta-attributes mean here, if this is a resource, a template, or the defaults of them all.
+    /// Returns the kind of meta-attributes that apply, if this is a resource, a template or `<rsc_defaults>`.
     pub fn meta_kind(self) -> Option<MetaKind> {
         Some(match self {
             Self::Template(_) | Self::Primitive(_) | Self::Resource(Resource::Primitive(_)) => {
@@ -127,7 +127,7 @@ impl<'c> Scope<'c> {
         })
     }
 
-    /// The meta-attributes that a primitive or a template has itself.
+    /// Returns the own meta-attribute sets of a [`Scope::Primitive`] or [`Scope::Template`]. Other scopes return none.
     pub fn meta_attributes(self) -> &'c [AttributeSet<'c>] {
         match self {
             Self::Template(template) => &template.meta_attributes,
@@ -136,7 +136,7 @@ impl<'c> Scope<'c> {
         }
     }
 
-    /// Where a primitive or a template stands.
+    /// Returns the source location of a [`Scope::Primitive`] or [`Scope::Template`].
     pub fn place(self) -> Option<ElementSpans> {
         match self {
             Self::Template(template) => Some(template.place),
@@ -145,7 +145,7 @@ impl<'c> Scope<'c> {
         }
     }
 
-    /// Whether this is a resource, a template, or the defaults of them all.
+    /// Returns whether this is a resource, a template or `<rsc_defaults>`.
     pub fn is_resource(self) -> bool {
         matches!(
             self,
@@ -157,14 +157,14 @@ impl<'c> Scope<'c> {
         )
     }
 
-    /// Whether this is an operation, or the defaults of them all.
+    /// Returns whether this is an operation or `<op_defaults>`.
     pub fn is_operation(self) -> bool {
         matches!(self, Self::Operation(_) | Self::OpDefaults)
     }
 }
 
 impl<'c> ScopedRule<'c> {
-    /// The rule.
+    /// Returns the rule without its context.
     pub fn rule(self) -> &'c Rule<'c> {
         match self {
             Self::Set(rule, _) | Self::Location(rule, _) | Self::Lifetime(rule) => rule,
@@ -172,7 +172,7 @@ impl<'c> ScopedRule<'c> {
     }
 }
 
-/// [`Cib::held_metas`], from the sets of the configuration.
+/// Like [`Cib::held_metas`], but uses sets that were already collected.
 pub(crate) fn metas_in<'c>(
     sets: impl Iterator<Item = ScopedSet<'c>>,
 ) -> impl Iterator<Item = ScopedMeta<'c>> {
@@ -191,9 +191,9 @@ pub(crate) fn metas_in<'c>(
 }
 
 impl<'a> Cib<'a> {
-    /// All sets of the configuration. Those below `<status>` are the cluster's own.
+    /// Returns all nvsets of the configuration with their owners. Those in `<status>` are not included.
     pub fn held_sets(&self) -> Vec<ScopedSet<'_>> {
-        let mut all = Sets(Vec::new());
+        let mut all = SetCollector(Vec::new());
         all.add(self.property_sets(), SetKind::Property, Scope::Cluster);
         for node in self.nodes() {
             let holder = Scope::Node(node);
@@ -225,18 +225,18 @@ impl<'a> Cib<'a> {
         all.0
     }
 
-    /// The meta-attributes of resources, of templates and of the defaults of them all, as they are written: those that
-    /// stand for "not set", and those without a value of their own, are none.
+    /// Iterates over the meta-attributes written on resources, templates and `<rsc_defaults>`. Skips pairs that have no
+    /// value of their own, or whose value means "not set", such as `#default`.
     pub fn held_metas(&self) -> impl Iterator<Item = ScopedMeta<'_>> {
         metas_in(self.held_sets().into_iter())
     }
 
-    /// All rules of the configuration that are not part of another.
+    /// Returns all top-level rules of the configuration, each with the element that it controls.
     pub fn held_rules(&self) -> Vec<ScopedRule<'_>> {
         self.held_rules_in(&self.held_sets())
     }
 
-    /// The same from the sets of the configuration.
+    /// Like [`Cib::held_rules`], but uses sets that were already collected.
     pub(crate) fn held_rules_in<'c>(&'c self, sets: &[ScopedSet<'c>]) -> Vec<ScopedRule<'c>> {
         let mut all: Vec<_> = sets
             .iter()
@@ -256,7 +256,7 @@ impl<'a> Cib<'a> {
         all
     }
 
-    /// All operations, each with the primitive or template that it stands on.
+    /// Iterates over all operations, each with the primitive or template that defines it.
     pub fn held_operations(&self) -> impl Iterator<Item = (Scope<'_>, &Operation<'a>)> {
         let templates = self
             .templates()
@@ -270,7 +270,7 @@ impl<'a> Cib<'a> {
         })
     }
 
-    /// The ids by which sets, pairs, tags and permissions refer to elements.
+    /// Iterates over the ids that nvsets, nvpairs, tags and ACL permissions refer to.
     pub(crate) fn referred_ids(&self) -> impl Iterator<Item = &str> {
         let sets = self.held_sets().into_iter().map(|held| held.set);
         let in_sets = sets.flat_map(|set| {
@@ -291,7 +291,7 @@ impl<'a> Cib<'a> {
         in_sets.chain(of_tags).chain(of_rights)
     }
 
-    /// What says when a constraint holds.
+    /// Iterates over the `<lifetime>` elements of all constraints.
     pub fn lifetimes(&self) -> impl Iterator<Item = &Lifetime<'a>> {
         let locations = self.locations().flat_map(|location| &location.lifetime);
         let colocations = self
@@ -302,9 +302,9 @@ impl<'a> Cib<'a> {
     }
 }
 
-struct Sets<'c>(Vec<ScopedSet<'c>>);
+struct SetCollector<'c>(Vec<ScopedSet<'c>>);
 
-impl<'c> Sets<'c> {
+impl<'c> SetCollector<'c> {
     fn add(
         &mut self,
         sets: impl IntoIterator<Item = &'c AttributeSet<'c>>,

@@ -1,24 +1,24 @@
-//! A value that is in force.
+//! The value of an option, parameter or meta-attribute, with the nvpair that sets it.
 
 use crate::cib::attr::Attr;
 use crate::cib::elements::nvset::{AttributeSet, NvPair};
 use crate::facts;
 
-/// A value that is in force, and where it comes from.
+/// The value of an option, parameter or meta-attribute, with the nvpair that sets it.
 #[derive(Debug, Clone, Copy)]
 pub struct Setting<'c> {
-    /// The name as it stands in the pair.
+    /// The name as written in the nvpair.
     pub name: &'c str,
-    /// The pair.
+    /// The nvpair that sets the value.
     pub pair: &'c NvPair<'c>,
-    /// Its value.
+    /// The `value` attribute of the nvpair.
     pub value: &'c Attr<'c>,
-    /// Whether the set that it stands in has a rule, so that it may not be in force.
+    /// Whether the enclosing set has a rule, so that the value may not always apply.
     pub conditional: bool,
 }
 
 impl<'c> Setting<'c> {
-    /// What a pair says itself; nothing for one that only refers to another.
+    /// Creates a setting from an nvpair. Returns `None` if the pair lacks a name or value, as with `id-ref`.
     pub(crate) fn of_pair(pair: &'c NvPair<'c>, set: &'c AttributeSet<'c>) -> Option<Self> {
         Some(Self {
             name: pair.name.as_ref()?.as_str(),
@@ -28,15 +28,15 @@ impl<'c> Setting<'c> {
         })
     }
 
-    /// Whether the value is a word for "not set", which this name takes.
+    /// Returns whether the value means "not set": `#default`, or `default` for names that accept it.
     pub(crate) fn is_unset(&self) -> bool {
         let value = self.value.as_str();
         value.eq_ignore_ascii_case("#default")
             || value == "default" && facts::takes_default(self.name)
     }
 
-    /// Whether the value is not in the file: replaced when a report was made (`****`), or kept by `cibsecret`
-    /// (`lrm://`). What is a secret under another name counts as hidden, too: nobody is to be told what it is.
+    /// Returns whether the real value is unavailable: masked in a report (`****`) or stored by `cibsecret` (`lrm://`).
+    /// A secret that is referenced under another name also counts as hidden, so that it is never printed.
     pub fn is_hidden(&self) -> bool {
         let own = self.pair.name.as_ref().map(Attr::as_str);
         let is_other = |own: &str| !std::ptr::eq(own, self.name) && own != self.name;
@@ -47,7 +47,7 @@ impl<'c> Setting<'c> {
     }
 }
 
-/// Whether a text stands for a value that is not in the file.
+/// Returns whether `value` is a placeholder for a masked or externally stored secret: `****` or `lrm://`.
 pub(crate) fn is_hidden(value: &str) -> bool {
     value == "lrm://" || (value.len() >= 4 && value.bytes().all(|byte| byte == b'*'))
 }

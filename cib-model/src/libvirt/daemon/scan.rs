@@ -1,4 +1,4 @@
-//! From the text of a daemon's file to its settings, character by character as the daemon goes.
+//! Scans the configuration file of a libvirt daemon character by character, as the daemon does.
 
 use std::ops::Range;
 
@@ -6,23 +6,23 @@ use super::{DaemonProblem, DaemonProblemKind, DaemonValue, LibvirtdConf, Written
 use crate::facts;
 use crate::text::{SourceFile, Span};
 
-/// A list in a list in a list: nobody writes one, and a deeper one must not cost stack.
-const DEEPEST: usize = 16;
+/// The nesting limit for lists, which prevents a stack overflow. Real files do not nest lists.
+const MAX_LIST_DEPTH: usize = 16;
 
 struct Scanner<'c> {
     text: &'c str,
     at: usize,
-    /// Whether a list has begun that has not ended.
+    /// Whether the scanner is inside an unclosed list.
     in_list: bool,
     pub(super) settings: Vec<WrittenSetting<'c>>,
     pub(super) problems: Vec<DaemonProblem<'c>>,
 }
 
-/// What is wrong, and where.
-type Wrong = (DaemonProblemKind, Range<usize>);
+/// The kind and byte range of a syntax error.
+type ScanError = (DaemonProblemKind, Range<usize>);
 
 impl<'c> LibvirtdConf<'c> {
-    /// Reads the file of a daemon. Never fails: what the daemon would refuse is a problem.
+    /// Parses the configuration file of a libvirt daemon. Never fails: syntax errors are collected in `problems`.
     pub fn parse(source: &'c SourceFile) -> Self {
         let mut scanner = Scanner::new(source.text());
         scanner.run();
@@ -34,15 +34,15 @@ impl<'c> LibvirtdConf<'c> {
     }
 }
 
-/// Whether a text is the file of a daemon: its first statement is one, and some line, or a comment as in the file that
-/// is delivered, sets what only such a file sets.
+/// Returns whether `text` looks like a libvirt daemon's configuration: its first statement is a setting, and some line
+/// sets a name specific to libvirt. That line may be commented out, as in the packaged default file.
 pub(crate) fn recognises(text: &str) -> bool {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let mut lines = text.lines().map(str::trim_start);
     let first = lines
         .clone()
         .find(|line| !line.is_empty() && !line.starts_with('#'));
-    // A setting without its `=` is a mistake in such a file, not another file.
+    // A known setting without `=` is a syntax error, but still identifies the file.
     let names_setting = |line: &str| {
         let end = line.find(|c: char| !c.is_ascii_alphanumeric() && c != '_');
         let (name, rest) = line.split_at(end.unwrap_or(line.len()));
@@ -60,7 +60,7 @@ pub(crate) fn recognises(text: &str) -> bool {
     is_statement && lines.any(tells)
 }
 
-/// The name that a line starts with, if a `=` follows.
+/// Returns the name at the start of `line`, if `=` follows it.
 fn name_before_equals(line: &str) -> Option<&str> {
     let name = &line[..name_end(line)];
     let rest = line[name.len()..].trim_start_matches(is_blank);
@@ -94,62 +94,62 @@ impl<'c> Scanner<'c> {
         }
     }
 
-    /// Reads all statements. Behind one that cannot be read goes on with the next line, where the daemon gives up.
+    /// Scans all statements. Unlike the daemon, continues with the next line after an error.
     pub(super) fn run(&mut self) {
         loop {
-            self.skip(|c| is_blank(c) || is_line_end(c));
+            self.skip_while(|c| is_blank(c) || is_line_end(c));
             if self.rest().starts_with('#') {
-                self.skip(|c| !is_line_end(c));
+                self.skip_while(|c| !is_line_end(c));
             } else if self.rest().is_empty() {
                 return;
             } else {
-                self.statement();
+                self.scan_statement();
             }
         }
     }
 
-    fn statement(&mut self) {
+    fn scan_statement(&mut self) {
         let name = &self.rest()[..name_end(self.rest())];
-        let outcome = self.assignment(name);
+        let outcome = self.scan_assignment(name);
         if let Err((kind, range)) = outcome {
             self.problems.push(DaemonProblem {
                 kind,
                 setting: (!name.is_empty()).then_some(name),
                 span: Span::from_range(&range),
             });
-            self.skip(|c| !is_line_end(c));
+            self.skip_while(|c| !is_line_end(c));
             if std::mem::take(&mut self.in_list) {
                 self.skip_list();
             }
         }
     }
 
-    /// Goes on to the next line that sets something: those before belong to a list that could not be read.
+    /// Skips the rest of a malformed list, up to the next line that starts with `name =`.
     fn skip_list(&mut self) {
         loop {
-            self.skip(|c| is_blank(c) || is_line_end(c));
+            self.skip_while(|c| is_blank(c) || is_line_end(c));
             if self.rest().is_empty() || name_before_equals(self.rest()).is_some() {
                 return;
             }
-            self.skip(|c| !is_line_end(c));
+            self.skip_while(|c| !is_line_end(c));
         }
     }
 
-    fn assignment(&mut self, name: &'c str) -> Result<(), Wrong> {
+    fn scan_assignment(&mut self, name: &'c str) -> Result<(), ScanError> {
         let start = self.at;
         if name.is_empty() {
-            return Err((DaemonProblemKind::Name, self.word()));
+            return Err((DaemonProblemKind::Name, self.word_range()));
         }
         self.at += name.len();
         let name_span = Span::from_range(&(start..self.at));
-        self.skip(is_blank);
+        self.skip_while(is_blank);
         if !self.rest().starts_with('=') {
             return Err((DaemonProblemKind::Assignment, start..start + name.len()));
         }
         self.at += 1;
-        self.skip(is_blank);
-        let (value, range) = self.value(0)?;
-        self.end_of_statement()?;
+        self.skip_while(is_blank);
+        let (value, range) = self.scan_value(0)?;
+        self.expect_end_of_statement()?;
         self.settings.push(WrittenSetting {
             name,
             name_span,
@@ -159,51 +159,51 @@ impl<'c> Scanner<'c> {
         Ok(())
     }
 
-    /// Behind a value come blanks, then the end of the line, a comment, or a `;` and the next statement.
-    fn end_of_statement(&mut self) -> Result<(), Wrong> {
-        self.skip(is_blank);
+    /// Consumes the end of a statement: optional whitespace, then a line end, a comment or `;`.
+    fn expect_end_of_statement(&mut self) -> Result<(), ScanError> {
+        self.skip_while(is_blank);
         match self.rest().chars().next() {
             None | Some('\n' | '\r' | '#') => Ok(()),
             Some(';') => {
                 self.at += 1;
                 Ok(())
             }
-            Some(_) => Err((DaemonProblemKind::Rest, self.to_line_end())),
+            Some(_) => Err((DaemonProblemKind::Rest, self.rest_of_line_range())),
         }
     }
 
-    fn value(&mut self, depth: usize) -> Result<(DaemonValue<'c>, Range<usize>), Wrong> {
+    fn scan_value(&mut self, depth: usize) -> Result<(DaemonValue<'c>, Range<usize>), ScanError> {
         let start = self.at;
         match self.rest().chars().next() {
-            Some('"' | '\'') => self.quoted(),
-            Some('[') if depth < DEEPEST => self.list(depth),
-            Some('+' | '-' | '0'..='9') => self.number(depth),
+            Some('"' | '\'') => self.scan_string(),
+            Some('[') if depth < MAX_LIST_DEPTH => self.scan_list(depth),
+            Some('+' | '-' | '0'..='9') => self.scan_number(depth),
             None | Some('\n' | '\r' | '#') => {
-                Err((DaemonProblemKind::NoValue, self.name_or(start)))
+                Err((DaemonProblemKind::NoValue, self.missing_value_range(start)))
             }
-            Some(_) => Err((DaemonProblemKind::Bare, self.word())),
+            Some(_) => Err((DaemonProblemKind::Bare, self.word_range())),
         }
     }
 
-    fn number(&mut self, depth: usize) -> Result<(DaemonValue<'c>, Range<usize>), Wrong> {
+    fn scan_number(&mut self, depth: usize) -> Result<(DaemonValue<'c>, Range<usize>), ScanError> {
         let start = self.at;
-        let word = self.word();
+        let word_range = self.word_range();
         if self.rest().starts_with(['+', '-']) {
             self.at += 1;
         }
         let digits = self.at;
-        self.skip(|c| c.is_ascii_digit());
-        // What starts like a number and goes on otherwise is an address: 127.0.0.1.
-        let ends = depth > 0 || self.at == word.end;
+        self.skip_while(|c| c.is_ascii_digit());
+        // Digits followed by other characters are an unquoted string, such as the address 127.0.0.1.
+        let ends = depth > 0 || self.at == word_range.end;
         if self.at == digits || !ends {
-            return Err((DaemonProblemKind::Bare, word));
+            return Err((DaemonProblemKind::Bare, word_range));
         }
         let range = start..self.at;
         Ok((DaemonValue::Number(&self.text[range.clone()]), range))
     }
 
-    /// `'...'` and `"..."` end on their line; only `"""..."""` may go over several.
-    fn quoted(&mut self) -> Result<(DaemonValue<'c>, Range<usize>), Wrong> {
+    /// Scans a string. `'...'` and `"..."` must end on their line; only `"""..."""` may span lines.
+    fn scan_string(&mut self) -> Result<(DaemonValue<'c>, Range<usize>), ScanError> {
         let start = self.at;
         let rest = self.rest();
         let long = rest
@@ -216,7 +216,7 @@ impl<'c> Scanner<'c> {
             let end = inner.find([if rest.starts_with('"') { '"' } else { '\'' }, '\n', '\r']);
             match end {
                 Some(end) if !inner[end..].starts_with(is_line_end) => (1, end),
-                _ => return Err((DaemonProblemKind::Quote, self.to_line_end())),
+                _ => return Err((DaemonProblemKind::Quote, self.rest_of_line_range())),
             }
         };
         let range = start + quotes..start + quotes + length;
@@ -224,25 +224,25 @@ impl<'c> Scanner<'c> {
         Ok((DaemonValue::Text(&self.text[range.clone()]), range))
     }
 
-    fn list(&mut self, depth: usize) -> Result<(DaemonValue<'c>, Range<usize>), Wrong> {
+    fn scan_list(&mut self, depth: usize) -> Result<(DaemonValue<'c>, Range<usize>), ScanError> {
         let start = self.at;
         let mut items = Vec::new();
         self.in_list = true;
         self.at += 1;
         loop {
-            self.skip(|c| is_blank(c) || is_line_end(c));
+            self.skip_while(|c| is_blank(c) || is_line_end(c));
             let item = self.at;
             match self.rest().chars().next() {
                 None => return Err((DaemonProblemKind::List, start..start + 1)),
                 Some(']') => break,
                 Some(',' | '#') => return Err((DaemonProblemKind::Item, item..item + 1)),
-                Some(_) => items.push(self.value(depth + 1)?.0),
+                Some(_) => items.push(self.scan_value(depth + 1)?.0),
             }
-            self.skip(|c| is_blank(c) || is_line_end(c));
+            self.skip_while(|c| is_blank(c) || is_line_end(c));
             match self.rest().chars().next() {
                 Some(',') => self.at += 1,
                 Some(']') | None => {}
-                Some(_) => return Err((DaemonProblemKind::Comma, self.word())),
+                Some(_) => return Err((DaemonProblemKind::Comma, self.word_range())),
             }
         }
         self.at += 1;
@@ -254,13 +254,13 @@ impl<'c> Scanner<'c> {
         &self.text[self.at..]
     }
 
-    fn skip(&mut self, wanted: impl Fn(char) -> bool) {
+    fn skip_while(&mut self, wanted: impl Fn(char) -> bool) {
         let rest = self.rest();
         self.at += rest.find(|c| !wanted(c)).unwrap_or(rest.len());
     }
 
-    /// The bytes up to the next blank or sign; at least one character.
-    fn word(&self) -> Range<usize> {
+    /// Returns the range up to the next whitespace or delimiter, at least one character long.
+    fn word_range(&self) -> Range<usize> {
         let rest = self.rest();
         let first = rest.chars().next().map_or(0, char::len_utf8);
         let ends = |c: char| is_blank(c) || is_line_end(c) || matches!(c, '#' | ';' | ',' | ']');
@@ -270,15 +270,15 @@ impl<'c> Scanner<'c> {
         self.at..self.at + end
     }
 
-    /// The bytes up to the end of the line, without the blanks there.
-    fn to_line_end(&self) -> Range<usize> {
+    /// Returns the range up to the end of the line, without trailing whitespace.
+    fn rest_of_line_range(&self) -> Range<usize> {
         let rest = self.rest();
         let line = &rest[..rest.find(is_line_end).unwrap_or(rest.len())];
         self.at..self.at + line.trim_end_matches(is_blank).len()
     }
 
-    /// The place of a value that is not there: the sign before it.
-    fn name_or(&self, at: usize) -> Range<usize> {
+    /// Returns the range to report for a missing value: the last non-blank character before `at`.
+    fn missing_value_range(&self, at: usize) -> Range<usize> {
         let before = self.text[..at].trim_end_matches(is_blank);
         before.len().saturating_sub(1)..before.len()
     }

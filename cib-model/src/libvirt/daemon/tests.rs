@@ -1,7 +1,7 @@
 use super::*;
 use crate::text::SourceFile;
 
-fn conf(text: &str) -> (SourceFile, Vec<(DaemonProblemKind, String)>) {
+fn parse_problems(text: &str) -> (SourceFile, Vec<(DaemonProblemKind, String)>) {
     let source = SourceFile::new("libvirtd.conf", text);
     let conf = LibvirtdConf::parse(&source);
     let problems = conf.problems.iter();
@@ -12,7 +12,7 @@ fn conf(text: &str) -> (SourceFile, Vec<(DaemonProblemKind, String)>) {
 }
 
 #[test]
-fn values_know_their_places() {
+fn parses_values_with_spans() {
     let text =
         "listen_tcp=+1 # on\n auth_tcp = 'none'; tcp_port = \"16509\"\nx = [\n 1,\n \"a\",\n]\r\n";
     let source = SourceFile::new("libvirtd.conf", text);
@@ -36,7 +36,7 @@ fn values_know_their_places() {
 }
 
 #[test]
-fn the_first_of_two_counts() {
+fn first_of_repeated_settings_wins() {
     let source = SourceFile::new(
         "virtproxyd.conf",
         "auth_tcp = \"none\"\nauth_tcp = \"sasl\"\n",
@@ -47,7 +47,7 @@ fn the_first_of_two_counts() {
 }
 
 #[test]
-fn problems_are_at_the_smallest_wrong_thing() {
+fn syntax_errors_have_minimal_spans() {
     use DaemonProblemKind as Kind;
     for (text, kind, place) in [
         ("[main]\n", Kind::Name, "[main"),
@@ -62,20 +62,21 @@ fn problems_are_at_the_smallest_wrong_thing() {
         ("x = [ \"a\", # c\n\"b\"\n]\n", Kind::Item, "#"),
         ("x = 1 y = 2\n", Kind::Rest, "y = 2"),
     ] {
-        let (_, problems) = conf(text);
+        let (_, problems) = parse_problems(text);
         assert_eq!(problems, [(kind, place.to_owned())], "{text:?}");
     }
 }
 
 #[test]
-fn a_problem_does_not_hide_what_follows() {
-    let (source, problems) = conf("auth_tcp = none\nx = [ \"a\" # c\n\"b\" ]\nlisten_tcp = 1\n");
+fn continues_after_syntax_error() {
+    let (source, problems) =
+        parse_problems("auth_tcp = none\nx = [ \"a\" # c\n\"b\" ]\nlisten_tcp = 1\n");
     assert_eq!(problems.len(), 2);
     assert_eq!(LibvirtdConf::parse(&source).flag("listen_tcp"), Some(true));
 }
 
 #[test]
-fn a_file_of_a_daemon_is_recognised_and_others_are_not() {
+fn detects_only_daemon_config_files() {
     for text in [
         "listen_tcp = 1\n",
         "\u{feff}# TCP\nlog_level = 1\nauth_tcp=none",
@@ -100,7 +101,7 @@ fn a_file_of_a_daemon_is_recognised_and_others_are_not() {
 
 proptest::proptest! {
     #[test]
-    fn no_text_is_too_much(text in "([a-z=\\[\\]\"'#,;0-9 \n\r+-]|\\PC){0,60}") {
+    fn parses_arbitrary_text_without_panic(text in "([a-z=\\[\\]\"'#,;0-9 \n\r+-]|\\PC){0,60}") {
         let source = SourceFile::new("libvirtd.conf", text.as_str());
         let conf = LibvirtdConf::parse(&source);
         for problem in &conf.problems {

@@ -1,8 +1,8 @@
-//! The names that a machine has for itself.
+//! Recognizes host names and addresses that refer to the local machine.
 
 use std::net::{IpAddr, Ipv4Addr};
 
-/// Whether a host name or address is the machine's own.
+/// Returns whether a host name or address refers to the local machine.
 ///
 /// ```
 /// use cib_model::libvirt::is_loopback;
@@ -11,7 +11,7 @@ use std::net::{IpAddr, Ipv4Addr};
 /// assert!(!is_loopback("192.168.122.1"));
 /// ```
 pub fn is_loopback(host: &str) -> bool {
-    /// What Debian, Fedora and SUSE have in /etc/hosts.
+    /// The loopback names in `/etc/hosts` on Debian, Fedora and SUSE.
     const NAMES: &[&str] = &[
         "localhost",
         "localhost.localdomain",
@@ -28,18 +28,17 @@ pub fn is_loopback(host: &str) -> bool {
     if NAMES.iter().any(|name| host.eq_ignore_ascii_case(name)) {
         return true;
     }
-    // A scope follows a `%`, which URIs write as %25.
+    // Strip the IPv6 zone, which follows a `%` (`%25` in URIs).
     let address = host.split('%').next().unwrap_or(host);
     let address = address.parse().ok().or_else(|| short_ipv4(address));
-    // Linux connects to itself where the address is none.
+    // On Linux, a connection to the unspecified address (0.0.0.0 or ::) goes to the local machine.
     address.is_some_and(|address: IpAddr| {
         let address = address.to_canonical();
         address.is_loopback() || address.is_unspecified()
     })
 }
 
-/// An IPv4 address of fewer than four numbers, or of octal or hexadecimal ones, as the resolver takes it
-/// (`inet_aton(3)`): `127.1`.
+/// Parses an IPv4 address as `inet_aton(3)` does, which allows fewer than four parts (`127.1`), octal and hexadecimal.
 pub(crate) fn short_ipv4(text: &str) -> Option<IpAddr> {
     let number = |text: &str| match text.strip_prefix("0x").or(text.strip_prefix("0X")) {
         Some(digits) => u32::from_str_radix(digits, 16).ok(),

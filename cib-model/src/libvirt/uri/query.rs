@@ -19,7 +19,7 @@ impl<'a> LibvirtUri<'a> {
         self.parameter(name)
     }
 
-    /// Whether the transport uses a parameter.
+    /// Returns whether this URI's transport uses the parameter described by `fact`.
     pub(crate) fn uses(&self, fact: &UriParameterFact) -> bool {
         let transport = self.transport().map_or("", |transport| transport.name);
         fact.transports.is_empty() || fact.transports.contains(&transport)
@@ -57,7 +57,7 @@ impl<'a> UriPart<'a> {
 }
 
 /// Splits a query into parameters. A `;` separates them only after the last `&`.
-pub(super) fn parameters(text: &str, query: Range<usize>) -> Vec<UriParameter<'_>> {
+pub(super) fn parse_parameters(text: &str, query: Range<usize>) -> Vec<UriParameter<'_>> {
     let last_ampersand = text[..query.end].rfind('&');
     let mut parameters = Vec::new();
     let mut from = query.start;

@@ -1,15 +1,15 @@
-//! Every part is found, and every error names its bytes.
+//! Tests of the libvirt URI parser: components and error positions.
 
 use super::*;
 
 #[track_caller]
-fn broken(text: &str) -> (UriErrorKind, &str) {
+fn parse_error(text: &str) -> (UriErrorKind, &str) {
     let error = LibvirtUri::parse(text).unwrap_err();
     (error.kind, &text[error.range])
 }
 
 #[test]
-fn every_part_is_found() {
+fn parses_all_uri_components() {
     let text = "qemu+libssh2://admin@[fe80::1]:2222/system?keyfile=/root/id&no_tty=1";
     let uri = LibvirtUri::parse(text).unwrap();
     let texts = |part: &Option<UriPart<'_>>| part.as_ref().map(|part| part.text.to_owned());
@@ -29,7 +29,7 @@ fn every_part_is_found() {
 }
 
 #[test]
-fn the_transport_follows_from_the_host() {
+fn default_transport_depends_on_host() {
     let name = |text: &'static str| LibvirtUri::parse(text).unwrap().transport_name().to_owned();
     assert_eq!(name("lxc://host/"), "tls");
     assert_eq!(name("lxc:///"), "unix");
@@ -42,7 +42,7 @@ fn the_transport_follows_from_the_host() {
 }
 
 #[test]
-fn local_and_hostless_uris_are_told_apart() {
+fn distinguishes_local_from_hostless_uris() {
     let uri = |text: &'static str| LibvirtUri::parse(text).unwrap();
     assert!(uri("lxc:///").is_local());
     assert!(uri("qemu:/system").is_local());
@@ -57,48 +57,54 @@ fn local_and_hostless_uris_are_told_apart() {
 }
 
 #[test]
-fn errors_name_the_bytes() {
+fn reports_each_error_with_its_range() {
     use UriErrorKind as Kind;
-    assert_eq!(broken(""), (Kind::Empty, ""));
-    assert_eq!(broken("lxc+ssh://a b/"), (Kind::Blank, " "));
-    assert_eq!(broken("lxc+ssh://hôte/"), (Kind::Character, "ô"));
-    assert_eq!(broken("lxc+ssh://h/?k=%4"), (Kind::Escape, "%"));
-    assert_eq!(broken("my-host"), (Kind::Alias, "my-host"));
-    assert_eq!(broken("lxc+ssh//h/"), (Kind::NoScheme, "lxc+ssh//h/"));
-    assert_eq!(broken("lxc+ssh//h:22/"), (Kind::NoScheme, "lxc+ssh//h"));
-    assert_eq!(broken("lxc//h:22/"), (Kind::NoScheme, "lxc//h"));
-    assert_eq!(broken("://h/"), (Kind::Driver, ""));
-    assert_eq!(broken("1xc://h/"), (Kind::Driver, "1xc"));
-    assert_eq!(broken("root@h:22/"), (Kind::Driver, "root@h"));
-    assert_eq!(broken("lxc_x+ssh://h/"), (Kind::Scheme, "_"));
-    assert_eq!(broken("lxc+s_h://h/"), (Kind::Scheme, "_"));
-    assert_eq!(broken("lxc+://h/"), (Kind::Transport, "+"));
-    assert_eq!(broken("lxc+ssh:host/"), (Kind::NoAuthority, ":host/"));
-    assert_eq!(broken("lxc:system"), (Kind::NoAuthority, ":system"));
-    assert_eq!(broken("lxc+ssh://root@x@h/"), (Kind::At, "@"));
-    assert_eq!(broken("lxc+ssh://root:a@b/c@h/"), (Kind::At, "@"));
-    assert_eq!(broken("lxc+unix://h/"), (Kind::SocketHost, "h"));
-    assert_eq!(broken("lxc+UNIX://[::1]/"), (Kind::SocketHost, "::1"));
-    assert_eq!(broken("lxc+ssh://h[x/"), (Kind::StrayBracket, "["));
-    assert_eq!(broken("lxc+ssh://ro]ot@h/"), (Kind::StrayBracket, "]"));
-    assert_eq!(broken("lxc+ssh://[::1]/[x]"), (Kind::StrayBracket, "["));
-    assert_eq!(broken("lxc+ssh://h/?a=[b]"), (Kind::StrayBracket, "["));
-    assert_eq!(broken("lxc+ssh://h/#a#b"), (Kind::Character, "#"));
-    assert_eq!(broken("lxc://[::1/"), (Kind::Bracket, "[::1"));
-    assert_eq!(broken("lxc://h:x/"), (Kind::Port, "x"));
-    assert_eq!(broken("lxc://h:/"), (Kind::Port, ":"));
-    assert_eq!(broken("lxc://h:70000/"), (Kind::Port, "70000"));
+    assert_eq!(parse_error(""), (Kind::Empty, ""));
+    assert_eq!(parse_error("lxc+ssh://a b/"), (Kind::Blank, " "));
+    assert_eq!(parse_error("lxc+ssh://hôte/"), (Kind::Character, "ô"));
+    assert_eq!(parse_error("lxc+ssh://h/?k=%4"), (Kind::Escape, "%"));
+    assert_eq!(parse_error("my-host"), (Kind::Alias, "my-host"));
+    assert_eq!(parse_error("lxc+ssh//h/"), (Kind::NoScheme, "lxc+ssh//h/"));
+    assert_eq!(
+        parse_error("lxc+ssh//h:22/"),
+        (Kind::NoScheme, "lxc+ssh//h")
+    );
+    assert_eq!(parse_error("lxc//h:22/"), (Kind::NoScheme, "lxc//h"));
+    assert_eq!(parse_error("://h/"), (Kind::Driver, ""));
+    assert_eq!(parse_error("1xc://h/"), (Kind::Driver, "1xc"));
+    assert_eq!(parse_error("root@h:22/"), (Kind::Driver, "root@h"));
+    assert_eq!(parse_error("lxc_x+ssh://h/"), (Kind::Scheme, "_"));
+    assert_eq!(parse_error("lxc+s_h://h/"), (Kind::Scheme, "_"));
+    assert_eq!(parse_error("lxc+://h/"), (Kind::Transport, "+"));
+    assert_eq!(parse_error("lxc+ssh:host/"), (Kind::NoAuthority, ":host/"));
+    assert_eq!(parse_error("lxc:system"), (Kind::NoAuthority, ":system"));
+    assert_eq!(parse_error("lxc+ssh://root@x@h/"), (Kind::At, "@"));
+    assert_eq!(parse_error("lxc+ssh://root:a@b/c@h/"), (Kind::At, "@"));
+    assert_eq!(parse_error("lxc+unix://h/"), (Kind::SocketHost, "h"));
+    assert_eq!(parse_error("lxc+UNIX://[::1]/"), (Kind::SocketHost, "::1"));
+    assert_eq!(parse_error("lxc+ssh://h[x/"), (Kind::StrayBracket, "["));
+    assert_eq!(parse_error("lxc+ssh://ro]ot@h/"), (Kind::StrayBracket, "]"));
+    assert_eq!(
+        parse_error("lxc+ssh://[::1]/[x]"),
+        (Kind::StrayBracket, "[")
+    );
+    assert_eq!(parse_error("lxc+ssh://h/?a=[b]"), (Kind::StrayBracket, "["));
+    assert_eq!(parse_error("lxc+ssh://h/#a#b"), (Kind::Character, "#"));
+    assert_eq!(parse_error("lxc://[::1/"), (Kind::Bracket, "[::1"));
+    assert_eq!(parse_error("lxc://h:x/"), (Kind::Port, "x"));
+    assert_eq!(parse_error("lxc://h:/"), (Kind::Port, ":"));
+    assert_eq!(parse_error("lxc://h:70000/"), (Kind::Port, "70000"));
 }
 
 #[test]
-fn passwords_are_found() {
+fn finds_password_in_uri() {
     let text = "lxc+ssh://root:hunter2@h/";
     let uri = LibvirtUri::parse(text).unwrap();
     assert_eq!(uri.password().map(|range| &text[range]), Some("hunter2"));
 }
 
 #[test]
-fn what_libvirt_takes_is_taken() {
+fn accepts_unusual_uris_that_libvirt_accepts() {
     for text in [
         "lxc:",
         "lxc:?a=b",
@@ -118,21 +124,21 @@ fn what_libvirt_takes_is_taken() {
 }
 
 #[test]
-fn a_driver_alone_leads_to_the_local_machine() {
+fn driver_only_uri_is_local() {
     let uri = LibvirtUri::parse("lxc:").unwrap();
     assert!(uri.is_local());
     assert_eq!(uri.path.text, "");
 }
 
 #[test]
-fn a_transport_is_all_that_follows_the_first_plus() {
+fn transport_starts_after_first_plus() {
     let uri = LibvirtUri::parse("lxc+ssh+x://h/").unwrap();
     assert_eq!(uri.transport_name(), "ssh+x");
     assert!(uri.transport().is_none());
 }
 
 #[test]
-fn where_a_command_leads_is_not_known() {
+fn ext_transport_is_neither_local_nor_hostless() {
     let uri = |text: &'static str| LibvirtUri::parse(text).unwrap();
     assert!(!uri("lxc+ext:///?command=x").is_local());
     assert!(!uri("lxc+ext://localhost/?command=x").is_local());
@@ -140,7 +146,7 @@ fn where_a_command_leads_is_not_known() {
 }
 
 #[test]
-fn a_machine_knows_itself_by_many_names() {
+fn recognizes_loopback_names_and_addresses() {
     for host in [
         "localhost",
         "LOCALHOST.",
@@ -185,7 +191,7 @@ fn a_machine_knows_itself_by_many_names() {
 }
 
 #[test]
-fn every_driver_that_people_take_for_another_is_none_itself() {
+fn mistaken_driver_names_map_to_real_drivers() {
     assert_eq!(facts::libvirt_driver_meant("KVM"), Some("qemu"));
     assert_eq!(facts::libvirt_driver_meant("qemu"), None);
     for (name, meant) in facts::mistaken_libvirt_drivers() {

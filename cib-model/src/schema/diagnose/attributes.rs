@@ -1,24 +1,24 @@
-//! What is wrong with the attributes of an element.
+//! Diagnoses missing, unknown, conflicting and invalid attributes of an element.
 
-use super::Examiner;
+use super::Diagnoser;
 use crate::schema::grammar::{self, Tag};
 use crate::schema::violation::{Problem, RelatedRole, SchemaRange};
 use crate::schema::{Datatype, versions};
 use crate::text::suggest;
 use crate::xml::RawAttr;
 
-impl<'a> Examiner<'_, '_, 'a> {
-    pub(super) fn attributes(&mut self) {
-        self.values();
+impl<'a> Diagnoser<'_, '_, 'a> {
+    pub(super) fn check_attributes(&mut self) {
+        self.check_values();
         let mut missing = self.form.required & !self.reading.present;
         let before = self.diagnosis.violations.len();
-        for attribute in self.reading.unknown() {
-            self.unknown_attribute(attribute, &mut missing);
+        for attribute in self.reading.unknown_attributes() {
+            self.report_unknown_attribute(attribute, &mut missing);
         }
         if missing != 0 {
-            let missing_names = self.names(missing);
+            let missing_names = self.attribute_names(missing);
             let later = self.diagnosis.violations.iter_mut().skip(before);
-            let stranger = later
+            let unknown_slot = later
                 .map(|violation| &mut violation.problem)
                 .find_map(|problem| match problem {
                     Problem::UnknownAttribute {
@@ -28,22 +28,22 @@ impl<'a> Examiner<'_, '_, 'a> {
                     } => Some(missing),
                     _ => None,
                 });
-            if let Some(stranger) = stranger {
-                *stranger = missing_names;
+            if let Some(unknown_slot) = unknown_slot {
+                *unknown_slot = missing_names;
                 missing = 0;
-                self.lost_ids();
+                self.record_possible_ids();
             }
         }
-        if !self.excluded(missing) {
+        if !self.report_conflicting_attributes(missing) {
             if missing != 0 {
-                // Of several ways the one that the schema names first.
-                let is_all = self.lacking.contains(&missing);
+                // If there are alternatives, the first one in the schema is the main suggestion.
+                let is_all = self.missing_attribute_sets.contains(&missing);
                 let sets = if is_all {
-                    self.lacking.as_slice()
+                    self.missing_attribute_sets.as_slice()
                 } else {
                     &[missing]
                 };
-                let mut sets = sets.iter().map(|set| self.names(*set));
+                let mut sets = sets.iter().map(|set| self.attribute_names(*set));
                 let problem = Problem::MissingAttributes {
                     element: self.tag(),
                     names: sets.next().unwrap_or_default(),
@@ -58,7 +58,7 @@ impl<'a> Examiner<'_, '_, 'a> {
                     .iter()
                     .find(|(other, _)| usize::from(*other) == at);
                 if let Some((_, expected)) = narrowed {
-                    self.invalid_value(at, *expected);
+                    self.report_invalid_value(at, *expected);
                 }
             }
         }
@@ -67,43 +67,43 @@ impl<'a> Examiner<'_, '_, 'a> {
         }
     }
 
-    /// Values that are of no type that the attribute may have.
-    fn values(&mut self) {
+    /// Reports attribute values that do not match their datatype.
+    fn check_values(&mut self) {
         for at in 0..self.reading.revision.attributes.len() {
             if self.reading.invalid >> at & 1 == 0 {
                 continue;
             }
             if let Some((_, expected)) = self.reading.revision.attributes.get(at) {
-                self.invalid_value(at, *expected);
+                self.report_invalid_value(at, *expected);
             }
         }
     }
 
-    fn invalid_value(&mut self, at: usize, expected: Datatype) {
+    fn report_invalid_value(&mut self, at: usize, expected: Datatype) {
         let (Some(attribute), Some((name, _))) = (
             self.reading.attribute(at),
             self.reading.revision.attributes.get(at),
         ) else {
             return;
         };
-        let others = self.names(self.reading.present);
+        let others = self.attribute_names(self.reading.present);
         let versions =
-            versions::of_value(self.element, name, &attribute.value, &others, self.schema);
+            versions::allowing_value(self.element, name, &attribute.value, &others, self.schema);
         let problem = Problem::InvalidValue {
             name,
             element: self.tag(),
             value: attribute.value.clone(),
             expected,
-            versions: versions.and_then(SchemaRange::of),
+            versions: versions.and_then(SchemaRange::from_versions),
         };
         self.report(attribute.value_span, problem);
     }
 
-    fn unknown_attribute(&mut self, attribute: &RawAttr<'a>, missing: &mut u32) {
+    fn report_unknown_attribute(&mut self, attribute: &RawAttr<'a>, missing: &mut u32) {
         let element = self.tag();
         let name = attribute.name;
-        if let Some(versions) =
-            versions::of_attribute(self.element, name, self.schema).and_then(SchemaRange::of)
+        if let Some(versions) = versions::allowing_attribute(self.element, name, self.schema)
+            .and_then(SchemaRange::from_versions)
         {
             return self.report(
                 attribute.name_span,
@@ -130,11 +130,11 @@ impl<'a> Examiner<'_, '_, 'a> {
         if let Some((at, (_, datatype))) = meant {
             *missing &= !(1 << at);
             if *datatype == Datatype::Id {
-                self.diagnosis.meant_ids.push(attribute.value.clone());
+                self.diagnosis.intended_ids.push(attribute.value.clone());
             }
         }
         if name == "id" {
-            self.diagnosis.meant_ids.push(attribute.value.clone());
+            self.diagnosis.intended_ids.push(attribute.value.clone());
         }
         let meant = meant.map(|(_, (name, _))| *name);
         let problem = Problem::UnknownAttribute {
@@ -146,17 +146,18 @@ impl<'a> Examiner<'_, '_, 'a> {
         self.report(attribute.name_span, problem);
     }
 
-    /// Where the id of the element is missing, any stranger among its attributes may hold it.
-    fn lost_ids(&mut self) {
+    /// Records the values of all unknown attributes as intended ids, since any of them may be the missing `id`.
+    fn record_possible_ids(&mut self) {
         let values = self
             .reading
-            .unknown()
+            .unknown_attributes()
             .map(|attribute| attribute.value.clone());
-        self.diagnosis.meant_ids.extend(values);
+        self.diagnosis.intended_ids.extend(values);
     }
 
-    /// Attributes that the form excludes: one violation, at the first.
-    fn excluded(&mut self, missing: u32) -> bool {
+    /// Reports the attributes that the form does not allow as one violation, at the first. Returns whether there were
+    /// any.
+    fn report_conflicting_attributes(&mut self, missing: u32) -> bool {
         let excluded = self.reading.present & !self.form.allowed;
         if excluded == 0 {
             return false;
@@ -176,11 +177,12 @@ impl<'a> Examiner<'_, '_, 'a> {
             .iter()
             .filter(|form| form.allowed >> at & 1 == 1);
         let together = companions.fold(0, |all, form| all | form.allowed);
-        let mut others = self.names(self.reading.present & !together);
+        let mut others = self.attribute_names(self.reading.present & !together);
         if others.is_empty() {
             let selectors = self.form.narrowed.iter().map(|(at, _)| 1 << at);
-            others =
-                self.names(selectors.fold(0, |all, bit: u32| all | bit) & self.reading.present);
+            others = self.attribute_names(
+                selectors.fold(0, |all, bit: u32| all | bit) & self.reading.present,
+            );
         }
         if others.is_empty() {
             let allows = |tag: &Tag| {
@@ -194,11 +196,11 @@ impl<'a> Examiner<'_, '_, 'a> {
             name: first.name,
             element: self.tag(),
             others,
-            missing: self.names(missing),
+            missing: self.attribute_names(missing),
         };
         let mut violation = self.violation(first.name_span, self.reading.node, problem);
         for (_, other) in wrong {
-            violation.relate(RelatedRole::Other, other.name_span);
+            violation.add_related(RelatedRole::Other, other.name_span);
         }
         self.diagnosis.violations.push(violation);
         true

@@ -1,34 +1,34 @@
-//! Which form of an element was probably meant.
+//! Chooses the form that an invalid element was probably intended to have.
 
 use crate::schema::Datatype;
 use crate::schema::grammar::Form;
-use crate::schema::reading::Reading;
+use crate::schema::reading::MatchedElement;
 use crate::text::suggest;
 
-/// The form that is nearest to what stands there.
-pub(super) struct Choice {
+/// The allowed form that is closest to an invalid element.
+pub(super) struct ClosestForm {
     pub(super) form: &'static Form,
-    /// The sets of attributes of which any would make the element whole, where it lacks nothing else: none of them is
-    /// part of another.
-    pub(super) lacking: Vec<u32>,
+    /// The minimal sets of missing attributes, each of which alone would make the element valid.
+    pub(super) missing_attribute_sets: Vec<u32>,
 }
 
-impl Choice {
-    pub(super) fn of(reading: &Reading<'_, '_>) -> Option<Self> {
-        let misspelt = misspelt(reading);
+impl ClosestForm {
+    pub(super) fn find(reading: &MatchedElement<'_, '_>) -> Option<Self> {
+        let misspelled_attributes = misspelled_attributes(reading);
         let forms = reading.revision.forms.iter();
-        let form = forms.min_by_key(|form| cost(reading, form, misspelt))?;
+        let form =
+            forms.min_by_key(|form| distance_to_form(reading, form, misspelled_attributes))?;
         Some(Self {
             form,
-            lacking: lacking(reading),
+            missing_attribute_sets: missing_attribute_sets(reading),
         })
     }
 }
 
-fn lacking(reading: &Reading<'_, '_>) -> Vec<u32> {
+fn missing_attribute_sets(reading: &MatchedElement<'_, '_>) -> Vec<u32> {
     let forms = reading.revision.forms.iter();
     let sets: Vec<u32> = forms
-        .filter(|form| reading.lacks_only_attributes_of(form))
+        .filter(|form| reading.matches_except_missing_attributes(form))
         .map(|form| form.required & !reading.present)
         .collect();
     let is_least = |set: &u32| sets.iter().all(|other| other == set || other & !set != 0);
@@ -37,14 +37,14 @@ fn lacking(reading: &Reading<'_, '_>) -> Vec<u32> {
     least
 }
 
-/// The attributes that are there under a name with a slip in it.
-fn misspelt(reading: &Reading<'_, '_>) -> u32 {
+/// Returns the mask of attributes that are present under a misspelled name.
+fn misspelled_attributes(reading: &MatchedElement<'_, '_>) -> u32 {
     let all = reading.revision.attributes;
     let absent = all
         .iter()
         .enumerate()
         .filter(|(at, _)| reading.present >> at & 1 == 0);
-    let meant = reading.unknown().filter_map(|attribute| {
+    let meant = reading.unknown_attributes().filter_map(|attribute| {
         let word = suggest(attribute.name, absent.clone().map(|(_, (name, _))| *name))?;
         absent
             .clone()
@@ -54,8 +54,13 @@ fn misspelt(reading: &Reading<'_, '_>) -> u32 {
     meant.fold(0, |all, bit: u32| all | bit)
 }
 
-/// How far an element is from a form. A value that selects another form says more than what stands or lacks there.
-fn cost(reading: &Reading<'_, '_>, form: &Form, misspelt: u32) -> u32 {
+/// Computes the distance between an element and a form. A value that selects another form weighs more than a missing or
+/// extra attribute.
+fn distance_to_form(
+    reading: &MatchedElement<'_, '_>,
+    form: &Form,
+    misspelled_attributes: u32,
+) -> u32 {
     let mismatches = reading.mismatches(form).map(|at| {
         let mut narrowed = form.narrowed.iter();
         let is_ban = narrowed.any(|(other, datatype)| {
@@ -63,13 +68,13 @@ fn cost(reading: &Reading<'_, '_>, form: &Form, misspelt: u32) -> u32 {
         });
         if is_ban { 3 } else { 4 }
     });
-    let missing = (form.required & !(reading.present | misspelt)).count_ones();
+    let missing = (form.required & !(reading.present | misspelled_attributes)).count_ones();
     let excluded = (reading.present & !form.allowed).count_ones();
-    let strangers = reading
+    let unexpected = reading
         .children
         .iter()
         .filter(|child| !child.tag.is_some_and(|tag| form.content.allows(tag)));
-    let strangers = u32::try_from(strangers.count()).unwrap_or(u32::MAX);
+    let unexpected = u32::try_from(unexpected.count()).unwrap_or(u32::MAX);
     let particles = form
         .content
         .particles
@@ -84,5 +89,5 @@ fn cost(reading: &Reading<'_, '_>, form: &Form, misspelt: u32) -> u32 {
     let absent = u32::try_from(absent.count()).unwrap_or(u32::MAX);
     let most = u32::MAX / 8;
     let standing = 3 * (missing + excluded) + mismatches.sum::<u32>();
-    standing + 4 * (strangers.min(most) + absent.min(most)).min(most)
+    standing + 4 * (unexpected.min(most) + absent.min(most)).min(most)
 }

@@ -6,7 +6,7 @@ fn utc(text: &str) -> Option<String> {
 }
 
 #[test]
-fn all_forms_of_a_day_are_read() {
+fn parses_all_iso_date_forms() {
     for text in [
         "2026-07-15",
         "20260715",
@@ -32,7 +32,7 @@ fn all_forms_of_a_day_are_read() {
 }
 
 #[test]
-fn times_have_zones() {
+fn parses_times_with_utc_offsets() {
     let noon = Some("2026-07-15T12:00:00Z");
     for text in [
         "2026-07-15T12:00:00Z",
@@ -65,7 +65,7 @@ fn times_have_zones() {
 }
 
 #[test]
-fn what_is_passed_over_is_not_plain() {
+fn date_with_ignored_text_is_not_plain() {
     let plain = |text: &str| Date::read(text).unwrap().is_plain();
     for text in [
         "2026-07-15",
@@ -99,7 +99,7 @@ fn what_is_passed_over_is_not_plain() {
 }
 
 #[test]
-fn lengths_are_counted_as_in_a_calendar() {
+fn adds_months_and_years_like_pacemaker() {
     let later = |text: &str, length| {
         Date::read(text)
             .unwrap()

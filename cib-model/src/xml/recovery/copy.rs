@@ -1,47 +1,47 @@
-//! A text made from another by edits, and the way back.
+//! An edited copy of a text, with a mapping of positions back to the original.
 
 use crate::text::{Edit, SourceFile, Span, apply_edits};
 
-/// A changed text that knows where each of its places was before.
+/// An edited copy of a text that can map its spans back to the original.
 #[derive(Debug)]
-pub(super) struct Copy {
+pub(super) struct EditedCopy {
     source: SourceFile,
-    /// In the order of the text; the first is at its start.
-    pieces: Vec<Piece>,
+    /// The segments in order of position. The first starts at offset 0.
+    segments: Vec<Segment>,
 }
 
-/// Some bytes of the copy, up to the next piece.
+/// A run of bytes in the copy, which extends to the start of the next segment.
 #[derive(Debug, Clone, Copy)]
-struct Piece {
-    here: u32,
-    before: u32,
-    /// Whether the bytes are the same. Else all of them stand for all that was there before.
+struct Segment {
+    copy_offset: u32,
+    source_offset: u32,
+    /// Whether the bytes are unchanged. If not, every position maps to the whole replaced range.
     is_kept: bool,
 }
 
-impl Copy {
-    /// The text after these edits, which must be in order and apart from each other.
+impl EditedCopy {
+    /// Applies `edits`, which must be sorted and must not overlap.
     pub(super) fn new(original: &SourceFile, edits: &[Edit]) -> Self {
-        let mut pieces = Vec::with_capacity(edits.len() * 2 + 1);
-        let (mut here, mut before) = (0, 0);
-        let mut piece = |here, before, is_kept| {
-            pieces.push(Piece {
-                here,
-                before,
+        let mut segments = Vec::with_capacity(edits.len() * 2 + 1);
+        let (mut copy_offset, mut source_offset) = (0, 0);
+        let mut segment = |copy_offset, source_offset, is_kept| {
+            segments.push(Segment {
+                copy_offset,
+                source_offset,
                 is_kept,
             });
         };
-        piece(here, before, true);
+        segment(copy_offset, source_offset, true);
         for edit in edits {
-            here += edit.span.start().saturating_sub(before);
-            piece(here, edit.span.start(), false);
-            here += u32::try_from(edit.text.len()).unwrap_or_default();
-            before = edit.span.end();
-            piece(here, before, true);
+            copy_offset += edit.span.start().saturating_sub(source_offset);
+            segment(copy_offset, edit.span.start(), false);
+            copy_offset += u32::try_from(edit.text.len()).unwrap_or_default();
+            source_offset = edit.span.end();
+            segment(copy_offset, source_offset, true);
         }
         Self {
             source: SourceFile::new(original.name(), apply_edits(original.text(), edits)),
-            pieces,
+            segments,
         }
     }
 
@@ -49,51 +49,53 @@ impl Copy {
         &self.source
     }
 
-    /// Where a place of this text was before.
-    fn original(&self, place: Span) -> Span {
-        if place.is_none() {
-            return place;
+    /// Maps a span of this copy to the text that it was made from.
+    fn original_span(&self, span: Span) -> Span {
+        if span.is_none() {
+            return span;
         }
-        let start = self.piece_at(place.start()).0;
-        let start = start.place(place.start());
-        if place.is_empty() {
+        let start = self.segment_at(span.start()).0;
+        let start = start.map_offset(span.start());
+        if span.is_empty() {
             return Span::new(start, start);
         }
-        let (last, next) = self.piece_at(place.end() - 1);
+        let (last, next) = self.segment_at(span.end() - 1);
         let end = match next {
-            Some(next) if !last.is_kept => next.before,
-            _ => last.place(place.end()),
+            Some(next) if !last.is_kept => next.source_offset,
+            _ => last.map_offset(span.end()),
         };
         Span::new(start, end)
     }
 
-    /// The piece that has this byte, and the one behind it.
-    fn piece_at(&self, at: u32) -> (Piece, Option<Piece>) {
-        let behind = self.pieces.partition_point(|piece| piece.here <= at);
-        let start = Piece {
-            here: 0,
-            before: 0,
+    /// Returns the segment that contains offset `at`, and the next segment.
+    fn segment_at(&self, at: u32) -> (Segment, Option<Segment>) {
+        let behind = self
+            .segments
+            .partition_point(|segment| segment.copy_offset <= at);
+        let start = Segment {
+            copy_offset: 0,
+            source_offset: 0,
             is_kept: true,
         };
-        let piece = self.pieces.get(behind.saturating_sub(1)).copied();
-        (piece.unwrap_or(start), self.pieces.get(behind).copied())
+        let segment = self.segments.get(behind.saturating_sub(1)).copied();
+        (segment.unwrap_or(start), self.segments.get(behind).copied())
     }
 }
 
-impl Piece {
-    fn place(self, at: u32) -> u32 {
+impl Segment {
+    fn map_offset(self, at: u32) -> u32 {
         if self.is_kept {
-            self.before + (at - self.here)
+            self.source_offset + (at - self.copy_offset)
         } else {
-            self.before
+            self.source_offset
         }
     }
 }
 
-/// Where a place of the last copy is in the text that the first was made from.
-pub(super) fn original(copies: &[Copy], place: Span) -> Span {
+/// Maps a span of the last copy back through all copies to the original text.
+pub(super) fn original_span(copies: &[EditedCopy], span: Span) -> Span {
     let copies = copies.iter().rev();
-    copies.fold(place, |place, copy| copy.original(place))
+    copies.fold(span, |span, copy| copy.original_span(span))
 }
 
 #[cfg(test)]
@@ -101,7 +103,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn places_lead_back() {
+    fn maps_spans_back_to_original() {
         let original = SourceFile::new("t", "ab “c” d");
         let edit = |start, end, text: &str| Edit {
             span: Span::new(start, end),
@@ -113,15 +115,15 @@ mod tests {
             edit(7, 10, "\""),
             edit(11, 11, "xx"),
         ];
-        let copy = Copy::new(&original, &edits);
+        let copy = EditedCopy::new(&original, &edits);
         assert_eq!(copy.source().text(), "b \"c\" xxd");
-        let before = |start, end| original.slice(copy.original(Span::new(start, end)));
-        assert_eq!(before(0, 1), "b");
-        assert_eq!(before(2, 5), "“c”");
-        assert_eq!(before(3, 4), "c");
-        assert_eq!(before(8, 9), "d");
-        assert_eq!(before(6, 9), "d");
-        assert_eq!(before(6, 7), "", "nothing was there");
-        assert!(copy.original(Span::NONE).is_none());
+        let source_text = |start, end| original.slice(copy.original_span(Span::new(start, end)));
+        assert_eq!(source_text(0, 1), "b");
+        assert_eq!(source_text(2, 5), "“c”");
+        assert_eq!(source_text(3, 4), "c");
+        assert_eq!(source_text(8, 9), "d");
+        assert_eq!(source_text(6, 9), "d");
+        assert_eq!(source_text(6, 7), "", "nothing was there");
+        assert!(copy.original_span(Span::NONE).is_none());
     }
 }

@@ -1,4 +1,4 @@
-//! Where a configuration is in a text, and the way through it, tag by tag.
+//! Locates the configuration in a text, and scans it tag by tag for known mistakes.
 
 use std::ops::Range;
 
@@ -6,14 +6,14 @@ use crate::xml::BLANKS;
 use crate::xml::recovery::cause::Cause;
 use crate::xml::recovery::findings::Findings;
 use crate::xml::recovery::reader::Reader;
-use crate::xml::recovery::words::is_odd_blank;
+use crate::xml::recovery::words::is_special_space;
 use crate::xml::recovery::{quoted, tag};
 use crate::xml::root::start_of_root;
 
-/// Looks for all that has a known cause. What it does not know, it leaves to the parser.
+/// Scans a document for mistakes with a known cause. Other errors are left to the XML parser.
 pub(super) fn read(text: &str) -> Findings {
     let mut found = Findings::default();
-    conflicts(text, &mut found);
+    find_merge_conflicts(text, &mut found);
     if !found.causes.is_empty() {
         return found;
     }
@@ -23,11 +23,11 @@ pub(super) fn read(text: &str) -> Findings {
     let start = start_of_document(text, root);
     let before = text[..start].trim_start_matches('\u{feff}');
     if !before.trim().is_empty() {
-        found.mend(Cause::TextBefore, 0..start, "");
-        shorten(&mut found, text);
+        found.report_and_replace(Cause::TextBefore, 0..start, "");
+        narrow_to_first_line(&mut found, text);
     } else if !before.is_empty() && text[start..].starts_with(DECLARATION) {
         found.replace(&(0..start), "");
-        found.note(Cause::LateDeclaration, start..start + DECLARATION.len());
+        found.report(Cause::LateDeclaration, start..start + DECLARATION.len());
     }
     let mut reader = Reader {
         text,
@@ -36,15 +36,15 @@ pub(super) fn read(text: &str) -> Findings {
         open: Vec::new(),
         found,
     };
-    if reader.read_element() == Some(()) {
-        reader.read_behind();
+    if reader.read_root_element() == Some(()) {
+        reader.read_after_root();
     }
     reader.found
 }
 
 const DECLARATION: &str = "<?xml ";
 
-/// Where the declaration and the comments before an element begin.
+/// Returns the start of the XML declaration and comments that precede the root element at `root`.
 fn start_of_document(text: &str, root: usize) -> usize {
     let mut start = root;
     loop {
@@ -61,87 +61,87 @@ fn start_of_document(text: &str, root: usize) -> usize {
     }
 }
 
-/// The marks that git leaves where two versions of a file differ.
-fn conflicts(text: &str, found: &mut Findings) {
+/// Reports git's merge conflict markers.
+fn find_merge_conflicts(text: &str, found: &mut Findings) {
     let mut at = 0;
     for line in text.split_inclusive('\n') {
         if line.starts_with("<<<<<<< ") {
-            found.note(Cause::MergeConflict, at..at + line.trim_end().len());
+            found.report(Cause::MergeConflict, at..at + line.trim_end().len());
         }
         at += line.len();
     }
 }
 
-/// Of a text around the document, one line is enough to point at.
-fn shorten(found: &mut Findings, text: &str) {
-    if let Some((_, place)) = found.causes.last_mut() {
-        *place = first_line(text, place.clone());
+/// Narrows the last finding to its first line, which is enough to point at text around the document.
+fn narrow_to_first_line(found: &mut Findings, text: &str) {
+    if let Some((_, range)) = found.causes.last_mut() {
+        *range = first_line(text, range.clone());
     }
 }
 
-fn first_line(text: &str, place: Range<usize>) -> Range<usize> {
-    let words = &text[place.clone()];
+fn first_line(text: &str, range: Range<usize>) -> Range<usize> {
+    let words = &text[range.clone()];
     let rest = words.trim_start_matches(|c: char| c.is_whitespace() || c == '\u{feff}');
-    let start = place.end - rest.len();
+    let start = range.end - rest.len();
     let line = rest.lines().next().unwrap_or_default().trim_end();
     start..start + line.len()
 }
 
 impl Reader<'_> {
-    /// Up to the end of the first element. None where that cannot be found.
-    fn read_element(&mut self) -> Option<()> {
+    /// Scans to the end of the root element. Returns `None` if the end cannot be found.
+    fn read_root_element(&mut self) -> Option<()> {
         loop {
             let Some(next) = self.text[self.at..].find('<') else {
-                return self.cut_off();
+                return self.report_truncated();
             };
             let content = self.at..self.at + next;
             quoted::escape(self.text, content, &mut self.found);
             self.at += next;
             if self.rest().starts_with("<!--") {
-                self.comment()?;
+                self.read_comment()?;
             } else if self.rest().starts_with("<?") {
-                self.instruction()?;
+                self.read_processing_instruction()?;
             } else if self.rest().starts_with("<![CDATA[") {
-                self.skip("]]>")?;
+                self.skip_past("]]>")?;
             } else if self.rest().starts_with("</") {
-                self.end_tag()?;
+                self.read_end_tag()?;
                 if self.open.is_empty() {
                     return Some(());
                 }
             } else {
                 let start = self.at;
                 match tag::read(self)? {
-                    tag::End::Open => self.open.push(name(&self.text[start + 1..])),
-                    tag::End::Empty if self.open.is_empty() => return Some(()),
-                    tag::End::Empty => {}
-                    tag::End::CutOff => return self.cut_off(),
+                    tag::TagEnd::Open => self.open.push(leading_name(&self.text[start + 1..])),
+                    tag::TagEnd::Empty if self.open.is_empty() => return Some(()),
+                    tag::TagEnd::Empty => {}
+                    tag::TagEnd::Truncated => return self.report_truncated(),
                 }
             }
         }
     }
 
-    fn skip(&mut self, end: &str) -> Option<()> {
+    fn skip_past(&mut self, end: &str) -> Option<()> {
         match self.rest().find(end) {
             Some(found) => self.at += found + end.len(),
-            None => return self.cut_off(),
+            None => return self.report_truncated(),
         }
         Some(())
     }
 
-    /// Only the end tag of the element that is open: which of two was forgotten, the parser asks.
-    fn end_tag(&mut self) -> Option<()> {
-        let name = name(&self.text[self.at + 2..]);
+    /// Scans an end tag. Returns `None` if it does not match the open element, which the XML parser then reports.
+    fn read_end_tag(&mut self) -> Option<()> {
+        let name = leading_name(&self.text[self.at + 2..]);
         if self.open.pop() != Some(name) {
             return None;
         }
-        self.skip(">")
+        self.skip_past(">")
     }
 
-    fn comment(&mut self) -> Option<()> {
+    fn read_comment(&mut self) -> Option<()> {
         let start = self.at;
         let open = start..start + "<!--".len();
         let Some(length) = self.text[open.end..].find("-->") else {
-            self.found.note(Cause::OpenComment, open);
+            self.found.report(Cause::UnclosedComment, open);
             return None;
         };
         let words = open.end..open.end + length;
@@ -150,7 +150,7 @@ impl Reader<'_> {
         if let Some(inner) = inside.find("<!--") {
             let inner = words.start + inner;
             self.found
-                .note(Cause::CommentInComment, inner..inner + "<!--".len());
+                .report(Cause::CommentInComment, inner..inner + "<!--".len());
             return None;
         }
         if let Some(first) = inside
@@ -159,34 +159,35 @@ impl Reader<'_> {
         {
             let first = words.start + first;
             let end = (first + 2).min(words.end);
-            self.found.note(Cause::Hyphens, first..end);
+            self.found.report(Cause::Hyphens, first..end);
             self.found.replace(&words, "");
         }
         Some(())
     }
 
-    /// `<?xml ...?>` belongs to the start, and says nothing that a copy needs.
-    fn instruction(&mut self) -> Option<()> {
+    /// Scans a processing instruction. A late or malformed `<?xml ...?>` is reported and removed, since the copy does
+    /// not need it.
+    fn read_processing_instruction(&mut self) -> Option<()> {
         let start = self.at;
-        self.skip("?>")?;
+        self.skip_past("?>")?;
         let words = &self.text[start..self.at];
         if !words.starts_with(DECLARATION) {
             return Some(());
         }
         let odd = words
             .char_indices()
-            .find(|(_, c)| quoted::is_quote(*c) || is_odd_blank(*c));
+            .find(|(_, c)| quoted::is_typographic_quote(*c) || is_special_space(*c));
         if let Some((at, c)) = odd {
-            let cause = if quoted::is_quote(c) {
+            let cause = if quoted::is_typographic_quote(c) {
                 Cause::TypographicQuote(c)
             } else {
-                Cause::OddBlank(c)
+                Cause::SpecialSpace(c)
             };
             self.found
-                .note(cause, start + at..start + at + c.len_utf8());
+                .report(cause, start + at..start + at + c.len_utf8());
         } else if start > self.start {
             self.found
-                .note(Cause::LateDeclaration, start..start + DECLARATION.len());
+                .report(Cause::LateDeclaration, start..start + DECLARATION.len());
         } else {
             return Some(());
         }
@@ -194,15 +195,15 @@ impl Reader<'_> {
         Some(())
     }
 
-    /// What is behind the first element.
-    fn read_behind(&mut self) {
+    /// Scans the text after the root element.
+    fn read_after_root(&mut self) {
         loop {
             self.at += self.rest().len() - self.rest().trim_start_matches(BLANKS).len();
             let rest = self.rest();
             let is_more = if rest.starts_with("<!--") {
-                self.comment()
+                self.read_comment()
             } else if rest.starts_with("<?") && !rest.starts_with(DECLARATION) {
-                self.skip("?>")
+                self.skip_past("?>")
             } else {
                 break;
             };
@@ -216,22 +217,22 @@ impl Reader<'_> {
         }
         self.found.replace(&behind, "");
         let first = first_line(self.text, behind);
-        // A web page has tags around the document.
+        // In a web page, other tags surround the document.
         let is_in_page = self.text[..self.start].contains('<');
         if self.rest().starts_with("</") && !is_in_page {
-            self.found.note(Cause::TooManyEndTags, first);
+            self.found.report(Cause::TooManyEndTags, first);
         } else if let Some(root) = start_of_root(self.rest()) {
             let start = self.at + start_of_document(self.rest(), root);
             let next = first_line(self.text, start..self.text.len());
-            self.found.note(Cause::SecondDocument, next);
+            self.found.report(Cause::SecondDocument, next);
         } else {
-            self.found.note(Cause::TextBehind, first);
+            self.found.report(Cause::TextAfter, first);
         }
     }
 }
 
-/// The name at the start of a text.
-fn name(text: &str) -> &str {
-    let ends = |c: char| c.is_whitespace() || is_odd_blank(c) || matches!(c, '/' | '>' | '<');
+/// Returns the element name at the start of `text`.
+fn leading_name(text: &str) -> &str {
+    let ends = |c: char| c.is_whitespace() || is_special_space(c) || matches!(c, '/' | '>' | '<');
     &text[..text.find(ends).unwrap_or(text.len())]
 }

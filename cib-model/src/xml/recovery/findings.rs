@@ -1,11 +1,11 @@
-//! What is found in a text that is not well-formed.
+//! Collects the mistakes found in malformed XML, and the edits that correct them.
 
 use std::ops::Range;
 
 use crate::text::{Edit, Span};
 use crate::xml::recovery::cause::Cause;
 
-/// What a look at a text gives: what is wrong, and what would undo it.
+/// The result of one scan: the mistakes found, and the edits that correct them.
 #[derive(Debug, Default)]
 pub(super) struct Findings {
     pub(super) causes: Vec<(Cause, Range<usize>)>,
@@ -13,21 +13,21 @@ pub(super) struct Findings {
 }
 
 impl Findings {
-    /// Something that is wrong and cannot be undone for sure.
-    pub(super) fn note(&mut self, cause: Cause, place: Range<usize>) {
-        self.causes.push((cause, place));
+    /// Records a mistake without correcting it.
+    pub(super) fn report(&mut self, cause: Cause, range: Range<usize>) {
+        self.causes.push((cause, range));
     }
 
-    pub(super) fn replace(&mut self, place: &Range<usize>, text: &str) {
+    pub(super) fn replace(&mut self, range: &Range<usize>, text: &str) {
         self.edits.push(Edit {
-            span: Span::from_range(place),
+            span: Span::from_range(range),
             text: text.to_owned(),
         });
     }
 
-    /// Something that is wrong, and what belongs there.
-    pub(super) fn mend(&mut self, cause: Cause, place: Range<usize>, text: &str) {
-        self.replace(&place, text);
-        self.note(cause, place);
+    /// Records a mistake, and replaces its bytes with `text`.
+    pub(super) fn report_and_replace(&mut self, cause: Cause, range: Range<usize>, text: &str) {
+        self.replace(&range, text);
+        self.report(cause, range);
     }
 }

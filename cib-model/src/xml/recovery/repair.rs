@@ -1,65 +1,69 @@
-//! From what is wrong to a copy in which it is undone.
+//! Runs the recovery passes and applies their corrections to copies of the text.
 
 use std::collections::BTreeSet;
 use std::mem::discriminant;
 
 use crate::text::{SourceFile, Span, SyntaxError};
 use crate::xml::recovery::cause::Cause;
-use crate::xml::recovery::copy::{self, Copy};
+use crate::xml::recovery::copy::{self, EditedCopy};
 use crate::xml::recovery::findings::Findings;
 use crate::xml::recovery::{document, unescape};
 use crate::xml::root::is_page;
 use crate::xml::{Document, Malformed};
 
-/// A text that is not well-formed, on its way to one that is.
+/// The state of repairing a malformed text.
 pub(super) struct Repair<'s> {
     source: &'s SourceFile,
-    /// Each is a copy of the one before.
-    pub(super) copies: Vec<Copy>,
+    /// Successive corrected copies, each made from its predecessor.
+    pub(super) copies: Vec<EditedCopy>,
     pub(super) flaws: Vec<SyntaxError>,
-    /// Whether the last copy is well-formed, and says what the text was meant to say.
-    pub(super) is_sure: bool,
+    /// Whether the last copy is well-formed and certain to have the intended meaning.
+    pub(super) is_reliable: bool,
 }
 
 impl<'s> Repair<'s> {
-    /// `error` is why a parser refuses the text, if it does.
-    pub(super) fn of(source: &'s SourceFile, error: Option<&Malformed>) -> Self {
+    /// Runs all repair passes. `error` is the parser's error for `source`, if there was one.
+    pub(super) fn run(source: &'s SourceFile, error: Option<&Malformed>) -> Self {
         let mut repair = Self {
             source,
             copies: Vec::new(),
             flaws: Vec::new(),
-            is_sure: true,
+            is_reliable: true,
         };
         if let Some(error) = error.filter(|it| it.is_type_declaration())
             && !is_page(source.content())
         {
-            repair.refuse(error);
+            repair.record_parser_error(error);
             return repair;
         }
-        for undo in [unescape::colours, unescape::escapes, unescape::prefixes] {
+        for undo in [
+            unescape::strip_color_codes,
+            unescape::unescape_html,
+            unescape::strip_line_prefixes,
+        ] {
             let found = undo(repair.text().text());
-            repair.take(found);
+            repair.apply_findings(found);
         }
         let found = document::read(repair.text().text());
-        repair.take(found);
-        if repair.is_sure
+        repair.apply_findings(found);
+        if repair.is_reliable
             && let Err(error) = Document::check(repair.text())
         {
-            repair.refuse(&error);
+            repair.record_parser_error(&error);
         }
         repair.flaws.sort_by_key(|flaw| flaw.span);
         repair
     }
 
-    /// The text as far as it is repaired.
+    /// Returns the latest corrected copy, or the original if there is none.
     fn text(&self) -> &SourceFile {
-        self.copies.last().map_or(self.source, Copy::source)
+        self.copies.last().map_or(self.source, EditedCopy::source)
     }
 
-    /// Keeps what a parser says of the last copy.
-    fn refuse(&mut self, error: &Malformed) {
-        let span = copy::original(&self.copies, error.span);
-        self.is_sure = false;
+    /// Records a parser error in the latest copy, and marks the repair as failed.
+    fn record_parser_error(&mut self, error: &Malformed) {
+        let span = copy::original_span(&self.copies, error.span);
+        self.is_reliable = false;
         self.flaws.push(SyntaxError {
             message: error.explained_at(span, self.source).message,
             help: error.help().to_owned(),
@@ -67,12 +71,12 @@ impl<'s> Repair<'s> {
         });
     }
 
-    /// Keeps what was found in the last copy. What is wrong in several places is said once.
-    fn take(&mut self, mut found: Findings) {
+    /// Records the findings of a pass and applies its edits. Mistakes with the same cause are reported once.
+    fn apply_findings(&mut self, mut found: Findings) {
         let mut flaws: Vec<(Cause, Span, BTreeSet<u32>)> = Vec::new();
-        for (cause, place) in found.causes {
-            self.is_sure &= cause.is_harmless();
-            let span = copy::original(&self.copies, Span::from_range(&place));
+        for (cause, range) in found.causes {
+            self.is_reliable &= cause.is_unambiguous();
+            let span = copy::original_span(&self.copies, Span::from_range(&range));
             let line = self.source.position(span.start()).line;
             let same =
                 |(other, ..): &&mut (Cause, _, _)| discriminant(other) == discriminant(&cause);
@@ -85,20 +89,20 @@ impl<'s> Repair<'s> {
             }
         }
         let flaws = flaws.into_iter().map(|(cause, span, lines)| SyntaxError {
-            message: cause.message() + &others(&lines),
+            message: cause.message() + &other_lines_suffix(&lines),
             help: cause.help().to_owned(),
             span,
         });
         self.flaws.extend(flaws);
         if !found.edits.is_empty() {
             found.edits.sort_by_key(|edit| edit.span);
-            self.copies.push(Copy::new(self.text(), &found.edits));
+            self.copies.push(EditedCopy::new(self.text(), &found.edits));
         }
     }
 }
 
-/// The lines behind the first, for the end of a message.
-fn others(lines: &BTreeSet<u32>) -> String {
+/// Formats all lines but the first as a message suffix, such as " (also in line 7)".
+fn other_lines_suffix(lines: &BTreeSet<u32>) -> String {
     const SHOWN: usize = 4;
     let others: Vec<String> = lines.iter().skip(1).map(u32::to_string).collect();
     match &others[..] {

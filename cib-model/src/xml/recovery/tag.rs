@@ -1,65 +1,67 @@
-//! A start tag as people write it.
+//! Scans start tags, tolerating common mistakes.
 
 use crate::xml::BLANKS;
 use crate::xml::recovery::cause::Cause;
 use crate::xml::recovery::quoted;
 use crate::xml::recovery::reader::Reader;
-use crate::xml::recovery::words::{is_odd_blank, word};
+use crate::xml::recovery::words::{is_special_space, name_length};
 
-/// How a start tag ends.
-pub(super) enum End {
-    /// The element has an end tag.
+/// The way in which a start tag ends.
+pub(super) enum TagEnd {
+    /// With `>`, so that an end tag must follow.
     Open,
     Empty,
-    /// The text ends before.
-    CutOff,
+    /// The text ends inside the tag.
+    Truncated,
 }
 
-/// Reads a start tag up to its `>`. None where nobody can say what was meant.
-pub(super) fn read(reader: &mut Reader<'_>) -> Option<End> {
+/// Scans a start tag up to its `>`. Returns `None` if its meaning cannot be determined.
+pub(super) fn read(reader: &mut Reader<'_>) -> Option<TagEnd> {
     let start = reader.at;
     reader.at += 1;
-    let name = word(reader.rest());
+    let name = name_length(reader.rest());
     if name == 0 {
         return None;
     }
     reader.at += name;
-    // Behind a value without quotes, the next words may belong to it.
-    let mut is_torn = false;
+    // Words after an unquoted value may be part of that value.
+    let mut follows_unquoted_value = false;
     loop {
-        let has_blank = blanks(reader);
+        let has_blank = skip_whitespace(reader);
         match reader.rest().chars().next() {
-            None => return Some(End::CutOff),
+            None => return Some(TagEnd::Truncated),
             Some('>') => {
                 reader.at += 1;
-                return Some(End::Open);
+                return Some(TagEnd::Open);
             }
             Some('/') => {
                 reader.rest().strip_prefix("/>")?;
                 reader.at += "/>".len();
-                return Some(End::Empty);
+                return Some(TagEnd::Empty);
             }
             Some('<') => {
-                reader.found.note(Cause::OpenTag, start..start + 1 + name);
+                reader
+                    .found
+                    .report(Cause::UnclosedTag, start..start + 1 + name);
                 return None;
             }
             Some(_) => {}
         }
         let start = reader.at;
-        let length = word(reader.rest());
+        let length = name_length(reader.rest());
         if length == 0 {
             return None;
         }
         let name = start..start + length;
         if !has_blank {
             reader.found.replace(&(start..start), " ");
-            reader.found.note(Cause::MissingBlank, name.clone());
+            reader.found.report(Cause::MissingSpace, name.clone());
         }
         reader.at += length;
-        blanks(reader);
+        skip_whitespace(reader);
         if reader.rest().starts_with(['"', '\'']) {
             let quote = reader.at..reader.at + 1;
-            let is_value = quoted::is_whole(reader.rest());
+            let is_value = quoted::is_complete_value(reader.rest());
             let cause = if is_value {
                 Cause::NoEquals
             } else {
@@ -67,33 +69,35 @@ pub(super) fn read(reader: &mut Reader<'_>) -> Option<End> {
             };
             reader
                 .found
-                .note(cause, if is_value { name } else { quote });
+                .report(cause, if is_value { name } else { quote });
             return None;
         }
         if !reader.rest().starts_with('=') {
-            if !is_torn {
-                reader.found.note(Cause::NoValue, name);
+            if !follows_unquoted_value {
+                reader.found.report(Cause::NoValue, name);
             }
-            is_torn = true;
+            follows_unquoted_value = true;
             continue;
         }
         reader.at += 1;
-        blanks(reader);
-        is_torn = !quoted::read(reader)?;
+        skip_whitespace(reader);
+        follows_unquoted_value = !quoted::read(reader)?;
     }
 }
 
-/// Skips blanks, and says whether there were any.
-fn blanks(reader: &mut Reader<'_>) -> bool {
+/// Skips whitespace, correcting special spaces. Returns whether there was any.
+fn skip_whitespace(reader: &mut Reader<'_>) -> bool {
     let start = reader.at;
     while let Some(c) = reader.rest().chars().next() {
-        let place = reader.at..reader.at + c.len_utf8();
-        if is_odd_blank(c) {
-            reader.found.mend(Cause::OddBlank(c), place.clone(), " ");
+        let range = reader.at..reader.at + c.len_utf8();
+        if is_special_space(c) {
+            reader
+                .found
+                .report_and_replace(Cause::SpecialSpace(c), range.clone(), " ");
         } else if !BLANKS.contains(&c) {
             break;
         }
-        reader.at = place.end;
+        reader.at = range.end;
     }
     reader.at > start
 }

@@ -1,4 +1,4 @@
-//! What was done to a text as a whole on its way: colours, escapes, and marks at the start of each line.
+//! Undoes changes that affect a whole pasted text: color codes, HTML escapes and line prefixes.
 
 use std::ops::Range;
 
@@ -6,8 +6,8 @@ use crate::xml::recovery::cause::Cause;
 use crate::xml::recovery::findings::Findings;
 use crate::xml::root::{is_root, start_of_root};
 
-/// Colour codes of a terminal, which stand in what `script` or a pager wrote.
-pub(super) fn colours(text: &str) -> Findings {
+/// Removes terminal color codes, as found in the output of `script` or a pager.
+pub(super) fn strip_color_codes(text: &str) -> Findings {
     let mut found = Findings::default();
     for (start, _) in text.match_indices('\u{1b}') {
         let code = &text[start + 1..];
@@ -23,14 +23,14 @@ pub(super) fn colours(text: &str) -> Findings {
                 .map(|last| 1 + last.len_utf8())
         };
         if let Some(length) = length {
-            found.mend(Cause::Colours, start..start + 1 + length, "");
+            found.report_and_replace(Cause::ColorCodes, start..start + 1 + length, "");
         }
     }
     found
 }
 
-/// `&lt;cib&gt;`, as the source of a web page has it.
-pub(super) fn escapes(text: &str) -> Findings {
+/// Unescapes a document written as `&lt;cib&gt;`, as in the source of a web page.
+pub(super) fn unescape_html(text: &str) -> Findings {
     const ESCAPES: [(&str, &str); 7] = [
         ("&lt;", "<"),
         ("&gt;", ">"),
@@ -54,7 +54,7 @@ pub(super) fn escapes(text: &str) -> Findings {
     let Some((start, lt)) = escaped else {
         return found;
     };
-    found.note(Cause::Escaped, start..start + lt.len());
+    found.report(Cause::Escaped, start..start + lt.len());
     for (at, _) in text.match_indices('&') {
         let escape = ESCAPES
             .iter()
@@ -66,15 +66,15 @@ pub(super) fn escapes(text: &str) -> Findings {
     found
 }
 
-/// Numbers before all lines, as `cat -n` and web pages put them there, or `>` as in quoted mail.
-pub(super) fn prefixes(text: &str) -> Findings {
+/// Removes line numbers, as added by `cat -n` or web pages, and the `>` prefixes of quoted mail.
+pub(super) fn strip_line_prefixes(text: &str) -> Findings {
     let Some(root) = start_of_root(text) else {
         return Findings::default();
     };
     let line = text[..root].rfind('\n').map_or(0, |end| end + 1);
     let before = text[line..root].trim();
     let kind = if !before.is_empty() && before.chars().all(|c| matches!(c, '>' | ' ')) {
-        Cause::QuoteMarks
+        Cause::MailQuotePrefix
     } else if before.starts_with(|c: char| c.is_ascii_digit()) {
         Cause::LineNumbers
     } else {
@@ -82,9 +82,9 @@ pub(super) fn prefixes(text: &str) -> Findings {
     };
     let mut found = Findings::default();
     let mut last = None;
-    for (start, line) in lines(text) {
+    for (start, line) in lines_with_offsets(text) {
         let mark = match kind {
-            Cause::QuoteMarks => quote_marks(line).map(|length| (length, None)),
+            Cause::MailQuotePrefix => mail_prefix_length(line).map(|length| (length, None)),
             _ => line_number(line).map(|(length, number)| (length, Some(number))),
         };
         let follows = match (last, mark) {
@@ -92,7 +92,7 @@ pub(super) fn prefixes(text: &str) -> Findings {
             (_, mark) => mark.is_some(),
         };
         if !follows {
-            // The text around the document has no such marks, or others.
+            // Text around the document may have no prefixes, or different ones.
             if start >= root {
                 break;
             }
@@ -104,22 +104,22 @@ pub(super) fn prefixes(text: &str) -> Findings {
         }
     }
     let places = || found.edits.iter().map(|edit| edit.span.range());
-    let is_marked = |place: Range<usize>| {
-        place.start == line
+    let is_marked = |range: Range<usize>| {
+        range.start == line
             && text
-                .get(place.end..root)
+                .get(range.end..root)
                 .is_some_and(|rest| rest.trim().is_empty())
     };
-    // One mark before one line is only a text before the document.
+    // A prefix on a single line is treated as text before the document.
     if found.edits.len() < 2 || !places().any(is_marked) {
         return Findings::default();
     }
     let first = places().next().unwrap_or_default();
-    found.note(kind, first);
+    found.report(kind, first);
     found
 }
 
-fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
+fn lines_with_offsets(text: &str) -> impl Iterator<Item = (usize, &str)> {
     let mut start = 0;
     text.split_inclusive('\n').map(move |line| {
         let at = start;
@@ -128,14 +128,14 @@ fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
     })
 }
 
-fn quote_marks(line: &str) -> Option<usize> {
+fn mail_prefix_length(line: &str) -> Option<usize> {
     let rest = line.trim_start_matches(['>', ' ']);
     let marks = &line[..line.len() - rest.len()];
     let last = marks.rfind('>')?;
     Some(last + 1)
 }
 
-/// The length of a number before a line, and the number.
+/// Parses a line number prefix, and returns its length and value.
 fn line_number(line: &str) -> Option<(usize, u32)> {
     let rest = line.trim_start_matches([' ', '\t']);
     let digits = rest

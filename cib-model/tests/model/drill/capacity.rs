@@ -1,11 +1,11 @@
-//! Clusters that place resources by what they need.
+//! Tests of utilization-based placement.
 
 use cib_model::drill::Drill;
 use cib_model::{Cluster, SourceFile, parse};
 
-use super::{fails, told};
+use super::{fails, format_placement};
 
-/// Three nodes with room for one group each. Two groups run, and would like to stay.
+/// Three nodes with capacity for one group each, and two running groups that prefer to stay.
 const CLUSTER: &str = r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
 <crm_config><cluster_property_set id="o"><nvpair id="o-f" name="stonith-enabled" value="false"/>
 <nvpair id="o-p" name="placement-strategy" value="utilization"/></cluster_property_set></crm_config>
@@ -22,15 +22,15 @@ const CLUSTER: &str = r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoc
 <rsc_defaults><meta_attributes id="d"><nvpair id="d-s" name="resource-stickiness" value="INFINITY"/></meta_attributes></rsc_defaults>
 </configuration><status/></cib>"#;
 
-/// The group that has to move takes the free node, and not that of the other (`crm_simulate`).
+/// The failed group moves to the free node and does not displace the other group (checked with `crm_simulate`).
 #[test]
-fn a_group_that_fails_displaces_no_other() {
+fn failed_group_does_not_displace_another() {
     let source = SourceFile::new("cib.xml", CLUSTER);
     let parsed = parse(&source).unwrap();
     let cluster = Cluster::new(&parsed, None);
     let drill = Drill::new(&cluster);
     for member in ["a", "b"] {
         let after = drill.placement_after(&fails(member, "n1")).unwrap();
-        assert_eq!(told(&after), "a n3, b n3, c n2", "{member}");
+        assert_eq!(format_placement(&after), "a n3, b n3, c n2", "{member}");
     }
 }

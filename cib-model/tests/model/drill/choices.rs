@@ -1,9 +1,9 @@
-//! Where the agent of a promotable clone may decide otherwise.
+//! Tests of outcomes that depend on the promotion scores that an agent sets.
 
 use cib_model::drill::{Drill, Event};
 use cib_model::{Cluster, SourceFile, parse};
 
-/// Two nodes with a database, and its address tied to the promoted instance by a score.
+/// Builds a two-node cluster whose IP address is colocated with the promoted database at `score`.
 fn document(score: &str) -> String {
     format!(
         r#"<cib validate-with="pacemaker-3.9"><configuration><crm_config><cluster_property_set id="o"><nvpair id="o-s" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
@@ -15,10 +15,11 @@ fn document(score: &str) -> String {
     )
 }
 
-/// SAP's agent says 150 for the primary and 100 for the secondary. `crm_simulate` with these scores leaves the database where it is
-/// when an address fails that is tied to it by 30, and moves it for one that is tied by 2000; with 10 and 5 it always moves.
+/// SAP's agent sets the promotion scores 150 for the primary and 100 for the secondary. With these, `crm_simulate`
+/// keeps the database in place when an address colocated at 30 fails, and moves it at 2000. With the scores 10 and 5 it
+/// always moves.
 #[test]
-fn an_agent_may_outweigh_a_weak_colocation_and_not_a_strong_one() {
+fn promotion_score_outweighs_only_weak_colocation() {
     for (score, can_stay) in [("30", true), ("2000", false), ("INFINITY", false)] {
         let source = SourceFile::new("cib.xml", document(score));
         let parsed = parse(&source).unwrap();
@@ -43,15 +44,16 @@ fn an_agent_may_outweigh_a_weak_colocation_and_not_a_strong_one() {
             &[]
         };
         assert_eq!(choices, expected, "{score}");
-        // The instance that is left is the only one.
+        // After a node failure, only one instance is left to promote.
         assert!(drill.play(&Event::NodeFails(there)).alternatives.is_empty());
     }
 }
 
-/// An address, what uses it, and a file system that needs the database and the address. DRBD's agent says 10000 for both replicas:
-/// then `crm_simulate` moves everything when the file system fails. With 10 and 5, the others hold the database where it is.
+/// The cluster has an IP address, a resource that uses it, and a file system that needs the database and the address.
+/// DRBD's agent sets the score 10000 for both replicas, so `crm_simulate` moves everything when the file system fails.
+/// With the scores 10 and 5, the other resources keep the database in place.
 #[test]
-fn an_agent_may_save_what_runs_nowhere() {
+fn other_promotion_scores_can_rescue_stopped_resource() {
     let primitive = |id: &str| {
         format!(r#"<primitive id="{id}" class="ocf" provider="pacemaker" type="Dummy"/>"#)
     };
@@ -88,7 +90,7 @@ fn an_agent_may_save_what_runs_nowhere() {
 }
 
 #[test]
-fn a_result_is_not_known_where_other_scores_change_it() {
+fn outcome_is_unknown_if_promotion_scores_matter() {
     for (score, is_known) in [("30", false), ("2000", true), ("INFINITY", true)] {
         let source = SourceFile::new("cib.xml", document(score));
         let parsed = parse(&source).unwrap();
@@ -104,7 +106,7 @@ fn a_result_is_not_known_where_other_scores_change_it() {
     }
 }
 
-/// As `crm_simulate --show-scores` of Pacemaker 2.1.5 has it.
+/// Matches `crm_simulate --show-scores` of Pacemaker 2.1.5.
 #[test]
 fn a_negative_stickiness_is_ignored() {
     let start = |stickiness| {

@@ -1,10 +1,9 @@
-//! Decisions about instances of clones, and about what colocations say of them; each with what `crm_simulate` (Pacemaker 2.1.5)
-//! makes of it.
+//! Tests of clone instance placement and colocations, with expected results from `crm_simulate` (Pacemaker 2.1.5).
 
 use cib_model::drill::{Drill, Event};
 use cib_model::{Cluster, SourceFile, parse};
 
-use super::{Case, document, fails, told};
+use super::{Case, document, fails, format_placement};
 
 pub(super) const CASES: &[Case] = &[
     Case {
@@ -172,7 +171,7 @@ pub(super) const CASES: &[Case] = &[
 ];
 
 #[test]
-fn what_is_lost_with_its_node_runs_until_that_is_fenced() {
+fn resource_on_lost_node_is_active_until_fenced() {
     let mut cases = CASES.iter();
     let case = cases.find(|it| it.constraints.contains("influence"));
     let text = document(case.unwrap())
@@ -192,5 +191,5 @@ fn what_is_lost_with_its_node_runs_until_that_is_fenced() {
     let parsed = parse(&source).unwrap();
     let cluster = Cluster::new(&parsed, None);
     let after = Drill::new(&cluster).play(&Event::NodeFails("n2")).after;
-    assert_eq!(told(&after.unwrap()), "db n1, f n3, tool n3");
+    assert_eq!(format_placement(&after.unwrap()), "db n1, f n3, tool n3");
 }

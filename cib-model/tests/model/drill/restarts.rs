@@ -1,13 +1,14 @@
-//! What is stopped and started again where it runs.
+//! Tests of resources that restart without moving.
 
 use cib_model::drill::{Drill, Event};
 use cib_model::{Cluster, SourceFile, parse};
 
 use super::fails;
 
-/// A database on either node, its mount, and what waits for the mount: what restarts after each event (`crm_simulate`).
+/// Checks which resources restart after each event, for a database, a mount that stops after it, and an application
+/// ordered after the mount (checked with `crm_simulate`).
 #[test]
-fn a_stop_after_another_restarts_what_could_stay() {
+fn order_constraint_restarts_dependents_in_place() {
     let dummy = |id: &str| {
         format!(r#"<primitive id="{id}" class="ocf" provider="heartbeat" type="Dummy"/>"#)
     };
@@ -32,7 +33,7 @@ fn a_stop_after_another_restarts_what_could_stay() {
     let drill = Drill::new(&cluster);
     for (event, restarted) in [
         (fails("db", "n1"), &["app", "mount"][..]),
-        // Nobody fences: nothing is stopped.
+        // Without fencing, nothing is stopped.
         (Event::NodeFails("n1"), &[]),
         (Event::NodeReturns("n1"), &["app", "mount"]),
         (fails("app", "n2"), &[]),
@@ -41,9 +42,10 @@ fn a_stop_after_another_restarts_what_could_stay() {
     }
 }
 
-/// A service after a clone of two instances: it restarts when one starts on its node, as `crm_simulate` has it.
+/// A service ordered after a clone with two instances restarts only if an instance starts on its own node (checked with
+/// `crm_simulate`).
 #[test]
-fn only_an_instance_on_its_own_node_restarts_what_waits_for_a_clone() {
+fn only_local_clone_instance_restarts_dependent() {
     let cluster = |prefers: &str| {
         format!(
             r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_config><cluster_property_set id="o"><nvpair id="o-s" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
@@ -52,7 +54,7 @@ fn only_an_instance_on_its_own_node_restarts_what_waits_for_a_clone() {
         )
     };
     for (node, event, reason) in [
-        // The instance of the lost node moves to that of the service.
+        // The instance from the lost node moves to the service's node.
         (
             "n3",
             Event::NodeFails("n1"),

@@ -1,22 +1,25 @@
-//! From which status sections the drill starts, and what runs then by `crm_simulate` (Pacemaker 2.1.5).
+//! Tests of the drill's initial state for various status sections, with expected results from `crm_simulate` (Pacemaker
+//! 2.1.5).
 
 use std::fmt::Write as _;
 
 use cib_model::drill::{Drill, Event};
 use cib_model::{Cluster, SourceFile, parse};
 
-use super::told;
+use super::format_placement;
 
-/// A cluster of two nodes that somebody asked for its status.
+/// A two-node test cluster with a status section.
 struct Case {
     name: &'static str,
     options: &'static str,
-    /// Primitives are Dummies; `<remote` is a connection to a remote node, and `<device` can fence all.
+    /// The resources as XML. Primitives get the agent `Dummy`, `<remote` is a remote connection, and `<device` is a
+    /// fence device for all nodes.
     resources: &'static str,
     constraints: &'static str,
-    /// Each node, how it is, and what it ran last: `*` is promoted, `!` failed its monitor, and `?` did not stop.
+    /// Each node with its state and the resources that it last ran. `*` means promoted, `!` a failed monitor, and `?` a
+    /// failed stop.
     states: &'static [(&'static str, State, &'static str)],
-    /// What runs when the cluster has nothing more to do, or why nobody can tell.
+    /// The placement once the cluster is idle, or the reason why it cannot be determined.
     expected: Result<&'static str, &'static str>,
 }
 
@@ -24,9 +27,9 @@ struct Case {
 enum State {
     Online,
     Joining,
-    /// Shut down in good order.
+    /// Shut down cleanly.
     Offline,
-    /// Gone without a word.
+    /// Left the cluster unexpectedly.
     Lost,
     Remote,
 }
@@ -214,7 +217,7 @@ const CASES: &[Case] = &[
     },
 ];
 
-fn state((node, state, ran): (&str, State, &str)) -> String {
+fn node_state_xml((node, state, ran): (&str, State, &str)) -> String {
     let mut resources = String::new();
     for ran in ran.split_whitespace() {
         let id = ran
@@ -263,7 +266,7 @@ fn document(case: &Case) -> String {
             "<remote ",
             r#"<primitive class="ocf" provider="pacemaker" type="remote" "#,
         );
-    let states: String = case.states.iter().map(|it| state(*it)).collect();
+    let states: String = case.states.iter().map(|it| node_state_xml(*it)).collect();
     format!(
         r#"<cib validate-with="pacemaker-3.9"><configuration><crm_config><cluster_property_set id="options">{}</cluster_property_set></crm_config>
 <nodes><node id="n1" uname="n1"/><node id="n2" uname="n2"/></nodes><resources>{resources}</resources>
@@ -273,7 +276,7 @@ fn document(case: &Case) -> String {
 }
 
 #[test]
-fn the_drill_starts_from_a_status_that_it_can_follow() {
+fn initial_placement_follows_status_section() {
     for case in CASES {
         let text = document(case);
         let source = SourceFile::new("cib.xml", text.as_str());
@@ -282,7 +285,9 @@ fn the_drill_starts_from_a_status_that_it_can_follow() {
         let drill = Drill::new(&cluster);
         let outcome = drill.play(&Event::NodeFails("n1"));
         match case.expected {
-            Ok(expected) => assert_eq!(told(&outcome.before), expected, "{}", case.name),
+            Ok(expected) => {
+                assert_eq!(format_placement(&outcome.before), expected, "{}", case.name)
+            }
             Err(reason) => assert_eq!(outcome.after.unwrap_err().reason, reason, "{}", case.name),
         }
     }
