@@ -1,8 +1,8 @@
-//! Findings that a team accepts: a first run that is clean, and what is new after it.
+//! Accepting findings with `init`, allows and baselines, so that later runs report only new ones.
 
 use serde_json::Value;
 
-use crate::place::{Place, Said};
+use crate::place::{RunResult, Sandbox};
 
 const CIB: &str = r#"<configuration>
   <crm_config>
@@ -27,8 +27,8 @@ subject = "*"
 reason = "lab cluster"
 "#;
 
-fn rules(said: &Said) -> Vec<&str> {
-    let rules = said.stdout.lines().filter_map(|line| {
+fn rules(result: &RunResult) -> Vec<&str> {
+    let rules = result.stdout.lines().filter_map(|line| {
         let (_, rest) = line.split_once('[')?;
         rest.split_once(']').map(|(rule, _)| rule)
     });
@@ -36,93 +36,103 @@ fn rules(said: &Said) -> Vec<&str> {
 }
 
 #[test]
-fn an_old_cluster_starts_clean_and_then_shows_what_is_new() {
-    let place = Place::new(&[("cib.xml", CIB.as_bytes())]);
-    let before = place.run(&["cib.xml", "--fail-on", "info"]);
+fn after_init_only_new_findings_are_reported() {
+    let sandbox = Sandbox::new(&[("cib.xml", CIB.as_bytes())]);
+    let before = sandbox.run(&["cib.xml", "--fail-on", "info"]);
     assert_eq!(before.code, 1);
-    let said = place.run(&["init", "cib.xml"]);
-    assert_eq!(said.code, 0, "{}", said.stderr);
-    let settings = place.read("cib-lint.toml");
+    let result = sandbox.run(&["init", "cib.xml"]);
+    assert_eq!(result.code, 0, "{}", result.stderr);
+    let settings = sandbox.read("cib-lint.toml");
     assert_eq!(settings.matches("[[allow]]").count(), rules(&before).len());
 
-    let said = place.run(&["cib.xml"]);
-    assert_eq!(said.code, 2);
+    let result = sandbox.run(&["cib.xml"]);
+    assert_eq!(result.code, 2);
     assert!(
-        said.stderr.ends_with("write why this is accepted\n"),
+        result.stderr.ends_with("write why this is accepted\n"),
         "{}",
-        said.stderr
+        result.stderr
     );
 
     let reasoned = settings.replace("reason = \"\"", "reason = \"as it was\"");
-    std::fs::write(place.path("cib-lint.toml"), reasoned).unwrap();
-    let said = place.run(&["cib.xml", "--fail-on", "info"]);
-    assert_eq!((said.code, &*said.stdout, &*said.stderr), (0, "", ""));
+    std::fs::write(sandbox.path("cib-lint.toml"), reasoned).unwrap();
+    let result = sandbox.run(&["cib.xml", "--fail-on", "info"]);
+    assert_eq!((result.code, &*result.stdout, &*result.stderr), (0, "", ""));
 
     let changed = CIB.replace("uname=\"node2\"", "uname=\"node1\"");
-    std::fs::write(place.path("cib.xml"), changed).unwrap();
-    let said = place.run(&["cib.xml"]);
-    assert_eq!((said.code, rules(&said)), (1, vec!["node-name-repeated"]));
+    std::fs::write(sandbox.path("cib.xml"), changed).unwrap();
+    let result = sandbox.run(&["cib.xml"]);
+    assert_eq!(
+        (result.code, rules(&result)),
+        (1, vec!["node-name-repeated"])
+    );
 
-    // Somebody's reasons are not overwritten.
-    let said = place.run(&["init", "cib.xml"]);
-    assert_eq!(said.code, 2);
-    assert!(said.stderr.contains("already exists"), "{}", said.stderr);
+    // `init` does not overwrite existing reasons.
+    let result = sandbox.run(&["init", "cib.xml"]);
+    assert_eq!(result.code, 2);
+    assert!(
+        result.stderr.contains("already exists"),
+        "{}",
+        result.stderr
+    );
 }
 
 #[test]
-fn a_setting_that_accepts_nothing_is_reported_in_its_file() {
+fn unused_allow_is_reported_in_settings_file() {
     let files = [
         ("cib.xml", b"<nodes/>\n".as_slice()),
         ("cib-lint.toml", FENCING_OFF.as_bytes()),
     ];
-    let said = Place::new(&files).run(&["cib.xml", "--fail-on", "info"]);
+    let result = Sandbox::new(&files).run(&["cib.xml", "--fail-on", "info"]);
     let expected = "cib-lint.toml:2:8: info[allow-without-effect] the setting allows `fencing-disabled` for `*`, but there is \
                     no such problem\n";
-    assert_eq!((said.code, &*said.stdout), (1, expected));
-    // The rule did not run, so nobody knows.
-    let said = Place::new(&files).run(&[
+    assert_eq!((result.code, &*result.stdout), (1, expected));
+    // The rule did not run, so it is unknown whether the allow is needed.
+    let result = Sandbox::new(&files).run(&[
         "cib.xml",
         "--fail-on",
         "info",
         "--ignore",
         "fencing-disabled",
     ]);
-    assert_eq!((said.code, &*said.stdout), (0, ""));
+    assert_eq!((result.code, &*result.stdout), (0, ""));
 }
 
 #[test]
-fn a_comment_accepts_what_is_in_the_next_element() {
+fn allow_comment_applies_to_next_element() {
     let allow = "<!-- cib-lint: allow(resource-without-monitor) a batch job -->\n    ";
     let before = "<primitive id=\"batch\"";
     let text = CIB.replace(before, &format!("{allow}{before}"));
-    let place = Place::new(&[("cib.xml", text.as_bytes())]);
-    let said = place.run(&[
+    let sandbox = Sandbox::new(&[("cib.xml", text.as_bytes())]);
+    let result = sandbox.run(&[
         "cib.xml",
         "--select",
         "resource-without-monitor",
         "--fail-on",
         "info",
     ]);
-    assert_eq!(said.stdout.lines().count(), 1, "{}", said.stdout);
-    assert!(said.stdout.contains("`web`"), "{}", said.stdout);
+    assert_eq!(result.stdout.lines().count(), 1, "{}", result.stdout);
+    assert!(result.stdout.contains("`web`"), "{}", result.stdout);
 
     let unused = text.replace("type=\"Dummy\"/>", "type=\"Dummy\"><operations><op id=\"m\" name=\"monitor\" interval=\"10s\"/></operations></primitive>");
-    let place = Place::new(&[("cib.xml", unused.as_bytes())]);
+    let sandbox = Sandbox::new(&[("cib.xml", unused.as_bytes())]);
     let select = "resource-without-monitor,allow-without-effect";
-    let said = place.run(&["cib.xml", "--select", select]);
-    assert_eq!((said.code, rules(&said)), (1, vec!["allow-without-effect"]));
+    let result = sandbox.run(&["cib.xml", "--select", select]);
+    assert_eq!(
+        (result.code, rules(&result)),
+        (1, vec!["allow-without-effect"])
+    );
 }
 
 #[test]
-fn reports_for_programs_keep_accepted_findings_apart() {
+fn json_and_sarif_list_allowed_findings_separately() {
     let files = [
         ("cib.xml", CIB.as_bytes()),
         ("cib-lint.toml", FENCING_OFF.as_bytes()),
     ];
-    let place = Place::new(&files);
+    let sandbox = Sandbox::new(&files);
     let json = |args: &[&str]| -> Value {
-        let said = place.run(&[&["cib.xml", "--select", "fencing-disabled"], args].concat());
-        serde_json::from_str(&said.stdout).unwrap()
+        let result = sandbox.run(&[&["cib.xml", "--select", "fencing-disabled"], args].concat());
+        serde_json::from_str(&result.stdout).unwrap()
     };
     let report = json(&["--format", "json"]);
     assert_eq!(report["findings"].as_array().unwrap().len(), 0);
@@ -138,80 +148,84 @@ fn reports_for_programs_keep_accepted_findings_apart() {
 }
 
 #[test]
-fn a_baseline_leaves_only_what_is_new() {
-    let place = Place::new(&[("old.xml", CIB.as_bytes())]);
-    let report = place.run(&["old.xml", "--format", "json"]);
-    std::fs::write(place.path("report.json"), report.stdout).unwrap();
-    // Lines move, and elements are sorted.
+fn baseline_hides_known_findings() {
+    let sandbox = Sandbox::new(&[("old.xml", CIB.as_bytes())]);
+    let report = sandbox.run(&["old.xml", "--format", "json"]);
+    std::fs::write(sandbox.path("report.json"), report.stdout).unwrap();
+    // The baseline still matches after lines move and elements are reordered.
     let batch =
         "    <primitive id=\"batch\" class=\"ocf\" provider=\"pacemaker\" type=\"Dummy\"/>\n";
     let moved = CIB
         .replace(batch, "")
         .replace("  </resources>", &format!("\n\n{batch}  </resources>"));
-    std::fs::write(place.path("cib.xml"), &moved).unwrap();
+    std::fs::write(sandbox.path("cib.xml"), &moved).unwrap();
     for baseline in ["report.json", "old.xml"] {
-        let said = place.run(&["cib.xml", "--baseline", baseline, "--fail-on", "info"]);
-        assert_eq!((said.code, &*said.stdout), (0, ""), "{baseline}");
+        let result = sandbox.run(&["cib.xml", "--baseline", baseline, "--fail-on", "info"]);
+        assert_eq!((result.code, &*result.stdout), (0, ""), "{baseline}");
     }
     let worse = moved.replace("uname=\"node2\"", "uname=\"node1\"");
-    std::fs::write(place.path("cib.xml"), worse).unwrap();
+    std::fs::write(sandbox.path("cib.xml"), worse).unwrap();
     for baseline in ["report.json", "old.xml"] {
-        let said = place.run(&["cib.xml", "--baseline", baseline]);
-        assert_eq!((said.code, rules(&said)), (1, vec!["node-name-repeated"]));
+        let result = sandbox.run(&["cib.xml", "--baseline", baseline]);
+        assert_eq!(
+            (result.code, rules(&result)),
+            (1, vec!["node-name-repeated"])
+        );
     }
-    // So do settings without effect.
+    // A baseline also covers findings about unused allows.
     std::fs::write(
-        place.path("cib-lint.toml"),
+        sandbox.path("cib-lint.toml"),
         FENCING_OFF.replace("fencing-disabled", "fence-race"),
     )
     .unwrap();
-    let report = place.run(&["cib.xml", "--format", "json"]);
-    std::fs::write(place.path("report.json"), report.stdout).unwrap();
-    let said = place.run(&["cib.xml", "--baseline", "report.json", "--fail-on", "info"]);
-    assert_eq!((said.code, &*said.stdout), (0, ""));
-    std::fs::write(place.path("report.json"), "{}").unwrap();
-    let said = place.run(&["cib.xml", "--baseline", "report.json"]);
-    assert_eq!(said.code, 2);
+    let report = sandbox.run(&["cib.xml", "--format", "json"]);
+    std::fs::write(sandbox.path("report.json"), report.stdout).unwrap();
+    let result = sandbox.run(&["cib.xml", "--baseline", "report.json", "--fail-on", "info"]);
+    assert_eq!((result.code, &*result.stdout), (0, ""));
+    std::fs::write(sandbox.path("report.json"), "{}").unwrap();
+    let result = sandbox.run(&["cib.xml", "--baseline", "report.json"]);
+    assert_eq!(result.code, 2);
     assert!(
-        said.stderr
+        result
+            .stderr
             .contains("the baseline report.json is not a JSON report of cib-lint"),
         "{}",
-        said.stderr
+        result.stderr
     );
 }
 
 #[test]
-fn what_is_wrong_with_a_comment_is_a_finding_like_others() {
+fn findings_about_allow_comments_are_configurable() {
     let text = CIB.replace(
         "<nodes>",
         "<!-- cib-lint: allow(fence-race) old -->\n  <nodes>",
     );
-    let place = Place::new(&[("cib.xml", text.as_bytes())]);
-    let said = place.run(&["cib.xml", "--severity", "allow-without-effect=info"]);
+    let sandbox = Sandbox::new(&[("cib.xml", text.as_bytes())]);
+    let result = sandbox.run(&["cib.xml", "--severity", "allow-without-effect=info"]);
     assert!(
-        said.stdout.contains(" info[allow-without-effect] "),
+        result.stdout.contains(" info[allow-without-effect] "),
         "{}",
-        said.stdout
+        result.stdout
     );
-    assert_eq!(place.run(&["init", "cib.xml"]).code, 0);
-    let settings = place.read("cib-lint.toml");
+    assert_eq!(sandbox.run(&["init", "cib.xml"]).code, 0);
+    let settings = sandbox.read("cib-lint.toml");
     let reasoned = settings.replace("reason = \"\"", "reason = \"as it was\"");
-    std::fs::write(place.path("cib-lint.toml"), reasoned).unwrap();
-    let said = place.run(&["cib.xml", "--fail-on", "info"]);
-    assert_eq!((said.code, &*said.stdout), (0, ""));
+    std::fs::write(sandbox.path("cib-lint.toml"), reasoned).unwrap();
+    let result = sandbox.run(&["cib.xml", "--fail-on", "info"]);
+    assert_eq!((result.code, &*result.stdout), (0, ""));
 }
 
 #[test]
-fn a_file_that_cannot_be_read_is_not_accepted() {
-    let place = Place::new(&[("cib.xml", crate::BROKEN.as_bytes())]);
-    let said = place.run(&["init", "cib.xml"]);
+fn init_refuses_malformed_xml() {
+    let sandbox = Sandbox::new(&[("cib.xml", crate::BROKEN.as_bytes())]);
+    let result = sandbox.run(&["init", "cib.xml"]);
     let expected = "cib-lint: cannot accept `xml-syntax` in cib.xml: correct the file first; `cib-lint cib.xml` shows where\n";
-    assert_eq!((said.code, &*said.stderr), (2, expected));
-    assert_eq!(place.names(), ["cib.xml"]);
+    assert_eq!((result.code, &*result.stderr), (2, expected));
+    assert_eq!(sandbox.names(), ["cib.xml"]);
 }
 
 #[test]
-fn no_report_has_the_passwords_of_a_reason() {
+fn redacts_passwords_in_allow_reasons() {
     const DEVICE: &str = r#"<primitive id="f" class="stonith" type="fence_ipmilan">
       <instance_attributes id="f-i"><nvpair id="f-p" name="password" value="Zebra77"/></instance_attributes>
     </primitive>"#;
@@ -226,24 +240,24 @@ fn no_report_has_the_passwords_of_a_reason() {
             &format!("{comment}<primitive id=\"batch\""),
         );
     let settings = FENCING_OFF.replace("lab cluster", "log in as root, Zebra77");
-    let place = Place::new(&[
+    let sandbox = Sandbox::new(&[
         ("cib.xml", text.as_bytes()),
         ("cib-lint.toml", settings.as_bytes()),
     ]);
     for format in ["json", "sarif"] {
-        let said = place.run(&["cib.xml", "--format", format]);
+        let result = sandbox.run(&["cib.xml", "--format", format]);
         assert!(
-            said.stdout.contains("log in as root, ****"),
+            result.stdout.contains("log in as root, ****"),
             "{}",
-            said.stdout
+            result.stdout
         );
         assert!(
-            said.stdout.contains("log in with password=***"),
+            result.stdout.contains("log in with password=***"),
             "{}",
-            said.stdout
+            result.stdout
         );
         assert!(
-            !said.stdout.contains("Zebra77") && !said.stdout.contains("Lion88"),
+            !result.stdout.contains("Zebra77") && !result.stdout.contains("Lion88"),
             "{format}"
         );
     }
@@ -262,68 +276,72 @@ fn accepted_findings_are_not_fixed() {
     let text = format!("<resources>\n{first}{comment}{second}{third}</resources>\n");
     let settings = FENCING_OFF.replace("fencing-disabled", "hostlist-duplicate");
     let settings = settings.replace('*', "a");
-    let place = Place::new(&[
+    let sandbox = Sandbox::new(&[
         ("cib.xml", text.as_bytes()),
         ("cib-lint.toml", settings.as_bytes()),
     ]);
-    place.run(&["cib.xml", "--fix"]);
+    sandbox.run(&["cib.xml", "--fix"]);
     let expected = text.replace(&third, &third.replace(", n1:vm1", ""));
-    assert_eq!(place.read("cib.xml"), expected);
+    assert_eq!(sandbox.read("cib.xml"), expected);
 }
 
 #[test]
-fn an_earlier_configuration_is_judged_with_the_same_other_files() {
+fn xml_baseline_is_linted_with_same_related_files() {
     let corosync = b"nodelist {\n  node {\n    name: node1\n    nodeid: 1\n  }\n}\n".as_slice();
-    let place = Place::new(&[
+    let sandbox = Sandbox::new(&[
         ("old.xml", CIB.as_bytes()),
         ("cib.xml", CIB.as_bytes()),
         ("corosync.conf", corosync),
     ]);
-    let said = place.run(&["cib.xml", "corosync.conf"]);
+    let result = sandbox.run(&["cib.xml", "corosync.conf"]);
     assert!(
-        rules(&said).contains(&"node-not-in-corosync"),
+        rules(&result).contains(&"node-not-in-corosync"),
         "{}",
-        said.stdout
+        result.stdout
     );
-    let said = place.run(&["cib.xml", "corosync.conf", "--baseline", "old.xml"]);
-    assert!(!said.stdout.contains("cib.xml:"), "{}", said.stdout);
+    let result = sandbox.run(&["cib.xml", "corosync.conf", "--baseline", "old.xml"]);
+    assert!(!result.stdout.contains("cib.xml:"), "{}", result.stdout);
 }
 
 #[test]
-fn a_baseline_that_is_something_else_is_an_error() {
-    let place = Place::new(&[
+fn rejects_baseline_of_unknown_format() {
+    let sandbox = Sandbox::new(&[
         ("cib.xml", CIB.as_bytes()),
         ("notes", b"as it was".as_slice()),
     ]);
-    let said = place.run(&["cib.xml", "--baseline", "notes"]);
+    let result = sandbox.run(&["cib.xml", "--baseline", "notes"]);
     let expected = "cib-lint: the baseline notes is neither a JSON report of cib-lint nor a cluster configuration\n";
-    assert_eq!((said.code, &*said.stdout, &*said.stderr), (2, "", expected));
+    assert_eq!(
+        (result.code, &*result.stdout, &*result.stderr),
+        (2, "", expected)
+    );
 }
 
 #[test]
-fn a_comment_may_have_a_colon_and_several_lines() {
+fn allow_comment_accepts_colon_and_line_breaks() {
     let comment = "<!--\n cib-lint: allow(resource-without-monitor): a batch\n  job -->";
     let text = CIB.replace(
         "<primitive id=\"batch\"",
         &format!("{comment}<primitive id=\"batch\""),
     );
-    let place = Place::new(&[("cib.xml", text.as_bytes())]);
-    let said = place.run(&["cib.xml", "--format", "json"]);
-    let report: Value = serde_json::from_str(&said.stdout).unwrap();
+    let sandbox = Sandbox::new(&[("cib.xml", text.as_bytes())]);
+    let result = sandbox.run(&["cib.xml", "--format", "json"]);
+    let report: Value = serde_json::from_str(&result.stdout).unwrap();
     assert_eq!(report["allowed"][0]["reason"], "a batch job");
     let text = text.replace("(resource-without-monitor)", "( )");
-    std::fs::write(place.path("cib.xml"), text).unwrap();
-    let said = place.run(&["cib.xml"]);
+    std::fs::write(sandbox.path("cib.xml"), text).unwrap();
+    let result = sandbox.run(&["cib.xml"]);
     assert!(
-        said.stdout
+        result
+            .stdout
             .contains("] cib-lint does not understand this comment\n"),
         "{}",
-        said.stdout
+        result.stdout
     );
 }
 
 #[test]
-fn a_known_finding_stays_known_when_there_are_fewer_like_it() {
+fn finding_stays_known_when_similar_ones_disappear() {
     let device = |node: &str| {
         format!(
             r#"<primitive id="f-{node}" class="stonith" type="fence_ipmilan"><instance_attributes id="p-{node}">
@@ -341,17 +359,17 @@ fn a_known_finding_stays_known_when_there_are_fewer_like_it() {
         )
     };
     let (old, new) = (cib(&["n1", "n2", "n3"]), cib(&["n1", "n2"]));
-    let place = Place::new(&[("old.xml", old.as_bytes()), ("cib.xml", new.as_bytes())]);
+    let sandbox = Sandbox::new(&[("old.xml", old.as_bytes()), ("cib.xml", new.as_bytes())]);
     let select = ["--select", "fenced-by-own-board-only", "--fail-on", "info"];
-    let run = |arguments: &[&str]| place.run(&[&["cib.xml"], &select[..], arguments].concat());
+    let run = |arguments: &[&str]| sandbox.run(&[&["cib.xml"], &select[..], arguments].concat());
     assert_eq!(run(&[]).code, 1);
-    let said = run(&["--baseline", "old.xml"]);
-    assert_eq!((said.code, &*said.stdout), (0, ""));
+    let result = run(&["--baseline", "old.xml"]);
+    assert_eq!((result.code, &*result.stdout), (0, ""));
 }
 
-/// GitHub takes two results with one fingerprint for the same, and would hide the open one.
+/// GitHub merges results that share a fingerprint, which would hide the open finding.
 #[test]
-fn an_accepted_finding_has_another_fingerprint_than_an_open_one() {
+fn allowed_and_open_findings_have_different_fingerprints() {
     let cib = r#"<resources>
   <primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2">
     <instance_attributes id="p">
@@ -363,18 +381,18 @@ fn an_accepted_finding_has_another_fingerprint_than_an_open_one() {
   </primitive>
 </resources>
 "#;
-    let place = Place::new(&[("cib.xml", cib.as_bytes())]);
-    let said = place.run(&[
+    let sandbox = Sandbox::new(&[("cib.xml", cib.as_bytes())]);
+    let result = sandbox.run(&[
         "cib.xml",
         "--select",
         "parameter-unknown",
         "--format",
         "sarif",
     ]);
-    let report: Value = serde_json::from_str(&said.stdout).unwrap();
+    let report: Value = serde_json::from_str(&result.stdout).unwrap();
     let results = report["runs"][0]["results"].as_array().unwrap();
     let [open, accepted] = &results[..] else {
-        panic!("{}", said.stdout);
+        panic!("{}", result.stdout);
     };
     assert_eq!(
         accepted["suppressions"][0]["justification"],

@@ -1,10 +1,10 @@
-//! The ways to call cib-lint that its rules name exist.
+//! Checks that the cib-lint commands and flags mentioned in rule texts exist.
 
 use cib_lint::Config;
 use cib_tests::run::Invocation;
 
 #[test]
-fn every_call_that_a_rule_names_is_one() {
+fn commands_mentioned_in_rules_exist() {
     let rules = Config::default().rules;
     let texts = rules.iter().flat_map(|rule| [rule.why, rule.remedy]);
     let pieces = texts.flat_map(|text| text.split('`').skip(1).step_by(2));

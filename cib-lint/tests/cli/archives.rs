@@ -1,4 +1,4 @@
-//! Archives of support tools: which files of them are judged, and what is said of the others.
+//! Archives from support tools: which members are checked, and what is reported about the others.
 
 mod bad;
 mod forms;
@@ -8,14 +8,14 @@ mod real;
 use std::fs;
 
 use layouts::{
-    SECRET, all, below, cib, corosync, crm_report, ha_text, hb_report, of_cluster, supportconfig,
-    tar,
+    SECRET, cib, corosync, crm_report, ha_text, hb_report, in_folder, sample_archives,
+    supportconfig, tar, with_cluster_name,
 };
 
 use crate::encodings::{bzip2, gzip};
-use crate::place::{Place, Said};
+use crate::place::{RunResult, Sandbox};
 
-/// What is found, without the names and lines.
+/// Returns the findings without their file names and positions.
 fn findings(stdout: &str) -> Vec<&str> {
     let findings = stdout.lines().filter_map(|line| {
         let (_, finding) = line.split_once(": ")?;
@@ -24,68 +24,68 @@ fn findings(stdout: &str) -> Vec<&str> {
     findings.collect()
 }
 
-/// What is found in the two files themselves.
-fn alone() -> Said {
+/// Lints the CIB and `corosync.conf` as plain files, for comparison with an archive.
+fn lint_plain_files() -> RunResult {
     let (cib, corosync) = (cib(5), corosync(3000));
-    Place::new(&[
+    Sandbox::new(&[
         ("cib.xml", cib.as_bytes()),
         ("corosync.conf", corosync.as_bytes()),
     ])
     .run(&["cib.xml", "corosync.conf"])
 }
 
-fn unpack(place: &Place, files: &layouts::Files) {
+fn unpack(sandbox: &Sandbox, files: &layouts::Files) {
     for (path, bytes) in files {
-        let path = place.path(path);
+        let path = sandbox.path(path);
         fs::create_dir_all(path.parent().unwrap()).unwrap();
         fs::write(path, bytes).unwrap();
     }
 }
 
 #[test]
-fn an_archive_of_each_kind_has_the_findings_of_its_files() {
-    let alone = alone();
+fn every_archive_kind_matches_its_plain_files() {
+    let alone = lint_plain_files();
     assert!(findings(&alone.stdout).len() > 5, "{}", alone.stdout);
-    for (name, bytes) in all() {
-        let place = Place::new(&[(name, &bytes)]);
-        for said in [place.run(&[name]), place.feed(&["-"], &bytes)] {
+    for (name, bytes) in sample_archives() {
+        let sandbox = Sandbox::new(&[(name, &bytes)]);
+        for result in [sandbox.run(&[name]), sandbox.feed(&["-"], &bytes)] {
             assert_eq!(
-                findings(&said.stdout),
+                findings(&result.stdout),
                 findings(&alone.stdout),
                 "{name}: {}",
-                said.stderr
+                result.stderr
             );
-            assert_eq!(said.code, 1);
-            let notes: Vec<_> = said.stderr.lines().collect();
+            assert_eq!(result.code, 1);
+            let notes: Vec<_> = result.stderr.lines().collect();
             assert_eq!(notes.len(), 1, "{name}: {notes:?}");
             assert!(notes[0].starts_with("cib-lint: checked `"), "{notes:?}");
         }
-        assert_eq!(place.names(), [name], "nothing is unpacked");
+        assert_eq!(sandbox.names(), [name], "nothing is unpacked");
     }
 }
 
 #[test]
-fn an_archive_in_memory_is_read_like_a_file() {
-    for (name, bytes) in all() {
-        crate::bytes::assert_same(&[(name, &bytes)]);
+fn in_memory_archive_matches_file_on_disk() {
+    for (name, bytes) in sample_archives() {
+        crate::bytes::assert_library_matches_command(&[(name, &bytes)]);
     }
 }
 
 #[test]
-fn members_are_named_without_the_folder_that_all_are_in() {
+fn member_names_omit_common_root_folder() {
     let archive = bzip2(&tar(&crm_report("pcmk-Thu-01-Jan-2026")));
-    let place = Place::new(&[("report.tar.bz2", &archive)]);
-    let said = place.run(&["report.tar.bz2"]);
+    let sandbox = Sandbox::new(&[("report.tar.bz2", &archive)]);
+    let result = sandbox.run(&["report.tar.bz2"]);
     let cib = "report.tar.bz2!node1/cib.xml.live";
     assert!(
-        said.stdout.contains(&format!("{cib}:6:")),
+        result.stdout.contains(&format!("{cib}:6:")),
         "{}",
-        said.stdout
+        result.stdout
     );
     let corosync = "report.tar.bz2!node1/corosync.conf:";
-    assert!(said.stdout.contains(corosync), "{}", said.stdout);
+    assert!(result.stdout.contains(corosync), "{}", result.stdout);
     let expected = format!("cib-lint: checked `{cib}`: the CIB of the running cluster\n");
-    assert_eq!(said.stderr, expected);
+    assert_eq!(result.stderr, expected);
     for format in [
         "json",
         "sarif",
@@ -97,17 +97,17 @@ fn members_are_named_without_the_folder_that_all_are_in() {
         "html",
         "fancy",
     ] {
-        let said = place.run(&["--format", format, "report.tar.bz2"]);
-        // Markdown escapes what it has a meaning for.
-        let report = said.stdout.replace("&#33;", "!");
+        let result = sandbox.run(&["--format", format, "report.tar.bz2"]);
+        // The Markdown format escapes `!`.
+        let report = result.stdout.replace("&#33;", "!");
         assert!(report.contains(cib), "{format}: {report}");
-        assert!(!said.stdout.contains(SECRET), "{format}");
-        assert_eq!(said.code, 1, "{format}");
+        assert!(!result.stdout.contains(SECRET), "{format}");
+        assert_eq!(result.code, 1, "{format}");
     }
 }
 
 #[test]
-fn an_unpacked_archive_is_read_like_a_packed_one() {
+fn unpacked_archive_matches_packed_one() {
     for (files, cib) in [
         (crm_report("x"), "x/node1/cib.xml.live"),
         (hb_report("x"), "x/node1/cib.xml"),
@@ -117,88 +117,94 @@ fn an_unpacked_archive_is_read_like_a_packed_one() {
             "x/sos_commands/pacemaker/crm_report/node1/cib.xml.live",
         ),
     ] {
-        let place = Place::new(&[]);
-        unpack(&place, &files);
-        // The folder itself, and the one that somebody has unpacked it in.
+        let sandbox = Sandbox::new(&[]);
+        unpack(&sandbox, &files);
+        // Both the report folder and its parent folder work.
         for folder in ["x", "."] {
-            let said = place.run(&[folder]);
+            let result = sandbox.run(&[folder]);
             assert_eq!(
-                findings(&said.stdout),
-                findings(&alone().stdout),
+                findings(&result.stdout),
+                findings(&lint_plain_files().stdout),
                 "{cib}: {}",
-                said.stderr
+                result.stderr
             );
-            assert!(said.stdout.contains(&format!("{cib}:6")) || cib.ends_with("txt"));
-            assert!(said.stderr.contains(cib), "{}", said.stderr);
+            assert!(result.stdout.contains(&format!("{cib}:6")) || cib.ends_with("txt"));
+            assert!(result.stderr.contains(cib), "{}", result.stderr);
         }
     }
 }
 
 #[test]
-fn an_archive_beside_a_configuration_is_not_read() {
-    let place = Place::new(&[("cib.xml", crate::CLEAN.as_bytes())]);
-    unpack(&place, &crm_report("report"));
+fn skips_archive_next_to_a_configuration() {
+    let sandbox = Sandbox::new(&[("cib.xml", crate::CLEAN.as_bytes())]);
+    unpack(&sandbox, &crm_report("report"));
     let archive = tar(&crm_report("x"));
-    fs::write(place.path("x.tar"), archive).unwrap();
-    let said = place.run(&["."]);
-    assert_eq!((said.code, &*said.stdout), (0, ""));
+    fs::write(sandbox.path("x.tar"), archive).unwrap();
+    let result = sandbox.run(&["."]);
+    assert_eq!((result.code, &*result.stdout), (0, ""));
     for words in [
         "`./x.tar` is an archive",
         "`./report` may have another cluster",
     ] {
-        assert!(said.stderr.contains(words), "{}", said.stderr);
+        assert!(result.stderr.contains(words), "{}", result.stderr);
     }
-    // The folders of the nodes alone are a cluster.
+    // The node folders alone are enough to recognize a cluster.
     let files = crm_report("moved").into_iter();
-    let of_nodes = files.filter(|(path, _)| path.contains("/node"));
-    unpack(&place, &of_nodes.collect());
-    let said = place.run(&["moved"]);
-    assert_eq!(findings(&said.stdout), findings(&alone().stdout));
+    let node_files = files.filter(|(path, _)| path.contains("/node"));
+    unpack(&sandbox, &node_files.collect());
+    let result = sandbox.run(&["moved"]);
+    assert_eq!(
+        findings(&result.stdout),
+        findings(&lint_plain_files().stdout)
+    );
 }
 
 #[test]
-fn findings_in_the_text_of_supportconfig_are_at_its_lines() {
+fn supportconfig_findings_have_correct_line_numbers() {
     let text = ha_text();
-    let place = Place::new(&[("ha.txt", text.as_bytes())]);
-    let said = place.run(&["ha.txt"]);
-    assert_eq!(findings(&said.stdout), findings(&alone().stdout));
-    let disabled = said
+    let sandbox = Sandbox::new(&[("ha.txt", text.as_bytes())]);
+    let result = sandbox.run(&["ha.txt"]);
+    assert_eq!(
+        findings(&result.stdout),
+        findings(&lint_plain_files().stdout)
+    );
+    let disabled = result
         .stdout
         .lines()
         .find(|line| line.contains("[fencing-disabled]"));
-    let mut place_of = disabled.unwrap().split(':').skip(1);
-    let line: usize = place_of.next().unwrap().parse().unwrap();
+    let mut position = disabled.unwrap().split(':').skip(1);
+    let line: usize = position.next().unwrap().parse().unwrap();
     let text = text.lines().nth(line - 1).unwrap();
     assert!(text.contains("stonith-enabled"), "{text}");
-    let said = place.run(&["--format", "fancy", "ha.txt"]);
-    // Also that of the other file in a finding that compares two.
+    let result = sandbox.run(&["--format", "fancy", "ha.txt"]);
+    // A finding that compares two files shows an excerpt of each.
     for line in ["value=\"false\"/>", "cluster_name: shop"] {
-        assert!(said.stdout.contains(line), "{}", said.stdout);
+        assert!(result.stdout.contains(line), "{}", result.stdout);
     }
-    assert!(!said.stdout.contains(SECRET), "{}", said.stdout);
+    assert!(!result.stdout.contains(SECRET), "{}", result.stdout);
 }
 
 #[test]
-fn several_archives_are_several_clusters_in_the_order_of_the_arguments() {
-    let one = bzip2(&tar(&of_cluster("one", crm_report("x"))));
+fn archives_are_separate_clusters_in_argument_order() {
+    let one = bzip2(&tar(&with_cluster_name("one", crm_report("x"))));
     let two = gzip(&tar(&vec![("y/ha.txt".to_owned(), ha_text().into_bytes())]));
     let (xml, conf) = (cib(5), corosync(3000));
-    let place = Place::new(&[
+    let sandbox = Sandbox::new(&[
         ("b.tar.bz2", &one),
         ("a.tgz", &two),
         ("cib.xml", xml.as_bytes()),
         ("corosync.conf", conf.as_bytes()),
     ]);
-    let said = place.run(&["b.tar.bz2", "cib.xml", "a.tgz", "corosync.conf"]);
-    assert_eq!(said.code, 1);
-    let alone = alone().stdout;
+    let result = sandbox.run(&["b.tar.bz2", "cib.xml", "a.tgz", "corosync.conf"]);
+    assert_eq!(result.code, 1);
+    let alone = lint_plain_files().stdout;
     let alone = findings(&alone);
-    // The name of one of the clusters is another.
-    let found = said
+    // One of the clusters has a different name.
+    let found = result
         .stdout
         .replace("is `one` in the CIB", "is `web` in the CIB");
-    assert_eq!(findings(&found), alone.repeat(3), "{}", said.stderr);
-    let names = said
+    assert_eq!(findings(&found), alone.repeat(3), "{}", result.stderr);
+    let names = result
         .stdout
         .lines()
         .map(|line| line.split(':').next().unwrap());
@@ -212,75 +218,82 @@ fn several_archives_are_several_clusters_in_the_order_of_the_arguments() {
         "a.tgz!ha.txt",
     ];
     assert_eq!(names, expected);
-    let said = place.run(&["--format", "sarif", "b.tar.bz2", "a.tgz"]);
-    let sarif: serde_json::Value = serde_json::from_str(&said.stdout).unwrap();
+    let result = sandbox.run(&["--format", "sarif", "b.tar.bz2", "a.tgz"]);
+    let sarif: serde_json::Value = serde_json::from_str(&result.stdout).unwrap();
     let results = sarif["runs"][0]["results"].as_array().unwrap();
     assert_eq!(results.len(), alone.len() * 2);
 }
 
 #[test]
-fn archives_of_two_nodes_of_a_cluster_are_compared() {
-    let of_node = |token| {
+fn compares_archives_from_two_nodes() {
+    let node_archive = |token| {
         let text = ha_text().replace("token: 3000", &format!("token: {token}"));
         gzip(&tar(&vec![("x/ha.txt".to_owned(), text.into_bytes())]))
     };
-    let place = Place::new(&[("a.tgz", &of_node(3000)), ("b.tgz", &of_node(5000))]);
-    let said = place.run(&["a.tgz", "b.tgz"]);
+    let sandbox = Sandbox::new(&[
+        ("a.tgz", &node_archive(3000)),
+        ("b.tgz", &node_archive(5000)),
+    ]);
+    let result = sandbox.run(&["a.tgz", "b.tgz"]);
     let words =
         "`b.tgz!ha.txt` has the same configuration as `a.tgz!ha.txt`: checked as one cluster";
-    assert!(said.stderr.contains(words), "{}", said.stderr);
+    assert!(result.stderr.contains(words), "{}", result.stderr);
     let differ = "warning[corosync-files-differ] the two corosync.conf files have different values of `totem.token`";
-    let lines = said.stdout.lines().filter(|line| line.contains(differ));
+    let lines = result.stdout.lines().filter(|line| line.contains(differ));
     assert!(
         lines
             .map(|line| line.split(':').next().unwrap())
             .eq(["b.tgz!ha.txt"])
     );
-    assert_eq!(said.stdout.matches("[fencing-disabled]").count(), 1);
+    assert_eq!(result.stdout.matches("[fencing-disabled]").count(), 1);
 }
 
 #[test]
-fn a_setting_that_one_of_several_clusters_needs_has_an_effect() {
+fn allow_used_by_one_cluster_is_not_reported() {
     let archive = gzip(&tar(&crm_report("x")));
     let allow = "[[allow]]\nrule = \"fencing-disabled\"\nsubject = \"*\"\nreason = \"a test\"\n";
-    let place = Place::new(&[
+    let sandbox = Sandbox::new(&[
         ("x.tgz", &archive),
         ("clean.xml", crate::CLEAN.as_bytes()),
         ("cib-lint.toml", allow.as_bytes()),
     ]);
     for args in [["x.tgz", "clean.xml"], ["clean.xml", "x.tgz"]] {
-        let said = place.run(&args);
-        assert!(!said.stdout.contains("fencing-disabled"), "{}", said.stdout);
-        assert!(!said.stdout.contains("allow-"), "{}", said.stdout);
-        let said = place.run(&["--format", "json", args[0], args[1]]);
-        let report: serde_json::Value = serde_json::from_str(&said.stdout).unwrap();
+        let result = sandbox.run(&args);
+        assert!(
+            !result.stdout.contains("fencing-disabled"),
+            "{}",
+            result.stdout
+        );
+        assert!(!result.stdout.contains("allow-"), "{}", result.stdout);
+        let result = sandbox.run(&["--format", "json", args[0], args[1]]);
+        let report: serde_json::Value = serde_json::from_str(&result.stdout).unwrap();
         assert_eq!(report["allowed"][0]["file"], "x.tgz!node1/cib.xml.live");
     }
 }
 
-/// An archive of two nodes, each with its files.
-fn of_nodes(nodes: [&[(&str, &str)]; 2]) -> Said {
+/// Lints an archive of two nodes with the given files for each.
+fn lint_two_node_archive(nodes: [&[(&str, &str)]; 2]) -> RunResult {
     let mut files = Vec::new();
     for (node, texts) in ["node1", "node2"].into_iter().zip(nodes) {
         let texts = texts.iter();
         let texts = texts.map(|(name, text)| ((*name).to_owned(), text.as_bytes().to_vec()));
-        files.extend(below(node, texts.collect()));
+        files.extend(in_folder(node, texts.collect()));
     }
-    Place::new(&[("x.tar", &tar(&below("x", files)))]).run(&["x.tar"])
+    Sandbox::new(&[("x.tar", &tar(&in_folder("x", files)))]).run(&["x.tar"])
 }
 
 #[test]
-fn nodes_with_different_files_are_told() {
+fn reports_differences_between_nodes() {
     let (old, new) = (cib(3), cib(5));
     let (slow, fast) = (corosync(5000), corosync(3000));
     let live = ("RUNNING", "");
     let stopped = ("STOPPED", "");
-    let said = of_nodes([
+    let result = lint_two_node_archive([
         &[live, ("cib.xml", &new), ("corosync.conf", &slow)],
         &[live, ("cib.xml", &new), ("corosync.conf", &fast)],
     ]);
     let differ = "x.tar!node2/corosync.conf:4:10: warning[corosync-files-differ]";
-    assert!(said.stdout.contains(differ), "{}", said.stdout);
+    assert!(result.stdout.contains(differ), "{}", result.stdout);
     for (nodes, chosen, words) in [
         (
             [[live, ("cib.xml", &*old)], [live, ("cib.xml", &*new)]],
@@ -303,63 +316,67 @@ fn nodes_with_different_files_are_told() {
             "`x.tar!node1/cib.xml` is older than the checked CIB (version 0.3, not 0.5): if only its node starts",
         ),
     ] {
-        let said = of_nodes([&nodes[0], &nodes[1]]);
+        let result = lint_two_node_archive([&nodes[0], &nodes[1]]);
         let checked = format!("checked `x.tar!{chosen}/cib.xml`: ");
-        assert!(said.stderr.contains(&checked), "{}", said.stderr);
-        assert!(said.stderr.contains(words), "{}", said.stderr);
+        assert!(result.stderr.contains(&checked), "{}", result.stderr);
+        assert!(result.stderr.contains(words), "{}", result.stderr);
     }
 }
 
 #[test]
-fn the_controller_decides_between_equals() {
+fn prefers_dc_when_cibs_are_equal() {
     let cib = cib(5);
-    let said = of_nodes([
+    let result = lint_two_node_archive([
         &[("RUNNING", ""), ("cib.xml", &cib)],
         &[("RUNNING", ""), ("DC", ""), ("cib.xml", &cib)],
     ]);
     assert!(
-        said.stderr.contains("checked `x.tar!node2/cib.xml`"),
+        result.stderr.contains("checked `x.tar!node2/cib.xml`"),
         "{}",
-        said.stderr
+        result.stderr
     );
 }
 
 #[test]
-fn the_last_input_of_the_scheduler_is_better_than_nothing() {
+fn falls_back_to_last_scheduler_input() {
     let input = bzip2(cib(5).as_bytes());
     let files = vec![("x/node1/pengine/pe-input-7.bz2".to_owned(), input)];
-    let said = Place::new(&[("x.tar", &tar(&files))]).run(&["x.tar"]);
-    assert_eq!(said.code, 1, "{}", said.stderr);
+    let result = Sandbox::new(&[("x.tar", &tar(&files))]).run(&["x.tar"]);
+    assert_eq!(result.code, 1, "{}", result.stderr);
     let words = "the last input of the scheduler, because there is no CIB";
-    assert!(said.stderr.contains(words), "{}", said.stderr);
-    assert!(said.stdout.contains("pe-input-7.bz2:6:"), "{}", said.stdout);
+    assert!(result.stderr.contains(words), "{}", result.stderr);
+    assert!(
+        result.stdout.contains("pe-input-7.bz2:6:"),
+        "{}",
+        result.stdout
+    );
 }
 
 #[test]
-fn the_output_of_crm_is_checked_if_there_is_no_xml() {
+fn falls_back_to_crm_output_without_xml() {
     let text = "\x1b[31mERROR\x1b[0m: syntax in rsc_defaults\nnode 1: node1\n\
         primitive vip IPaddr2 \\\n\tparams ipp=192.0.2.1\n";
     let files = vec![("x/node1/cib.txt".to_owned(), text.as_bytes().to_vec())];
-    let said = Place::new(&[("x.tar", &tar(&files))]).run(&["x.tar"]);
-    assert_eq!(said.code, 1, "{}", said.stderr);
+    let result = Sandbox::new(&[("x.tar", &tar(&files))]).run(&["x.tar"]);
+    assert_eq!(result.code, 1, "{}", result.stderr);
     let words = "checked `x.tar!node1/cib.txt`: there is no CIB in XML";
-    assert!(said.stderr.contains(words), "{}", said.stderr);
+    assert!(result.stderr.contains(words), "{}", result.stderr);
     let line = "x.tar!node1/cib.txt:4:";
-    assert!(said.stdout.contains(line), "{}", said.stdout);
+    assert!(result.stdout.contains(line), "{}", result.stdout);
     let text = ha_text()
         .replace("<cib", "<was")
         .replace("node 1: node1", &text[30..]);
-    let said = Place::new(&[("ha.txt", text.as_bytes())]).run(&["ha.txt"]);
+    let result = Sandbox::new(&[("ha.txt", text.as_bytes())]).run(&["ha.txt"]);
     assert!(
-        said.stdout.contains("ipp"),
+        result.stdout.contains("ipp"),
         "{} {}",
-        said.stderr,
-        said.stdout
+        result.stderr,
+        result.stdout
     );
 }
 
 #[test]
-fn archives_of_all_nodes_in_one_are_one_cluster() {
+fn nested_node_archives_form_one_cluster() {
     let node = |name: &str| {
         let root = format!("sosreport-{name}-2026-01-01-abcdefg");
         (
@@ -368,39 +385,39 @@ fn archives_of_all_nodes_in_one_are_one_cluster() {
         )
     };
     let archive = tar(&vec![node("node1"), node("node2")]);
-    let said = Place::new(&[("collected.tar", &archive)]).run(&["collected.tar"]);
+    let result = Sandbox::new(&[("collected.tar", &archive)]).run(&["collected.tar"]);
     assert_eq!(
-        findings(&said.stdout),
-        findings(&alone().stdout),
+        findings(&result.stdout),
+        findings(&lint_plain_files().stdout),
         "{}",
-        said.stderr
+        result.stderr
     );
     let name = "collected.tar!sosreport-node1-2026-01-01-abcdefg.tar.gz!sos_commands/";
-    assert!(said.stdout.contains(name), "{}", said.stdout);
+    assert!(result.stdout.contains(name), "{}", result.stdout);
 }
 
 #[test]
-fn other_commands_read_archives_too() {
+fn other_commands_read_archives() {
     let archive = gzip(&tar(&crm_report("x")));
-    let other = gzip(&tar(&of_cluster("other", crm_report("x"))));
-    let place = Place::new(&[("x.tgz", &archive), ("other.tgz", &other)]);
-    let said = place.run(&["fencing", "x.tgz"]);
-    assert_eq!(said.code, 1, "{}", said.stderr);
-    assert!(said.stdout.contains("node2"), "{}", said.stdout);
-    let said = place.run(&["fencing", "x.tgz", "other.tgz"]);
-    assert!(said.stderr.contains("found 2 CIBs"), "{}", said.stderr);
-    let said = place.run(&["--diff", "--unsafe-fixes", "x.tgz"]);
+    let other = gzip(&tar(&with_cluster_name("other", crm_report("x"))));
+    let sandbox = Sandbox::new(&[("x.tgz", &archive), ("other.tgz", &other)]);
+    let result = sandbox.run(&["fencing", "x.tgz"]);
+    assert_eq!(result.code, 1, "{}", result.stderr);
+    assert!(result.stdout.contains("node2"), "{}", result.stdout);
+    let result = sandbox.run(&["fencing", "x.tgz", "other.tgz"]);
+    assert!(result.stderr.contains("found 2 CIBs"), "{}", result.stderr);
+    let result = sandbox.run(&["--diff", "--unsafe-fixes", "x.tgz"]);
     assert!(
-        said.stdout.contains("x.tgz!node1/cib.xml.live"),
+        result.stdout.contains("x.tgz!node1/cib.xml.live"),
         "{}",
-        said.stdout
+        result.stdout
     );
-    let said = place.run(&["--fix", "x.tgz"]);
-    assert_eq!(said.code, 2);
+    let result = sandbox.run(&["--fix", "x.tgz"]);
+    assert_eq!(result.code, 2);
     let words = "cannot fix x.tgz!node1/cib.xml.live: it is part of another file; save it";
-    assert!(said.stderr.contains(words), "{}", said.stderr);
-    assert_eq!(fs::read(place.path("x.tgz")).unwrap(), archive);
-    let said = place.run(&["init", "x.tgz"]);
-    assert_eq!(said.code, 0, "{}", said.stderr);
-    assert!(place.read("cib-lint.toml").contains("fencing-disabled"));
+    assert!(result.stderr.contains(words), "{}", result.stderr);
+    assert_eq!(fs::read(sandbox.path("x.tgz")).unwrap(), archive);
+    let result = sandbox.run(&["init", "x.tgz"]);
+    assert_eq!(result.code, 0, "{}", result.stderr);
+    assert!(sandbox.read("cib-lint.toml").contains("fencing-disabled"));
 }

@@ -6,12 +6,12 @@ use std::path::Path;
 use serde_json::Value;
 
 use crate::encodings::gzip;
-use crate::place::{Place, Said};
+use crate::place::{RunResult, Sandbox};
 use crate::sample::{healthy, tar, unfenced, with_other_nodes, zip};
 
-/// Copies the configurations and the reports of version 0.1.0.
-fn saved() -> Place {
-    let place = Place::new(&[]);
+/// Creates a sandbox with the saved configurations and their reports from version 0.1.0.
+fn sandbox_with_saved_reports() -> Sandbox {
+    let sandbox = Sandbox::new(&[]);
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/baselines");
     for name in [
         "lab/cib.xml",
@@ -22,26 +22,26 @@ fn saved() -> Place {
         "two-clusters.json",
         "crm.json",
     ] {
-        place.write(name, fs::read(folder.join(name)).unwrap());
+        sandbox.write(name, fs::read(folder.join(name)).unwrap());
     }
-    place
+    sandbox
 }
 
-/// Replaces every message of a report, with the names in it.
-fn reword(place: &Place, name: &str) {
-    let mut report: Value = serde_json::from_str(&place.read(name)).unwrap();
+/// Replaces every message of a report, including the names that it quotes.
+fn reword_messages(sandbox: &Sandbox, name: &str) {
+    let mut report: Value = serde_json::from_str(&sandbox.read(name)).unwrap();
     for finding in report["findings"].as_array_mut().unwrap() {
         finding["message"] = "other words about `something`".into();
     }
-    place.write(name, report.to_string());
+    sandbox.write(name, report.to_string());
 }
 
-/// Runs the rules that a saved report has findings of. Later releases may have more rules.
-fn compare(place: &Place, baseline: &str, paths: &[&str]) -> Said {
-    let report: Value = serde_json::from_str(&place.read(baseline)).unwrap();
+/// Lints against a baseline, selecting only the rules that occur in it, because later releases may add rules.
+fn lint_with_baseline(sandbox: &Sandbox, baseline: &str, paths: &[&str]) -> RunResult {
+    let report: Value = serde_json::from_str(&sandbox.read(baseline)).unwrap();
     let findings = report["findings"].as_array().unwrap().iter();
     let rules: Vec<_> = findings.map(|it| it["rule"].as_str().unwrap()).collect();
-    place.run(
+    sandbox.run(
         &[
             &["--baseline", baseline, "--select", &rules.join(",")],
             paths,
@@ -50,117 +50,123 @@ fn compare(place: &Place, baseline: &str, paths: &[&str]) -> Said {
     )
 }
 
-fn change(place: &Place, name: &str, from: &str, to: &str) {
-    place.write(name, place.read(name).replace(from, to));
+fn replace_in_file(sandbox: &Sandbox, name: &str, from: &str, to: &str) {
+    sandbox.write(name, sandbox.read(name).replace(from, to));
 }
 
 #[test]
 fn old_reports_match_with_any_wording() {
-    let place = saved();
+    let sandbox = sandbox_with_saved_reports();
     for (baseline, paths) in [
         ("one-cluster.json", &["prod"][..]),
         ("two-clusters.json", &["./prod", "lab/cib.xml"]),
         ("crm.json", &["cluster.crm"]),
     ] {
         for _ in 0..2 {
-            let said = compare(&place, baseline, paths);
+            let result = lint_with_baseline(&sandbox, baseline, paths);
             assert_eq!(
-                (said.code, &*said.stdout, &*said.stderr),
+                (result.code, &*result.stdout, &*result.stderr),
                 (0, "", ""),
                 "{baseline}"
             );
-            reword(&place, baseline);
+            reword_messages(&sandbox, baseline);
         }
     }
 }
 
 #[test]
-fn old_report_knows_a_finding_only_for_its_cluster() {
-    let place = saved();
-    place.write("prod/cib.xml", place.read("lab/cib.xml"));
+fn old_report_matches_findings_per_cluster() {
+    let sandbox = sandbox_with_saved_reports();
+    sandbox.write("prod/cib.xml", sandbox.read("lab/cib.xml"));
     for paths in [&["prod"][..], &["prod", "lab"]] {
-        let said = compare(&place, "two-clusters.json", paths);
+        let result = lint_with_baseline(&sandbox, "two-clusters.json", paths);
         assert!(
-            said.stdout.starts_with("prod/cib.xml:5:"),
+            result.stdout.starts_with("prod/cib.xml:5:"),
             "{}",
-            said.stdout
+            result.stdout
         );
-        assert_eq!(said.stdout.lines().count(), 1, "{}", said.stdout);
+        assert_eq!(result.stdout.lines().count(), 1, "{}", result.stdout);
     }
 }
 
 #[test]
-fn changed_value_is_new() {
-    let place = saved();
-    place.run(&[
+fn changed_value_is_a_new_finding() {
+    let sandbox = sandbox_with_saved_reports();
+    sandbox.run(&[
         "prod",
         "--output",
         "json:new.json",
         "--output",
         "json:reworded.json",
     ]);
-    reword(&place, "reworded.json");
-    assert_eq!(compare(&place, "reworded.json", &["prod"]).stdout, "");
-    place.write("old.xml", place.read("prod/cib.xml"));
-    change(&place, "prod/cib.xml", "\"100s\"", "\"10ms\"");
+    reword_messages(&sandbox, "reworded.json");
+    assert_eq!(
+        lint_with_baseline(&sandbox, "reworded.json", &["prod"]).stdout,
+        ""
+    );
+    sandbox.write("old.xml", sandbox.read("prod/cib.xml"));
+    replace_in_file(&sandbox, "prod/cib.xml", "\"100s\"", "\"10ms\"");
     for baseline in ["one-cluster.json", "new.json", "reworded.json", "old.xml"] {
-        let said = place.run(&["prod", "--baseline", baseline]);
+        let result = sandbox.run(&["prod", "--baseline", baseline]);
         assert!(
-            said.stdout.contains("[operation-timeout-below-advised]"),
+            result.stdout.contains("[operation-timeout-below-advised]"),
             "{baseline}"
         );
-        assert!(!said.stdout.contains("[reset-method-reboot]"), "{baseline}");
+        assert!(
+            !result.stdout.contains("[reset-method-reboot]"),
+            "{baseline}"
+        );
     }
 }
 
 #[test]
-fn another_missing_parameter_is_new() {
+fn different_missing_parameter_is_a_new_finding() {
     let cib = |name: &str| {
         format!(
             r#"<resources><primitive id="fs" class="ocf" provider="heartbeat" type="Filesystem"><instance_attributes id="p">
 <nvpair id="t" name="fstype" value="xfs"/><nvpair id="d" name="{name}" value="/srv"/></instance_attributes></primitive></resources>"#
         )
     };
-    let place = Place::new(&[("cib.xml", cib("device").as_bytes())]);
-    place.run(&["cib.xml", "--output", "json:known.json"]);
-    place.write("cib.xml", cib("directory"));
-    let said = place.run(&["cib.xml", "--baseline", "known.json"]);
+    let sandbox = Sandbox::new(&[("cib.xml", cib("device").as_bytes())]);
+    sandbox.run(&["cib.xml", "--output", "json:known.json"]);
+    sandbox.write("cib.xml", cib("directory"));
+    let result = sandbox.run(&["cib.xml", "--baseline", "known.json"]);
     assert!(
-        said.stdout.contains("[parameter-missing]"),
+        result.stdout.contains("[parameter-missing]"),
         "{}",
-        said.stdout
+        result.stdout
     );
 }
 
 #[test]
 fn copy_of_a_cluster_does_not_inherit_its_findings() {
-    let place = Place::new(&[
+    let sandbox = Sandbox::new(&[
         ("lab/cib.xml", unfenced().as_bytes()),
         ("prod/cib.xml", healthy().as_bytes()),
     ]);
-    place.run(&["lab", "prod", "--output", "json:both.json"]);
-    place.run(&["lab", "--output", "json:lab.json"]);
-    place.write("prod/cib.xml", unfenced());
-    place.write("new/cib.xml", unfenced());
+    sandbox.run(&["lab", "prod", "--output", "json:both.json"]);
+    sandbox.run(&["lab", "--output", "json:lab.json"]);
+    sandbox.write("prod/cib.xml", unfenced());
+    sandbox.write("new/cib.xml", unfenced());
     for (baseline, paths, new) in [
         ("both.json", &["prod"][..], "prod"),
         ("both.json", &["prod", "lab"], "prod"),
         ("both.json", &["new"], "new"),
         ("lab.json", &["prod", "lab"], "prod"),
     ] {
-        let said = place.run(&[&["--baseline", baseline], paths].concat());
+        let result = sandbox.run(&[&["--baseline", baseline], paths].concat());
         assert!(
-            said.stdout.starts_with(new),
+            result.stdout.starts_with(new),
             "{baseline} {paths:?}: {}",
-            said.stdout
+            result.stdout
         );
-        assert_eq!(said.stdout.lines().count(), 1);
+        assert_eq!(result.stdout.lines().count(), 1);
     }
-    // The names in a report are also found from another folder.
-    let mut command = place.command(&["cib.xml", "--baseline", "../both.json"]);
+    // File names in a report also resolve from another working directory.
+    let mut command = sandbox.command(&["cib.xml", "--baseline", "../both.json"]);
     assert!(
         command
-            .current_dir(place.path("lab"))
+            .current_dir(sandbox.path("lab"))
             .status()
             .unwrap()
             .success()
@@ -168,24 +174,26 @@ fn copy_of_a_cluster_does_not_inherit_its_findings() {
 }
 
 #[test]
-fn baseline_of_other_nodes_is_not_used() {
-    let place = Place::new(&[("cib.xml", unfenced().as_bytes())]);
-    place.run(&["cib.xml", "--output", "json:known.json"]);
-    place.write("cib.xml", with_other_nodes(&unfenced()));
-    let said = place.run(&["cib.xml", "--baseline", "known.json"]);
-    assert_eq!(said.code, 1);
+fn ignores_baseline_with_different_nodes() {
+    let sandbox = Sandbox::new(&[("cib.xml", unfenced().as_bytes())]);
+    sandbox.run(&["cib.xml", "--output", "json:known.json"]);
+    sandbox.write("cib.xml", with_other_nodes(&unfenced()));
+    let result = sandbox.run(&["cib.xml", "--baseline", "known.json"]);
+    assert_eq!(result.code, 1);
     assert!(
-        said.stderr.contains("does not have the cluster of cib.xml"),
+        result
+            .stderr
+            .contains("does not have the cluster of cib.xml"),
         "{}",
-        said.stderr
+        result.stderr
     );
 }
 
 #[test]
-fn every_input_form_is_a_baseline() {
+fn every_input_format_works_as_baseline() {
     let cib = unfenced();
     let member = [("node/cib.xml", cib.as_bytes())];
-    let place = Place::new(&[
+    let sandbox = Sandbox::new(&[
         ("cib.xml", cib.as_bytes()),
         ("old/cib.xml", cib.as_bytes()),
         ("old.xml.gz", &gzip(cib.as_bytes())),
@@ -203,21 +211,21 @@ fn every_input_form_is_a_baseline() {
         "old.crm",
         "old.sh",
     ] {
-        let said = place.run(&["cib.xml", "--baseline", baseline]);
+        let result = sandbox.run(&["cib.xml", "--baseline", baseline]);
         assert_eq!(
-            (said.code, &*said.stderr),
+            (result.code, &*result.stderr),
             (0, ""),
             "{baseline}: {}",
-            said.stdout
+            result.stdout
         );
     }
     assert_eq!(
-        place
+        sandbox
             .feed(&["cib.xml", "--baseline", "-"], cib.as_bytes())
             .code,
         0
     );
-    assert_eq!(place.run(&["cib.xml", "--baseline", "cut.tar"]).code, 2);
+    assert_eq!(sandbox.run(&["cib.xml", "--baseline", "cut.tar"]).code, 2);
 }
 
 #[test]
@@ -225,9 +233,13 @@ fn fingerprint_does_not_depend_on_a_secret() {
     let fingerprints = |password: &str| {
         let text =
             format!("primitive f stonith:fence_ipmilan params ip=192.0.2.1 passwd={password}\n");
-        let said = Place::new(&[]).feed(&["-", "--format", "json"], text.as_bytes());
-        assert!(said.stdout.contains("password-in-clear"), "{}", said.stdout);
-        let lines = said
+        let result = Sandbox::new(&[]).feed(&["-", "--format", "json"], text.as_bytes());
+        assert!(
+            result.stdout.contains("password-in-clear"),
+            "{}",
+            result.stdout
+        );
+        let lines = result
             .stdout
             .lines()
             .filter(|it| it.contains("\"fingerprint\""));
@@ -239,10 +251,14 @@ fn fingerprint_does_not_depend_on_a_secret() {
 #[cfg(unix)]
 #[test]
 fn endless_baseline_and_settings_are_refused() {
-    let place = Place::new(&[("cib.xml", healthy().as_bytes())]);
+    let sandbox = Sandbox::new(&[("cib.xml", healthy().as_bytes())]);
     for option in ["--baseline", "--config"] {
-        let said = place.run(&["cib.xml", option, "/dev/zero"]);
-        assert_eq!(said.code, 2);
-        assert!(said.stderr.contains("is a binary file"), "{}", said.stderr);
+        let result = sandbox.run(&["cib.xml", option, "/dev/zero"]);
+        assert_eq!(result.code, 2);
+        assert!(
+            result.stderr.contains("is a binary file"),
+            "{}",
+            result.stderr
+        );
     }
 }

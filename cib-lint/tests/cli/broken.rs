@@ -1,9 +1,9 @@
-//! Files that are no configuration as they stand: the cause is said, and what can be read is linted.
+//! Malformed files: the cause is reported, and the readable part is linted.
 
-use crate::place::Place;
+use crate::place::Sandbox;
 
-/// A value that its rule reports, and a secret.
-const SOUND: &str = r#"<configuration>
+/// Well-formed XML with one invalid value and one secret.
+const WELL_FORMED: &str = r#"<configuration>
   <crm_config>
     <cluster_property_set id="o">
       <nvpair id="o1" name="no-quorum-policy" value="nonsense"/>
@@ -22,7 +22,7 @@ const SOUND: &str = r#"<configuration>
 const FORMATS: [&str; 4] = ["fancy", "concise", "json", "sarif"];
 
 #[test]
-fn the_rest_is_linted_in_its_place() {
+fn lints_past_syntax_errors_with_correct_positions() {
     let all = [
         (
             "“nonsense”",
@@ -35,42 +35,45 @@ fn the_rest_is_linted_in_its_place() {
             "4:62: error[xml-syntax] typographic quote",
         ),
     ];
-    for (value, place, flaw) in all {
-        let text = SOUND.replace("\"nonsense\"", value);
-        let said = Place::new(&[("cib.xml", text.as_bytes())]).run(&["cib.xml"]);
-        assert_eq!(said.code, 1, "{}", said.stderr);
-        let found = format!("cib.xml:{place}: warning[no-quorum-policy-invalid] ");
-        assert!(said.stdout.contains(&found), "{}", said.stdout);
+    for (value, position, syntax_error) in all {
+        let text = WELL_FORMED.replace("\"nonsense\"", value);
+        let result = Sandbox::new(&[("cib.xml", text.as_bytes())]).run(&["cib.xml"]);
+        assert_eq!(result.code, 1, "{}", result.stderr);
+        let found = format!("cib.xml:{position}: warning[no-quorum-policy-invalid] ");
+        assert!(result.stdout.contains(&found), "{}", result.stdout);
         assert!(
-            said.stdout.contains(&format!("cib.xml:{flaw}")),
+            result.stdout.contains(&format!("cib.xml:{syntax_error}")),
             "{}",
-            said.stdout
+            result.stdout
         );
     }
-    let text = format!("[root@n1 ~]# cibadmin -Q\n{SOUND}[root@n1 ~]# ");
-    let said = Place::new(&[("cib.xml", text.as_bytes())]).run(&["cib.xml"]);
+    let text = format!("[root@n1 ~]# cibadmin -Q\n{WELL_FORMED}[root@n1 ~]# ");
+    let result = Sandbox::new(&[("cib.xml", text.as_bytes())]).run(&["cib.xml"]);
     assert!(
-        said.stdout
+        result
+            .stdout
             .contains("cib.xml:5:54: warning[no-quorum-policy-invalid] "),
         "{}",
-        said.stdout
+        result.stdout
     );
     assert!(
-        said.stdout
+        result
+            .stdout
             .contains("cib.xml:1:1: error[xml-syntax] text before"),
         "{}",
-        said.stdout
+        result.stdout
     );
     assert!(
-        said.stdout
+        result
+            .stdout
             .contains("cib.xml:16:1: error[xml-syntax] text after"),
         "{}",
-        said.stdout
+        result.stdout
     );
 }
 
 #[test]
-fn a_broken_file_is_never_rewritten() {
+fn malformed_file_is_never_rewritten() {
     let hosts = r#"<resources>
   <primitive id="f" class="stonith" type="external/libvirt">
     <instance_attributes id="p">
@@ -79,7 +82,7 @@ fn a_broken_file_is_never_rewritten() {
   </primitive>
 </resources>
 "#;
-    let sound = Place::new(&[("cib.xml", hosts.as_bytes())]);
+    let sound = Sandbox::new(&[("cib.xml", hosts.as_bytes())]);
     assert!(
         !sound.run(&["--diff", "cib.xml"]).stdout.is_empty(),
         "there is something to fix"
@@ -89,56 +92,56 @@ fn a_broken_file_is_never_rewritten() {
         hosts.replace("id=\"p1\"", "id=“p1”"),
         format!("<pacemaker-result><output><![CDATA[{hosts}]]></output></pacemaker-result>"),
     ] {
-        let place = Place::new(&[("cib.xml", text.as_bytes())]);
+        let sandbox = Sandbox::new(&[("cib.xml", text.as_bytes())]);
         assert_eq!(
-            place.run(&["--diff", "--unsafe-fixes", "cib.xml"]).stdout,
+            sandbox.run(&["--diff", "--unsafe-fixes", "cib.xml"]).stdout,
             ""
         );
-        let said = place.run(&["--fix", "--unsafe-fixes", "cib.xml"]);
+        let result = sandbox.run(&["--fix", "--unsafe-fixes", "cib.xml"]);
         assert!(
-            said.stdout.contains("hostlist-duplicate"),
+            result.stdout.contains("hostlist-duplicate"),
             "{}",
-            said.stdout
+            result.stdout
         );
-        let json = place.run(&["--format", "json", "cib.xml"]).stdout;
+        let json = sandbox.run(&["--format", "json", "cib.xml"]).stdout;
         assert!(!json.contains("\"edits\""), "{json}");
         assert_eq!(
-            std::fs::read_to_string(place.0.path().join("cib.xml")).unwrap(),
+            std::fs::read_to_string(sandbox.0.path().join("cib.xml")).unwrap(),
             text
         );
     }
 }
 
 #[test]
-fn a_secret_stays_one_in_whatever_is_broken() {
-    let escaped = SOUND.replace('<', "&lt;").replace('"', "&quot;");
+fn redacts_secrets_in_malformed_xml() {
+    let escaped = WELL_FORMED.replace('<', "&lt;").replace('"', "&quot;");
     for text in [
-        SOUND.replace("\"HUNTER2\"", "“HUNTER2”"),
-        SOUND.replace("\"HUNTER2\"", "\"HUNTER2”"),
-        SOUND.replace("\"HUNTER2\"", "HUNTER2"),
-        SOUND.replace("\"HUNTER2\"", "\"HUNTER2"),
-        SOUND.replace("\"HUNTER2\"", "\"HUNTER2\"x=\"1\""),
-        SOUND.replace("\"HUNTER2\"", "\"HUN\"TER2\""),
-        SOUND.replace("HUNTER2", "&HUNTER2"),
-        SOUND.replace("HUNTER2", "&HUNTER2;"),
-        SOUND.replace("name=\"passwd\"", "name=“passwd”"),
-        SOUND.replace("name=\"passwd\" ", "name=\"passwd\""),
-        SOUND.replace("name=\"passwd\" ", "name=\"passwd\"\u{a0}"),
-        SOUND.replace('"', "”"),
-        SOUND.replace('"', "\\\""),
-        format!("{SOUND}{SOUND}"),
-        format!("$ x\n{SOUND}$ crm_attribute --name passwd=HUNTER2\n"),
-        format!("> {}", SOUND.replace('\n', "\n> ")),
-        format!("<pacemaker-result><output><![CDATA[{SOUND}]]></output></pacemaker-result>"),
+        WELL_FORMED.replace("\"HUNTER2\"", "“HUNTER2”"),
+        WELL_FORMED.replace("\"HUNTER2\"", "\"HUNTER2”"),
+        WELL_FORMED.replace("\"HUNTER2\"", "HUNTER2"),
+        WELL_FORMED.replace("\"HUNTER2\"", "\"HUNTER2"),
+        WELL_FORMED.replace("\"HUNTER2\"", "\"HUNTER2\"x=\"1\""),
+        WELL_FORMED.replace("\"HUNTER2\"", "\"HUN\"TER2\""),
+        WELL_FORMED.replace("HUNTER2", "&HUNTER2"),
+        WELL_FORMED.replace("HUNTER2", "&HUNTER2;"),
+        WELL_FORMED.replace("name=\"passwd\"", "name=“passwd”"),
+        WELL_FORMED.replace("name=\"passwd\" ", "name=\"passwd\""),
+        WELL_FORMED.replace("name=\"passwd\" ", "name=\"passwd\"\u{a0}"),
+        WELL_FORMED.replace('"', "”"),
+        WELL_FORMED.replace('"', "\\\""),
+        format!("{WELL_FORMED}{WELL_FORMED}"),
+        format!("$ x\n{WELL_FORMED}$ crm_attribute --name passwd=HUNTER2\n"),
+        format!("> {}", WELL_FORMED.replace('\n', "\n> ")),
+        format!("<pacemaker-result><output><![CDATA[{WELL_FORMED}]]></output></pacemaker-result>"),
         escaped,
         "primitive f stonith:fence_ipmilan params passwd=HUNTER2\n".to_owned(),
     ] {
-        let place = Place::new(&[("cib.xml", text.as_bytes())]);
+        let sandbox = Sandbox::new(&[("cib.xml", text.as_bytes())]);
         for format in FORMATS {
-            let said = place.run(&["--format", format, "cib.xml"]);
-            assert_ne!(said.stdout.len() + said.stderr.len(), 0);
+            let result = sandbox.run(&["--format", format, "cib.xml"]);
+            assert_ne!(result.stdout.len() + result.stderr.len(), 0);
             assert!(
-                !(said.stdout + &said.stderr).contains("HUNTER2"),
+                !(result.stdout + &result.stderr).contains("HUNTER2"),
                 "{format}: {text}"
             );
         }
@@ -146,7 +149,7 @@ fn a_secret_stays_one_in_whatever_is_broken() {
 }
 
 #[test]
-fn elements_from_anywhere_are_parts_of_a_configuration() {
+fn query_results_are_partial_configurations() {
     let pieces = r#"<xpath-query>
   <primitive id="a" class="ocf" provider="heartbeat" type="IPaddr2" typo="1"/>
   <primitive id="b" class="ocf" provider="linbit" type="drbd">
@@ -156,29 +159,29 @@ fn elements_from_anywhere_are_parts_of_a_configuration() {
   <cluster_property_set id="o"><nvpair id="o1" name="stonith-enabled" value="true"/></cluster_property_set>
 </xpath-query>
 "#;
-    let said = Place::new(&[("cib.xml", pieces.as_bytes())]).run(&["cib.xml"]);
-    assert!(said.stdout.contains("`typo`"), "{}", said.stdout);
+    let result = Sandbox::new(&[("cib.xml", pieces.as_bytes())]).run(&["cib.xml"]);
+    assert!(result.stdout.contains("`typo`"), "{}", result.stdout);
     assert!(
-        said.stdout.contains("resource-without-monitor"),
+        result.stdout.contains("resource-without-monitor"),
         "{}",
-        said.stdout
+        result.stdout
     );
-    // What is not there may be elsewhere: other resources, fence devices, a clone around `b`.
+    // Missing parts may exist elsewhere: other resources, fence devices, or a clone around `b`.
     for absent in ["elsewhere", "no-fence-device", "monitor-role-never-held"] {
-        assert!(!said.stdout.contains(absent), "{}", said.stdout);
+        assert!(!result.stdout.contains(absent), "{}", result.stdout);
     }
     let pairs = "<xpath-query><nvpair id=\"a\" name=\"b\" value=\"c\"/></xpath-query>";
-    let said = Place::new(&[("cib.xml", pairs.as_bytes())]).run(&["cib.xml"]);
+    let result = Sandbox::new(&[("cib.xml", pairs.as_bytes())]).run(&["cib.xml"]);
     assert!(
-        said.stdout.contains("foreign-document"),
+        result.stdout.contains("foreign-document"),
         "{}{}",
-        said.stdout,
-        said.stderr
+        result.stdout,
+        result.stderr
     );
 }
 
 #[test]
-fn other_files_are_named_with_the_command_that_gives_the_xml() {
+fn suggests_cibadmin_for_status_output() {
     for (text, name, command) in [
         (
             "Stack: corosync\nCurrent DC: a\n",
@@ -191,12 +194,12 @@ fn other_files_are_named_with_the_command_that_gives_the_xml() {
             "cibadmin --query > cib.xml",
         ),
     ] {
-        let said = Place::new(&[("file", text.as_bytes())]).run(&["file"]);
-        assert_eq!(said.code, 2, "{}", said.stdout);
+        let result = Sandbox::new(&[("file", text.as_bytes())]).run(&["file"]);
+        assert_eq!(result.code, 2, "{}", result.stdout);
         assert!(
-            said.stderr.contains(name) && said.stderr.contains(command),
+            result.stderr.contains(name) && result.stderr.contains(command),
             "{}",
-            said.stderr
+            result.stderr
         );
     }
 }
@@ -214,12 +217,12 @@ const CIB: &str = "<cib validate-with=\"pacemaker-3.9\" epoch=\"1\">
 ";
 
 #[test]
-fn a_web_page_is_read_with_and_without_its_type_declaration() {
+fn reads_html_with_and_without_doctype() {
     let escaped = CIB.replace('<', "&lt;").replace('>', "&gt;");
     for cib in [CIB, &escaped] {
         let lint = |start: &str| {
             let page = format!("{start}\n<html><body><pre>\n{cib}</pre></body></html>\n");
-            Place::new(&[("page.html", page.as_bytes())]).run(&["page.html"])
+            Sandbox::new(&[("page.html", page.as_bytes())]).run(&["page.html"])
         };
         let with = lint("<!DOCTYPE html>");
         assert!(with.stdout.contains("`vip`"), "{}", with.stdout);
@@ -230,15 +233,15 @@ fn a_web_page_is_read_with_and_without_its_type_declaration() {
 }
 
 #[test]
-fn of_several_files_in_one_the_cib_is_linted() {
+fn lints_cib_in_concatenated_files() {
     let corosync = "totem {\n  version: 2\n}\nquorum {\n  provider: corosync_votequorum\n}\n";
     for text in [
         format!("# corosync.conf\n{corosync}\n# cibadmin -Q\n{CIB}"),
         format!("# cibadmin -Q\n{CIB}\n# corosync.conf\n{corosync}"),
     ] {
-        let said = Place::new(&[("all.txt", text.as_bytes())]).run(&["all.txt"]);
-        assert!(said.stdout.contains("`vip`"), "{}", said.stdout);
-        assert!(said.stdout.contains("[xml-syntax]"), "{}", said.stdout);
-        assert!(!said.stdout.contains("[corosync-"), "{}", said.stdout);
+        let result = Sandbox::new(&[("all.txt", text.as_bytes())]).run(&["all.txt"]);
+        assert!(result.stdout.contains("`vip`"), "{}", result.stdout);
+        assert!(result.stdout.contains("[xml-syntax]"), "{}", result.stdout);
+        assert!(!result.stdout.contains("[corosync-"), "{}", result.stdout);
     }
 }

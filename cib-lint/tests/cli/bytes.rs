@@ -1,13 +1,14 @@
-//! Files in memory, as the page for a browser has them, against the same files for the command.
+//! Compares the library on in-memory files, as the web page uses it, with the command on the same files.
 
 use cib_lint::{Area, Config, Linter, input, render};
 
-use crate::place::Place;
+use crate::place::Sandbox;
 
-/// Asserts that the library says of files what the command says.
-pub(crate) fn assert_same(files: &[(&str, &[u8])]) {
+/// Asserts that the library and the command report the same findings and notes for these files.
+pub(crate) fn assert_library_matches_command(files: &[(&str, &[u8])]) {
     let names: Vec<_> = files.iter().map(|(name, _)| *name).collect();
-    let said = Place::new(files).run(&[&["--no-config", "--format", "concise"], &*names].concat());
+    let result =
+        Sandbox::new(files).run(&[&["--no-config", "--format", "concise"], &*names].concat());
 
     let files = files.iter();
     let files = files.map(|(name, bytes)| ((*name).to_owned(), bytes.to_vec()));
@@ -20,16 +21,20 @@ pub(crate) fn assert_same(files: &[(&str, &[u8])]) {
         render::concise(&report, &mut found).unwrap();
     }
 
-    assert_eq!(String::from_utf8(found).unwrap(), said.stdout, "{names:?}");
+    assert_eq!(
+        String::from_utf8(found).unwrap(),
+        result.stdout,
+        "{names:?}"
+    );
     let notes = inputs
         .notes
         .iter()
         .map(|note| format!("cib-lint: {note}\n"));
-    assert_eq!(notes.collect::<String>(), said.stderr, "{names:?}");
+    assert_eq!(notes.collect::<String>(), result.stderr, "{names:?}");
 }
 
 #[test]
-fn a_file_is_what_it_is_for_the_command() {
+fn library_and_command_agree_on_single_files() {
     let latin = b"<?xml version=\"1.0\" encoding=\"ISO-8859-1\"?>\n<resources><primitive id=\"\xfc\"/></resources>";
     for (name, bytes) in [
         ("cib.xml", &b"<resources></resource>"[..]),
@@ -43,21 +48,21 @@ fn a_file_is_what_it_is_for_the_command() {
         ("pcs.sh", b"pcs resource create a ocf:heartbeat:Dummy\n"),
         ("cut.xml.gz", b"\x1f\x8b\x08\0\0\0\0\0"),
     ] {
-        assert_same(&[(name, bytes)]);
+        assert_library_matches_command(&[(name, bytes)]);
     }
 }
 
 #[test]
-fn files_of_one_cluster_are_judged_together() {
+fn files_of_one_cluster_are_checked_together() {
     let cib: &[u8] = b"<cib><configuration><crm_config/><nodes><node id=\"1\" uname=\"a\"/></nodes><resources/><constraints/></configuration></cib>";
     let conf: &[u8] =
         b"totem {\n  version: 2\n}\nnodelist {\n  node {\n    name: b\n    nodeid: 1\n  }\n}\n";
-    assert_same(&[("cib.xml", cib), ("corosync.conf", conf)]);
-    assert_same(&[("a.xml", cib), ("b.xml", cib), ("corosync.conf", conf)]);
+    assert_library_matches_command(&[("cib.xml", cib), ("corosync.conf", conf)]);
+    assert_library_matches_command(&[("a.xml", cib), ("b.xml", cib), ("corosync.conf", conf)]);
 }
 
 #[test]
-fn an_archive_among_other_files_is_refused() {
+fn rejects_archive_among_other_files() {
     let archive = include_bytes!("../../../tests/fixtures/shown/cib.xml");
     let mut tar = tar::Builder::new(Vec::new());
     let mut header = tar::Header::new_gnu();

@@ -1,15 +1,15 @@
-//! `explain`, `rules`, and help.
+//! The `explain` and `rules` commands, and the help texts.
 
 use std::fs;
 use std::path::Path;
 
 use crate::BROKEN;
-use crate::place::Place;
+use crate::place::Sandbox;
 
 #[test]
 fn explain_prints_the_page_of_a_rule() {
-    let said = Place::new(&[]).run(&["explain", "xml-syntax"]);
-    assert_eq!((said.code, &*said.stderr), (0, ""));
+    let result = Sandbox::new(&[]).run(&["explain", "xml-syntax"]);
+    assert_eq!((result.code, &*result.stderr), (0, ""));
     for part in [
         "xml-syntax  error\n",
         "\nWhy\n",
@@ -18,39 +18,39 @@ fn explain_prints_the_page_of_a_rule() {
         " ^ expected `</primitive>`",
         "\nReferences\n",
     ] {
-        assert!(said.stdout.contains(part), "{part}: {}", said.stdout);
+        assert!(result.stdout.contains(part), "{part}: {}", result.stdout);
     }
 }
 
 #[test]
-fn explain_knows_what_was_meant() {
-    let place = Place::new(&[]);
-    let said = place.run(&["explain", "xml-sintax"]);
-    assert_eq!((said.code, &*said.stdout), (2, ""));
+fn explain_suggests_similar_rule() {
+    let sandbox = Sandbox::new(&[]);
+    let result = sandbox.run(&["explain", "xml-sintax"]);
+    assert_eq!((result.code, &*result.stdout), (2, ""));
     assert_eq!(
-        said.stderr,
+        result.stderr,
         "cib-lint: there is no rule `xml-sintax`; did you mean `xml-syntax`?\n"
     );
-    let said = place.run(&["explain", "\u{1b}"]);
+    let result = sandbox.run(&["explain", "\u{1b}"]);
     assert_eq!(
-        said.stderr,
+        result.stderr,
         "cib-lint: there is no rule `␛`; `cib-lint rules` lists all\n"
     );
 }
 
 #[test]
 fn rules_lists_every_rule_once() {
-    let place = Place::new(&[]);
-    let said = place.run(&["rules"]);
-    assert_eq!(said.code, 0);
-    let ids = said
+    let sandbox = Sandbox::new(&[]);
+    let result = sandbox.run(&["rules"]);
+    assert_eq!(result.code, 0);
+    let ids = result
         .stdout
         .lines()
         .map(|line| line.split(' ').next().unwrap());
     let known = cib_rules::ALL.iter().map(|rule| rule.id);
-    assert!(ids.eq(known.clone()), "{}", said.stdout);
-    let said = place.run(&["rules", "--format", "json"]);
-    let list: serde_json::Value = serde_json::from_str(&said.stdout).unwrap();
+    assert!(ids.eq(known.clone()), "{}", result.stdout);
+    let result = sandbox.run(&["rules", "--format", "json"]);
+    let list: serde_json::Value = serde_json::from_str(&result.stdout).unwrap();
     let ids = list["rules"]
         .as_array()
         .unwrap()
@@ -60,16 +60,16 @@ fn rules_lists_every_rule_once() {
 }
 
 #[test]
-fn the_name_of_a_command_wins_over_a_file_of_that_name() {
-    let place = Place::new(&[("rules", BROKEN.as_bytes())]);
-    assert_eq!(place.run(&["rules"]).code, 0);
-    assert_eq!(place.run(&["./rules"]).code, 1);
-    assert_eq!(place.run(&["--format", "concise", "rules"]).code, 1);
+fn subcommand_takes_precedence_over_file_name() {
+    let sandbox = Sandbox::new(&[("rules", BROKEN.as_bytes())]);
+    assert_eq!(sandbox.run(&["rules"]).code, 0);
+    assert_eq!(sandbox.run(&["./rules"]).code, 1);
+    assert_eq!(sandbox.run(&["--format", "concise", "rules"]).code, 1);
 }
 
 #[test]
-fn the_help_is_as_it_was_reviewed() {
-    let place = Place::new(&[]);
+fn help_matches_golden_files() {
+    let sandbox = Sandbox::new(&[]);
     for (args, name) in [
         (&["--help"][..], "help.txt"),
         (&["drill", "--help"], "help-drill.txt"),
@@ -79,41 +79,41 @@ fn the_help_is_as_it_was_reviewed() {
         (&["needs", "--help"], "help-needs.txt"),
         (&["rules", "--help"], "help-rules.txt"),
     ] {
-        let said = place.run(args);
-        assert_eq!((said.code, &*said.stderr), (0, ""));
+        let result = sandbox.run(args);
+        assert_eq!((result.code, &*result.stderr), (0, ""));
         let path = Path::new(env!("CARGO_MANIFEST_DIR"))
             .join("tests/golden")
             .join(name);
         if std::env::var_os("UPDATE").is_some_and(|value| value == "1") {
-            fs::write(&path, &said.stdout).unwrap();
+            fs::write(&path, &result.stdout).unwrap();
         }
         let reviewed = fs::read_to_string(&path).unwrap_or_default();
         assert_eq!(
-            said.stdout, reviewed,
+            result.stdout, reviewed,
             "if this is meant, run the test with UPDATE=1"
         );
     }
 }
 
 #[test]
-fn help_is_a_command_too() {
-    let place = Place::new(&[("help", BROKEN.as_bytes())]);
+fn help_subcommand_matches_help_flag() {
+    let sandbox = Sandbox::new(&[("help", BROKEN.as_bytes())]);
     for (args, same) in [
         (&["help"][..], &["--help"][..]),
         (&["help", "explain"], &["explain", "--help"]),
     ] {
-        let said = place.run(args);
-        assert_eq!((said.code, &*said.stderr), (0, ""));
-        assert_eq!(said.stdout, place.run(same).stdout);
+        let result = sandbox.run(args);
+        assert_eq!((result.code, &*result.stderr), (0, ""));
+        assert_eq!(result.stdout, sandbox.run(same).stdout);
     }
-    assert_eq!(place.run(&["./help"]).code, 1);
+    assert_eq!(sandbox.run(&["./help"]).code, 1);
 }
 
 #[test]
-fn the_version_is_that_of_the_package() {
-    let said = Place::new(&[]).run(&["--version"]);
+fn version_flag_prints_package_version() {
+    let result = Sandbox::new(&[]).run(&["--version"]);
     assert_eq!(
-        said.stdout,
+        result.stdout,
         format!("cib-lint {}\n", env!("CARGO_PKG_VERSION"))
     );
 }

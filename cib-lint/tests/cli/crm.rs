@@ -1,6 +1,6 @@
-//! Configurations in the language of crmsh, given to the command.
+//! Running the command on configurations in crmsh syntax.
 
-use super::place::Place;
+use super::place::Sandbox;
 
 const TEXT: &[u8] = b"node 1: a
 node 2: b
@@ -11,32 +11,32 @@ property cib-bootstrap-options: \\
 ";
 
 #[test]
-fn a_text_is_checked_as_a_file_and_as_standard_input() {
-    let place = Place::new(&[("cluster.crm", TEXT)]);
-    let file = place.run(&["cluster.crm"]);
+fn lints_crm_text_from_file_and_stdin() {
+    let sandbox = Sandbox::new(&[("cluster.crm", TEXT)]);
+    let file = sandbox.run(&["cluster.crm"]);
     let expected = "cluster.crm:3:11: warning[fence-device-without-monitor] ";
     assert!(file.stdout.contains(expected), "{}", file.stdout);
     assert_eq!((file.code, &*file.stderr), (1, ""));
-    let fed = place.feed(&["-"], TEXT);
+    let fed = sandbox.feed(&["-"], TEXT);
     assert_eq!(fed.stdout, file.stdout.replace("cluster.crm", "<stdin>"));
 }
 
 #[test]
-fn a_text_is_not_fixed_and_stays_as_it_is() {
+fn refuses_to_fix_crm_text() {
     for fixing in [&["--fix", "cluster.crm"][..], &["--diff", "cluster.crm"]] {
-        let place = Place::new(&[("cluster.crm", TEXT)]);
-        let said = place.run(fixing);
-        assert_eq!(said.code, 2, "{}", said.stdout);
+        let sandbox = Sandbox::new(&[("cluster.crm", TEXT)]);
+        let result = sandbox.run(fixing);
+        assert_eq!(result.code, 2, "{}", result.stdout);
         let expected = "cib-lint: cannot fix cluster.crm: it is not XML; ";
-        assert!(said.stderr.starts_with(expected), "{}", said.stderr);
-        assert_eq!(place.read("cluster.crm").as_bytes(), TEXT);
+        assert!(result.stderr.starts_with(expected), "{}", result.stderr);
+        assert_eq!(sandbox.read("cluster.crm").as_bytes(), TEXT);
     }
 }
 
 #[test]
-fn the_fencing_of_a_text_is_shown() {
-    let place = Place::new(&[("cluster.crm", TEXT)]);
-    let text = place.run(&["fencing", "cluster.crm"]);
+fn fencing_command_reads_crm_text() {
+    let sandbox = Sandbox::new(&[("cluster.crm", TEXT)]);
+    let text = sandbox.run(&["fencing", "cluster.crm"]);
     assert_eq!(text.code, 0, "{}", text.stderr);
     assert!(text.stdout.contains("fence"), "{}", text.stdout);
 }

@@ -1,12 +1,12 @@
-//! Files that are not UTF-8, and compressed ones.
+//! Compressed files, and encodings other than UTF-8.
 
 use std::fs;
 use std::io::Write as _;
 use std::process::{Command, Stdio};
 
-use crate::place::{Place, Said};
+use crate::place::{RunResult, Sandbox};
 
-/// A device with a list that has an entry twice, which is safe to mend.
+/// Returns a fence device with the given host list. A duplicate entry in the list has a safe fix.
 fn device(declaration: &str, hosts: &str) -> String {
     format!(
         "{declaration}<resources>\r
@@ -52,9 +52,9 @@ pub(crate) fn gzip(text: &[u8]) -> Vec<u8> {
     writer.finish().unwrap()
 }
 
-/// Standard input to standard output, as bytes.
-fn filtered(place: &Place, args: &[&str], stdin: &[u8]) -> Vec<u8> {
-    let mut command: Command = place.command(args);
+/// Pipes `stdin` through the command, and returns the raw bytes of stdout.
+fn pipe_through(sandbox: &Sandbox, args: &[&str], stdin: &[u8]) -> Vec<u8> {
+    let mut command: Command = sandbox.command(args);
     command.stdin(Stdio::piped()).stdout(Stdio::piped());
     let mut child = command.stderr(Stdio::null()).spawn().unwrap();
     child.stdin.take().unwrap().write_all(stdin).unwrap();
@@ -62,7 +62,7 @@ fn filtered(place: &Place, args: &[&str], stdin: &[u8]) -> Vec<u8> {
 }
 
 #[test]
-fn a_fix_changes_its_own_bytes_only_in_every_encoding() {
+fn fix_preserves_other_bytes_in_every_encoding() {
     let declared = "<?xml version=\"1.0\" encoding=\"ISO-8859-1\"?>\r\n";
     let cases: [(&str, Encode); 6] = [
         ("\u{feff}", utf16le),
@@ -74,25 +74,29 @@ fn a_fix_changes_its_own_bytes_only_in_every_encoding() {
     ];
     for (declaration, encode) in cases {
         let [before, after] = [BEFORE, AFTER].map(|hosts| encode(&device(declaration, hosts)));
-        let place = Place::new(&[("cib.xml", &before)]);
-        let said = place.run(&["--diff", "cib.xml"]);
-        assert_eq!((said.code, &*said.stderr), (1, ""));
+        let sandbox = Sandbox::new(&[("cib.xml", &before)]);
+        let result = sandbox.run(&["--diff", "cib.xml"]);
+        assert_eq!((result.code, &*result.stderr), (1, ""));
         assert!(
-            said.stdout.contains("salle de r\u{e9}union"),
+            result.stdout.contains("salle de r\u{e9}union"),
             "{}",
-            said.stdout
+            result.stdout
         );
-        let said = place.run(&["--fix", "cib.xml"]);
-        assert!(said.stderr.contains("fixed cib.xml:"), "{}", said.stderr);
-        assert_eq!(fs::read(place.0.path().join("cib.xml")).unwrap(), after);
-        assert_eq!(filtered(&place, &["--fix", "-"], &before), after);
+        let result = sandbox.run(&["--fix", "cib.xml"]);
+        assert!(
+            result.stderr.contains("fixed cib.xml:"),
+            "{}",
+            result.stderr
+        );
+        assert_eq!(fs::read(sandbox.0.path().join("cib.xml")).unwrap(), after);
+        assert_eq!(pipe_through(&sandbox, &["--fix", "-"], &before), after);
     }
 }
 
 #[test]
-fn a_place_is_the_same_in_every_encoding() {
+fn positions_do_not_depend_on_encoding() {
     let text = "<?xml version='1.0'?><resources>\n<!-- é漢🦀 --><primitive>\n</resources>\n";
-    let lint = |bytes: &[u8]| Place::new(&[("cib.xml", bytes)]).run(&["cib.xml"]);
+    let lint = |bytes: &[u8]| Sandbox::new(&[("cib.xml", bytes)]).run(&["cib.xml"]);
     let expected = lint(text.as_bytes());
     assert_eq!(expected.code, 1);
     for bytes in [
@@ -101,51 +105,52 @@ fn a_place_is_the_same_in_every_encoding() {
         bzip2(text.as_bytes()),
         gzip(&utf16le(text)),
     ] {
-        let said = lint(&bytes);
-        assert_eq!((said.code, said.stdout), (1, expected.stdout.clone()));
+        let result = lint(&bytes);
+        assert_eq!((result.code, result.stdout), (1, expected.stdout.clone()));
     }
 }
 
 #[test]
-fn what_the_declaration_says_and_is_not_so_is_2_with_the_place_and_the_cure() {
-    let lint = |bytes: &[u8]| -> Said { Place::new(&[("cib.xml", bytes)]).run(&["cib.xml"]) };
+fn wrong_encoding_exits_2_with_position_and_advice() {
+    let lint =
+        |bytes: &[u8]| -> RunResult { Sandbox::new(&[("cib.xml", bytes)]).run(&["cib.xml"]) };
     let utf8 = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\r\n";
-    let said = lint(&latin1(&device(utf8, AFTER)));
-    assert_eq!((said.code, &*said.stdout), (2, ""));
+    let result = lint(&latin1(&device(utf8, AFTER)));
+    assert_eq!((result.code, &*result.stdout), (2, ""));
     assert_eq!(
-        said.stderr,
+        result.stderr,
         "cib-lint: cib.xml is not valid UTF-8 at line 3, column 18; save it as UTF-8, for example with \
          `iconv -f ISO-8859-1 -t UTF-8`\n"
     );
-    let said = lint(&latin1(&device(
+    let result = lint(&latin1(&device(
         "<?xml version='1.0' encoding='cp850'?>",
         AFTER,
     )));
-    assert_eq!(said.code, 2);
+    assert_eq!(result.code, 2);
     let words = "declares an unknown encoding at line 1, column 31; save it as UTF-8";
-    assert!(said.stderr.contains(words), "{}", said.stderr);
-    let said = lint(b"<?xml version='1.0' encoding='UFT-8'?><resources/>");
-    assert_eq!(said.code, 2);
-    assert!(said.stderr.contains(words), "{}", said.stderr);
-    let said = lint(&utf16le("<resources/>"));
-    assert_eq!(said.code, 2);
+    assert!(result.stderr.contains(words), "{}", result.stderr);
+    let result = lint(b"<?xml version='1.0' encoding='UFT-8'?><resources/>");
+    assert_eq!(result.code, 2);
+    assert!(result.stderr.contains(words), "{}", result.stderr);
+    let result = lint(&utf16le("<resources/>"));
+    assert_eq!(result.code, 2);
     let words = "is in UTF-16LE without a byte order mark: Pacemaker cannot parse it";
-    assert!(said.stderr.contains(words), "{}", said.stderr);
+    assert!(result.stderr.contains(words), "{}", result.stderr);
 }
 
 #[test]
-fn a_compressed_file_is_linted_and_not_fixed() {
+fn compressed_file_is_linted_but_not_fixed() {
     let text = device("", BEFORE);
     let [bz2, gz] = [bzip2(text.as_bytes()), gzip(text.as_bytes())];
-    let place = Place::new(&[("pe-input-0.bz2", &bz2), ("my cib", &gz)]);
-    let said = place.run(&["pe-input-0.bz2"]);
-    assert_eq!((said.code, &*said.other_messages()), (1, ""));
+    let sandbox = Sandbox::new(&[("pe-input-0.bz2", &bz2), ("my cib", &gz)]);
+    let result = sandbox.run(&["pe-input-0.bz2"]);
+    assert_eq!((result.code, &*result.other_messages()), (1, ""));
     assert!(
-        said.stdout.starts_with("pe-input-0.bz2:5:"),
+        result.stdout.starts_with("pe-input-0.bz2:5:"),
         "{}",
-        said.stdout
+        result.stdout
     );
-    assert_eq!(place.feed(&["-"], &gz).code, 1);
+    assert_eq!(sandbox.feed(&["-"], &gz).code, 1);
     for (name, command) in [
         (
             "pe-input-0.bz2",
@@ -153,26 +158,26 @@ fn a_compressed_file_is_linted_and_not_fixed() {
         ),
         ("my cib", "gunzip < 'my cib' | cib-lint --fix - > fixed.xml"),
     ] {
-        let said = place.run(&["--fix", name]);
-        assert_eq!((said.code, &*said.stdout), (2, ""));
+        let result = sandbox.run(&["--fix", name]);
+        assert_eq!((result.code, &*result.stdout), (2, ""));
         let expected = format!("cib-lint: cannot fix {name}: it is compressed; run `{command}`\n");
-        assert_eq!(said.stderr, expected);
+        assert_eq!(result.stderr, expected);
     }
     assert_eq!(
-        fs::read(place.0.path().join("pe-input-0.bz2")).unwrap(),
+        fs::read(sandbox.0.path().join("pe-input-0.bz2")).unwrap(),
         bz2
     );
-    let said = place.feed(&["--fix", "-"], &gz);
-    assert_eq!((said.code, &*said.stdout), (2, ""));
+    let result = sandbox.feed(&["--fix", "-"], &gz);
+    assert_eq!((result.code, &*result.stdout), (2, ""));
     assert!(
-        said.stderr.contains("run `gunzip | cib-lint --fix -`"),
+        result.stderr.contains("run `gunzip | cib-lint --fix -`"),
         "{}",
-        said.stderr
+        result.stderr
     );
 }
 
 #[test]
-fn compressed_data_without_a_text_is_2_and_says_why() {
+fn compressed_non_text_exits_2_with_reason() {
     let text = device("", AFTER);
     let packed = bzip2(text.as_bytes());
     for (bytes, words) in [
@@ -191,10 +196,10 @@ fn compressed_data_without_a_text_is_2_and_says_why() {
             "unpacks to more than 128 MiB",
         ),
     ] {
-        let place = Place::new(&[("cib.xml", bytes)]);
-        for said in [place.run(&["cib.xml"]), place.run(&["."])] {
-            assert_eq!((said.code, &*said.stdout), (2, ""));
-            assert!(said.stderr.contains(words), "{}", said.stderr);
+        let sandbox = Sandbox::new(&[("cib.xml", bytes)]);
+        for result in [sandbox.run(&["cib.xml"]), sandbox.run(&["."])] {
+            assert_eq!((result.code, &*result.stdout), (2, ""));
+            assert!(result.stderr.contains(words), "{}", result.stderr);
         }
     }
 }

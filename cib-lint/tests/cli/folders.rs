@@ -1,7 +1,7 @@
-//! Which files of a folder are linted, which are named, and which are skipped.
+//! Checks which files in a folder are linted, which are mentioned in a note, and which are skipped.
 
 use crate::encodings::gzip;
-use crate::place::{Place, Said};
+use crate::place::{RunResult, Sandbox};
 
 const COROSYNC: &str = "totem {
   version: 2
@@ -24,7 +24,7 @@ quorum {
 }
 ";
 
-/// A configuration of the nodes `a` and another.
+/// Returns a CIB with two nodes: `a`, and one whose name depends on `node`.
 fn cib(epoch: u32, node: &str, resources: &str) -> String {
     format!(
         "<cib validate-with=\"pacemaker-3.9\" admin_epoch=\"0\" epoch=\"{epoch}\" num_updates=\"0\">
@@ -42,13 +42,13 @@ fn cib(epoch: u32, node: &str, resources: &str) -> String {
 
 const DUMMY: &str = "<primitive id=\"d\" class=\"ocf\" provider=\"pacemaker\" type=\"Dummy\"/>";
 
-fn lint(files: &[(&str, &[u8])]) -> Said {
-    Place::new(files).run(&["."])
+fn lint(files: &[(&str, &[u8])]) -> RunResult {
+    Sandbox::new(files).run(&["."])
 }
 
-/// The names of the files with findings.
-fn names(said: &Said) -> Vec<&str> {
-    let names = said
+/// Returns the names of the files that have findings.
+fn files_with_findings(result: &RunResult) -> Vec<&str> {
+    let names = result
         .stdout
         .lines()
         .filter_map(|line| line.split(':').next());
@@ -58,7 +58,7 @@ fn names(said: &Said) -> Vec<&str> {
 }
 
 #[test]
-fn a_copy_beside_a_cib_is_named_and_does_not_keep_files_from_being_compared() {
+fn copy_of_cib_is_noted_and_skipped() {
     let text = cib(5, "", "");
     let corosync = ("corosync.conf", COROSYNC.as_bytes());
     let alone = lint(&[("cib.xml", text.as_bytes()), corosync]);
@@ -72,46 +72,46 @@ fn a_copy_beside_a_cib_is_named_and_does_not_keep_files_from_being_compared() {
         ("cib (1).xml", &newer),
         ("cib-0.raw", &older),
         ("cib-2024-01-31.xml", &older),
-        // The same in another epoch, however it is called.
+        // An identical configuration with another epoch is a copy, whatever its name.
         ("export.xml", &cib(4, "", "")),
     ] {
-        let said = lint(&[
+        let result = lint(&[
             ("cib.xml", text.as_bytes()),
             (name, copy.as_bytes()),
             corosync,
         ]);
         assert_eq!(
-            (said.code, &said.stdout),
+            (result.code, &result.stdout),
             (alone.code, &alone.stdout),
             "{name}"
         );
         let expected = format!(
             "cib-lint: not checked: `./{name}` is a copy or another version of `./cib.xml`; name a file to check it\n"
         );
-        assert_eq!(said.stderr, expected);
+        assert_eq!(result.stderr, expected);
     }
-    let place = Place::new(&[
+    let sandbox = Sandbox::new(&[
         ("cib.xml", text.as_bytes()),
         ("cib.xml.bak", older.as_bytes()),
     ]);
-    let said = place.run(&["cib.xml", "cib.xml.bak"]);
-    assert_eq!(names(&said), ["cib.xml", "cib.xml.bak"]);
+    let result = sandbox.run(&["cib.xml", "cib.xml.bak"]);
+    assert_eq!(files_with_findings(&result), ["cib.xml", "cib.xml.bak"]);
 }
 
 #[test]
-fn a_copy_of_corosync_conf_is_not_that_of_another_node() {
+fn corosync_conf_backup_is_not_another_node() {
     let other = COROSYNC.replace("version: 2", "version: 2\n  token: 5000");
     let files = [
         ("corosync.conf", COROSYNC.as_bytes()),
         ("corosync.conf.bak", other.as_bytes()),
     ];
-    let said = lint(&files);
+    let result = lint(&files);
     assert!(
-        said.stderr.contains("`./corosync.conf.bak` is a copy"),
+        result.stderr.contains("`./corosync.conf.bak` is a copy"),
         "{}",
-        said.stderr
+        result.stderr
     );
-    assert_eq!(said.stdout, lint(&files[..1]).stdout);
+    assert_eq!(result.stdout, lint(&files[..1]).stdout);
 }
 
 #[test]
@@ -119,52 +119,58 @@ fn several_clusters_in_a_folder_are_all_linted() {
     let (one, two) = (cib(5, "", ""), cib(6, "", DUMMY));
     let other = cib(3, "-other", "");
     for [(first, text), (second, with)] in [
-        // The nodes are called the same in many clusters.
+        // Many clusters use the same node names.
         [("prod.xml", &one), ("staging.xml", &two)],
         [("cib-1.xml", &one), ("cib-2.xml", &two)],
         [("cib.xml", &one), ("old-cib.xml", &other)],
     ] {
-        let said = lint(&[(first, text.as_bytes()), (second, with.as_bytes())]);
-        assert_eq!(names(&said), [format!("./{first}"), format!("./{second}")]);
-        assert_eq!(&*said.stderr, "");
+        let result = lint(&[(first, text.as_bytes()), (second, with.as_bytes())]);
+        assert_eq!(
+            files_with_findings(&result),
+            [format!("./{first}"), format!("./{second}")]
+        );
+        assert_eq!(&*result.stderr, "");
     }
 }
 
 #[test]
-fn of_versions_alone_the_newest_is_linted() {
+fn lints_newest_of_several_versions() {
     let [one, two, three] = [(3, ""), (9, DUMMY), (5, "")].map(|(epoch, own)| cib(epoch, "", own));
-    let said = lint(&[
+    let result = lint(&[
         ("cib-1.raw", one.as_bytes()),
         ("cib-2.raw", two.as_bytes()),
         ("cib-3.raw", three.as_bytes()),
         ("cib-3.raw.sig", b"0123456789abcdef0123456789abcdef"),
         ("cib.last", b"4"),
     ]);
-    assert_eq!(names(&said), ["./cib-2.raw"]);
+    assert_eq!(files_with_findings(&result), ["./cib-2.raw"]);
     assert_eq!(
-        said.stderr,
+        result.stderr,
         "cib-lint: not checked: `./cib-1.raw`, `./cib-3.raw` are copies or other versions of `./cib-2.raw`; \
          name a file to check it\n"
     );
 }
 
 #[test]
-fn of_many_scheduler_inputs_only_the_newest_is_read() {
+fn reads_only_newest_scheduler_input() {
     let text = cib(5, "", "");
-    let names_: Vec<_> = (0..30).map(|number| format!("pe-input-{number}")).collect();
-    let files = names_.iter().map(|name| (name.as_str(), text.as_bytes()));
-    let said = lint(&files.collect::<Vec<_>>());
-    assert_eq!(names(&said).len(), 1);
+    let file_names: Vec<_> = (0..30).map(|number| format!("pe-input-{number}")).collect();
+    let files = file_names
+        .iter()
+        .map(|name| (name.as_str(), text.as_bytes()));
+    let result = lint(&files.collect::<Vec<_>>());
+    assert_eq!(files_with_findings(&result).len(), 1);
     assert!(
-        said.stderr
+        result
+            .stderr
             .contains(" and 24 more are copies or other versions of "),
         "{}",
-        said.stderr
+        result.stderr
     );
 }
 
 #[test]
-fn what_holds_a_cib_or_is_called_like_one_is_not_skipped() {
+fn never_skips_files_resembling_a_cib() {
     let text = cib(5, "", "");
     let corosync = ("corosync.conf", COROSYNC.as_bytes());
     let escaped = format!("<html><pre>{}</pre></html>", text.replace('<', "&lt;"));
@@ -180,9 +186,9 @@ fn what_holds_a_cib_or_is_called_like_one_is_not_skipped() {
         ("mail.txt", quoted),
         ("numbered.txt", numbered.join("\n")),
     ] {
-        let said = lint(&[(name, content.as_bytes()), corosync]);
-        assert_ne!(said.code, 0, "{name}");
-        assert!(said.stdout.contains(name), "{name}: {}", said.stdout);
+        let result = lint(&[(name, content.as_bytes()), corosync]);
+        assert_ne!(result.code, 0, "{name}");
+        assert!(result.stdout.contains(name), "{name}: {}", result.stdout);
     }
     for (name, content, words) in [
         ("cib.xml", &b""[..], "is empty"),
@@ -201,18 +207,22 @@ fn what_holds_a_cib_or_is_called_like_one_is_not_skipped() {
             "is not valid UTF-8 at line 1, column 21",
         ),
     ] {
-        let said = lint(&[(name, content), corosync]);
-        assert_eq!(said.code, 2, "{name}");
+        let result = lint(&[(name, content), corosync]);
+        assert_eq!(result.code, 2, "{name}");
         let expected = format!("cib-lint: ./{name} {words}");
-        assert!(said.stderr.starts_with(&expected), "{}", said.stderr);
-        assert_eq!(names(&said), ["./corosync.conf"], "the rest is linted");
+        assert!(result.stderr.starts_with(&expected), "{}", result.stderr);
+        assert_eq!(
+            files_with_findings(&result),
+            ["./corosync.conf"],
+            "the rest is linted"
+        );
     }
 }
 
 #[test]
-fn what_is_plainly_something_else_is_skipped_in_silence() {
+fn silently_skips_unrelated_files() {
     let corosync = ("corosync.conf", COROSYNC.as_bytes());
-    let said = lint(&[
+    let result = lint(&[
         corosync,
         ("deploy.sh", b"#!/bin/sh\ncat <<E\n<cib epoch=\"1\">\nE\n"),
         ("README.md", b"Save the `<cib>` here.\n"),
@@ -226,11 +236,14 @@ fn what_is_plainly_something_else_is_skipped_in_silence() {
             b"Oct 10 12:00:01 a cib: - <cib epoch=\"3\">\n",
         ),
     ]);
-    assert_eq!((&*said.stderr, names(&said)), ("", vec!["./corosync.conf"]));
+    assert_eq!(
+        (&*result.stderr, files_with_findings(&result)),
+        ("", vec!["./corosync.conf"])
+    );
 }
 
 #[test]
-fn what_cannot_be_read_is_no_copy() {
+fn unreadable_file_is_not_treated_as_copy() {
     let text = cib(5, "", "");
     let cut = |text: &str| {
         let mut packed = gzip(text.as_bytes());
@@ -263,31 +276,34 @@ fn what_cannot_be_read_is_no_copy() {
             "is compressed with lz4, which is not supported; unpack it first with `unlz4`",
         ),
     ] {
-        let said = lint(&[("cib.xml", text.as_bytes()), (name, &content)]);
-        assert_eq!((said.code, &said.stdout), (2, &alone.stdout), "{name}");
+        let result = lint(&[("cib.xml", text.as_bytes()), (name, &content)]);
+        assert_eq!((result.code, &result.stdout), (2, &alone.stdout), "{name}");
         let expected = format!("cib-lint: ./{name} {words}");
-        assert!(said.stderr.starts_with(&expected), "{}", said.stderr);
+        assert!(result.stderr.starts_with(&expected), "{}", result.stderr);
     }
 }
 
 #[cfg(unix)]
 #[test]
-fn a_link_to_nowhere_is_named_if_it_is_called_like_a_configuration() {
+fn reports_dangling_symlink_named_like_configuration() {
     let text = cib(5, "", "");
-    let place = Place::new(&[("cib.xml", text.as_bytes())]);
-    let link = |name| std::os::unix::fs::symlink("gone", place.0.path().join(name)).unwrap();
+    let sandbox = Sandbox::new(&[("cib.xml", text.as_bytes())]);
+    let link = |name| std::os::unix::fs::symlink("gone", sandbox.0.path().join(name)).unwrap();
     link("notes.txt");
     link(".#cib.xml");
-    assert_eq!(&*place.run(&["."]).stderr, "");
+    assert_eq!(&*sandbox.run(&["."]).stderr, "");
     link("cib-new.xml");
-    let said = place.run(&["."]);
+    let result = sandbox.run(&["."]);
     let expected = "cib-lint: cannot read ./cib-new.xml: ";
-    assert!(said.stderr.starts_with(expected), "{}", said.stderr);
-    assert_eq!((said.code, names(&said)), (2, vec!["./cib.xml"]));
+    assert!(result.stderr.starts_with(expected), "{}", result.stderr);
+    assert_eq!(
+        (result.code, files_with_findings(&result)),
+        (2, vec!["./cib.xml"])
+    );
 }
 
 #[test]
-fn a_text_of_crm_or_pcs_is_checked_unless_there_is_a_cib_beside_it() {
+fn lints_crm_or_pcs_text_only_without_cib() {
     let crm = b"node 1: a\nprimitive vip IPaddr2 \\\n\tparams ip=192.0.2.1\n";
     let pcs = b"pcs resource create vip IPaddr2 ip=192.0.2.1 op monitor interval=0\n";
     for commands in [&crm[..], pcs] {
@@ -310,29 +326,29 @@ fn a_text_of_crm_or_pcs_is_checked_unless_there_is_a_cib_beside_it() {
 }
 
 #[test]
-fn what_two_queries_found_is_no_copy() {
+fn different_query_results_are_not_copies() {
     let found = |value| {
         format!("<xpath-query><nvpair id=\"{value}\" name=\"ip\" value=\"{value}\"/></xpath-query>")
     };
-    let said = lint(&[
+    let result = lint(&[
         ("one.xml", found("a").as_bytes()),
         ("two.xml", found("b").as_bytes()),
     ]);
-    assert_eq!(names(&said), ["./one.xml", "./two.xml"]);
+    assert_eq!(files_with_findings(&result), ["./one.xml", "./two.xml"]);
 }
 
 #[test]
-fn each_of_several_folders_with_a_cib_is_a_cluster() {
-    let place = Place::new(&[("libvirtd.conf", b"listen_tls = 0\n")]);
+fn each_folder_with_cib_is_a_cluster() {
+    let sandbox = Sandbox::new(&[("libvirtd.conf", b"listen_tls = 0\n")]);
     for folder in ["one", "two"] {
-        std::fs::create_dir(place.path(folder)).unwrap();
-        std::fs::write(place.path(folder).join("cib.xml"), cib(5, "", "")).unwrap();
-        std::fs::write(place.path(folder).join("corosync.conf"), COROSYNC).unwrap();
+        std::fs::create_dir(sandbox.path(folder)).unwrap();
+        std::fs::write(sandbox.path(folder).join("cib.xml"), cib(5, "", "")).unwrap();
+        std::fs::write(sandbox.path(folder).join("corosync.conf"), COROSYNC).unwrap();
     }
     let findings = |args: &[&str]| {
-        let said = place.run(args);
-        assert_eq!(&*said.stderr, "");
-        let lines = said
+        let result = sandbox.run(args);
+        assert_eq!(&*result.stderr, "");
+        let lines = result
             .stdout
             .lines()
             .map(|line| line.split_once(':').unwrap().1.to_owned());
@@ -344,6 +360,6 @@ fn each_of_several_folders_with_a_cib_is_a_cluster() {
         "{one:?}"
     );
     assert_eq!(findings(&["one", "two"]), [&one[..], &one].concat());
-    // Without another CIB, a file belongs to that of the folder.
+    // If there is no other CIB, a loose file belongs to the folder's cluster.
     assert_eq!(findings(&["one", "libvirtd.conf"]), one);
 }

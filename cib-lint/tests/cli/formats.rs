@@ -1,10 +1,10 @@
-//! All formats tell the same, whatever is in a configuration.
+//! Checks that all output formats report the same findings, whatever characters the input contains.
 
-use crate::place::Place;
-use crate::told::{FORMATS, Told};
+use crate::place::Sandbox;
+use crate::told::{FORMATS, ParsedFinding};
 
-/// Texts in which a format, or who shows it, could see something else, as XML has them.
-const ODD: &[&str] = &[
+/// XML-escaped strings that have a special meaning in some output format or its viewer.
+const SPECIAL_STRINGS: &[&str] = &[
     "a|b",
     "&lt;img src=x>",
     "t`ick",
@@ -27,37 +27,41 @@ const ODD: &[&str] = &[
     "--&gt;",
 ];
 
-fn odd_cluster() -> String {
+fn cib_with_special_strings() -> String {
     let primitive = |odd: &&str| {
         format!("  <primitive id=\"{odd}\" class=\"ocf\" provider=\"{odd}\" type=\"Dummy\"/>\n")
     };
-    let all: String = ODD.iter().map(primitive).collect();
+    let all: String = SPECIAL_STRINGS.iter().map(primitive).collect();
     format!("<resources>\n{all}</resources>\n")
 }
 
 #[test]
-fn odd_texts_are_told_as_texts_in_every_format() {
+fn every_format_escapes_special_characters() {
     let odd_name = "a|<b>`,:%]]>\u{fffe}\n::error::.xml";
-    let cib = odd_cluster();
-    let place = Place::new(&[("cib.xml", cib.as_bytes()), (odd_name, cib.as_bytes())]);
-    let findings = |format: &str, read: fn(&str) -> Vec<Told>| {
-        let said = place.run(&["cib.xml", odd_name, "--format", format]);
-        assert_eq!((said.code, &*said.other_messages()), (1, ""), "{format}");
-        let mut all = read(&said.stdout);
+    let cib = cib_with_special_strings();
+    let sandbox = Sandbox::new(&[("cib.xml", cib.as_bytes()), (odd_name, cib.as_bytes())]);
+    let findings = |format: &str, read: fn(&str) -> Vec<ParsedFinding>| {
+        let result = sandbox.run(&["cib.xml", odd_name, "--format", format]);
+        assert_eq!(
+            (result.code, &*result.other_messages()),
+            (1, ""),
+            "{format}"
+        );
+        let mut all = read(&result.stdout);
         all.retain(|(_, rule, _)| rule != "not-checked");
         all.sort();
         all
     };
     let (_, json) = FORMATS[0];
     let expected = findings("json", json);
-    assert!(expected.len() > 2 * ODD.len(), "{expected:?}");
+    assert!(expected.len() > 2 * SPECIAL_STRINGS.len(), "{expected:?}");
     for (format, read) in FORMATS {
-        let told = findings(format, *read);
-        assert_eq!(told.len(), expected.len(), "{format}");
-        for (told, expected) in told.iter().zip(&expected) {
+        let parsed = findings(format, *read);
+        assert_eq!(parsed.len(), expected.len(), "{format}");
+        for (parsed, expected) in parsed.iter().zip(&expected) {
             let (line, rule, message) = expected;
-            let is_same = (&told.0, &told.1) == (line, rule) && told.2.starts_with(message);
-            assert!(is_same, "{format}: {told:?}, {expected:?}");
+            let is_same = (&parsed.0, &parsed.1) == (line, rule) && parsed.2.starts_with(message);
+            assert!(is_same, "{format}: {parsed:?}, {expected:?}");
         }
     }
 }

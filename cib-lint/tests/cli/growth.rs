@@ -1,5 +1,5 @@
-//! The work grows with the input, and not faster: that of every rule, and that of every command. Instructions are counted, so that
-//! no other program on the machine has a say.
+//! Checks that the work of every rule and command grows linearly with the input. The tests count instructions, so the
+//! load on the machine does not affect them.
 
 use std::path::Path;
 
@@ -9,20 +9,20 @@ use cib_tests::repeated::{self, Nodes};
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
-use crate::place::Place;
+use crate::place::Sandbox;
 
-/// How many there are of what a configuration has much of, and how many times more in the large one.
-const FEW: usize = 40;
-const TIMES: usize = 4;
-/// The same for copies of an example: as many as get a suggestion for an unknown name.
-const FEW_COPIES: usize = 100;
-/// Between what grows with the size and what grows with its square: a table is made larger in steps.
-const MOST: u64 = 8;
-/// What takes less has more of other things in it.
-const LEAST: u64 = 100_000;
+/// The number of repeated elements in the small input. The large input has [`SCALE_FACTOR`] times as many.
+const SMALL_SIZE: usize = 40;
+const SCALE_FACTOR: usize = 4;
+/// The number of copies of an example in the small input: as many as get a suggestion for an unknown name.
+const SMALL_COPY_COUNT: usize = 100;
+/// The highest accepted growth factor. It lies between linear and quadratic, because hash tables grow in steps.
+const MAX_GROWTH: u64 = 8;
+/// Instruction counts below this are dominated by noise, and are rounded up to it.
+const NOISE_FLOOR: u64 = 100_000;
 
-/// Rules whose example, repeated, has taken the square of its size: in that rule, or in another one.
-const REPEATED: [(&str, Nodes); 14] = [
+/// Rules whose example, when repeated, once caused quadratic work in that rule or another.
+const ONCE_QUADRATIC_RULES: [(&str, Nodes); 14] = [
     ("colocation-impossible", Nodes::Own),
     ("drbd-on-any-node", Nodes::Same),
     ("fence-delay-with-quorum-device", Nodes::Own),
@@ -39,58 +39,63 @@ const REPEATED: [(&str, Nodes); 14] = [
     ("replication-stopped-too-early", Nodes::Same),
 ];
 
-/// What the command does with few and with many.
-fn few_and_many(
+/// Counts the command's instructions for the small and the large input.
+fn count_at_both_sizes(
     arguments: &[&str],
     few: usize,
     cib: impl Fn(usize) -> String,
 ) -> [Instructions; 2] {
-    [few, few * TIMES].map(|size| {
+    [few, few * SCALE_FACTOR].map(|size| {
         let program = Path::new(env!("CARGO_BIN_EXE_cib-lint"));
         instructions::count(program, arguments, cib(size)).unwrap()
     })
 }
 
-/// The functions whose work for a lint grows faster than the configuration.
-fn too_fast(name: &str, few: usize, cib: impl Fn(usize) -> String) -> Vec<String> {
-    let [few, many] = few_and_many(&["--no-config", "--format", "json", "-"], few, cib);
-    grown_too_fast(name, &few, &many)
+/// Lints both input sizes, and returns the functions whose work grows faster than linearly.
+fn superlinear_lint_functions(
+    name: &str,
+    few: usize,
+    cib: impl Fn(usize) -> String,
+) -> Vec<String> {
+    let [few, many] = count_at_both_sizes(&["--no-config", "--format", "json", "-"], few, cib);
+    superlinear_functions(name, &few, &many)
 }
 
-/// The functions whose work has grown faster than the input.
-fn grown_too_fast(name: &str, few: &Instructions, many: &Instructions) -> Vec<String> {
-    // What is generic is named by whom it is for, and is part of those that call it.
+/// Compares two instruction counts, and returns the functions whose work grew faster than linearly.
+fn superlinear_functions(name: &str, few: &Instructions, many: &Instructions) -> Vec<String> {
+    // Skip generic library functions: they are named after their type, and are included in the count of their callers.
     let is_own = |function: &str| function.trim_start_matches('<').starts_with("cib_");
     let own = many.by_function.iter().filter(|(it, _)| is_own(it));
-    // Some functions run only for the large one, such as those that sort long lists.
+    // Some functions run only for the large input, such as those that sort long lists.
     let own = own.filter_map(|(it, count)| Some((it.as_str(), *few.by_function.get(it)?, *count)));
     own.chain([("all", few.total, many.total)])
-        .filter(|(_, before, count)| *count > LEAST.max(*before) * MOST)
+        .filter(|(_, before, count)| *count > NOISE_FLOOR.max(*before) * MAX_GROWTH)
         .map(|(function, before, count)| format!("{name}: {before} and {count} for {function}"))
         .collect()
 }
 
 #[test]
-fn no_rule_takes_the_square_of_its_input() {
+fn rules_are_not_quadratic_in_input_size() {
     if !require("how the work of each rule grows", &[Tool::Valgrind]) {
         return;
     }
-    let wrong =
-        Shape::ALL.map(|shape| too_fast(&format!("{shape:?}"), FEW, |size| shape.cib(size)));
+    let wrong = Shape::ALL.map(|shape| {
+        superlinear_lint_functions(&format!("{shape:?}"), SMALL_SIZE, |size| shape.cib(size))
+    });
     let wrong = wrong.concat();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 #[test]
-fn no_rule_takes_the_square_of_its_findings() {
+fn rules_are_not_quadratic_in_findings() {
     if !require("how the work for many findings grows", &[Tool::Valgrind]) {
         return;
     }
-    let wrong = REPEATED.map(|(rule, nodes)| {
+    let wrong = ONCE_QUADRATIC_RULES.map(|(rule, nodes)| {
         let example = cib_rules::find(rule).unwrap().bad[0]
             .xml
             .replace(['«', '»'], "");
-        too_fast(rule, FEW_COPIES, |times| {
+        superlinear_lint_functions(rule, SMALL_COPY_COUNT, |times| {
             repeated::cib(&example, times, nodes).unwrap()
         })
     });
@@ -99,7 +104,7 @@ fn no_rule_takes_the_square_of_its_findings() {
 }
 
 #[test]
-fn no_command_takes_the_square_of_its_input() {
+fn commands_are_not_quadratic() {
     if !require("how the work of each command grows", &[Tool::Valgrind]) {
         return;
     }
@@ -111,9 +116,10 @@ fn no_command_takes_the_square_of_its_input() {
         (&["fencing", "-"], Shape::OwnDevices),
         (&["needs", "-"], Shape::Ordinary),
     ] {
-        let [few, many] = few_and_many(arguments, FEW, |size| shape.cib(size)).map(|it| it.total);
+        let [few, many] =
+            count_at_both_sizes(arguments, SMALL_SIZE, |size| shape.cib(size)).map(|it| it.total);
         assert!(
-            many < few * MOST,
+            many < few * MAX_GROWTH,
             "{arguments:?} {shape:?}: {few} and {many}"
         );
     }
@@ -135,31 +141,32 @@ fn work_for_a_pcs_script_is_linear() {
         });
         commands.collect::<Vec<_>>().concat()
     };
-    let wrong = too_fast("pcs script", FEW, script);
+    let wrong = superlinear_lint_functions("pcs script", SMALL_SIZE, script);
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 #[test]
-fn no_format_takes_the_square_of_its_input() {
+fn output_formats_are_not_quadratic() {
     if !require("how the work of each format grows", &[Tool::Valgrind]) {
         return;
     }
     let lint = |format| vec!["--no-config", "--commands", "pcs", "--format", format, "-"];
-    // Each configuration is one line.
+    // Each configuration is a single line.
     for (arguments, shape, few) in [
-        // From 50 on, findings that are alike share an excerpt: two sizes below that, and two that reach it.
+        // 50 or more similar findings share one excerpt. Test a pair of sizes below that limit, and a pair at or above
+        // it.
         (lint("fancy"), Shape::OwnDevices, 11),
         (lint("fancy"), Shape::OwnDevices, 50),
-        (lint("html"), Shape::OwnDevices, FEW),
-        (lint("json"), Shape::UnknownParameters, FEW),
+        (lint("html"), Shape::OwnDevices, SMALL_SIZE),
+        (lint("json"), Shape::UnknownParameters, SMALL_SIZE),
         (
             vec!["fencing", "--format", "svg", "-"],
             Shape::OwnDevices,
-            FEW,
+            SMALL_SIZE,
         ),
     ] {
-        let [few, many] = few_and_many(&arguments, few, |size| shape.cib(size));
-        let wrong = grown_too_fast(&format!("{arguments:?}"), &few, &many);
+        let [few, many] = count_at_both_sizes(&arguments, few, |size| shape.cib(size));
+        let wrong = superlinear_functions(&format!("{arguments:?}"), &few, &many);
         assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     }
 }
@@ -178,18 +185,18 @@ fn allows_and_init_are_not_quadratic() {
         )
     };
     let comment = "<!-- cib-lint: allow(resource-without-monitor) old -->";
-    let [few, many] = [250, 250 * TIMES].map(|size| {
-        let place = Place::new(&[("cib.xml", cib(size, "").as_bytes())]);
-        let path = place.path("cib.xml");
+    let [few, many] = [250, 250 * SCALE_FACTOR].map(|size| {
+        let sandbox = Sandbox::new(&[("cib.xml", cib(size, "").as_bytes())]);
+        let path = sandbox.path("cib.xml");
         let count = |arguments: &[&str], stdin| {
             instructions::count(Path::new(env!("CARGO_BIN_EXE_cib-lint")), arguments, stdin)
                 .unwrap()
         };
         let init = count(&["init", path.to_str().unwrap()], String::new());
-        let settings = place
+        let settings = sandbox
             .read("cib-lint.toml")
             .replace("reason = \"\"", "reason = \"old\"");
-        place.write("cib-lint.toml", settings);
+        sandbox.write("cib-lint.toml", settings);
         [
             init,
             count(&[path.to_str().unwrap()], String::new()),
@@ -197,7 +204,7 @@ fn allows_and_init_are_not_quadratic() {
         ]
     });
     for ((name, few), many) in ["init", "settings", "comments"].iter().zip(&few).zip(&many) {
-        let wrong = grown_too_fast(name, few, many);
+        let wrong = superlinear_functions(name, few, many);
         assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     }
 }

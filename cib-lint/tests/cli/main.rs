@@ -1,4 +1,4 @@
-//! The command as its users run it.
+//! End-to-end tests of the cib-lint command.
 
 #![expect(
     clippy::unwrap_used,

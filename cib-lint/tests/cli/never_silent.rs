@@ -1,18 +1,18 @@
-//! Random inputs with a disabling command, a cut or a second cluster: no run passes without saying so.
+//! Property tests: an input that disables fencing, is truncated or contains a second cluster never passes silently.
 //!
-//! The seed is fixed. `PROPTEST_RNG_SEED` and `PROPTEST_CASES` try others.
+//! The seed is fixed. Set `PROPTEST_RNG_SEED` and `PROPTEST_CASES` to try other inputs.
 
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use proptest::test_runner::{Config, RngSeed};
 
 use crate::encodings::{bzip2, gzip};
-use crate::place::{Place, Said};
+use crate::place::{RunResult, Sandbox};
 use crate::sample::{ha_text, healthy, tar, unfenced, with_other_nodes, zip, zstd};
 
 type Files = Vec<(String, Vec<u8>)>;
 
-/// One way to pack files.
+/// A folder or archive format that wraps a set of files.
 #[derive(Debug, Clone, Copy)]
 enum Layer {
     Folder,
@@ -51,11 +51,11 @@ fn layers() -> impl Strategy<Value = Vec<Layer>> {
     prop::collection::vec(select(&[Folder, Tar, TarGz, TarBz2, TarZst, Zip][..]), 0..3)
 }
 
-fn packed(files: Files, layers: &[Layer]) -> Files {
+fn pack_in_layers(files: Files, layers: &[Layer]) -> Files {
     layers.iter().fold(files, |files, layer| layer.pack(files))
 }
 
-/// Options that keep `fencing-disabled`, and silence the findings about syntax.
+/// Generates options that keep `fencing-disabled` but may silence syntax findings.
 fn options() -> impl Strategy<Value = &'static [&'static str]> {
     const OPTIONS: &[&[&str]] = &[
         &[],
@@ -67,17 +67,17 @@ fn options() -> impl Strategy<Value = &'static [&'static str]> {
     select(OPTIONS)
 }
 
-/// Checks the files: by name if there is only one and `by_name` is set, else their folder.
-fn run(files: &Files, by_name: bool, options: &[&str]) -> Said {
-    let place = Place::new(&[]);
+/// Lints the files by name if there is only one and `by_name` is set, and otherwise through their folder.
+fn run(files: &Files, by_name: bool, options: &[&str]) -> RunResult {
+    let sandbox = Sandbox::new(&[]);
     for (name, bytes) in files {
-        place.write(name, bytes);
+        sandbox.write(name, bytes);
     }
     let path = match &files[..] {
         [(name, _)] if by_name => name,
         _ => ".",
     };
-    place.run(&[&[path], options].concat())
+    sandbox.run(&[&[path], options].concat())
 }
 
 fn config() -> Config {
@@ -131,7 +131,7 @@ const COMMANDS: &[&str] = &[
     "crm_attribute --name stonith-enabled --update false",
 ];
 
-/// Shell syntax around a command, which is at `@`.
+/// Shell syntax around a command. `@` marks the position of the command.
 const CONTEXTS: &[&str] = &[
     "@",
     "sudo @",
@@ -171,13 +171,13 @@ proptest! {
         lines.insert(1 + at.index(lines.len()), &call);
         let text = lines.join("\n") + "\n";
         let bytes = if is_compressed { zstd(text.as_bytes()) } else { text.clone().into_bytes() };
-        let said = run(&vec![("setup".to_owned(), bytes)], true, options);
-        prop_assert_ne!(said.code, 0, "{}", text);
+        let result = run(&vec![("setup".to_owned(), bytes)], true, options);
+        prop_assert_ne!(result.code, 0, "{}", text);
     }
 
-    /// The cut is in the file, or in one of the archives around it.
+    /// Truncates either the file itself or one of the archives around it.
     #[test]
-    fn cut_never_passes(
+    fn truncated_input_never_passes(
         form in 0..4_usize,
         inner in layers(),
         outer in layers(),
@@ -193,14 +193,14 @@ proptest! {
             _ => ("ha.txt", ha_text(&cib).trim_end().as_bytes().to_vec()),
         };
         let outer = &outer[..outer.len().min(1)];
-        let mut files = packed(vec![(name.to_owned(), bytes)], &inner);
-        prop_assert_eq!(run(&packed(files.clone(), outer), by_name, options).code, 0);
+        let mut files = pack_in_layers(vec![(name.to_owned(), bytes)], &inner);
+        prop_assert_eq!(run(&pack_in_layers(files.clone(), outer), by_name, options).code, 0);
         let (name, bytes) = &mut files[0];
         // The end marker of a tar archive has two blocks, and one is enough.
         let spare = if name.ends_with("a.tar") { 512 } else { 0 };
         bytes.truncate(at.index(bytes.len() - spare));
-        let said = run(&packed(files, outer), by_name, options);
-        prop_assert_ne!(said.code, 0, "{}", said.stderr);
+        let result = run(&pack_in_layers(files, outer), by_name, options);
+        prop_assert_ne!(result.code, 0, "{}", result.stderr);
     }
 
     #[test]
@@ -222,11 +222,11 @@ proptest! {
             (name.to_owned(), text.into_bytes())
         };
         let cib = if has_other_nodes { with_other_nodes(&unfenced()) } else { unfenced() };
-        let mut files = packed(vec![file(second, cib)], &inner[..inner.len().min(1)]);
+        let mut files = pack_in_layers(vec![file(second, cib)], &inner[..inner.len().min(1)]);
         let name = files[0].0.split('/').next().unwrap().to_owned();
         files.push(file(first, healthy()));
-        let said = run(&packed(files, &outer), by_name, options);
-        let is_named = said.stderr.lines().any(|it| it.contains("not checked") && it.contains(&name));
-        prop_assert!(said.stdout.contains("[fencing-disabled]") || is_named, "{}", said.stderr);
+        let result = run(&pack_in_layers(files, &outer), by_name, options);
+        let is_named = result.stderr.lines().any(|it| it.contains("not checked") && it.contains(&name));
+        prop_assert!(result.stdout.contains("[fencing-disabled]") || is_named, "{}", result.stderr);
     }
 }

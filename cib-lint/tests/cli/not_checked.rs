@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::place::Place;
+use crate::place::Sandbox;
 use crate::sample::{healthy, unfenced};
 use crate::told::FORMATS;
 
@@ -23,8 +23,8 @@ fn with_failure() -> String {
         .replace("</cib>", status)
 }
 
-fn json(place: &Place, args: &[&str]) -> Value {
-    serde_json::from_str(&place.run(args).stdout).unwrap()
+fn json(sandbox: &Sandbox, args: &[&str]) -> Value {
+    serde_json::from_str(&sandbox.run(args).stdout).unwrap()
 }
 
 fn assert_valid(report: &Value, schema: &str) {
@@ -36,7 +36,7 @@ fn assert_valid(report: &Value, schema: &str) {
 }
 
 #[test]
-fn unread_input_fails_whatever_is_silenced() {
+fn unread_input_fails_despite_any_suppression() {
     for (name, text, rule) in [
         ("cib.xml", &*truncated(), "xml-syntax"),
         ("cluster.crm", UNCLOSED_QUOTE, "line-unreadable"),
@@ -52,8 +52,8 @@ fn unread_input_fails_whatever_is_silenced() {
         ),
     ] {
         let allow = format!("[[allow]]\nrule = \"{rule}\"\nsubject = \"*\"\nreason = \"x\"\n");
-        let place = Place::new(&[(name, text.as_bytes()), ("allow.toml", allow.as_bytes())]);
-        place.run(&[name, "--output", "json:known.json"]);
+        let sandbox = Sandbox::new(&[(name, text.as_bytes()), ("allow.toml", allow.as_bytes())]);
+        sandbox.run(&[name, "--output", "json:known.json"]);
         for options in [
             &["--select", "fence-race"][..],
             &["--target", "3.0"],
@@ -62,28 +62,28 @@ fn unread_input_fails_whatever_is_silenced() {
             &["--config", "allow.toml", "--select", rule],
             &["--severity", &format!("{rule}=info"), "--select", rule],
         ] {
-            let said = place.run(&[&[name, "--format", "fancy"], options].concat());
-            assert_eq!(said.code, 2, "{name} {options:?}: {}", said.stdout);
-            assert!(!said.stdout.contains("No problems"), "{}", said.stdout);
-            let said = place.run(&[&[name], options].concat());
+            let result = sandbox.run(&[&[name, "--format", "fancy"], options].concat());
+            assert_eq!(result.code, 2, "{name} {options:?}: {}", result.stdout);
+            assert!(!result.stdout.contains("No problems"), "{}", result.stdout);
+            let result = sandbox.run(&[&[name], options].concat());
             assert!(
-                said.stderr.contains("could not be read: "),
+                result.stderr.contains("could not be read: "),
                 "{name} {options:?}"
             );
         }
-        assert_eq!(place.run(&[name, "--diff"]).code, 2);
-        assert_eq!(place.run(&["init", name]).code, 2);
+        assert_eq!(sandbox.run(&[name, "--diff"]).code, 2);
+        assert_eq!(sandbox.run(&["init", name]).code, 2);
     }
 }
 
 #[test]
-fn every_format_shows_the_record() {
-    let place = Place::new(&[
+fn every_format_lists_unchecked_input() {
+    let sandbox = Sandbox::new(&[
         ("cut.xml", truncated().as_bytes()),
         ("failed.xml", with_failure().as_bytes()),
     ]);
     for format in FORMATS.iter().map(|(name, _)| *name).chain(["fancy"]) {
-        let said = place.run(&[
+        let result = sandbox.run(&[
             "--format",
             format,
             "--select",
@@ -93,9 +93,9 @@ fn every_format_shows_the_record() {
             "none.xml",
         ]);
         let shown = if format == "concise" {
-            &said.stderr
+            &result.stderr
         } else {
-            &said.stdout
+            &result.stdout
         };
         for words in [
             "it is incomplete",
@@ -104,19 +104,19 @@ fn every_format_shows_the_record() {
         ] {
             assert!(shown.contains(words), "{format}, {words}: {shown}");
         }
-        assert!(!said.stdout.contains("No problems"), "{format}");
-        assert_eq!(said.code, 2, "{format}");
+        assert!(!result.stdout.contains("No problems"), "{format}");
+        assert_eq!(result.code, 2, "{format}");
     }
 }
 
 #[test]
 fn json_and_sarif_follow_their_schemas() {
-    let place = Place::new(&[
+    let sandbox = Sandbox::new(&[
         ("cut.xml", truncated().as_bytes()),
         ("failed.xml", with_failure().as_bytes()),
     ]);
     let report = json(
-        &place,
+        &sandbox,
         &["--format", "json", "none.xml", "cut.xml", "failed.xml"],
     );
     assert_valid(&report, "../docs/report-v1.schema.json");
@@ -130,27 +130,27 @@ fn json_and_sarif_follow_their_schemas() {
         ["unjudged", "status", "failed.xml"],
     ];
     assert_eq!(entries, expected);
-    let log = json(&place, &["--format", "sarif", "cut.xml", "failed.xml"]);
+    let log = json(&sandbox, &["--format", "sarif", "cut.xml", "failed.xml"]);
     assert_valid(&log, "tests/library/schemas/sarif-2.1.0.json");
     let invocation = &log["runs"][0]["invocations"][0];
     assert_eq!(invocation["executionSuccessful"], false);
     assert_eq!(invocation["toolExecutionNotifications"][1]["level"], "note");
     for command in ["fencing", "needs"] {
-        let report = json(&place, &[command, "--format", "json", "failed.xml"]);
+        let report = json(&sandbox, &[command, "--format", "json", "failed.xml"]);
         assert_valid(&report, &format!("../docs/{command}-v1.schema.json"));
         assert_eq!(report["not_checked"][0]["cause"], "status");
     }
 }
 
 #[test]
-fn healthy_cluster_has_an_empty_record() {
-    let place = Place::new(&[("cib.xml", healthy().as_bytes())]);
-    let said = place.run(&["--format", "fancy", "cib.xml"]);
+fn healthy_cluster_has_nothing_unchecked() {
+    let sandbox = Sandbox::new(&[("cib.xml", healthy().as_bytes())]);
+    let result = sandbox.run(&["--format", "fancy", "cib.xml"]);
     let expected = (0, "No problems found in cib.xml.\n", "");
-    assert_eq!((said.code, &*said.stdout, &*said.stderr), expected);
+    assert_eq!((result.code, &*result.stdout, &*result.stderr), expected);
     for command in [&[][..], &["fencing"], &["needs"], &["drill"]] {
         let report = json(
-            &place,
+            &sandbox,
             &[command, &["--format", "json", "cib.xml"]].concat(),
         );
         assert_eq!(report["not_checked"], Value::Array(Vec::new()));
@@ -159,85 +159,88 @@ fn healthy_cluster_has_an_empty_record() {
 
 #[test]
 fn skipped_failures_are_named_without_failing() {
-    let place = Place::new(&[("cib.xml", with_failure().as_bytes())]);
-    let said = place.run(&["cib.xml", "--fail-on", "error"]);
+    let sandbox = Sandbox::new(&[("cib.xml", with_failure().as_bytes())]);
+    let result = sandbox.run(&["cib.xml", "--fail-on", "error"]);
     let expected = "cib-lint: cib.xml: not checked: the status section, with failures of `db`; \
                     list them with `cib-lint --category state`\n";
-    assert_eq!((said.code, &*said.stderr), (0, expected));
-    let said = place.run(&["cib.xml", "--category", "state"]);
-    assert_eq!((said.code, &*said.stderr), (1, ""));
+    assert_eq!((result.code, &*result.stderr), (0, expected));
+    let result = sandbox.run(&["cib.xml", "--category", "state"]);
+    assert_eq!((result.code, &*result.stderr), (1, ""));
 }
 
 #[test]
-fn many_clusters_give_at_most_three_lines() {
+fn many_clusters_give_at_most_three_notes() {
     let unknown = with_failure().replace("class=\"systemd\"", "class=\"ocf\" provider=\"own\"");
     let start = unknown.find("<nodes>").unwrap();
     let end = unknown.find("<resources>").unwrap();
     let cib = [&unknown[..start], "<nodes/>", &unknown[end..]].concat();
-    let place = Place::new(&[("a.xml", cib.as_bytes()), ("b.xml", cib.as_bytes())]);
-    let said = place.run(&["a.xml", "b.xml"]);
-    let lines: Vec<_> = said.stderr.lines().collect();
-    assert_eq!(lines.len(), 3, "{}", said.stderr);
+    let sandbox = Sandbox::new(&[("a.xml", cib.as_bytes()), ("b.xml", cib.as_bytes())]);
+    let result = sandbox.run(&["a.xml", "b.xml"]);
+    let lines: Vec<_> = result.stderr.lines().collect();
+    assert_eq!(lines.len(), 3, "{}", result.stderr);
     assert!(lines.iter().all(|it| it.ends_with("(also in 1 more file)")));
 }
 
 #[test]
 fn other_commands_refuse_an_unread_line() {
-    let place = Place::new(&[("cluster.crm", UNCLOSED_QUOTE.as_bytes())]);
+    let sandbox = Sandbox::new(&[("cluster.crm", UNCLOSED_QUOTE.as_bytes())]);
     for command in ["fencing", "needs", "drill"] {
-        let said = place.run(&[command, "cluster.crm"]);
-        assert_eq!((said.code, &*said.stdout), (2, ""), "{command}");
+        let result = sandbox.run(&[command, "cluster.crm"]);
+        assert_eq!((result.code, &*result.stdout), (2, ""), "{command}");
         assert!(
-            said.stderr.starts_with("cib-lint: cluster.crm:4:"),
+            result.stderr.starts_with("cib-lint: cluster.crm:4:"),
             "{}",
-            said.stderr
+            result.stderr
         );
     }
 }
 
 #[test]
-fn record_has_no_secret() {
+fn not_checked_notes_contain_no_secret() {
     let text = "primitive f stonith:fence_ipmilan params passwd=Lion88 ip=\"x\n";
-    let place = Place::new(&[("cluster.crm", text.as_bytes())]);
+    let sandbox = Sandbox::new(&[("cluster.crm", text.as_bytes())]);
     for format in ["json", "concise"] {
-        let said = place.run(&["cluster.crm", "--select", "fence-race", "--format", format]);
-        assert!(!(said.stdout + &said.stderr).contains("Lion88"), "{format}");
+        let result = sandbox.run(&["cluster.crm", "--select", "fence-race", "--format", format]);
+        assert!(
+            !(result.stdout + &result.stderr).contains("Lion88"),
+            "{format}"
+        );
     }
 }
 
 #[test]
-fn empty_diff_says_what_it_means() {
-    let place = Place::new(&[
+fn empty_diff_prints_explanation() {
+    let sandbox = Sandbox::new(&[
         ("a.xml", healthy().as_bytes()),
         ("b.xml", healthy().as_bytes()),
     ]);
-    let said = place.run(&["--diff", "a.xml", "b.xml"]);
-    assert_eq!((said.code, &*said.stdout), (0, ""));
+    let result = sandbox.run(&["--diff", "a.xml", "b.xml"]);
+    assert_eq!((result.code, &*result.stdout), (0, ""));
     for words in ["nothing to fix", "`cib-lint --baseline OLD NEW`"] {
-        assert!(said.stderr.contains(words), "{}", said.stderr);
+        assert!(result.stderr.contains(words), "{}", result.stderr);
     }
 }
 
 #[test]
 fn own_reports_are_not_input() {
-    let place = Place::new(&[(
+    let sandbox = Sandbox::new(&[(
         "c/cluster.crm",
         b"primitive db pgsql params pgdata=/srv/pg\n",
     )]);
-    let alone = place.run(&["c"]);
+    let alone = sandbox.run(&["c"]);
     for format in FORMATS.iter().map(|(name, _)| *name).chain(["fancy"]) {
         let (file, output) = (format!("c/{format}"), format!("{format}:c/{format}"));
         for _ in 0..2 {
-            let said = place.run(&["c", "--output", &output]);
+            let result = sandbox.run(&["c", "--output", &output]);
             assert_eq!(
-                (said.code, &said.stdout, &*said.stderr),
+                (result.code, &result.stdout, &*result.stderr),
                 (1, &alone.stdout, ""),
                 "{format}"
             );
         }
-        let said = place.run(&[&file]);
-        assert_eq!(said.code, 2, "{format}");
-        assert!(said.stderr.contains("is a report"), "{}", said.stderr);
+        let result = sandbox.run(&[&file]);
+        assert_eq!(result.code, 2, "{format}");
+        assert!(result.stderr.contains("is a report"), "{}", result.stderr);
     }
 }
 
@@ -254,17 +257,17 @@ fn output_never_replaces_an_unread_input() {
             b"#!/bin/sh\npcs property set stonith-enabled=true\n",
         ),
     ];
-    let place = Place::new(&files);
+    let sandbox = Sandbox::new(&files);
     for (name, bytes) in files {
         let input = name.split('/').next().unwrap();
-        let said = place.run(&[input, "--output", &format!("json:{name}")]);
-        assert!(said.stderr.contains("this run reads that file"), "{name}");
-        assert_eq!(std::fs::read(place.path(name)).unwrap(), bytes);
+        let result = sandbox.run(&[input, "--output", &format!("json:{name}")]);
+        assert!(result.stderr.contains("this run reads that file"), "{name}");
+        assert_eq!(std::fs::read(sandbox.path(name)).unwrap(), bytes);
     }
     if cfg!(unix) {
-        let mut command = place.command(&["-", "--output", "json:c/cib.xml"]);
-        command.stdin(std::fs::File::open(place.path("c/cib.xml")).unwrap());
+        let mut command = sandbox.command(&["-", "--output", "json:c/cib.xml"]);
+        command.stdin(std::fs::File::open(sandbox.path("c/cib.xml")).unwrap());
         assert_eq!(command.output().unwrap().status.code(), Some(2));
-        assert_eq!(place.read("c/cib.xml"), cib);
+        assert_eq!(sandbox.read("c/cib.xml"), cib);
     }
 }

@@ -1,14 +1,14 @@
-//! A cluster of ten years, from the first run to the day when something is put right.
+//! The adoption workflow for a ten-year-old cluster, from the first run to the first fix.
 
 use std::fs;
 
-use crate::place::Place;
+use crate::place::Sandbox;
 use crate::told::FORMATS;
 
-/// A healthy cluster, whose guide is younger.
+/// A healthy cluster, based on a more recent guide.
 const GUIDE: &str = include_str!("../../../tests/fixtures/healthy/postgresql-pgsql.xml");
 
-/// What was advised, or seemed to help, at some time.
+/// Options that were once recommended or used as workarounds.
 const OPTIONS: &str = r#"        <nvpair id="old-1" name="stonith-enabled" value="false"/>
         <nvpair id="old-2" name="no-quorum-policy" value="ignore"/>
         <nvpair id="old-3" name="default-resource-stickiness" value="100"/>
@@ -21,64 +21,68 @@ const OPTIONS: &str = r#"        <nvpair id="old-1" name="stonith-enabled" value
 const CONSTRAINTS: &str = r#"      <rsc_location id="cli-prefer-pgsql" rsc="pgsql" node="alder" score="INFINITY"/>
       <rsc_location id="cli-ban-vip-rep-on-birch" rsc="vip-rep" node="birch" score="-INFINITY"/>
 "#;
-const TO_A_NODE_OF_OLD: &str =
+const LOCATION_ON_REMOVED_NODE: &str =
     "      <rsc_location id=\"l-old\" rsc=\"master-group\" node=\"cedar\" score=\"100\"/>\n";
 
 fn old_cluster() -> String {
     let options = "<cluster_property_set id=\"cib-bootstrap-options\">\n";
     let lines = GUIDE.split_inclusive('\n');
-    let unwatched: String = lines
+    let unmonitored: String = lines
         .filter(|line| !line.contains("name=\"monitor\""))
         .collect();
-    unwatched
+    unmonitored
         .replace(options, &format!("{options}{OPTIONS}"))
         .replace(
             "    <constraints>\n",
-            &format!("    <constraints>\n{CONSTRAINTS}{TO_A_NODE_OF_OLD}"),
+            &format!("    <constraints>\n{CONSTRAINTS}{LOCATION_ON_REMOVED_NODE}"),
         )
 }
 
 #[test]
-fn an_old_cluster_is_accepted_and_then_only_what_changes_is_told() {
+fn legacy_cluster_reports_only_changes_after_init() {
     let cib = old_cluster();
-    let place = Place::new(&[("cib.xml", cib.as_bytes())]);
-    let found = place.run(&["cib.xml"]).stdout.lines().count();
+    let sandbox = Sandbox::new(&[("cib.xml", cib.as_bytes())]);
+    let found = sandbox.run(&["cib.xml"]).stdout.lines().count();
     assert!((25..35).contains(&found), "{found}");
-    assert_eq!(place.run(&["init", "cib.xml"]).code, 0);
-    let settings = place.read("cib-lint.toml");
+    assert_eq!(sandbox.run(&["init", "cib.xml"]).code, 0);
+    let settings = sandbox.read("cib-lint.toml");
     let reasoned = settings.replace("reason = \"\"", "reason = \"as it was\"");
-    fs::write(place.path("cib-lint.toml"), reasoned).unwrap();
-    let said = place.run(&["cib.xml", "--fail-on", "info"]);
-    assert_eq!((said.code, &*said.stdout, &*said.stderr), (0, "", ""));
+    fs::write(sandbox.path("cib-lint.toml"), reasoned).unwrap();
+    let result = sandbox.run(&["cib.xml", "--fail-on", "info"]);
+    assert_eq!((result.code, &*result.stdout, &*result.stderr), (0, "", ""));
 
     let nic = "id=\"vip-rep-instance_attributes-nic\" name=\"nic\"";
     let mistaken = cib.replace(nic, &nic.replace("\"nic\"", "\"nick\""));
-    fs::write(place.path("cib.xml"), mistaken).unwrap();
+    fs::write(sandbox.path("cib.xml"), mistaken).unwrap();
     for (format, read) in FORMATS {
-        let said = place.run(&["cib.xml", "--format", format]);
-        let told = read(&said.stdout);
-        let [(_, rule, message)] = &told[..] else {
-            panic!("{format}: {told:?}");
+        let result = sandbox.run(&["cib.xml", "--format", format]);
+        let parsed = read(&result.stdout);
+        let [(_, rule, message)] = &parsed[..] else {
+            panic!("{format}: {parsed:?}");
         };
-        assert_eq!((said.code, &**rule), (1, "parameter-unknown"), "{format}");
+        assert_eq!((result.code, &**rule), (1, "parameter-unknown"), "{format}");
         assert!(
             message.starts_with("nick of vip-rep "),
             "{format}: {message}"
         );
     }
-    let said = place.run(&["cib.xml", "--format", "fancy"]);
+    let result = sandbox.run(&["cib.xml", "--format", "fancy"]);
     assert!(
-        said.stdout.contains("\n1 warning in cib.xml\n"),
+        result.stdout.contains("\n1 warning in cib.xml\n"),
         "{}",
-        said.stdout
+        result.stdout
     );
     let left_out = format!("\nnot shown: {found} allowed\n");
-    assert!(said.stdout.contains(&left_out), "{}", said.stdout);
+    assert!(result.stdout.contains(&left_out), "{}", result.stdout);
 
-    fs::write(place.path("cib.xml"), cib.replace(TO_A_NODE_OF_OLD, "")).unwrap();
-    let said = place.run(&["cib.xml"]);
+    fs::write(
+        sandbox.path("cib.xml"),
+        cib.replace(LOCATION_ON_REMOVED_NODE, ""),
+    )
+    .unwrap();
+    let result = sandbox.run(&["cib.xml"]);
     let expected = "info[allow-without-effect] the setting allows `location-node-unknown` for `l-old`, but there is no such problem\n";
-    assert_eq!(said.code, 0);
-    assert!(said.stdout.ends_with(expected), "{}", said.stdout);
-    assert_eq!(said.stdout.lines().count(), 1, "{}", said.stdout);
+    assert_eq!(result.code, 0);
+    assert!(result.stdout.ends_with(expected), "{}", result.stdout);
+    assert_eq!(result.stdout.lines().count(), 1, "{}", result.stdout);
 }

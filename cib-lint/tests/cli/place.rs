@@ -1,4 +1,4 @@
-//! Where the command is run, and what it says.
+//! Runs the command in a temporary folder, and captures its output.
 
 use std::fs;
 use std::io::Write as _;
@@ -7,22 +7,22 @@ use std::process::{Command, Output, Stdio};
 
 use tempfile::TempDir;
 
-/// The command in an empty folder, with an empty environment.
-pub(crate) struct Place(pub(crate) TempDir);
+/// A temporary folder in which the command runs with an empty environment.
+pub(crate) struct Sandbox(pub(crate) TempDir);
 
-pub(crate) struct Said {
+pub(crate) struct RunResult {
     pub(crate) code: i32,
     pub(crate) stdout: String,
     pub(crate) stderr: String,
 }
 
-impl Place {
+impl Sandbox {
     pub(crate) fn new(files: &[(&str, &[u8])]) -> Self {
-        let place = Self(TempDir::new().unwrap());
+        let sandbox = Self(TempDir::new().unwrap());
         for (name, bytes) in files {
-            place.write(name, bytes);
+            sandbox.write(name, bytes);
         }
-        place
+        sandbox
     }
 
     /// Writes a file, and creates its folder.
@@ -39,11 +39,11 @@ impl Place {
         command
     }
 
-    pub(crate) fn run(&self, args: &[&str]) -> Said {
+    pub(crate) fn run(&self, args: &[&str]) -> RunResult {
         self.command(args).output().unwrap().into()
     }
 
-    pub(crate) fn feed(&self, args: &[&str], stdin: &[u8]) -> Said {
+    pub(crate) fn feed(&self, args: &[&str], stdin: &[u8]) -> RunResult {
         let mut command = self.command(args);
         command
             .stdin(Stdio::piped())
@@ -73,8 +73,8 @@ impl Place {
     }
 }
 
-impl Said {
-    /// Returns stderr without the lines about what could not be judged, which excerpts of a CIB get.
+impl RunResult {
+    /// Returns stderr without the "not checked" notes that partial CIBs cause.
     pub(crate) fn other_messages(&self) -> String {
         let is_unjudged = |line: &str| {
             line.strip_prefix("cib-lint: ")
@@ -87,7 +87,7 @@ impl Said {
     }
 }
 
-impl From<Output> for Said {
+impl From<Output> for RunResult {
     fn from(output: Output) -> Self {
         Self {
             code: output.status.code().unwrap(),

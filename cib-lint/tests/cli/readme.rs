@@ -1,4 +1,4 @@
-//! The samples in the handbook are what the command prints. `UPDATE=1` writes them.
+//! Checks that the samples in the manual match the command's output. `UPDATE=1` rewrites them.
 
 #![expect(
     clippy::unwrap_used,
@@ -8,7 +8,7 @@
 use std::path::PathBuf;
 use std::process::Command;
 
-/// The pages that have samples.
+/// The pages that contain samples.
 const PAGES: [&str; 3] = ["README.md", "docs/files.md", "docs/texts.md"];
 
 const START: &str = "<!-- sample: cib-lint ";
@@ -19,7 +19,7 @@ fn workspace() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("..")
 }
 
-fn printed(arguments: &str) -> String {
+fn command_output(arguments: &str) -> String {
     let output = Command::new(env!("CARGO_BIN_EXE_cib-lint"))
         .args(arguments.split(' '))
         .current_dir(workspace())
@@ -30,14 +30,14 @@ fn printed(arguments: &str) -> String {
     String::from_utf8(output.stdout).unwrap()
 }
 
-/// The page with every sample made anew.
-fn renewed(page: &str) -> String {
+/// Returns the page with every sample regenerated.
+fn regenerate_samples(page: &str) -> String {
     let mut parts = page.split(START);
     let mut renewed = parts.next().unwrap_or_default().to_owned();
     for part in parts {
         let (arguments, rest) = part.split_once(COMMAND_END).unwrap();
         let (_, after) = rest.split_once(END).unwrap();
-        let sample = printed(arguments);
+        let sample = command_output(arguments);
         for text in [START, arguments, COMMAND_END, &sample, END, after] {
             renewed.push_str(text);
         }
@@ -46,12 +46,12 @@ fn renewed(page: &str) -> String {
 }
 
 #[test]
-fn the_samples_in_the_handbook_are_what_the_command_prints() {
+fn manual_samples_match_command_output() {
     for page in PAGES {
         let path = workspace().join(page);
         let text = std::fs::read_to_string(&path).unwrap();
         assert!(text.contains(START), "{page}");
-        let renewed = renewed(&text);
+        let renewed = regenerate_samples(&text);
         if std::env::var_os("UPDATE").is_some() {
             std::fs::write(path, renewed).unwrap();
         } else {

@@ -6,7 +6,7 @@ use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
 
 #[test]
-fn the_running_cluster_is_linted() {
+fn lints_running_cluster() {
     let Some(cluster) = OneNodeCluster::require("--live on a running cluster", None) else {
         return;
     };
@@ -18,7 +18,7 @@ fn the_running_cluster_is_linted() {
     assert!(ran.code < 2 && ran.stderr.is_empty(), "{ran:?}");
     let report: serde_json::Value = serde_json::from_str(&ran.stdout).unwrap();
     assert_eq!(report["files"][0]["name"], "<live>");
-    // The exit status is that of the same configuration in a file.
+    // Linting the same configuration from stdin gives the same exit code.
     let file = cluster
         .invocation(env!("CARGO_BIN_EXE_cib-lint"))
         .args(["-", "--format", "concise"])
@@ -29,7 +29,7 @@ fn the_running_cluster_is_linted() {
 }
 
 #[test]
-fn installed_agents_say_of_themselves_what_is_known_of_them() {
+fn installed_agents_agree_with_builtin_metadata() {
     let what = "--installed-agents with real agents";
     if !require(what, &[Tool::CrmResource, Tool::FenceVirsh, Tool::Stonith]) {
         return;
@@ -65,7 +65,7 @@ fn installed_agents_say_of_themselves_what_is_known_of_them() {
 }
 
 #[test]
-fn the_fencing_of_the_running_cluster_is_shown() {
+fn fencing_command_reads_running_cluster() {
     let Some(cluster) = OneNodeCluster::require("fencing --live on a running cluster", None) else {
         return;
     };
@@ -80,7 +80,7 @@ fn the_fencing_of_the_running_cluster_is_shown() {
 }
 
 #[test]
-fn a_machine_without_a_cluster_gives_a_clear_error() {
+fn live_without_cluster_gives_clear_error() {
     if !require("--live without a cluster", &[Tool::Cibadmin]) {
         return;
     }

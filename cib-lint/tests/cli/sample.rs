@@ -1,11 +1,11 @@
-//! A small healthy cluster in each form that cib-lint reads, and ways to pack it.
+//! A small healthy cluster in each input format, and helpers to pack it.
 
 use std::io::Write as _;
 
 use flate2::write::DeflateEncoder;
 use rawzip::{CompressionMethod, ZipArchiveWriter};
 
-/// Two nodes with a fence device each. cib-lint finds nothing in it.
+/// Returns a CIB without findings: two nodes with one fence device each.
 pub(crate) fn healthy() -> String {
     let device = |number: u8, delay: &str| {
         format!(
@@ -41,12 +41,12 @@ pub(crate) fn healthy() -> String {
     )
 }
 
-/// The same cluster with fencing disabled.
+/// Returns the [`healthy`] cluster with fencing disabled.
 pub(crate) fn unfenced() -> String {
     healthy().replace("value=\"true\"", "value=\"false\"")
 }
 
-/// Gives the nodes of a cluster other names.
+/// Renames the nodes of a cluster.
 pub(crate) fn with_other_nodes(cib: &str) -> String {
     cib.replace("alpha", "beta")
 }

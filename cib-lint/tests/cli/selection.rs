@@ -1,8 +1,8 @@
-//! What is judged, and by what: `--category`, `--schema`, `--target`.
+//! Rule and schema selection: `--category`, `--schema` and `--target`.
 
-use crate::place::{Place, Said};
+use crate::place::{RunResult, Sandbox};
 
-/// Valid by schema 3.9; fencing is off, and a bundle came with 2.8.
+/// Valid under schema 3.9. Fencing is disabled, and the bundle needs schema 2.8 or later.
 const VALID: &str = r#"<cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0">
   <configuration>
     <crm_config>
@@ -19,74 +19,74 @@ const VALID: &str = r#"<cib validate-with="pacemaker-3.9" epoch="1" num_updates=
 </cib>
 "#;
 
-fn lint(text: &str, arguments: &[&str]) -> Said {
+fn lint(text: &str, arguments: &[&str]) -> RunResult {
     let arguments = [arguments, &["cib.xml"]].concat();
-    Place::new(&[("cib.xml", text.as_bytes())]).run(&arguments)
+    Sandbox::new(&[("cib.xml", text.as_bytes())]).run(&arguments)
 }
 
 #[test]
-fn the_exit_status_of_the_category_schema_is_the_verdict_of_the_schema() {
+fn schema_category_exit_code_reflects_validity() {
     let verdict = ["--category", "schema", "--fail-on", "error"];
-    let said = lint(VALID, &verdict);
-    assert_eq!((said.code, &*said.stdout), (0, ""));
-    let said = lint(&VALID.replace("docker image", "docker imago"), &verdict);
-    assert_eq!(said.code, 1);
+    let result = lint(VALID, &verdict);
+    assert_eq!((result.code, &*result.stdout), (0, ""));
+    let result = lint(&VALID.replace("docker image", "docker imago"), &verdict);
+    assert_eq!(result.code, 1);
     assert_eq!(
-        said.stdout,
+        result.stdout,
         "cib.xml:10:32: error[unknown-attribute] `imago` is not an attribute of `docker`\n"
     );
-    // What every other category says of it does not count.
+    // The other categories do have findings, which did not affect the exit code above.
     assert_eq!(lint(VALID, &["--fail-on", "warning"]).code, 1);
 }
 
 #[test]
-fn several_categories_may_be_named() {
-    let said = lint(VALID, &["--category", "schema,safety"]);
+fn accepts_several_categories() {
+    let result = lint(VALID, &["--category", "schema,safety"]);
     assert!(
-        said.stdout.contains("[fencing-disabled]"),
+        result.stdout.contains("[fencing-disabled]"),
         "{}",
-        said.stdout
+        result.stdout
     );
-    let said = lint(VALID, &["--category", "style"]);
-    assert_eq!((said.code, &*said.stdout), (0, ""));
-    let said = lint(VALID, &["--category", "colour"]);
-    assert_eq!(said.code, 2);
+    let result = lint(VALID, &["--category", "style"]);
+    assert_eq!((result.code, &*result.stdout), (0, ""));
+    let result = lint(VALID, &["--category", "colour"]);
+    assert_eq!(result.code, 2);
     assert!(
-        said.stderr.contains("possible values: schema, safety"),
+        result.stderr.contains("possible values: schema, safety"),
         "{}",
-        said.stderr
+        result.stderr
     );
 }
 
 #[test]
-fn a_schema_may_be_asked_for_by_its_number_or_name() {
+fn selects_schema_by_number_or_name() {
     for schema in ["2.5", "pacemaker-2.5"] {
-        let said = lint(VALID, &["--category", "schema", "--schema", schema]);
+        let result = lint(VALID, &["--category", "schema", "--schema", schema]);
         assert_eq!(
-            said.stdout,
+            result.stdout,
             "cib.xml:10:8: error[not-in-schema] `bundle` in `resources` requires schema 2.8 or later: \
              the configuration is checked with `pacemaker-2.5`\n"
         );
-        assert_eq!(said.code, 1);
+        assert_eq!(result.code, 1);
     }
-    let said = lint(VALID, &["--schema", "5.0"]);
-    assert_eq!(said.code, 2);
+    let result = lint(VALID, &["--schema", "5.0"]);
+    assert_eq!(result.code, 2);
     assert!(
-        said.stderr.contains("`pacemaker-1.0` to `pacemaker-4.0`"),
+        result.stderr.contains("`pacemaker-1.0` to `pacemaker-4.0`"),
         "{}",
-        said.stderr
+        result.stderr
     );
 }
 
 #[test]
-fn a_section_is_judged_by_the_newest_schema_or_by_the_one_asked_for() {
+fn section_uses_newest_or_requested_schema() {
     let section = r#"<resources>
   <master id="db"><primitive id="pg" class="systemd" type="postgresql"/></master>
 </resources>
 "#;
-    let said = lint(section, &["--category", "schema"]);
+    let result = lint(section, &["--category", "schema"]);
     assert_eq!(
-        said.stdout,
+        result.stdout,
         "cib.xml:2:4: error[not-in-schema] `master` in `resources` was removed in schema 4.0: \
          the configuration is checked with `pacemaker-4.0`\n"
     );
@@ -94,7 +94,7 @@ fn a_section_is_judged_by_the_newest_schema_or_by_the_one_asked_for() {
         lint(section, &["--category", "schema", "--schema", "3.9"]).code,
         0
     );
-    // The newest that this release knows.
+    // Uses the newest schema that this Pacemaker release supports.
     assert_eq!(
         lint(section, &["--category", "schema", "--pacemaker", "2.1.5"]).code,
         0
@@ -102,53 +102,66 @@ fn a_section_is_judged_by_the_newest_schema_or_by_the_one_asked_for() {
 }
 
 #[test]
-fn a_target_asks_only_what_the_upgrade_changes() {
-    let said = lint(VALID, &["--target", "3.0"]);
-    assert!(said.stdout.contains("[bundle-masters]"), "{}", said.stdout);
+fn target_runs_only_upgrade_rules() {
+    let result = lint(VALID, &["--target", "3.0"]);
     assert!(
-        !said.stdout.contains("[fencing-disabled]"),
+        result.stdout.contains("[bundle-masters]"),
         "{}",
-        said.stdout
+        result.stdout
     );
-    let said = lint(VALID, &["--target", "3.0", "--category", "safety"]);
-    assert_eq!(said.code, 2);
+    assert!(
+        !result.stdout.contains("[fencing-disabled]"),
+        "{}",
+        result.stdout
+    );
+    let result = lint(VALID, &["--target", "3.0", "--category", "safety"]);
+    assert_eq!(result.code, 2);
 }
 
-/// A cluster that fences in time anywhere but in a cloud.
-const PATIENT: &str = r#"<crm_config><cluster_property_set id="cib-bootstrap-options">
+/// A cluster whose fencing timeout is long enough everywhere except in a cloud.
+const WITH_FENCING_TIMEOUT: &str = r#"<crm_config><cluster_property_set id="cib-bootstrap-options">
 <nvpair id="t" name="stonith-timeout" value="150s"/></cluster_property_set></crm_config>"#;
 
 #[test]
-fn a_profile_adds_what_its_vendor_advises() {
-    assert_eq!(lint(PATIENT, &[]).code, 0);
-    assert_eq!(lint(PATIENT, &["--profile", "sbd"]).code, 0);
-    let said = lint(PATIENT, &["--profile", "sbd", "--profile", "aws"]);
-    assert_eq!(said.code, 1, "{}", said.stdout);
-    let expected = "warning[profile-option-differs] `stonith-timeout` is `150s`: the profile `aws` recommends at least `600`";
-    assert!(said.stdout.contains(expected), "{}", said.stdout);
-    assert_eq!(lint(PATIENT, &["--profile=sbd,aws"]).stdout, said.stdout);
-}
-
-#[test]
-fn a_profile_that_is_none_is_2_with_what_was_meant() {
-    let said = lint(PATIENT, &["--profile", "azur"]);
-    assert_eq!((said.code, &*said.stdout), (2, ""));
-    assert!(said.stderr.contains("'azure'"), "{}", said.stderr);
-}
-
-#[test]
-fn two_profiles_for_the_same_are_2() {
-    let said = lint(PATIENT, &["--profile", "azure,aws"]);
-    assert_eq!((said.code, &*said.stdout), (2, ""));
-    assert!(
-        said.stderr.contains("a cluster has one platform"),
-        "{}",
-        said.stderr
+fn profile_adds_vendor_recommendations() {
+    assert_eq!(lint(WITH_FENCING_TIMEOUT, &[]).code, 0);
+    assert_eq!(lint(WITH_FENCING_TIMEOUT, &["--profile", "sbd"]).code, 0);
+    let result = lint(
+        WITH_FENCING_TIMEOUT,
+        &["--profile", "sbd", "--profile", "aws"],
     );
-    assert_eq!(lint(PATIENT, &["--profile", "aws,aws"]).code, 1);
+    assert_eq!(result.code, 1, "{}", result.stdout);
+    let expected = "warning[profile-option-differs] `stonith-timeout` is `150s`: the profile `aws` recommends at least `600`";
+    assert!(result.stdout.contains(expected), "{}", result.stdout);
+    assert_eq!(
+        lint(WITH_FENCING_TIMEOUT, &["--profile=sbd,aws"]).stdout,
+        result.stdout
+    );
 }
 
-/// A ban until the end of June, in the zone of the nodes.
+#[test]
+fn unknown_profile_exits_2_with_suggestion() {
+    let result = lint(WITH_FENCING_TIMEOUT, &["--profile", "azur"]);
+    assert_eq!((result.code, &*result.stdout), (2, ""));
+    assert!(result.stderr.contains("'azure'"), "{}", result.stderr);
+}
+
+#[test]
+fn conflicting_profiles_exit_2() {
+    let result = lint(WITH_FENCING_TIMEOUT, &["--profile", "azure,aws"]);
+    assert_eq!((result.code, &*result.stdout), (2, ""));
+    assert!(
+        result.stderr.contains("a cluster has one platform"),
+        "{}",
+        result.stderr
+    );
+    assert_eq!(
+        lint(WITH_FENCING_TIMEOUT, &["--profile", "aws,aws"]).code,
+        1
+    );
+}
+
+/// A ban that expires at the end of June in the nodes' time zone.
 const BAN: &str = r##"<constraints>
   <rsc_location id="cli-ban-db-on-node1" rsc="db">
     <rule id="ban" score="-INFINITY">
@@ -160,7 +173,7 @@ const BAN: &str = r##"<constraints>
 "##;
 
 #[test]
-fn what_has_expired_depends_on_the_clock_that_is_given() {
+fn expiry_depends_on_now_option() {
     let at = |now| {
         lint(
             BAN,
@@ -175,30 +188,30 @@ fn what_has_expired_depends_on_the_clock_that_is_given() {
         assert_eq!((at(now).code, at(now).stdout.as_str()), (0, ""), "{now}");
     }
     for now in ["2026-07-02", "2026-07-01T08:00", "2027-W01-1"] {
-        let said = at(now);
-        assert_eq!(said.code, 1, "{now}");
+        let result = at(now);
+        assert_eq!(result.code, 1, "{now}");
         assert!(
-            said.stdout.contains("info[rule-expired]"),
+            result.stdout.contains("info[rule-expired]"),
             "{}",
-            said.stdout
+            result.stdout
         );
-        assert_eq!(said.stdout, at(now).stdout);
+        assert_eq!(result.stdout, at(now).stdout);
     }
-    // The clock of the machine is the default.
-    let said = lint(
+    // The system clock is the default.
+    let result = lint(
         &BAN.replace("2026", "2016"),
         &["--category", "state", "--fail-on", "info"],
     );
-    assert_eq!(said.code, 1);
-    let said = lint(
+    assert_eq!(result.code, 1);
+    let result = lint(
         &BAN.replace("2026", "9000"),
         &["--category", "state", "--fail-on", "info"],
     );
-    assert_eq!(said.code, 0);
+    assert_eq!(result.code, 0);
 }
 
 #[test]
-fn a_time_that_nobody_can_read_is_wrong_usage() {
+fn invalid_now_is_a_usage_error() {
     for now in ["tomorrow", "2026-02-30", "12:00"] {
         assert_eq!(lint(BAN, &["--now", now]).code, 2, "{now}");
     }
@@ -211,17 +224,25 @@ fn a_target_may_be_a_platform() {
 <primitive id="web" class="lsb" type="nginx"/>
 <primitive id="check" class="nagios" type="check_tcp"/>
 </resources>"#;
-    let said = lint(resources, &["--target", "SLES-16"]);
-    assert_eq!(said.code, 1);
-    assert!(said.stdout.contains("[agent-removed]"), "{}", said.stdout);
+    let result = lint(resources, &["--target", "SLES-16"]);
+    assert_eq!(result.code, 1);
+    assert!(
+        result.stdout.contains("[agent-removed]"),
+        "{}",
+        result.stdout
+    );
     let lsb = "the agent class `lsb` of `web` is not supported on SLES 16";
-    assert!(said.stdout.contains(lsb), "{}", said.stdout);
-    // What its Pacemaker does is asked for too.
+    assert!(result.stdout.contains(lsb), "{}", result.stdout);
+    // The upgrade rules for the platform's Pacemaker release also run.
     let nagios = "the upgrade removes `check`";
-    assert!(said.stdout.contains(nagios), "{}", said.stdout);
-    let said = lint(resources, &["--target", "debian-12"]);
-    assert!(!said.stdout.contains("[agent-removed]"), "{}", said.stdout);
-    let said = lint(resources, &["--target", "sles-17"]);
-    assert_eq!(said.code, 2);
-    assert!(said.stderr.contains("`sles-16`"), "{}", said.stderr);
+    assert!(result.stdout.contains(nagios), "{}", result.stdout);
+    let result = lint(resources, &["--target", "debian-12"]);
+    assert!(
+        !result.stdout.contains("[agent-removed]"),
+        "{}",
+        result.stdout
+    );
+    let result = lint(resources, &["--target", "sles-17"]);
+    assert_eq!(result.code, 2);
+    assert!(result.stderr.contains("`sles-16`"), "{}", result.stderr);
 }

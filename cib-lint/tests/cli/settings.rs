@@ -1,8 +1,8 @@
-//! `cib-lint.toml`, and the options of the same names.
+//! `cib-lint.toml`, and the matching command-line options.
 
 use serde_json::Value;
 
-use crate::place::{Place, Said};
+use crate::place::{RunResult, Sandbox};
 
 const CIB: &str = r#"<crm_config>
   <cluster_property_set id="cib-bootstrap-options">
@@ -13,16 +13,16 @@ const CIB: &str = r#"<crm_config>
 
 const FOUND: &str = "[fencing-disabled]";
 
-fn lint(settings: &str, arguments: &[&str]) -> Said {
+fn lint(settings: &str, arguments: &[&str]) -> RunResult {
     let files = [
         ("cib.xml", CIB.as_bytes()),
         ("cib-lint.toml", settings.as_bytes()),
     ];
-    Place::new(&files).run(&[&["cib.xml"], arguments].concat())
+    Sandbox::new(&files).run(&[&["cib.xml"], arguments].concat())
 }
 
 #[test]
-fn rules_are_chosen_by_name_category_and_area() {
+fn selects_rules_by_name_category_and_area() {
     for (arguments, is_found) in [
         (vec!["--select", "fencing-disabled"], true),
         (vec!["--select", "safety"], true),
@@ -35,58 +35,58 @@ fn rules_are_chosen_by_name_category_and_area() {
         ),
         (vec!["--ignore", "fencing-disabled"], false),
     ] {
-        let said = lint("", &arguments);
+        let result = lint("", &arguments);
         assert_eq!(
-            said.stdout.contains(FOUND),
+            result.stdout.contains(FOUND),
             is_found,
             "{arguments:?}: {}",
-            said.stdout
+            result.stdout
         );
-        assert_eq!(said.code, i32::from(is_found), "{arguments:?}");
+        assert_eq!(result.code, i32::from(is_found), "{arguments:?}");
     }
 }
 
 #[test]
-fn an_unknown_name_is_an_error_that_names_the_nearest() {
+fn unknown_rule_name_fails_with_suggestion() {
     for (name, nearest) in [
         ("fencing-disabeld", "did you mean `fencing-disabled`?"),
         ("fencing", "did you mean `area:fencing`?"),
         ("area:fencin", "did you mean `area:fencing`?"),
         ("safetyy", "did you mean `safety`?"),
     ] {
-        let said = lint("", &["--select", name]);
-        assert_eq!(said.code, 2);
-        assert!(said.stderr.contains(nearest), "{name}: {}", said.stderr);
+        let result = lint("", &["--select", name]);
+        assert_eq!(result.code, 2);
+        assert!(result.stderr.contains(nearest), "{name}: {}", result.stderr);
     }
 }
 
 #[test]
 fn severities_can_be_changed() {
-    let said = lint("", &["--severity", "safety=info"]);
-    assert_eq!(said.code, 0);
+    let result = lint("", &["--severity", "safety=info"]);
+    assert_eq!(result.code, 0);
     assert!(
-        said.stdout.contains("info[fencing-disabled]"),
+        result.stdout.contains("info[fencing-disabled]"),
         "{}",
-        said.stdout
+        result.stdout
     );
-    // What is said of one rule counts more than what is said of many.
+    // A setting for one rule overrides a setting for its category.
     let settings = "[severity]\nfencing-disabled = \"warning\"\nsafety = \"info\"\n";
-    let said = lint(settings, &[]);
+    let result = lint(settings, &[]);
     assert!(
-        said.stdout.contains("warning[fencing-disabled]"),
+        result.stdout.contains("warning[fencing-disabled]"),
         "{}",
-        said.stdout
+        result.stdout
     );
-    let said = lint(settings, &["--severity", "fencing-disabled=error"]);
+    let result = lint(settings, &["--severity", "fencing-disabled=error"]);
     assert!(
-        said.stdout.contains("error[fencing-disabled]"),
+        result.stdout.contains("error[fencing-disabled]"),
         "{}",
-        said.stdout
+        result.stdout
     );
 }
 
 #[test]
-fn options_replace_settings() {
+fn options_override_settings() {
     let settings = "ignore = [\"fencing-disabled\"]\nfail-on = \"error\"\n";
     assert_eq!(lint(settings, &[]).stdout, "");
     assert!(
@@ -99,23 +99,23 @@ fn options_replace_settings() {
 }
 
 #[test]
-fn the_nearest_file_above_the_first_input_counts() {
-    let place = Place::new(&[("cib-lint.toml", b"ignore = [\"safety\"]")]);
-    let folder = place.path("prod/web");
+fn uses_nearest_settings_file_above_input() {
+    let sandbox = Sandbox::new(&[("cib-lint.toml", b"ignore = [\"safety\"]")]);
+    let folder = sandbox.path("prod/web");
     std::fs::create_dir_all(&folder).unwrap();
     std::fs::write(folder.join("cib.xml"), CIB).unwrap();
-    assert_eq!(place.run(&["prod/web/cib.xml"]).stdout, "");
-    // The nearer one is not merged with the other.
-    std::fs::write(place.path("prod/cib-lint.toml"), "").unwrap();
-    assert!(place.run(&["prod/web/cib.xml"]).stdout.contains(FOUND));
-    let said = place.run(&["prod/web/cib.xml", "--config", "cib-lint.toml"]);
-    assert_eq!(said.stdout, "");
-    // Standard input belongs to the current folder.
-    assert_eq!(place.feed(&["-"], CIB.as_bytes()).stdout, "");
+    assert_eq!(sandbox.run(&["prod/web/cib.xml"]).stdout, "");
+    // The nearest file is used alone, not merged with those further up.
+    std::fs::write(sandbox.path("prod/cib-lint.toml"), "").unwrap();
+    assert!(sandbox.run(&["prod/web/cib.xml"]).stdout.contains(FOUND));
+    let result = sandbox.run(&["prod/web/cib.xml", "--config", "cib-lint.toml"]);
+    assert_eq!(result.stdout, "");
+    // Stdin uses the settings of the current folder.
+    assert_eq!(sandbox.feed(&["-"], CIB.as_bytes()).stdout, "");
 }
 
 #[test]
-fn a_mistake_in_the_settings_is_shown_at_its_place() {
+fn invalid_settings_are_reported_with_position() {
     for (settings, expected) in [
         (
             "select = [\"safty\"]",
@@ -140,22 +140,22 @@ fn a_mistake_in_the_settings_is_shown_at_its_place() {
         ("colour = true", "cib-lint.toml:1:1: unknown field `colour`"),
         ("a = ", "cib-lint.toml:1:5: "),
     ] {
-        let said = lint(settings, &[]);
-        assert_eq!(said.code, 2, "{settings}");
+        let result = lint(settings, &[]);
+        assert_eq!(result.code, 2, "{settings}");
         assert!(
-            said.stderr.starts_with(&format!("cib-lint: {expected}")),
+            result.stderr.starts_with(&format!("cib-lint: {expected}")),
             "{settings}: {}",
-            said.stderr
+            result.stderr
         );
     }
 }
 
 #[test]
-fn the_schema_of_the_settings_names_what_is_read() {
+fn settings_schema_matches_accepted_keys() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/settings.schema.json");
     let schema: Value = serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
-    let said = lint("no-such-key = 1", &[]);
-    let (_, known) = said.stderr.split_once("expected one of ").unwrap();
+    let result = lint("no-such-key = 1", &[]);
+    let (_, known) = result.stderr.split_once("expected one of ").unwrap();
     let mut known: Vec<&str> = known
         .trim()
         .split(", ")
@@ -167,60 +167,61 @@ fn the_schema_of_the_settings_names_what_is_read() {
     let severities = schema["$defs"]["severity"]["enum"].as_array().unwrap();
     for severity in severities {
         let severity = severity.as_str().unwrap();
-        let said = lint(&format!("fail-on = \"{severity}\""), &[]);
-        assert_ne!(said.code, 2, "{severity}: {}", said.stderr);
+        let result = lint(&format!("fail-on = \"{severity}\""), &[]);
+        assert_ne!(result.code, 2, "{severity}: {}", result.stderr);
     }
 }
 
 #[test]
-fn a_report_can_go_to_files_too() {
-    let place = Place::new(&[("cib.xml", CIB.as_bytes())]);
-    let said = place.run(&[
+fn output_option_writes_report_files() {
+    let sandbox = Sandbox::new(&[("cib.xml", CIB.as_bytes())]);
+    let result = sandbox.run(&[
         "cib.xml",
         "--output",
         "json:a.json",
         "--output",
         "markdown:a.md",
     ]);
-    assert!(said.stdout.contains(FOUND));
-    assert!(place.read("a.json").contains("fencing-disabled"));
-    assert!(place.read("a.md").contains("fencing-disabled"));
-    let said = place.run(&["cib.xml", "--output", "pdf:a.pdf"]);
-    assert_eq!(said.code, 2);
-    let said = place.run(&["cib.xml", "--output", "json:no/such/folder.json"]);
-    assert_eq!(said.code, 2);
+    assert!(result.stdout.contains(FOUND));
+    assert!(sandbox.read("a.json").contains("fencing-disabled"));
+    assert!(sandbox.read("a.md").contains("fencing-disabled"));
+    let result = sandbox.run(&["cib.xml", "--output", "pdf:a.pdf"]);
+    assert_eq!(result.code, 2);
+    let result = sandbox.run(&["cib.xml", "--output", "json:no/such/folder.json"]);
+    assert_eq!(result.code, 2);
     assert!(
-        said.stderr
+        result
+            .stderr
             .contains("cannot write the report to no/such/folder.json"),
         "{}",
-        said.stderr
+        result.stderr
     );
 }
 
 #[test]
-fn a_report_does_not_take_the_place_of_what_was_read() {
+fn report_never_overwrites_an_input() {
     let files = [
         ("cib.xml", CIB),
         ("cib-lint.toml", "baseline = \"old.xml\""),
         ("old.xml", CIB),
     ];
-    let place = Place::new(&files.map(|(name, text)| (name, text.as_bytes())));
+    let sandbox = Sandbox::new(&files.map(|(name, text)| (name, text.as_bytes())));
     for (name, text) in files {
-        let said = place.run(&["cib.xml", "--output", &format!("json:./{name}")]);
+        let result = sandbox.run(&["cib.xml", "--output", &format!("json:./{name}")]);
         let expected =
             format!("cib-lint: cannot write the report to ./{name}: this run reads that file\n");
-        assert_eq!((said.code, &*said.stderr), (2, &*expected));
-        assert_eq!(place.read(name), text);
+        assert_eq!((result.code, &*result.stderr), (2, &*expected));
+        assert_eq!(sandbox.read(name), text);
     }
-    let said = place.run(&["cib.xml", "--diff", "--output", "json:a.json"]);
-    assert_eq!(said.code, 2);
+    let result = sandbox.run(&["cib.xml", "--diff", "--output", "json:a.json"]);
+    assert_eq!(result.code, 2);
 }
 
 #[test]
-fn reports_in_a_folder_are_no_configurations() {
-    let place = Place::new(&[("cib.xml", CIB.as_bytes())]);
+fn reports_in_folder_are_not_linted() {
+    let sandbox = Sandbox::new(&[("cib.xml", CIB.as_bytes())]);
     for _ in 0..2 {
-        let said = place.run(&[
+        let result = sandbox.run(&[
             ".",
             "--output",
             "junit:cib-lint.xml",
@@ -229,13 +230,13 @@ fn reports_in_a_folder_are_no_configurations() {
             "--output",
             "html:cib-lint.html",
         ]);
-        assert_eq!((said.code, &*said.stderr), (1, ""));
-        assert_eq!(said.stdout.lines().count(), 1, "{}", said.stdout);
+        assert_eq!((result.code, &*result.stderr), (1, ""));
+        assert_eq!(result.stdout.lines().count(), 1, "{}", result.stdout);
     }
 }
 
 #[test]
-fn a_rule_that_is_ignored_now_does_not_run_although_the_settings_select_it() {
+fn ignore_option_overrides_select_setting() {
     let settings = "select = [\"fencing-disabled\", \"safety\"]";
     assert_eq!(lint(settings, &["--ignore", "fencing-disabled"]).stdout, "");
     let settings = format!("ignore = [\"safety\"]\n{settings}");
@@ -243,27 +244,27 @@ fn a_rule_that_is_ignored_now_does_not_run_although_the_settings_select_it() {
 }
 
 #[test]
-fn a_run_without_rules_is_an_error() {
-    // What a team selects is for its daily runs.
+fn run_without_rules_is_an_error() {
+    // `--target` overrides the `select` setting, which is meant for routine runs.
     let old = CIB.replace("stonith-enabled", "default-action-timeout");
     let files = [
         ("cib.xml", old.as_bytes()),
         ("cib-lint.toml", b"select = [\"safety\"]".as_slice()),
     ];
-    let said = Place::new(&files).run(&["cib.xml", "--target", "3.0.0"]);
+    let result = Sandbox::new(&files).run(&["cib.xml", "--target", "3.0.0"]);
     assert!(
-        said.stdout.contains("[option-moved]"),
+        result.stdout.contains("[option-moved]"),
         "{}{}",
-        said.stdout,
-        said.stderr
+        result.stdout,
+        result.stderr
     );
-    let said = lint("", &["--select", "safety", "--ignore", "safety"]);
+    let result = lint("", &["--select", "safety", "--ignore", "safety"]);
     let expected = "cib-lint: nothing to check: the options and settings leave no rule\n";
-    assert_eq!((said.code, &*said.stderr), (2, expected));
+    assert_eq!((result.code, &*result.stderr), (2, expected));
 }
 
 #[test]
-fn the_help_has_the_commands_of_the_tool_that_is_chosen() {
+fn help_shows_commands_for_selected_tool() {
     for (settings, arguments, expected) in [
         ("", &[][..], None),
         ("commands = \"pcs\"", &[], Some("pcs stonith create")),
@@ -274,16 +275,16 @@ fn the_help_has_the_commands_of_the_tool_that_is_chosen() {
         ),
         ("commands = \"pcs\"", &["--commands", "xml"], None),
     ] {
-        let said = lint(settings, &[&["--format", "fancy"], arguments].concat());
-        let mut lines = said.stdout.lines();
+        let result = lint(settings, &[&["--format", "fancy"], arguments].concat());
+        let mut lines = result.stdout.lines();
         let command = lines.find_map(|line| line.strip_prefix("  run: "));
         let is_expected = match (command, expected) {
             (Some(command), Some(start)) => command.starts_with(start),
             (command, expected) => command == expected,
         };
-        assert!(is_expected, "{settings} {arguments:?}: {}", said.stdout);
+        assert!(is_expected, "{settings} {arguments:?}: {}", result.stdout);
     }
-    let said = lint("commands = \"yum\"", &[]);
+    let result = lint("commands = \"yum\"", &[]);
     let expected = "cib-lint: cib-lint.toml:1:12: `yum` is not a tool; write `crm`, `pcs` or `xml`";
-    assert_eq!((said.code, said.stderr.trim_end()), (2, expected));
+    assert_eq!((result.code, result.stderr.trim_end()), (2, expected));
 }

@@ -1,4 +1,4 @@
-//! Findings that say the same, in the report for people.
+//! Grouping of similar findings in the fancy format.
 
 #![expect(
     clippy::unwrap_used,
@@ -11,8 +11,9 @@ use cib_model::SourceFile;
 
 const RULE: &str = "parameter-unknown";
 
-/// The report on primitives, one on each line from the second on, each with one unknown parameter of the name for its number.
-fn fancy(primitives: usize, name: fn(usize) -> String) -> String {
+/// Returns the fancy report for a number of primitives, one per line from line 2. Each has one unknown parameter, which
+/// `name` derives from its index.
+fn unknown_parameter_report(primitives: usize, name: fn(usize) -> String) -> String {
     let lines = (0..primitives).map(|at| {
         let pair = format!(r#"<nvpair id="p{at}" name="{}" value="1"/>"#, name(at));
         let set = format!(r#"<instance_attributes id="s{at}">{pair}</instance_attributes>"#);
@@ -20,10 +21,10 @@ fn fancy(primitives: usize, name: fn(usize) -> String) -> String {
         format!(r#"<primitive id="r{at}" {agent}>{set}</primitive>"#)
     });
     let lines = lines.collect::<Vec<_>>().join("\n");
-    report(RULE, format!("<resources>\n{lines}\n</resources>"))
+    fancy_report(RULE, format!("<resources>\n{lines}\n</resources>"))
 }
 
-fn report(rule: &str, text: String) -> String {
+fn fancy_report(rule: &str, text: String) -> String {
     let source = SourceFile::new("cib.xml", text);
     let mut config = Config::default();
     config.rules.retain(|it| it.id == rule);
@@ -37,17 +38,17 @@ fn report(rule: &str, text: String) -> String {
     String::from_utf8(out).unwrap()
 }
 
-fn excerpts(report: &str) -> usize {
+fn count_excerpts(report: &str) -> usize {
     report.lines().filter(|line| *line == RULE).count()
 }
 
 #[test]
-fn three_findings_that_differ_in_their_first_name_are_shown_as_one() {
+fn groups_three_findings_differing_in_first_name() {
     let of_nodes = |nodes: usize| {
         let node = |at| format!(r#"<node id="{at}" uname="node {at}"/>"#);
         let nodes: Vec<_> = (0..nodes).map(node).collect();
         let text = format!("<nodes>\n{}\n</nodes>", nodes.join("\n"));
-        report("node-name-unusable", text)
+        fancy_report("node-name-unusable", text)
     };
     assert!(!of_nodes(2).contains("also:"));
     let three = of_nodes(3);
@@ -56,33 +57,33 @@ fn three_findings_that_differ_in_their_first_name_are_shown_as_one() {
 }
 
 #[test]
-fn findings_that_differ_in_several_names_are_shown_each_up_to_49() {
-    let report = fancy(49, |at| format!("x{at}"));
-    assert_eq!(excerpts(&report), 49);
+fn shows_up_to_49_differing_findings_separately() {
+    let report = unknown_parameter_report(49, |at| format!("x{at}"));
+    assert_eq!(count_excerpts(&report), 49);
     assert!(!report.contains("also:"), "{report}");
 }
 
 #[test]
-fn of_fifty_one_is_shown_and_all_are_counted() {
-    let report = fancy(50, |at| format!("x{at}"));
-    assert_eq!(excerpts(&report), 1);
+fn groups_fifty_findings_but_counts_all() {
+    let report = unknown_parameter_report(50, |at| format!("x{at}"));
+    assert_eq!(count_excerpts(&report), 1);
     let also = "  also: `x1` (line 3), `x2` (line 4), `x3` (line 5), `x4` (line 6), `x5` (line 7) and 44 more\n";
     assert!(report.contains(also), "{report}");
     assert!(report.contains("50 warnings"), "{report}");
 }
 
 #[test]
-fn the_list_has_the_name_that_differs() {
-    let report = fancy(50, |_| "x".to_owned());
+fn group_lists_the_differing_name() {
+    let report = unknown_parameter_report(50, |_| "x".to_owned());
     assert!(report.contains("also: `r1` (line 3), `r2`"), "{report}");
 }
 
 #[test]
-fn a_finding_with_another_help_is_shown_among_many() {
-    let report = fancy(60, |at| match at {
+fn finding_with_different_help_is_not_grouped() {
+    let report = unknown_parameter_report(60, |at| match at {
         30 => "stat".to_owned(),
         _ => format!("x{at}"),
     });
-    assert_eq!(excerpts(&report), 2);
+    assert_eq!(count_excerpts(&report), 2);
     assert!(report.contains("did you mean `state`?"), "{report}");
 }

@@ -1,4 +1,4 @@
-//! No input is too bad: a finding or a clear error, soon, and in no more memory than it needs.
+//! Any input, however bad, gives a finding or a clear error in bounded time and memory.
 
 #![expect(
     clippy::unwrap_used,
@@ -30,8 +30,8 @@ const WITH_SECRETS: &str = r#"<?xml version="1.0"?>
 </configuration><status/></cib>
 "#;
 
-/// All formats, one after the other.
-fn rendered(report: &Report, source: SourceFile) -> String {
+/// Renders a report in four formats, concatenated.
+fn render_all(report: &Report, source: SourceFile) -> String {
     let mut out = Vec::new();
     let look = TerminalOptions {
         color: true,
@@ -44,7 +44,7 @@ fn rendered(report: &Report, source: SourceFile) -> String {
     String::from_utf8(out).unwrap()
 }
 
-fn linted(text: &str) -> String {
+fn lint_and_render(text: &str) -> String {
     let source = SourceFile::new("cib.xml", text);
     let linter = Linter::new(Config::default());
     let report = linter.lint(&source);
@@ -53,52 +53,52 @@ fn linted(text: &str) -> String {
         let fixed = linter.fix(&source, Safety::Unsafe);
         shown = diff::unified(&source, &fixed.source, true);
     }
-    shown + &rendered(&report, source)
+    shown + &render_all(&report, source)
 }
 
-/// A text of that size takes no longer than its size explains, and the report of it is short.
+/// Asserts that linting work is proportional to the input size, and that the report stays short.
 #[track_caller]
-fn is_handled(size: usize, text: impl Fn(usize) -> String) {
+fn assert_scales(size: usize, text: impl Fn(usize) -> String) {
     assert_follows_size(size, |size| {
-        let report = linted(&text(size));
+        let report = lint_and_render(&text(size));
         assert!(report.len() < 1_000_000, "{}", report.len());
     });
 }
 
 #[track_caller]
-fn may_be_nested(open: &str, close: &str, outer: (&str, &str)) {
-    is_handled(100_000, |depth| {
+fn assert_handles_nesting(open: &str, close: &str, outer: (&str, &str)) {
+    assert_scales(100_000, |depth| {
         [outer.0, &open.repeat(depth), &close.repeat(depth), outer.1].concat()
     });
 }
 
 #[test]
-fn elements_may_be_nested_a_hundred_thousand_times() {
+fn handles_100_000_levels_of_nesting() {
     let resources = ("<resources>", "</resources>");
-    may_be_nested("<x>", "</x>", resources);
-    may_be_nested("<clone id='a'>", "</clone>", resources);
-    may_be_nested("<group id='a'>", "</group>", resources);
+    assert_handles_nesting("<x>", "</x>", resources);
+    assert_handles_nesting("<clone id='a'>", "</clone>", resources);
+    assert_handles_nesting("<group id='a'>", "</group>", resources);
     let rule = "<crm_config><cluster_property_set id='a'>";
-    may_be_nested(
+    assert_handles_nesting(
         "<rule id='a'>",
         "</rule>",
         (rule, "</cluster_property_set></crm_config>"),
     );
-    may_be_nested("<x>", "</x>", ("", ""));
-    may_be_nested("<x>", "", resources);
+    assert_handles_nesting("<x>", "</x>", ("", ""));
+    assert_handles_nesting("<x>", "", resources);
 }
 
 #[test]
-fn a_value_may_have_ten_million_bytes() {
+fn handles_10_mb_value() {
     for end in ["</resources>", "</resource>"] {
-        is_handled(10_000_000, |size| {
+        assert_scales(10_000_000, |size| {
             format!("<resources><primitive id='{}'/>{end}", "x".repeat(size))
         });
     }
 }
 
 #[test]
-fn names_of_any_length_are_not_repeated() {
+fn long_names_do_not_inflate_report() {
     for text in [
         "<LONG/>",
         "<LONG></a>",
@@ -106,22 +106,22 @@ fn names_of_any_length_are_not_repeated() {
         "<a>&LONG;</a>",
         "<LONG:a/>",
     ] {
-        is_handled(1_000_000, |size| text.replace("LONG", &"x".repeat(size)));
+        assert_scales(1_000_000, |size| text.replace("LONG", &"x".repeat(size)));
     }
 }
 
 #[test]
-fn no_truncation_panics_or_brings_a_secret_out() {
+fn truncation_never_panics_or_leaks_secret() {
     for end in (0..WITH_SECRETS.len()).filter(|end| WITH_SECRETS.is_char_boundary(*end)) {
-        let report = linted(&WITH_SECRETS[..end]);
+        let report = lint_and_render(&WITH_SECRETS[..end]);
         assert!(!report.contains(MARKER), "at byte {end}: {report}");
         assert!(!report.contains("hunter"), "at byte {end}: {report}");
     }
 }
 
-/// Where a byte more or less gives another document, in which the secret is none: within the name of a parameter, and
-/// before the password in a URI.
-fn is_crucial(at: usize) -> bool {
+/// Returns whether adding or removing a byte here makes the value no longer a secret: inside the parameter name, or
+/// just before the password in a URI.
+fn edit_unmarks_secret(at: usize) -> bool {
     let within = |part: &str, place: usize, length: usize| {
         WITH_SECRETS
             .match_indices(part)
@@ -131,32 +131,38 @@ fn is_crucial(at: usize) -> bool {
 }
 
 #[test]
-fn no_missing_byte_brings_a_secret_out() {
+fn deleted_byte_never_leaks_secret() {
     for (at, c) in WITH_SECRETS.char_indices() {
         let text = [&WITH_SECRETS[..at], &WITH_SECRETS[at + c.len_utf8()..]].concat();
-        let report = linted(&text);
+        let report = lint_and_render(&text);
         let shows = report.contains("unter");
-        assert!(!shows || is_crucial(at), "without byte {at}: {report}");
+        assert!(
+            !shows || edit_unmarks_secret(at),
+            "without byte {at}: {report}"
+        );
     }
 }
 
 #[test]
-fn no_stray_byte_brings_a_secret_out() {
+fn inserted_byte_never_leaks_secret() {
     let strays = ["<", "\"", "&", "\u{1}", "]]>"];
     for (number, (at, _)) in WITH_SECRETS.char_indices().enumerate() {
-        // One after the other, or all of them everywhere.
+        // Normally one stray character per position, in rotation. The exhaustive run tries all of them everywhere.
         let usual = [strays[number % strays.len()]];
         for stray in usual_or(&usual[..], &strays) {
             let text = [&WITH_SECRETS[..at], stray, &WITH_SECRETS[at..]].concat();
-            let report = linted(&text);
+            let report = lint_and_render(&text);
             let halves = [MARKER, "hunte", "unter2"];
             let shows = halves.iter().any(|half| report.contains(half));
-            assert!(!shows || is_crucial(at), "{stray} at byte {at}: {report}");
+            assert!(
+                !shows || edit_unmarks_secret(at),
+                "{stray} at byte {at}: {report}"
+            );
         }
     }
 }
 
-/// What people write who put a password into a URI, and mistype it.
+/// Mistyped URIs that contain a password.
 const URIS_WITH_PASSWORDS: &[&str] = &[
     "lxc+ssh://root:hunter2@h/",
     "lxc+ssh//root:hunter2@h/",
@@ -216,7 +222,7 @@ const URIS_WITH_PASSWORDS: &[&str] = &[
 ];
 
 #[test]
-fn no_mistyped_uri_brings_its_password_out() {
+fn mistyped_uri_never_leaks_password() {
     for uri in URIS_WITH_PASSWORDS {
         for quote in ['"', '\''] {
             let device = |node: &str| {
@@ -228,7 +234,7 @@ fn no_mistyped_uri_brings_its_password_out() {
                 )
             };
             let (first, second) = (device("node1"), device("node2"));
-            let report = linted(&format!("<resources>{first}{second}</resources>"));
+            let report = lint_and_render(&format!("<resources>{first}{second}</resources>"));
             assert!(report.contains("u-node1"), "{uri}: {report}");
             assert!(!report.contains("hunte"), "{uri}: {report}");
             assert!(!report.contains("unter2"), "{uri}: {report}");
@@ -237,7 +243,7 @@ fn no_mistyped_uri_brings_its_password_out() {
 }
 
 #[test]
-fn no_truncation_of_a_real_configuration_panics() {
+fn truncated_real_cibs_never_panic() {
     let Some(files) = corpus::files("truncations of real CIBs").unwrap() else {
         return;
     };
@@ -246,7 +252,7 @@ fn no_truncation_of_a_real_configuration_panics() {
         .filter_map(|file| std::str::from_utf8(&file.bytes).ok())
         .collect();
     for text in &texts {
-        linted(text);
+        lint_and_render(text);
     }
     let ten = texts.iter().step_by(texts.len().div_ceil(10).max(1));
     for text in ten {
@@ -254,7 +260,7 @@ fn no_truncation_of_a_real_configuration_panics() {
             .step_by(100)
             .filter(|end| text.is_char_boundary(*end))
         {
-            linted(&text[..end]);
+            lint_and_render(&text[..end]);
         }
     }
 }
@@ -263,20 +269,20 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 500, ..ProptestConfig::default() })]
 
     #[test]
-    fn no_bytes_panic(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
+    fn random_bytes_never_panic(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
         if let Ok(source) = SourceFile::from_bytes("cib.xml", bytes) {
-            linted(source.text());
+            lint_and_render(source.text());
         }
     }
 
     #[test]
-    fn no_soup_of_xml_panics(parts in proptest::collection::vec(part(), 0..40)) {
-        linted(&parts.concat());
+    fn random_xml_fragments_never_panic(parts in proptest::collection::vec(xml_fragment(), 0..40)) {
+        lint_and_render(&parts.concat());
     }
 }
 
-/// What XML is made of, in any order.
-fn part() -> impl Strategy<Value = String> {
+/// Generates a random fragment of XML syntax.
+fn xml_fragment() -> impl Strategy<Value = String> {
     let words = [
         "<",
         ">",
@@ -321,8 +327,8 @@ fn part() -> impl Strategy<Value = String> {
 }
 
 #[test]
-fn namespaces_within_each_other_are_refused_at_once() {
-    is_handled(40_000, |depth| {
+fn rejects_deeply_nested_namespaces_quickly() {
+    assert_scales(40_000, |depth| {
         let open = (0..depth).map(|at| format!("<a xmlns:n{at}='u{at}'>"));
         open.collect::<Vec<_>>().concat() + &"</a>".repeat(depth)
     });

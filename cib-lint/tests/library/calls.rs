@@ -15,11 +15,11 @@ const CRM_FILE: &str =
     "primitive vip IPaddr2 \\\n  params ip=192.0.2.10 \\\n  op monitor interval=10s\n";
 const PCS_OUTPUT: &str =
     "Location Constraints:\nOrdering Constraints:\n  start a then start b (kind:Mandatory)\n";
-const BY_PCS: &str = "pcs property set stonith-enabled=false";
-const BY_CRM: &str = "crm configure property stonith-enabled=false";
+const PCS_DISABLE_FENCING: &str = "pcs property set stonith-enabled=false";
+const CRM_DISABLE_FENCING: &str = "crm configure property stonith-enabled=false";
 
-/// Forms of a call that the readers follow. `CALL` stands for the call.
-const FOLLOWED: [&str; 16] = [
+/// Call forms that the parsers understand. `CALL` is a placeholder for the command.
+const SUPPORTED_FORMS: [&str; 16] = [
     "CALL",
     "CALL;",
     "cd /tmp && CALL",
@@ -38,8 +38,8 @@ const FOLLOWED: [&str; 16] = [
     "```\nCALL\n```",
 ];
 
-/// Forms that they do not follow.
-const UNFOLLOWED: [&str; 11] = [
+/// Call forms that the parsers do not understand.
+const UNSUPPORTED_FORMS: [&str; 11] = [
     "retry 3 CALL",
     "docker exec node1 CALL",
     "su - root -c \"CALL\"",
@@ -54,7 +54,7 @@ const UNFOLLOWED: [&str; 11] = [
 ];
 
 /// Returns the rule and the marked text of each finding with this severity or a higher one.
-fn found(text: &str, least: Severity) -> Vec<(&'static str, String)> {
+fn findings_at_least(text: &str, least: Severity) -> Vec<(&'static str, String)> {
     let source = SourceFile::new("setup", text);
     let report = Linter::new(Config::default()).lint(&source);
     let findings = report.findings().filter(|it| it.severity >= least);
@@ -64,7 +64,7 @@ fn found(text: &str, least: Severity) -> Vec<(&'static str, String)> {
 }
 
 fn errors(text: &str) -> Vec<&'static str> {
-    found(text, Severity::Error)
+    findings_at_least(text, Severity::Error)
         .into_iter()
         .map(|(rule, _)| rule)
         .collect()
@@ -72,8 +72,13 @@ fn errors(text: &str) -> Vec<&'static str> {
 
 #[test]
 fn checks_calls_in_simple_forms() {
-    for (start, call) in [(PCS, BY_PCS), (CRM, BY_CRM), ("", BY_PCS), ("", BY_CRM)] {
-        for form in FOLLOWED {
+    for (start, call) in [
+        (PCS, PCS_DISABLE_FENCING),
+        (CRM, CRM_DISABLE_FENCING),
+        ("", PCS_DISABLE_FENCING),
+        ("", CRM_DISABLE_FENCING),
+    ] {
+        for form in SUPPORTED_FORMS {
             let text = format!("{start}{}\n", form.replace("CALL", call));
             assert_eq!(errors(&text), ["fencing-disabled"], "{text}");
         }
@@ -96,7 +101,7 @@ fn checks_paths_options_and_abbreviations() {
 }
 
 #[test]
-fn reports_what_is_not_followed() {
+fn reports_calls_that_cannot_be_parsed() {
     for (start, line, place) in [
         (PCS, "retry pcs stonith delete fence1", "pcs stonith delete"),
         (PCS, "$PCS property set a=b", "$PCS property set"),
@@ -130,7 +135,7 @@ fn reports_what_is_not_followed() {
     ] {
         let text = format!("{start}{line}\n");
         assert_eq!(
-            found(&text, Severity::Error),
+            findings_at_least(&text, Severity::Error),
             [("line-unreadable", place.to_owned())],
             "{text}"
         );
@@ -151,7 +156,7 @@ fn notes_changes_that_are_not_applied() {
         (CRM, "crm configure load update other.crm"),
     ] {
         let text = format!("{start}{line}\n");
-        let rules: Vec<_> = found(&text, Severity::Info)
+        let rules: Vec<_> = findings_at_least(&text, Severity::Info)
             .into_iter()
             .map(|(rule, _)| rule)
             .collect();
@@ -189,7 +194,7 @@ fn accepts_queries_comments_and_prose() {
     ] {
         for start in [PCS, CRM] {
             let text = format!("{start}{line}\n");
-            assert_eq!(found(&text, Severity::Info), [], "{text}");
+            assert_eq!(findings_at_least(&text, Severity::Info), [], "{text}");
         }
     }
 }
@@ -202,7 +207,7 @@ fn accepts_values_and_output_that_resemble_calls() {
         "$ pcs resource defaults\nresource-stickiness=100",
     ] {
         assert_eq!(
-            found(&format!("{PCS}{lines}\n"), Severity::Info),
+            findings_at_least(&format!("{PCS}{lines}\n"), Severity::Info),
             [],
             "{lines}"
         );
@@ -214,26 +219,41 @@ fn checks_commands_and_output_in_one_text() {
     let option = |value| format!("Cluster Properties:\n stonith-enabled: {value}\n");
     let disabled = ["fencing-disabled"];
     assert_eq!(
-        errors(&format!("$ {BY_PCS}\n$ pcs constraint\n{PCS_OUTPUT}")),
+        errors(&format!(
+            "$ {PCS_DISABLE_FENCING}\n$ pcs constraint\n{PCS_OUTPUT}"
+        )),
         disabled
     );
-    assert_eq!(errors(&format!("{}{BY_PCS}\n", option("true"))), disabled);
+    assert_eq!(
+        errors(&format!("{}{PCS_DISABLE_FENCING}\n", option("true"))),
+        disabled
+    );
     assert_eq!(errors(&format!("{PCS}{}", option("false"))), disabled);
-    assert_eq!(errors(&format!("{BY_PCS}\n{}", option("true"))), [""; 0]);
+    assert_eq!(
+        errors(&format!("{PCS_DISABLE_FENCING}\n{}", option("true"))),
+        [""; 0]
+    );
     let shown_again = format!("{PCS}Resource: vip (class=ocf provider=heartbeat type=IPaddr2)\n");
-    assert_eq!(found(&shown_again, Severity::Info), []);
+    assert_eq!(findings_at_least(&shown_again, Severity::Info), []);
 }
 
 #[test]
-fn value_is_not_taken_for_a_prompt() {
+fn value_is_not_mistaken_for_prompt() {
     let text =
         format!("{CRM_FILE}primitive b Dummy description=\"see [1]# 4\" params nonsense=1\n");
-    assert!(found(&text, Severity::Info).contains(&("parameter-unknown", "nonsense".to_owned())));
+    assert!(
+        findings_at_least(&text, Severity::Info)
+            .contains(&("parameter-unknown", "nonsense".to_owned()))
+    );
 }
 
 #[test]
 fn reads_comments_in_latin1() {
-    for text in [BY_PCS, BY_CRM, "property stonith-enabled=false"] {
+    for text in [
+        PCS_DISABLE_FENCING,
+        CRM_DISABLE_FENCING,
+        "property stonith-enabled=false",
+    ] {
         let bytes = [b"# ge\xe4ndert\n", text.as_bytes(), b"\n"].concat();
         let source = SourceFile::from_bytes("setup", bytes).expect("Latin-1");
         assert_eq!(errors(source.text()), ["fencing-disabled"], "{text}");
@@ -242,8 +262,8 @@ fn reads_comments_in_latin1() {
 
 fn disabling_text() -> impl Strategy<Value = String> {
     let calls = vec![
-        BY_PCS,
-        BY_CRM,
+        PCS_DISABLE_FENCING,
+        CRM_DISABLE_FENCING,
         "/usr/sbin/pcs -f cib.xml --force property set stonith-enabled=false",
         "pcs property \\\n  set stonith-enabled=false",
         "pcs property set\n  stonith-enabled=false",
@@ -267,12 +287,12 @@ fn disabling_text() -> impl Strategy<Value = String> {
         "```\n",
     ];
     // A comment, a prompt and a Markdown fence cannot be inside another form.
-    let inner: Vec<_> = FOLLOWED[..10]
+    let inner: Vec<_> = SUPPORTED_FORMS[..10]
         .iter()
-        .chain(&UNFOLLOWED[..6])
+        .chain(&UNSUPPORTED_FORMS[..6])
         .copied()
         .collect();
-    let outer = [&FOLLOWED[..], &UNFOLLOWED[..]].concat();
+    let outer = [&SUPPORTED_FORMS[..], &UNSUPPORTED_FORMS[..]].concat();
     let start = (
         select(vec!["", "#!/bin/sh\n"]),
         select(vec![PCS, CRM, CRM_FILE, PCS_OUTPUT]),

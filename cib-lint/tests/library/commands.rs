@@ -1,11 +1,11 @@
-//! The commands in the help of findings: those of the tool in whose words the configuration is, or of the one that is asked for.
+//! Commands in the help of findings. They use the tool that the input was written for, unless another is requested.
 
 use cib_lint::{Config, Linter};
 use cib_model::change::{Change, ChangeTarget, Commands};
 use cib_model::text::Language;
 use cib_model::{Cluster, SourceFile, parse};
 
-/// What a rule says to do about the first thing that it finds.
+/// Returns the help text of the rule's first finding.
 fn help(rule: &str, text: &str, commands: Option<Language>) -> Option<String> {
     let mut config = Config::default();
     config.rules.retain(|known| known.id == rule);
@@ -39,7 +39,7 @@ const XML: &str = r#"<configuration>
 </configuration>"#;
 
 #[test]
-fn the_help_speaks_the_language_of_the_text() {
+fn help_uses_syntax_of_the_input() {
     let rule = "resource-without-monitor";
     let add = "add a recurring monitor to the operations of the resource:";
     let crm = "primitive vip IPaddr2 params ip=192.0.2.1\n";
@@ -65,7 +65,7 @@ fn the_help_speaks_the_language_of_the_text() {
 }
 
 #[test]
-fn a_fix_of_the_xml_is_a_command_too() {
+fn xml_fix_is_also_offered_as_command() {
     let by_pcs = help("option-misspelt", XML, Some(Language::Pcs)).unwrap_or_default();
     let expected =
         "\n`pcs property set no-quorum-policy=freeze && pcs property unset no_quorum-policy`";
@@ -73,7 +73,7 @@ fn a_fix_of_the_xml_is_a_command_too() {
 }
 
 #[test]
-fn no_command_moves_a_secret() {
+fn no_command_is_offered_for_a_secret() {
     let text = "primitive f stonith:fence_ipmilan params ip=192.0.2.1 pasword=hunter2\n";
     for language in [Language::Crm, Language::Pcs] {
         let help = help("parameter-unknown", text, Some(language)).expect("a finding");
@@ -109,7 +109,7 @@ fn commands_are_safe_to_copy() {
             Some("crm resource param f set password PASSWORD"),
             Some("pcs stonith update f password=PASSWORD"),
         ),
-        // Masked in the text.
+        // The value was masked in the input.
         (Change::set(resource(), "nic", "****"), None, None),
         (Change::set(resource(), "nic", "a`b"), None, None),
         (Change::set(resource(), "nic", "a\nb"), None, None),
@@ -126,7 +126,7 @@ fn commands_are_safe_to_copy() {
             None,
             Some(r"pcs resource update vip 'nic=it'\''s'"),
         ),
-        // Twice in a set, in the second set, and nowhere.
+        // A parameter that is repeated in a set, one in the second set, and one that does not exist.
         (Change::set(device(), "ip", "i"), None, None),
         (Change::unset(device(), "plug"), None, None),
         (Change::unset(resource(), "nic"), None, None),

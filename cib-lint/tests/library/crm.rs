@@ -1,12 +1,12 @@
-//! Configurations in the language of crmsh, as people have them.
+//! Configurations in crmsh syntax, including damaged and partial ones.
 
 use std::collections::BTreeSet;
 
 use cib_lint::{Config, Linter, Report};
 use cib_model::SourceFile;
 
-/// As crm prints it, with a problem in each command.
-const PRINTED: &str = "node 1: node1 \\
+/// Output of `crm configure show`, with a problem in each command.
+const CRM_OUTPUT: &str = "node 1: node1 \\
 \tattributes standby=on
 node 2: node2
 primitive fence stonith:external/libvirt \\
@@ -27,8 +27,8 @@ fn lint(text: &str) -> (SourceFile, Report) {
     (source, report)
 }
 
-/// The rules that find something, and where.
-fn found(text: &str) -> BTreeSet<(&'static str, String)> {
+/// Returns the rule id and the marked text of each finding.
+fn findings(text: &str) -> BTreeSet<(&'static str, String)> {
     let (source, report) = lint(text);
     let place = |finding: &cib_lint::ReportedFinding| {
         let words = source.slice(finding.primary.span).to_owned();
@@ -38,7 +38,7 @@ fn found(text: &str) -> BTreeSet<(&'static str, String)> {
 }
 
 #[test]
-fn findings_are_at_their_places_in_the_text() {
+fn findings_point_into_crm_text() {
     let expected = [
         ("hypervisor-uri-unencrypted", "tcp"),
         ("location-left-by-move", "cli-ban-vip-on-node1"),
@@ -47,7 +47,7 @@ fn findings_are_at_their_places_in_the_text() {
         ("parameter-unknown", "adress"),
         ("resource-without-monitor", "vip"),
     ];
-    let found = found(PRINTED);
+    let found = findings(CRM_OUTPUT);
     for (rule, place) in expected {
         assert!(
             found.contains(&(rule, place.to_owned())),
@@ -57,16 +57,16 @@ fn findings_are_at_their_places_in_the_text() {
 }
 
 #[test]
-fn a_damaged_text_has_the_same_findings() {
+fn damaged_text_has_the_same_findings() {
     let lines = |change: &dyn Fn(usize, &str) -> String| -> String {
-        let lines = PRINTED.lines().enumerate();
+        let lines = CRM_OUTPUT.lines().enumerate();
         lines
             .map(|(at, line)| change(at + 1, line) + "\n")
             .collect()
     };
-    let whole = found(PRINTED);
-    for (title, text, is_told) in [
-        ("backslashes gone", PRINTED.replace(" \\\n", "\n"), true),
+    let whole = findings(CRM_OUTPUT);
+    for (title, text, is_reported) in [
+        ("backslashes gone", CRM_OUTPUT.replace(" \\\n", "\n"), true),
         ("mail", lines(&|_, line| format!("> {line}")), true),
         (
             "numbers",
@@ -79,49 +79,49 @@ fn a_damaged_text_has_the_same_findings() {
             lines(&|_, line| format!("{line}  ")),
             false,
         ),
-        ("CRLF", PRINTED.replace('\n', "\r\n"), false),
-        ("mark", format!("\u{feff}{PRINTED}"), false),
-        ("HTML", PRINTED.replace('"', "&quot;"), true),
+        ("CRLF", CRM_OUTPUT.replace('\n', "\r\n"), false),
+        ("mark", format!("\u{feff}{CRM_OUTPUT}"), false),
+        ("HTML", CRM_OUTPUT.replace('"', "&quot;"), true),
         (
             "typographic quotes",
-            PRINTED.replace("\"node1 node2\"", "“node1 node2”"),
+            CRM_OUTPUT.replace("\"node1 node2\"", "“node1 node2”"),
             true,
         ),
-        ("dash", PRINTED.replace("-inf:", "–inf:"), true),
+        ("dash", CRM_OUTPUT.replace("-inf:", "–inf:"), true),
         (
             "no-break spaces",
-            PRINTED.replace('\t', "\u{a0}\u{a0}"),
+            CRM_OUTPUT.replace('\t', "\u{a0}\u{a0}"),
             false,
         ),
         (
             "colours",
-            PRINTED.replace("primitive", "\u{1b}[32mprimitive\u{1b}[0m"),
+            CRM_OUTPUT.replace("primitive", "\u{1b}[32mprimitive\u{1b}[0m"),
             false,
         ),
         (
             "messages",
-            format!("\u{1b}[33mWARNING\u{1b}[0m: unrecognized CIB element\n{PRINTED}"),
+            format!("\u{1b}[33mWARNING\u{1b}[0m: unrecognized CIB element\n{CRM_OUTPUT}"),
             false,
         ),
         (
             "prompts",
-            format!("root@node1:~# crm configure show\n{PRINTED}root@node1:~#\n"),
+            format!("root@node1:~# crm configure show\n{CRM_OUTPUT}root@node1:~#\n"),
             false,
         ),
         (
             "typed",
-            PRINTED
+            CRM_OUTPUT
                 .replace("\nprimitive", "\ncrm(live)configure# primitive")
                 .replace("\n\t", "\n   > "),
             false,
         ),
         (
             "code fence",
-            format!("It does not fail over:\n\n```\n{PRINTED}```\n\nAny ideas?\n"),
+            format!("It does not fail over:\n\n```\n{CRM_OUTPUT}```\n\nAny ideas?\n"),
             true,
         ),
     ] {
-        let mut found = found(&text);
+        let mut found = findings(&text);
         let count = found.len();
         found.retain(|(rule, _)| *rule != "text-damaged");
         let decoded: BTreeSet<_> = found
@@ -129,12 +129,12 @@ fn a_damaged_text_has_the_same_findings() {
             .map(|(rule, words)| (rule, words.replace('–', "-")))
             .collect();
         assert_eq!(decoded, whole, "{title}");
-        assert_eq!(count > whole.len(), is_told, "{title}");
+        assert_eq!(count > whole.len(), is_reported, "{title}");
     }
 }
 
 #[test]
-fn what_a_text_does_not_have_is_not_known() {
+fn omitted_parts_cause_no_findings() {
     for text in [
         "primitive vip IPaddr2 params ip=192.0.2.1 op monitor interval=10s\n",
         "property no-quorum-policy=stop\n",
@@ -145,12 +145,12 @@ fn what_a_text_does_not_have_is_not_known() {
         "primitive vip IPaddr2 params @elsewhere op monitor interval=10s\n",
         "primitive vip @elsewhere op monitor interval=10s\n",
     ] {
-        assert_eq!(found(text), BTreeSet::new(), "{text}");
+        assert_eq!(findings(text), BTreeSet::new(), "{text}");
     }
 }
 
 #[test]
-fn a_value_that_is_hidden_or_yet_to_come_is_not_wrong() {
+fn masked_values_and_placeholders_are_not_invalid() {
     for value in [
         "******",
         "{{ vip }}",
@@ -163,7 +163,7 @@ fn a_value_that_is_hidden_or_yet_to_come_is_not_wrong() {
             "primitive vip IPaddr2 params ip={value} cidr_netmask={value} op monitor interval={value} timeout={value}\n\
              property no-quorum-policy={value}\n"
         );
-        assert_eq!(found(&text), BTreeSet::new(), "{text}");
+        assert_eq!(findings(&text), BTreeSet::new(), "{text}");
     }
 }
 
@@ -171,7 +171,7 @@ fn a_value_that_is_hidden_or_yet_to_come_is_not_wrong() {
 fn masked_password_is_not_in_clear_text() {
     let is_found = |value: &str| {
         let text = format!("primitive f stonith:fence_ipmilan params password={value}\n");
-        found(&text)
+        findings(&text)
             .iter()
             .any(|(rule, _)| *rule == "password-in-clear")
     };
@@ -185,17 +185,17 @@ fn masked_password_is_not_in_clear_text() {
 fn reports_the_last_command_of_a_truncated_text() {
     let cut = "primitive vip IPaddr2 \\\n";
     let place = "primitive vip IPaddr2 ".to_owned();
-    assert_eq!(found(cut), BTreeSet::from([("line-unreadable", place)]));
-    let found = found("property cib-bootstrap-options: \\\n\tstonith-enabled=false \\\n");
+    assert_eq!(findings(cut), BTreeSet::from([("line-unreadable", place)]));
+    let found = findings("property cib-bootstrap-options: \\\n\tstonith-enabled=false \\\n");
     assert!(
         found.iter().any(|(rule, _)| *rule == "fencing-disabled"),
         "{found:?}"
     );
 }
 
-/// A shell script has other commands, and files for crm have commands that define nothing.
+/// Ignores other shell commands, and crm commands that define nothing.
 #[test]
-fn only_definitions_of_a_script_are_read() {
+fn reads_only_definitions_from_a_script() {
     let script = r#"#!/bin/bash
 set -e
 VIP=$1
@@ -211,7 +211,7 @@ END
 crm resource start web
 "#;
     let words = |text: &str| {
-        found(text)
+        findings(text)
             .into_iter()
             .map(|(_, words)| words)
             .collect::<Vec<_>>()
@@ -223,7 +223,7 @@ crm resource start web
 }
 
 #[test]
-fn a_line_that_cannot_be_read_is_found_and_the_rest_is_judged() {
+fn reports_unreadable_line_and_checks_the_rest() {
     for (text, place) in [
         ("primitve web apache\n", "primitve"),
         ("location l vip inf node1\n", "inf"),
@@ -238,7 +238,7 @@ fn a_line_that_cannot_be_read_is_found_and_the_rest_is_judged() {
         ("modgroup g add vip\n", "modgroup"),
         ("xml <primitive id=\"a\"></primitiv>\n", "<"),
     ] {
-        let found = found(&format!("{text}{PRINTED}"));
+        let found = findings(&format!("{text}{CRM_OUTPUT}"));
         let unread: Vec<_> = found
             .iter()
             .filter(|(rule, _)| *rule == "line-unreadable")
@@ -253,7 +253,7 @@ fn a_line_that_cannot_be_read_is_found_and_the_rest_is_judged() {
 }
 
 #[test]
-fn a_comment_accepts_what_is_found_in_the_next_command() {
+fn allow_comment_applies_to_next_command() {
     let comment =
         "# cib-lint: allow(resource-without-monitor) the service is monitored elsewhere\n";
     let text = format!(
@@ -270,15 +270,15 @@ fn a_comment_accepts_what_is_found_in_the_next_command() {
     assert_eq!(review.allowed[0].finding.subject.id, "b");
 }
 
-/// Cut anywhere, and with any sign too many, a text is still read, and what is found has a place in it.
+/// A text that is truncated or has a stray character anywhere still parses, and all spans stay in bounds.
 #[test]
-fn a_text_may_be_broken_anywhere() {
-    const SIGNS: [&str; 16] = [
+fn survives_damage_at_any_offset() {
+    const STRAY_TOKENS: [&str; 16] = [
         "", "\"", "'", "\\", "(", "]", "<", "{{", "é", "\0", "=", ":", "\n", "#", "$id-ref=", "@",
     ];
     let whole = include_str!("../../../tests/fixtures/shown/crm-5.1.0-rc2-cib.txt");
     for at in (0..whole.len()).step_by(601) {
-        for sign in SIGNS {
+        for sign in STRAY_TOKENS {
             let (before, behind) = whole.split_at(at);
             let text = if sign.is_empty() {
                 before.to_owned()

@@ -1,6 +1,6 @@
-//! The pages of the rules in `docs/` are those that the program prints.
+//! Checks that the rule pages in `docs/` match the generated ones.
 //!
-//! `UPDATE=1 cargo test -p cib-lint --test library docs` writes them.
+//! `UPDATE=1 cargo test -p cib-lint --test library docs` regenerates them.
 
 #![expect(
     clippy::unwrap_used,
@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 use cib_lint::explain;
 
 #[test]
-fn the_pages_of_the_rules_are_those_that_the_program_prints() {
+fn rule_pages_are_up_to_date() {
     let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs");
     let mut wanted: BTreeMap<PathBuf, String> = cib_rules::ALL
         .iter()
@@ -28,7 +28,7 @@ fn the_pages_of_the_rules_are_those_that_the_program_prints() {
     wanted.insert(docs.join("rules.md"), explain::index(cib_rules::ALL));
     wanted.insert(docs.join("profiles.md"), explain::profiles());
     if std::env::var_os("UPDATE").is_some_and(|value| value == "1") {
-        write(&docs, &wanted);
+        write_pages(&docs, &wanted);
     }
     for (path, text) in &wanted {
         let found = fs::read_to_string(path).unwrap_or_default();
@@ -39,7 +39,7 @@ fn the_pages_of_the_rules_are_those_that_the_program_prints() {
             path.display()
         );
     }
-    for path in pages(&docs) {
+    for path in existing_pages(&docs) {
         assert!(
             wanted.contains_key(&path),
             "{} is of no rule",
@@ -48,9 +48,9 @@ fn the_pages_of_the_rules_are_those_that_the_program_prints() {
     }
 }
 
-fn write(docs: &Path, wanted: &BTreeMap<PathBuf, String>) {
+fn write_pages(docs: &Path, wanted: &BTreeMap<PathBuf, String>) {
     fs::create_dir_all(docs.join("rules")).unwrap();
-    for stale in pages(docs) {
+    for stale in existing_pages(docs) {
         fs::remove_file(stale).unwrap();
     }
     for (path, text) in wanted {
@@ -58,7 +58,7 @@ fn write(docs: &Path, wanted: &BTreeMap<PathBuf, String>) {
     }
 }
 
-fn pages(docs: &Path) -> Vec<PathBuf> {
+fn existing_pages(docs: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(docs.join("rules")).unwrap();
     entries.map(|entry| entry.unwrap().path()).collect()
 }

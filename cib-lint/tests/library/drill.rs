@@ -1,4 +1,4 @@
-//! What follows a failure: the command, its formats, and the page about it. `UPDATE=1` writes the samples.
+//! The `drill` command, its output formats and its manual page. `UPDATE=1` rewrites the samples.
 
 #![expect(
     clippy::unwrap_used,
@@ -20,7 +20,7 @@ use cib_model::SourceFile;
 use serde_json::Value;
 
 const EXAMPLE: &str = "docs/fire-drill-example.xml";
-/// The samples of the page: the command as it is shown, and its arguments.
+/// The samples in the manual: the command line as shown, and its arguments.
 const SAMPLES: [(&str, &[&str]); 2] = [
     ("docs/fire-drill-example.xml", &[EXAMPLE]),
     (
@@ -57,7 +57,7 @@ fn is_updating() -> bool {
     std::env::var_os("UPDATE").is_some_and(|value| value == "1")
 }
 
-/// A cluster of two nodes with these resources and constraints.
+/// Returns a two-node CIB with these resources and constraints.
 fn cluster(resources: &str, constraints: &str) -> String {
     format!(
         r#"<cib validate-with="pacemaker-3.9"><configuration><crm_config><cluster_property_set id="o">
@@ -67,7 +67,7 @@ fn cluster(resources: &str, constraints: &str) -> String {
     )
 }
 
-fn drill_of(text: &str, args: &[&str]) -> Output {
+fn run_drill_on(text: &str, args: &[&str]) -> Output {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("cib.xml");
     fs::write(&path, text).unwrap();
@@ -75,26 +75,26 @@ fn drill_of(text: &str, args: &[&str]) -> Output {
 }
 
 #[test]
-fn the_samples_are_what_the_command_prints() {
+fn manual_samples_are_up_to_date() {
     let path = workspace().join("docs/fire-drill.md");
     for (shown, args) in SAMPLES {
-        let printed = run(args);
-        assert_eq!(printed.status.code(), Some(0), "{}", stderr(&printed));
+        let output = run(args);
+        assert_eq!(output.status.code(), Some(0), "{}", stderr(&output));
         let page = fs::read_to_string(&path).unwrap();
         let start = format!("<!-- sample: cib-lint drill {shown} -->\n```\n");
         let (before, rest) = page.split_once(&start).unwrap();
         let (sample, after) = rest.split_once(END).unwrap();
         if is_updating() {
-            let page = [before, &start, &stdout(&printed), END, after].concat();
+            let page = [before, &start, &stdout(&output), END, after].concat();
             fs::write(&path, page).unwrap();
         } else {
-            assert_eq!(sample, stdout(&printed), "run this test with UPDATE=1");
+            assert_eq!(sample, stdout(&output), "run this test with UPDATE=1");
         }
     }
 }
 
 #[test]
-fn the_tables_of_whole_clusters_are_as_they_were_reviewed() {
+fn tables_match_golden_file() {
     let mut tables = String::new();
     for name in [
         "hana-suse-sbd",
@@ -106,9 +106,9 @@ fn the_tables_of_whole_clusters_are_as_they_were_reviewed() {
         "postgresql-drbd",
         "hana-azure-rhel",
     ] {
-        let printed = run(&[&format!("tests/fixtures/healthy/{name}.xml")]);
-        assert_eq!(printed.status.code(), Some(0), "{}", stderr(&printed));
-        write!(tables, "## {name}\n\n{}\n", stdout(&printed)).unwrap();
+        let output = run(&[&format!("tests/fixtures/healthy/{name}.xml")]);
+        assert_eq!(output.status.code(), Some(0), "{}", stderr(&output));
+        write!(tables, "## {name}\n\n{}\n", stdout(&output)).unwrap();
     }
     let path = workspace().join("cib-lint/tests/golden/drill.txt");
     if is_updating() {
@@ -122,7 +122,7 @@ fn the_tables_of_whole_clusters_are_as_they_were_reviewed() {
 }
 
 #[test]
-fn the_table_for_a_browser_has_the_words_of_the_command() {
+fn html_table_matches_text_output() {
     let text = fs::read_to_string(workspace().join(EXAMPLE)).unwrap();
     let reports = drill::of_files(
         &[
@@ -136,24 +136,24 @@ fn the_table_for_a_browser_has_the_words_of_the_command() {
     drill::html(reports[0].as_ref().unwrap(), &mut html).unwrap();
     let html = String::from_utf8(html).unwrap();
     let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
-    let printed = words(&stdout(&run(&[EXAMPLE])));
+    let output = words(&stdout(&run(&[EXAMPLE])));
     let mut texts = html.split('<').filter_map(|tag| tag.split_once('>'));
     assert!(texts.clone().count() > 30, "{html}");
-    let missing = texts.find(|(_, text)| !printed.contains(&words(text)));
-    assert_eq!(missing, None, "{printed}");
+    let missing = texts.find(|(_, text)| !output.contains(&words(text)));
+    assert_eq!(missing, None, "{output}");
 }
 
 #[test]
-fn the_json_is_as_its_schema_says() {
+fn json_matches_schema() {
     let schema = include_str!("../../../docs/drill-v1.schema.json");
     let schema = serde_json::from_str(schema).unwrap();
     for cib in [EXAMPLE, "tests/fixtures/healthy/galera-haproxy.xml"] {
-        let printed = run(&["--format", "json", cib]);
-        let report: Value = serde_json::from_slice(&printed.stdout).unwrap();
+        let output = run(&["--format", "json", cib]);
+        let report: Value = serde_json::from_slice(&output.stdout).unwrap();
         assert!(jsonschema::is_valid(&schema, &report), "{report}");
     }
-    let printed = run(&["--format", "json", "--event", "web2 fails", EXAMPLE]);
-    let report: Value = serde_json::from_slice(&printed.stdout).unwrap();
+    let output = run(&["--format", "json", "--event", "web2 fails", EXAMPLE]);
+    let report: Value = serde_json::from_slice(&output.stdout).unwrap();
     let wanted = serde_json::json!({"schema": 1, "not_checked": [], "events": [{
     "event": "node-fails", "subject": "web2", "known": true, "placement": [
         {"resource": "db", "node": "web1", "role": "promoted"},
@@ -167,15 +167,15 @@ fn the_json_is_as_its_schema_says() {
 }
 
 #[test]
-fn programs_learn_what_restarts_and_what_agents_may_choose() {
+fn json_lists_restarts_and_agent_choices() {
     let resources = r#"<clone id="db-clone"><meta_attributes id="m"><nvpair id="p" name="promotable" value="true"/></meta_attributes>
 <primitive id="db" class="ocf" provider="pacemaker" type="Stateful"/></clone>
 <clone id="app-clone"><primitive id="app" class="ocf" provider="pacemaker" type="Dummy"/></clone>"#;
     let order = r#"<rsc_order id="x" first="db-clone" then="app-clone"/>"#;
     let text = cluster(resources, order);
     let event = |event| {
-        let printed = drill_of(&text, &["--format", "json", "--event", event]);
-        let report: Value = serde_json::from_slice(&printed.stdout).unwrap();
+        let output = run_drill_on(&text, &["--format", "json", "--event", event]);
+        let report: Value = serde_json::from_slice(&output.stdout).unwrap();
         report["events"][0].clone()
     };
     let choices = serde_json::json!([{"resource": "db", "nodes": ["n2"], "stopped": []}]);
@@ -186,15 +186,15 @@ fn programs_learn_what_restarts_and_what_agents_may_choose() {
     assert_eq!(event("n2 returns")["restarts"], restarts);
 }
 
-/// As `crm_simulate` has it: a monitor without a role is cancelled where an instance is promoted.
+/// As in `crm_simulate`, a monitor without a role is cancelled when the instance is promoted.
 #[test]
-fn a_failure_is_noticed_by_a_monitor_for_the_role() {
+fn failure_is_detected_only_by_matching_role_monitor() {
     let follows = |monitors: &str, node: &str| {
         let resources = format!(
             r#"<clone id="c"><meta_attributes id="m"><nvpair id="p" name="promotable" value="true"/></meta_attributes>
 <primitive id="db" class="ocf" provider="pacemaker" type="Stateful"><operations>{monitors}</operations></primitive></clone>"#
         );
-        let table = stdout(&drill_of(&cluster(&resources, ""), &[]));
+        let table = stdout(&run_drill_on(&cluster(&resources, ""), &[]));
         let row = format!("db fails on {node}");
         let row = table.lines().find_map(|it| it.strip_prefix(&row));
         row.unwrap_or_default().trim().to_owned()
@@ -216,9 +216,9 @@ fn a_failure_is_noticed_by_a_monitor_for_the_role() {
     );
 }
 
-/// Programs read these fields since they were released.
+/// These fields are released API, so their meaning must not change.
 #[test]
-fn what_nobody_notices_and_what_is_left_alone_are_told_as_before() {
+fn unnoticed_and_left_alone_fields_are_stable() {
     let monitor =
         r#"<operations><op id="m" name="monitor" interval="10s" on-fail="ignore"/></operations>"#;
     let primitive = |id: &str, inner: &str| {
@@ -239,21 +239,21 @@ fn what_nobody_notices_and_what_is_left_alone_are_told_as_before() {
 }
 
 #[test]
-fn a_service_that_runs_nowhere_is_a_finding() {
+fn service_running_nowhere_exits_1() {
     let service = r#"<primitive id="a" class="ocf" provider="pacemaker" type="Dummy"/>"#;
     let ban = |node| {
         format!(r#"<rsc_location id="not-{node}" rsc="a" node="{node}" score="-INFINITY"/>"#)
     };
-    let printed = drill_of(&cluster(service, &(ban("n1") + &ban("n2"))), &[]);
-    assert_eq!(printed.status.code(), Some(1));
+    let output = run_drill_on(&cluster(service, &(ban("n1") + &ban("n2"))), &[]);
+    assert_eq!(output.status.code(), Some(1));
     assert!(
-        stdout(&printed).contains("RUNS NOWHERE: a\n"),
+        stdout(&output).contains("RUNS NOWHERE: a\n"),
         "{}",
-        stdout(&printed)
+        stdout(&output)
     );
     let one = cluster(service, &ban("n2"));
-    assert_eq!(drill_of(&one, &[]).status.code(), Some(0));
-    let event = drill_of(&one, &["--event", "n1 fails"]);
+    assert_eq!(run_drill_on(&one, &[]).status.code(), Some(0));
+    let event = run_drill_on(&one, &["--event", "n1 fails"]);
     assert_eq!(event.status.code(), Some(1), "{}", stdout(&event));
     assert!(
         stdout(&event).contains("a RUNS NOWHERE"),
@@ -263,7 +263,7 @@ fn a_service_that_runs_nowhere_is_a_finding() {
 }
 
 #[test]
-fn an_event_is_understood_or_what_is_wrong_is_said() {
+fn parses_events_or_explains_the_error() {
     for text in [
         "node web1 fails",
         "web1 fails",
@@ -279,11 +279,11 @@ fn an_event_is_understood_or_what_is_wrong_is_said() {
         "resource-fails shop web2",
         "db-clone fails",
     ] {
-        let printed = run(&["--event", text, EXAMPLE]);
-        assert_eq!(stderr(&printed), "", "{text}");
-        assert!(!printed.stdout.is_empty(), "{text}");
+        let output = run(&["--event", text, EXAMPLE]);
+        assert_eq!(stderr(&output), "", "{text}");
+        assert!(!output.stdout.is_empty(), "{text}");
     }
-    for (text, says) in [
+    for (text, shown_text) in [
         (
             "web9 fails",
             "there is no node or resource `web9`; did you mean `web1`?",
@@ -313,20 +313,20 @@ fn an_event_is_understood_or_what_is_wrong_is_said() {
             "cannot understand `web1 explodes`: write `web1 fails`, `web1 returns`, `web1 standby` or `db fails on web1`",
         ),
     ] {
-        let printed = run(&["--event", text, EXAMPLE]);
-        assert_eq!(printed.status.code(), Some(2), "{text}");
-        assert_eq!(stderr(&printed), format!("cib-lint: {says}\n"));
-        assert!(printed.stdout.is_empty());
+        let output = run(&["--event", text, EXAMPLE]);
+        assert_eq!(output.status.code(), Some(2), "{text}");
+        assert_eq!(stderr(&output), format!("cib-lint: {shown_text}\n"));
+        assert!(output.stdout.is_empty());
     }
-    let printed = run(&["--why", "shpo", EXAMPLE]);
+    let output = run(&["--why", "shpo", EXAMPLE]);
     assert_eq!(
-        stderr(&printed),
+        stderr(&output),
         "cib-lint: there is no node or resource `shpo`; did you mean `shop`?\n"
     );
 }
 
 #[test]
-fn a_status_section_tells_what_runs_now() {
+fn status_section_gives_current_placement() {
     let service = r#"<primitive id="a" class="ocf" provider="pacemaker" type="Dummy"><operations>
 <op id="a-m" name="monitor" interval="10s"/></operations></primitive>"#;
     let prefers = r#"<rsc_location id="a-n1" rsc="a" node="n1" score="10"/>"#;
@@ -348,7 +348,7 @@ fn a_status_section_tells_what_runs_now() {
     );
     let text = cluster(service, prefers).replace("</configuration>", defaults);
     let text = text.replace("</cib>", &status);
-    let printed = stdout(&drill_of(&text, &[]));
+    let output = stdout(&run_drill_on(&text, &[]));
     let rows = "
 now               n1: nothing
                   n2: a
@@ -362,23 +362,23 @@ If a service fails and cannot start again on the same node:
 
 a fails           it moves to n1
 ";
-    assert!(printed.contains(rows), "{printed}");
-    let now = stdout(&drill_of(&text, &["--event", "now", "--why", "a"]));
+    assert!(output.contains(rows), "{output}");
+    let now = stdout(&run_drill_on(&text, &["--event", "now", "--why", "a"]));
     assert!(now.starts_with("now  n1: nothing\n     n2: a\n"), "{now}");
 
-    // It did not stop, and the cluster has not done anything yet.
+    // The stop failed, and the cluster has not reacted yet.
     let failed = r#"<lrm_rsc_op id="a_last_failure_0" operation_key="a_stop_0" operation="stop" call-id="10" rc-code="1"
  op-status="0" interval="0" transition-key="4:2:0:x" transition-magic="0:1;4:2:0:x"/></lrm_resource>"#;
     let text = text.replace("</lrm_resource>", failed);
     let because =
         "not known, because `a` has failed on `n2`, and the cluster is not done with that";
-    let printed = stdout(&drill_of(&text, &[]));
+    let output = stdout(&run_drill_on(&text, &[]));
     assert!(
-        printed.contains(&format!("\nnow    {because}\n")),
-        "{printed}"
+        output.contains(&format!("\nnow    {because}\n")),
+        "{output}"
     );
-    assert!(!printed.contains("n1 fails"), "{printed}");
-    let json = stdout(&drill_of(&text, &["--format", "json"]));
+    assert!(!output.contains("n1 fails"), "{output}");
+    let json = stdout(&run_drill_on(&text, &["--format", "json"]));
     let json: Value = serde_json::from_str(&json).unwrap();
     let known = json["events"].as_array().unwrap().iter();
     let known: Vec<_> = known
@@ -392,12 +392,12 @@ a fails           it moves to n1
             ("node-fails", false)
         ]
     );
-    let event = drill_of(&text, &["--event", "a fails"]);
+    let event = run_drill_on(&text, &["--event", "a fails"]);
     assert_eq!(stderr(&event), format!("cib-lint: {because}\n"));
 }
 
 #[test]
-fn the_first_column_of_the_table_can_be_asked_for() {
+fn every_table_label_is_a_valid_event() {
     for file in [
         EXAMPLE,
         "tests/fixtures/healthy/samba-ctdb.xml",
@@ -408,22 +408,22 @@ fn the_first_column_of_the_table_can_be_asked_for() {
         let all = table["events"].as_array().unwrap().len();
         let mut asked = 0;
         for label in labels(&stdout(&run(&[file]))) {
-            let printed = run(&["--format", "json", "--event", &label, file]);
-            assert_eq!(stderr(&printed), "", "{label}");
-            let events: Value = serde_json::from_slice(&printed.stdout).unwrap();
+            let output = run(&["--format", "json", "--event", &label, file]);
+            assert_eq!(stderr(&output), "", "{label}");
+            let events: Value = serde_json::from_slice(&output.stdout).unwrap();
             asked += events["events"].as_array().unwrap().len();
         }
         assert!(asked > 5 && asked <= all, "{asked} of {all}");
     }
 }
 
-/// The first column of both parts, without the lines between.
+/// Returns the event labels in the first column of both tables.
 fn labels(table: &str) -> Vec<String> {
-    let part = |at| labels_of(table.split("\n\n").nth(at).unwrap());
+    let part = |at| row_labels(table.split("\n\n").nth(at).unwrap());
     [part(1), part(3)].concat()
 }
 
-fn labels_of(rows: &str) -> Vec<String> {
+fn row_labels(rows: &str) -> Vec<String> {
     let labels = rows.lines().filter_map(|row| row.split("  ").next());
     labels
         .filter(|it| !it.is_empty())
@@ -431,9 +431,10 @@ fn labels_of(rows: &str) -> Vec<String> {
         .collect()
 }
 
-/// As `crm_simulate` does it: one more instance of `lock` is no matter to `a`, and to all instances of `b` unless they are interleaved.
+/// As in `crm_simulate`, a new instance of `lock` does not affect `a`, but restarts all instances of `b` unless they
+/// are interleaved.
 #[test]
-fn what_waits_for_all_instances_of_a_clone_restarts_with_each_new_one() {
+fn non_interleaved_clone_restarts_for_new_instance() {
     let dummy = |id: &str| {
         format!(r#"<primitive id="{id}" class="ocf" provider="pacemaker" type="Dummy"/>"#)
     };
@@ -455,24 +456,24 @@ fn what_waits_for_all_instances_of_a_clone_restarts_with_each_new_one() {
             r#"<rsc_defaults><meta_attributes id="d"><nvpair id="d-s" name="resource-stickiness" value="1"/></meta_attributes>
 </rsc_defaults></configuration>"#,
         );
-        let printed = stdout(&drill_of(&text, &["--event", "n2 returns"]));
-        let row = printed.lines().next().unwrap();
-        assert_eq!(row, format!("n2 returns  {follows}"), "{printed}");
+        let output = stdout(&run_drill_on(&text, &["--event", "n2 returns"]));
+        let row = output.lines().next().unwrap();
+        assert_eq!(row, format!("n2 returns  {follows}"), "{output}");
     }
 }
 
 #[test]
-fn a_node_that_nobody_fences_is_told() {
+fn reports_node_that_is_not_fenced() {
     let text = cluster(
         r#"<primitive id="a" class="ocf" provider="pacemaker" type="Dummy"/>"#,
         "",
     );
-    let disabled = stdout(&drill_of(&text, &["--event", "n1 fails"]));
+    let disabled = stdout(&run_drill_on(&text, &["--event", "n1 fails"]));
     assert!(
         disabled.starts_with("n1 fails  it is NOT FENCED; a moves to n2\n"),
         "{disabled}"
     );
-    let enabled = drill_of(&text.replace("\"false\"", "\"true\""), &[]);
+    let enabled = run_drill_on(&text.replace("\"false\"", "\"true\""), &[]);
     assert_eq!(enabled.status.code(), Some(1));
     let enabled = stdout(&enabled);
     assert!(
@@ -483,22 +484,22 @@ fn a_node_that_nobody_fences_is_told() {
 }
 
 #[test]
-fn a_cib_without_nodes_is_trouble() {
-    let printed = drill_of(
+fn cib_without_nodes_exits_2() {
+    let output = run_drill_on(
         "<cib><configuration><resources/><constraints/></configuration></cib>",
         &[],
     );
-    assert_eq!(printed.status.code(), Some(2));
+    assert_eq!(output.status.code(), Some(2));
     assert!(
-        stderr(&printed).contains("use the complete CIB"),
+        stderr(&output).contains("use the complete CIB"),
         "{}",
-        stderr(&printed)
+        stderr(&output)
     );
-    assert!(printed.stdout.is_empty());
+    assert!(output.stdout.is_empty());
 }
 
 #[test]
-fn a_loop_of_constraints_and_a_refused_schema_get_an_answer() {
+fn handles_constraint_loops_and_schema_errors() {
     let services = ["a", "b"].map(|id| {
         format!(r#"<primitive id="{id}" class="ocf" provider="pacemaker" type="Dummy"/>"#)
     });
@@ -512,22 +513,18 @@ fn a_loop_of_constraints_and_a_refused_schema_get_an_answer() {
         both("rsc_colocation", "rsc", "with-rsc"),
         "<rsc_order id=\"z\" first=\"a\" then=\"a\"/><nonsense/>".to_owned(),
     ] {
-        let printed = drill_of(&cluster(&services.concat(), &constraints), &[]);
+        let output = run_drill_on(&cluster(&services.concat(), &constraints), &[]);
         assert!(
-            matches!(printed.status.code(), Some(0 | 1)),
+            matches!(output.status.code(), Some(0 | 1)),
             "{}",
-            stderr(&printed)
+            stderr(&output)
         );
-        assert!(
-            stdout(&printed).contains("\nstart "),
-            "{}",
-            stdout(&printed)
-        );
+        assert!(stdout(&output).contains("\nstart "), "{}", stdout(&output));
     }
 }
 
 #[test]
-fn texts_of_crm_and_pcs_are_drilled_as_their_xml() {
+fn crm_and_pcs_input_match_xml() {
     let crm = "node 1: n1
 node 2: n2
 primitive db ocf:pacemaker:Dummy
@@ -561,29 +558,21 @@ Cluster Properties:
         r#"<rsc_colocation id="vip-db" rsc="vip" with-rsc="db" score="INFINITY"/>
 <rsc_location id="db-n1" rsc="db" node="n1" score="100"/>"#,
     );
-    let wanted = stdout(&drill_of(&xml, &[]));
+    let wanted = stdout(&run_drill_on(&xml, &[]));
     assert!(wanted.contains("; db and vip move to n2\n"), "{wanted}");
     for text in [crm, pcs] {
-        let printed = drill_of(text, &[]);
-        assert_eq!(stdout(&printed), wanted, "{}", stderr(&printed));
+        let output = run_drill_on(text, &[]);
+        assert_eq!(stdout(&output), wanted, "{}", stderr(&output));
     }
 }
 
 #[test]
-fn no_password_is_shown() {
+fn output_contains_no_password() {
     let text = fs::read_to_string(workspace().join(EXAMPLE)).unwrap();
     let text = text.replace("\"shop\"", "\"http://root:hunter2@host/\"");
     for args in [&[][..], &["--format", "json"], &["--event", "web2 fails"]] {
-        let printed = drill_of(&text, args);
-        assert!(
-            !stdout(&printed).contains("hunter2"),
-            "{}",
-            stdout(&printed)
-        );
-        assert!(
-            !stderr(&printed).contains("hunter2"),
-            "{}",
-            stderr(&printed)
-        );
+        let output = run_drill_on(&text, args);
+        assert!(!stdout(&output).contains("hunter2"), "{}", stdout(&output));
+        assert!(!stderr(&output).contains("hunter2"), "{}", stderr(&output));
     }
 }

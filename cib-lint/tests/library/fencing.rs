@@ -1,4 +1,4 @@
-//! `cib-lint fencing` as its users run it, and its formats.
+//! The `fencing` command and its output formats.
 
 #![expect(
     clippy::unwrap_used,
@@ -16,14 +16,14 @@ use cib_lint::fencing::FencingReport;
 use cib_model::input::Companions;
 use cib_model::{Cluster, SourceFile, parse};
 
-/// What the command shows for these nodes, resources and constraints.
+/// Builds the fencing report for a CIB.
 fn report(cib: &str) -> FencingReport {
     let source = SourceFile::new("cib.xml", cib);
     let parsed = parse(&source).unwrap();
     FencingReport::new(&Cluster::new(&parsed, None), &Companions::default()).unwrap()
 }
 
-/// A configuration with these nodes.
+/// Returns a CIB with these nodes and resources, followed by `rest`.
 fn cib(nodes: &[&str], resources: &str, rest: &str) -> String {
     let mut listed = String::new();
     for (at, name) in nodes.iter().enumerate() {
@@ -39,7 +39,7 @@ fn cib(nodes: &[&str], resources: &str, rest: &str) -> String {
     )
 }
 
-/// A fence device with these parameters.
+/// Returns the XML of a fence device with these parameters.
 fn device(id: &str, agent: &str, parameters: &[(&str, &str)]) -> String {
     let mut pairs = String::new();
     for (name, value) in parameters {
@@ -55,7 +55,7 @@ fn device(id: &str, agent: &str, parameters: &[(&str, &str)]) -> String {
     )
 }
 
-/// A device of external/libvirt.
+/// Returns the XML of an `external/libvirt` device.
 fn libvirt(id: &str, hosts: &str, hypervisor: &str) -> String {
     let uri = format!("lxc+ssh://root@{hypervisor}/");
     device(

@@ -1,4 +1,4 @@
-//! The engine that applies fixes: it keeps what does good and no harm, and nothing else.
+//! The fix engine keeps only fixes that have an effect and cause no harm.
 
 #![expect(
     clippy::unwrap_used,
@@ -11,61 +11,61 @@ use cib_model::{SourceFile, Span, parse};
 use cib_rules::{Area, Category, Context, Finding, Fix, Rule, Severity, Subject};
 use proptest::prelude::*;
 
-/// Sets `odd` to `even`.
+/// A rule whose safe fix changes the value `odd` to `even`.
 static ODD: Rule = rule("odd", |cx| {
-    offer(cx, "odd", Safety::Safe, |edits, pair| {
+    report_with_fix(cx, "odd", Safety::Safe, |edits, pair| {
         edits.set(pair.value.as_ref().unwrap(), "even");
     });
 });
 
-/// The same, and not quite safe.
+/// A rule whose unsafe fix changes the value `risky` to `even`.
 static RISKY: Rule = rule("risky", |cx| {
-    offer(cx, "risky", Safety::Unsafe, |edits, pair| {
+    report_with_fix(cx, "risky", Safety::Unsafe, |edits, pair| {
         edits.set(pair.value.as_ref().unwrap(), "even");
     });
 });
 
 static MANUAL: Rule = rule("manual", |cx| {
-    offer(cx, "manual", Safety::Manual, |edits, pair| {
+    report_with_fix(cx, "manual", Safety::Manual, |edits, pair| {
         edits.set(pair.value.as_ref().unwrap(), "even");
     });
 });
 
-/// Leaves a tag open.
+/// A rule whose fix leaves a tag unclosed.
 static BREAKS: Rule = rule("breaks", |cx| {
-    offer(cx, "breaks", Safety::Safe, |edits, pair| {
+    report_with_fix(cx, "breaks", Safety::Safe, |edits, pair| {
         edits.replace(pair.place.whole, "<nvpair>".to_owned());
     });
 });
 
 static RAISES_EPOCH: Rule = rule("raises-epoch", |cx| {
     let epoch = cx.cluster.cib.epoch.clone().unwrap();
-    offer(cx, "raises-epoch", Safety::Safe, |edits, pair| {
+    report_with_fix(cx, "raises-epoch", Safety::Safe, |edits, pair| {
         edits.set(&epoch, "99");
         edits.set(pair.value.as_ref().unwrap(), "even");
     });
 });
 
-/// Becomes what another rule finds.
+/// A rule whose fix triggers another rule.
 static SPAWNS: Rule = rule("spawns", |cx| {
-    offer(cx, "spawns", Safety::Safe, |edits, pair| {
+    report_with_fix(cx, "spawns", Safety::Safe, |edits, pair| {
         edits.set(pair.value.as_ref().unwrap(), "odd");
     });
 });
 
 static FUTILE: Rule = rule("futile", |cx| {
-    offer(cx, "futile", Safety::Safe, |edits, pair| {
+    report_with_fix(cx, "futile", Safety::Safe, |edits, pair| {
         edits.set(pair.id.as_ref().unwrap(), "new");
     });
 });
 
 static BEYOND: Rule = rule("beyond", |cx| {
-    offer(cx, "beyond", Safety::Safe, |edits, _| {
+    report_with_fix(cx, "beyond", Safety::Safe, |edits, _| {
         edits.replace(Span::new(9_999, 10_000), String::new());
     });
 });
 
-/// Counts on and on: what is found is never the same.
+/// A rule whose fix increments a number, so it never converges.
 static ENDLESS: Rule = rule("endless", |cx| {
     let pairs: Vec<_> = pairs(cx).collect();
     for pair in pairs {
@@ -80,35 +80,35 @@ static ENDLESS: Rule = rule("endless", |cx| {
     }
 });
 
-/// Puts a comment before the first pair, as many as there are values that ask for one.
+/// A rule whose fix inserts a comment before the first pair, so all its fixes overlap.
 static INSERTS: Rule = rule("inserts", |cx| {
     let first = pairs(cx).next().unwrap().place.whole.start();
-    offer(cx, "inserts", Safety::Safe, |edits, pair| {
+    report_with_fix(cx, "inserts", Safety::Safe, |edits, pair| {
         edits.replace(Span::new(first, first), "<!-- new -->".to_owned());
         edits.set(pair.value.as_ref().unwrap(), "even");
     });
 });
 
-/// An error whose fix shows a warning.
+/// An error whose fix reveals a warning.
 static GRAVE: Rule = Rule {
     severity: Severity::Error,
     ..rule("grave", |cx| {
-        offer(cx, "grave", Safety::Safe, |edits, pair| {
+        report_with_fix(cx, "grave", Safety::Safe, |edits, pair| {
             edits.set(pair.value.as_ref().unwrap(), "mild");
         });
     })
 };
 
-/// A warning whose fix shows another.
+/// A warning whose fix reveals another warning.
 static EQUAL: Rule = rule("equal", |cx| {
-    offer(cx, "equal", Safety::Safe, |edits, pair| {
+    report_with_fix(cx, "equal", Safety::Safe, |edits, pair| {
         edits.set(pair.value.as_ref().unwrap(), "mild");
     });
 });
 
-/// A warning that only a person can mend.
+/// A warning that has only a manual fix.
 static MILD: Rule = rule("mild", |cx| {
-    offer(cx, "mild", Safety::Manual, |edits, pair| {
+    report_with_fix(cx, "mild", Safety::Manual, |edits, pair| {
         edits.set(pair.value.as_ref().unwrap(), "even");
     });
 });
@@ -134,26 +134,26 @@ fn pairs<'c>(cx: &Context<'c>) -> impl Iterator<Item = &'c NvPair<'c>> {
     cx.cluster.cib.property_sets().flat_map(|set| &set.pairs)
 }
 
-/// A finding for every pair of that value, with what would mend it.
-fn offer(
+/// Reports every pair that has `value`, with the fix that `edit` builds.
+fn report_with_fix(
     cx: &mut Context<'_>,
     value: &str,
     safety: Safety,
-    mend: impl Fn(&mut Edits<'_>, &NvPair<'_>),
+    edit: impl Fn(&mut Edits<'_>, &NvPair<'_>),
 ) {
     let pairs: Vec<_> = pairs(cx).collect();
     let concerned = |pair: &&&NvPair<'_>| pair.value.as_ref().unwrap().as_str() == value;
     for pair in pairs.iter().filter(concerned) {
         let mut edits = cx.cluster.edits();
-        mend(&mut edits, pair);
+        edit(&mut edits, pair);
         let subject = Subject::new("option", pair.name.as_ref().unwrap().as_str());
         let finding = Finding::new(subject, pair.value.as_ref().unwrap().span(), value);
         cx.report(finding.fix(Fix::new(safety, "mend it", edits)));
     }
 }
 
-/// Options with these values, one a line.
-fn document(values: &[&str]) -> String {
+/// Returns a CIB with one cluster option per line for each of these values.
+fn cib_with_values(values: &[&str]) -> String {
     let pair = |(at, value): (usize, &&str)| {
         format!("  <nvpair id='o-{at}' name='option-{at}' value='{value}'/>\n")
     };
@@ -191,15 +191,15 @@ fn refusals(fixed: &Fixed) -> Vec<(&str, u32, FixRejection)> {
 }
 
 #[test]
-fn a_fix_is_applied_if_it_is_safe_enough() {
-    let text = document(&["odd", "risky", "manual"]);
+fn applies_fixes_up_to_requested_safety() {
+    let text = cib_with_values(&["odd", "risky", "manual"]);
     for (least, values) in [
         (Safety::Safe, ["even", "risky", "manual"]),
         (Safety::Unsafe, ["even", "even", "manual"]),
         (Safety::Manual, ["even", "even", "manual"]),
     ] {
         let fixed = fix(&text, least);
-        assert_eq!(fixed.source.text(), document(&values), "{least}");
+        assert_eq!(fixed.source.text(), cib_with_values(&values), "{least}");
         assert_eq!(refusals(&fixed), []);
         assert_eq!(fixed.source.name(), "cib.xml");
         assert!(
@@ -218,7 +218,7 @@ fn a_fix_is_applied_if_it_is_safe_enough() {
 }
 
 #[test]
-fn a_fix_that_does_harm_is_left_out_and_the_others_are_not() {
+fn rejects_harmful_fix_but_applies_others() {
     for (bad, refusal) in [
         ("breaks", FixRejection::Malformed),
         ("raises-epoch", FixRejection::OtherDocument),
@@ -229,8 +229,8 @@ fn a_fix_that_does_harm_is_left_out_and_the_others_are_not() {
             let mut values = ["odd"; 5];
             let mut expected = ["even"; 5];
             (values[at], expected[at]) = (bad, bad);
-            let fixed = fix(&document(&values), Safety::Safe);
-            assert_eq!(fixed.source.text(), document(&expected), "{bad}");
+            let fixed = fix(&cib_with_values(&values), Safety::Safe);
+            assert_eq!(fixed.source.text(), cib_with_values(&expected), "{bad}");
             let line = u32::try_from(at).unwrap() + 2;
             assert_eq!(refusals(&fixed), [(bad, line, refusal)]);
             assert_eq!(fixed.applied.len(), 4);
@@ -240,24 +240,27 @@ fn a_fix_that_does_harm_is_left_out_and_the_others_are_not() {
 }
 
 #[test]
-fn a_fix_that_makes_another_rule_find_more_is_left_out() {
-    let text = document(&["spawns", "risky"]);
+fn rejects_fix_that_causes_new_findings() {
+    let text = cib_with_values(&["spawns", "risky"]);
     let fixed = fix(&text, Safety::Unsafe);
-    assert_eq!(fixed.source.text(), document(&["spawns", "even"]));
+    assert_eq!(fixed.source.text(), cib_with_values(&["spawns", "even"]));
     let refusal = FixRejection::MoreFindings("odd");
     assert_eq!(refusals(&fixed), [("spawns", 2, refusal)]);
 }
 
 #[test]
-fn a_warning_that_shows_afterwards_does_not_hold_back_the_fix_of_an_error() {
-    // One after the other, also where a milder fix is applied first.
-    let fixed = fix(&document(&["odd", "grave", "odd"]), Safety::Safe);
-    assert_eq!(fixed.source.text(), document(&["even", "mild", "even"]));
+fn fix_of_error_may_cause_a_warning() {
+    // This also works when a fix for a milder finding is applied first.
+    let fixed = fix(&cib_with_values(&["odd", "grave", "odd"]), Safety::Safe);
+    assert_eq!(
+        fixed.source.text(),
+        cib_with_values(&["even", "mild", "even"])
+    );
     assert_eq!((fixed.applied.len(), refusals(&fixed)), (3, vec![]));
     let left: Vec<_> = fixed.report.findings().map(|it| it.rule.id).collect();
     assert_eq!(left, ["mild"]);
 
-    let text = document(&["equal"]);
+    let text = cib_with_values(&["equal"]);
     let fixed = fix(&text, Safety::Safe);
     assert_eq!(fixed.source.text(), text);
     let refusal = FixRejection::MoreFindings("mild");
@@ -265,13 +268,13 @@ fn a_warning_that_shows_afterwards_does_not_hold_back_the_fix_of_an_error() {
 }
 
 #[test]
-fn the_rules_that_do_not_run_are_not_broken_either() {
+fn rejects_fix_that_triggers_unselected_rule() {
     static TURNS_FENCING_OFF: Rule = rule("turns-fencing-off", |cx| {
-        offer(cx, "true", Safety::Safe, |edits, pair| {
+        report_with_fix(cx, "true", Safety::Safe, |edits, pair| {
             edits.set(pair.value.as_ref().unwrap(), "false");
         });
     });
-    let text = document(&["true"]).replace("option-0", "stonith-enabled");
+    let text = cib_with_values(&["true"]).replace("option-0", "stonith-enabled");
     let mut config = Config::default();
     config.rules = vec![&TURNS_FENCING_OFF];
     let fixed = Linter::new(config).fix(&SourceFile::new("cib.xml", &*text), Safety::Safe);
@@ -281,26 +284,27 @@ fn the_rules_that_do_not_run_are_not_broken_either() {
 }
 
 #[test]
-fn fixes_that_overlap_are_applied_one_after_the_other() {
+fn applies_overlapping_fixes_in_sequence() {
     let fixed = fix(
-        &document(&["inserts", "inserts", "odd", "inserts"]),
+        &cib_with_values(&["inserts", "inserts", "odd", "inserts"]),
         Safety::Safe,
     );
     let comments = "<!-- new -->".repeat(3);
-    let expected = document(&["even"; 4]).replacen("<nvpair", &format!("{comments}<nvpair"), 1);
+    let expected =
+        cib_with_values(&["even"; 4]).replacen("<nvpair", &format!("{comments}<nvpair"), 1);
     assert_eq!(fixed.source.text(), expected);
     assert_eq!((fixed.applied.len(), refusals(&fixed)), (4, vec![]));
 }
 
 #[test]
-fn fixes_without_end_come_to_one() {
-    let fixed = fix(&document(&["5", "odd"]), Safety::Safe);
-    assert_eq!(fixed.source.text(), document(&["15", "even"]));
+fn stops_fixes_that_never_converge() {
+    let fixed = fix(&cib_with_values(&["5", "odd"]), Safety::Safe);
+    assert_eq!(fixed.source.text(), cib_with_values(&["15", "even"]));
     assert_eq!(refusals(&fixed), [("endless", 2, FixRejection::Endless)]);
 }
 
 #[test]
-fn a_text_that_cannot_be_read_stays_as_it_is() {
+fn unparsable_text_is_unchanged() {
     for text in ["<cib>", "", "<network><nvpair value='odd'/></network>"] {
         let fixed = fix(text, Safety::Unsafe);
         assert_eq!((fixed.source.text(), fixed.applied.len()), (text, 0));
@@ -308,14 +312,14 @@ fn a_text_that_cannot_be_read_stays_as_it_is() {
 }
 
 #[test]
-fn reports_offer_the_edits_unless_they_write_a_secret() {
+fn reports_include_edits_unless_they_contain_secret() {
     static PASSWORD: Rule = rule("password", |cx| {
-        offer(cx, "odd", Safety::Safe, |edits, pair| {
+        report_with_fix(cx, "odd", Safety::Safe, |edits, pair| {
             edits.set(pair.value.as_ref().unwrap(), "hunter2");
         });
     });
     for (name, secret) in [("passwd", true), ("user", false)] {
-        let text = document(&["é", "odd"]).replace("option-1", name);
+        let text = cib_with_values(&["é", "odd"]).replace("option-1", name);
         let mut config = Config::default();
         config.rules = vec![&PASSWORD];
         let report = Linter::new(config).lint(&SourceFile::new("cib.xml", &*text));
@@ -361,8 +365,8 @@ fn reports_offer_the_edits_unless_they_write_a_secret() {
     }
 }
 
-/// What people write into lists and URIs, and what they should not.
-fn value() -> impl Strategy<Value = String> {
+/// Generates valid and invalid host lists and URIs.
+fn random_value() -> impl Strategy<Value = String> {
     let words = [
         "node1", "Node1", "vm1", ":", "::", ";", "=", ",", " ", ", ", "é", "&amp;", "&#58;",
         "&quot;", "lxc", "kvm", "qmeu", "+ssh", "+shs", "://", "root:pw@", "host", "/", "/system",
@@ -401,12 +405,12 @@ fn configuration(values: &[String], line_end: &str) -> String {
     lines.join(line_end)
 }
 
-/// The text without blanks and without the tags that fixes of the catalogue are about.
-fn others(text: &str) -> String {
+/// Returns the text without whitespace and without the tags that the catalogue's fixes may change.
+fn unfixable_parts(text: &str) -> String {
     let pieces = text.split('<').map(|piece| {
         let behind = piece.find('>').map_or(0, |end| end + 1);
         let tag = &piece[..behind];
-        // The name of an operation is mended, too, where it is almost one.
+        // A misspelt operation name also has a fix.
         let is_fixable = tag.starts_with("op ") || FIXABLE.iter().any(|name| tag.contains(name));
         &piece[if is_fixable { behind } else { 0 }..]
     });
@@ -414,7 +418,7 @@ fn others(text: &str) -> String {
 }
 
 #[track_caller]
-fn holds_for(text: &str) {
+fn assert_fix_invariants(text: &str) {
     let linter = Linter::new(Config::default());
     let source = SourceFile::new("cib.xml", text);
     let fixed = linter.fix(&source, Safety::Unsafe);
@@ -422,35 +426,35 @@ fn holds_for(text: &str) {
         assert_eq!(fixed.source.text(), text);
         return;
     }
-    assert_eq!(others(fixed.source.text()), others(text));
+    assert_eq!(unfixable_parts(fixed.source.text()), unfixable_parts(text));
     assert!(parse(&fixed.source).is_ok());
     let again = linter.fix(&fixed.source, Safety::Unsafe);
     assert_eq!(again.source.text(), fixed.source.text());
 }
 
 #[test]
-fn text_behind_an_element_that_a_fix_removes_stays() {
+fn keeps_text_after_removed_element() {
     let values = ["", "&amp;&amp;", "&amp;vm1", "/system", "&amp;/system"].map(str::to_owned);
     let stray = "/>\"nvpair id='hypervisor_uri'";
     let text = configuration(&values, "").replace("/><nvpair id='hypervisor_uri'", stray);
     assert!(text.contains(stray));
-    holds_for(&text);
+    assert_fix_invariants(&text);
 }
 
 proptest! {
     #![proptest_config(ProptestConfig { cases: 400, ..ProptestConfig::default() })]
 
     #[test]
-    fn only_what_fixes_are_about_changes(
-        values in proptest::collection::vec(value(), 5),
+    fn fixes_change_only_their_own_elements(
+        values in proptest::collection::vec(random_value(), 5),
         windows in any::<bool>(),
     ) {
-        holds_for(&configuration(&values, if windows { "\r\n" } else { "\n" }));
+        assert_fix_invariants(&configuration(&values, if windows { "\r\n" } else { "\n" }));
     }
 
     #[test]
-    fn no_damage_panics_or_spreads(
-        values in proptest::collection::vec(value(), 5),
+    fn fixing_damaged_input_never_panics_or_worsens_it(
+        values in proptest::collection::vec(random_value(), 5),
         at in any::<proptest::sample::Index>(),
         stray in proptest::sample::select(vec!["", "<", "\"", "'", "&", "=", " ", "é", "x", "/"]),
         lost in 0_usize..3,
@@ -458,6 +462,6 @@ proptest! {
         let text = configuration(&values, "\n");
         let start = text.floor_char_boundary(at.index(text.len()));
         let end = text.floor_char_boundary((start + lost).min(text.len())).max(start);
-        holds_for(&[&text[..start], stray, &text[end..]].concat());
+        assert_fix_invariants(&[&text[..start], stray, &text[end..]].concat());
     }
 }

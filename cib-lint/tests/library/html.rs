@@ -1,4 +1,4 @@
-//! The report for a browser.
+//! The HTML report.
 
 #![expect(
     clippy::unwrap_used,
@@ -12,7 +12,7 @@ use std::fmt::Write as _;
 use cib_lint::{Config, Linter, fencing, render};
 use cib_model::SourceFile;
 
-/// The report about the files of one cluster.
+/// Renders the HTML report for the files of one cluster.
 fn report(files: &[(&str, &str)]) -> String {
     let sources: Vec<_> = files
         .iter()
@@ -25,7 +25,7 @@ fn report(files: &[(&str, &str)]) -> String {
     String::from_utf8(out).unwrap()
 }
 
-/// A cluster of two nodes with so many resources without a monitor, each with its lines.
+/// Returns a two-node CIB with this many unmonitored resources, using `line_end` between lines.
 fn cluster(resources: usize, line_end: &str) -> String {
     let mut text = String::from(
         "<cib validate-with=\"pacemaker-3.9\" crm_feature_set=\"3.16.1\" admin_epoch=\"0\" epoch=\"1\" num_updates=\"0\">|<configuration>|\
@@ -42,13 +42,13 @@ fn cluster(resources: usize, line_end: &str) -> String {
     text.replace('|', line_end)
 }
 
-/// The report without its styles and its script.
+/// Returns the part of the report after `<body>`, without the styles and the script.
 fn body(report: &str) -> &str {
     report.split_once("<body>").unwrap().1
 }
 
 #[test]
-fn every_finding_is_below_its_line() {
+fn finding_appears_below_its_line() {
     let report = report(&[("cib.xml", &cluster(1, "\n"))]);
     let (before, _) = report
         .split_once("data-rule=\"resource-without-monitor\"><h3>")
@@ -66,7 +66,7 @@ fn every_finding_is_below_its_line() {
 }
 
 #[test]
-fn a_picture_shows_how_each_cluster_is_fenced() {
+fn includes_fencing_diagram_for_each_cluster() {
     let cib = cluster(1, "\n");
     let one = report(&[
         ("cib.xml", &cib),
@@ -79,7 +79,7 @@ fn a_picture_shows_how_each_cluster_is_fenced() {
 }
 
 #[test]
-fn a_page_with_its_own_styles_gets_the_rest() {
+fn html_body_is_part_of_full_report() {
     let sources = [SourceFile::new("cib.xml", cluster(1, "\n"))];
     let review = Linter::new(Config::default()).review(&sources);
     let fencing = fencing::of_files(&sources, None);
@@ -91,7 +91,7 @@ fn a_page_with_its_own_styles_gets_the_rest() {
 }
 
 #[test]
-fn every_link_within_the_report_has_its_place() {
+fn every_internal_link_has_one_target() {
     let corosync = "totem {\n  version: 2\n  cluster_name: c\n}\nnodelist {\n  node {\n    ring0_addr: 10.0.0.1\n    name: other\n    nodeid: 1\n  }\n}\n";
     let cib = include_str!("../../../tests/fixtures/shown/cib.xml");
     for files in [
@@ -110,7 +110,7 @@ fn every_link_within_the_report_has_its_place() {
 }
 
 #[test]
-fn of_a_document_on_one_line_each_finding_has_its_part() {
+fn single_line_document_gets_excerpt_per_finding() {
     let report = report(&[("cib.xml", &cluster(500, ""))]);
     assert_eq!(report.matches("<mark class=\"warning\">web").count(), 500);
     let findings = report.matches("<article class=\"finding").count();
@@ -118,7 +118,7 @@ fn of_a_document_on_one_line_each_finding_has_its_part() {
 }
 
 #[test]
-fn the_lines_between_findings_are_folded_and_left_out_of_large_reports() {
+fn folds_or_omits_lines_between_findings() {
     let mut cib = cluster(1, "\n");
     let small = report(&[("cib.xml", &cib)]);
     assert!(small.contains("<summary>lines "));
@@ -129,7 +129,7 @@ fn the_lines_between_findings_are_folded_and_left_out_of_large_reports() {
 }
 
 #[test]
-fn a_report_about_nothing_says_so() {
+fn clean_report_states_no_problems() {
     let report = report(&[("cib.xml", "<constraints/>")]);
     assert!(!body(&report).contains("<article"), "{report}");
     assert!(report.contains("<h1>No problems found in cib.xml.</h1>"));

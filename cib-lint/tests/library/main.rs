@@ -1,4 +1,4 @@
-//! The library: reports, formats and fixes.
+//! Tests of the cib-lint library: reports, formats and fixes.
 
 mod alike;
 mod bad_input;

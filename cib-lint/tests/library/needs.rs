@@ -1,4 +1,4 @@
-//! What resources need of each other: the command, its formats, and the page about it. `UPDATE=1` writes the sample.
+//! The `needs` command, its output formats and its manual page. `UPDATE=1` rewrites the sample.
 
 #![expect(
     clippy::unwrap_used,
@@ -35,7 +35,7 @@ fn stdout(output: &Output) -> String {
 }
 
 #[test]
-fn the_sample_is_what_the_command_prints() {
+fn manual_sample_is_up_to_date() {
     let printed = run(&[EXAMPLE]);
     assert_eq!(printed.status.code(), Some(1), "the example has a gap");
     let path = workspace().join("docs/needs.md");
@@ -51,7 +51,7 @@ fn the_sample_is_what_the_command_prints() {
 }
 
 #[test]
-fn the_json_is_as_its_schema_says_and_has_the_gap() {
+fn json_matches_schema_and_reports_gap() {
     let printed = run(&["--format", "json", EXAMPLE]);
     let report: Value = serde_json::from_slice(&printed.stdout).unwrap();
     let schema = include_str!("../../../docs/needs-v1.schema.json");
@@ -65,13 +65,13 @@ fn the_json_is_as_its_schema_says_and_has_the_gap() {
 }
 
 #[test]
-fn a_cluster_that_knows_its_needs_is_clean() {
+fn cluster_with_all_constraints_exits_0() {
     let printed = run(&["tests/fixtures/healthy/oracle.xml"]);
     assert_eq!(printed.status.code(), Some(0), "{}", stdout(&printed));
 }
 
 #[test]
-fn a_cib_without_constraints_is_trouble() {
+fn cib_without_constraints_section_exits_2() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("cib.xml");
     fs::write(
@@ -87,7 +87,7 @@ fn a_cib_without_constraints_is_trouble() {
 }
 
 #[test]
-fn no_password_is_shown() {
+fn output_contains_no_password() {
     let text = fs::read_to_string(workspace().join(EXAMPLE)).unwrap();
     let text = text.replace("/srv/pg/data", "/srv/pg/http://root:hunter2@host/");
     let folder = tempfile::tempdir().unwrap();

@@ -1,12 +1,12 @@
-//! Configurations as pcs prints them, and as commands of pcs.
+//! Configurations as pcs output and as pcs commands.
 
 use std::collections::BTreeSet;
 
 use cib_lint::{Config, Linter};
 use cib_model::SourceFile;
 
-/// The rules that find something, and where.
-fn found(text: &str) -> BTreeSet<(&'static str, String)> {
+/// Returns the rule id and the marked text of each finding.
+fn findings(text: &str) -> BTreeSet<(&'static str, String)> {
     let source = SourceFile::new("pcs", text);
     let report = Linter::new(Config::default()).lint(&source);
     let place = |finding: &cib_lint::ReportedFinding| {
@@ -16,8 +16,8 @@ fn found(text: &str) -> BTreeSet<(&'static str, String)> {
     report.findings().map(place).collect()
 }
 
-fn has(text: &str, expected: &[(&'static str, &str)]) {
-    let found = found(text);
+fn assert_findings(text: &str, expected: &[(&'static str, &str)]) {
+    let found = findings(text);
     for (rule, place) in expected {
         let finding = (*rule, (*place).to_owned());
         assert!(found.contains(&finding), "{rule}: {found:#?}");
@@ -25,7 +25,7 @@ fn has(text: &str, expected: &[(&'static str, &str)]) {
 }
 
 #[test]
-fn findings_are_at_their_places_in_the_output() {
+fn findings_point_into_pcs_output() {
     let text = "Resources:
   Resource: vip (class=ocf provider=heartbeat type=IPaddr2)
     Attributes: vip-params
@@ -35,7 +35,7 @@ Location Constraints:
 Cluster Properties: cib-bootstrap-options
   no-quorum-policy=ignore
 ";
-    has(
+    assert_findings(
         text,
         &[
             ("parameter-unknown", "adress"),
@@ -47,14 +47,14 @@ Cluster Properties: cib-bootstrap-options
 }
 
 #[test]
-fn findings_are_at_their_places_in_commands() {
+fn findings_point_into_pcs_commands() {
     let text = "#!/bin/sh
 pcs property set no-quorum-policy=ignore
 pcs resource create vip ocf:heartbeat:IPaddr2 adress=\"$VIP\" \\
     op monitor interval=10s
 pcs resource ban vip node1
 ";
-    has(
+    assert_findings(
         text,
         &[
             ("parameter-unknown", "adress"),
@@ -62,19 +62,19 @@ pcs resource ban vip node1
             ("no-quorum-ignored", "ignore"),
         ],
     );
-    let rules: Vec<_> = found(text).into_iter().map(|(rule, _)| rule).collect();
+    let rules: Vec<_> = findings(text).into_iter().map(|(rule, _)| rule).collect();
     assert!(!rules.contains(&"resource-without-monitor"), "{rules:?}");
 }
 
 #[test]
-fn what_pcs_adds_to_a_resource_is_known() {
-    let rules = found("pcs resource create web ocf:heartbeat:apache --group g\n");
+fn accounts_for_operations_that_pcs_adds() {
+    let rules = findings("pcs resource create web ocf:heartbeat:apache --group g\n");
     assert_eq!(rules, BTreeSet::new());
 }
 
 #[test]
-fn nothing_is_said_of_what_pcs_does_not_show() {
-    // Another set may have the parameter, and nodes the attribute and the memory.
+fn omitted_parts_cause_no_findings() {
+    // A set that pcs does not show may have the parameter, and the nodes may have the attribute and the memory.
     let text = "Cluster Name: x
 Pacemaker Nodes:
  node1 node2
@@ -94,7 +94,7 @@ Cluster Properties: cib-bootstrap-options
   placement-strategy=balanced
   stonith-enabled=true
 ";
-    let rules: BTreeSet<_> = found(text).into_iter().map(|(rule, _)| rule).collect();
+    let rules: BTreeSet<_> = findings(text).into_iter().map(|(rule, _)| rule).collect();
     for rule in [
         "parameter-missing",
         "demand-above-capacity",

@@ -1,4 +1,4 @@
-//! One report through all formats.
+//! Renders the same reports in every output format.
 
 #![expect(
     clippy::unwrap_used,
@@ -11,7 +11,7 @@ use cib_model::{SourceFile, Span};
 use cib_rules::{Area, Category, Context, Finding, Fix, Rule, Safety, Severity, Subject};
 use serde_json::Value;
 
-/// A rule that points at every pair of equal ids of nvpairs: it needs a label and a related one.
+/// A rule that reports repeated nvpair ids, with a label and a related location.
 static TWICE: Rule = rule("id-twice", Severity::Error, |context| {
     let cluster = context.cluster;
     let mut found = Vec::new();
@@ -39,7 +39,7 @@ static TWICE: Rule = rule("id-twice", Severity::Error, |context| {
     }
 });
 
-/// A rule that points at everything called `odd`, with a message that no terminal should obey.
+/// A rule that reports every option named `odd`, with terminal control characters in its message.
 static ODD: Rule = rule("odd-value", Severity::Warning, |context| {
     let sets = context.cluster.cib.property_sets();
     let pairs: Vec<_> = sets.flat_map(|set| &set.pairs).collect();
@@ -47,7 +47,7 @@ static ODD: Rule = rule("odd-value", Severity::Warning, |context| {
         if let Some(value) = pair
             .value
             .as_ref()
-            .filter(|_| is(pair.name.as_ref(), "odd"))
+            .filter(|_| has_value(pair.name.as_ref(), "odd"))
         {
             let subject = Subject::new("option", "odd");
             let mut edits = context.cluster.edits();
@@ -59,7 +59,7 @@ static ODD: Rule = rule("odd-value", Severity::Warning, |context| {
     }
 });
 
-/// A rule that points at the end of the text, where there is nothing to point at.
+/// A rule that reports an empty span at the end of the text.
 static END: Rule = rule("end-of-text", Severity::Info, |context| {
     let end = context.cluster.cib.configuration.as_ref();
     let end = end
@@ -89,7 +89,7 @@ const fn rule(id: &'static str, severity: Severity, check: fn(&mut Context<'_>))
     }
 }
 
-fn is(name: Option<&cib_model::cib::Attr<'_>>, wanted: &str) -> bool {
+fn has_value(name: Option<&cib_model::cib::Attr<'_>>, wanted: &str) -> bool {
     name.is_some_and(|name| name.as_str() == wanted)
 }
 
@@ -101,7 +101,7 @@ fn lint(text: &str) -> (SourceFile, Report) {
     (source, report)
 }
 
-fn config(body: &str) -> String {
+fn crm_config(body: &str) -> String {
     format!(
         "<crm_config>\n  <cluster_property_set id=\"a\">\n{body}  </cluster_property_set>\n</crm_config>\n"
     )
@@ -142,7 +142,7 @@ fn sarif_with_sources(report: &Report, source: SourceFile) -> Value {
 }
 
 #[track_caller]
-fn valid(schema: &Value, document: &Value) {
+fn assert_matches_schema(schema: &Value, document: &Value) {
     let validator = jsonschema::options()
         .should_validate_formats(true)
         .build(schema)
@@ -154,9 +154,9 @@ fn valid(schema: &Value, document: &Value) {
     assert_eq!(errors, [""; 0], "{document:#}");
 }
 
-fn oasis() -> Value {
+fn sarif_schema() -> Value {
     let mut schema: Value = serde_json::from_str(include_str!("schemas/sarif-2.1.0.json")).unwrap();
-    // This pattern is no regular expression as ECMA has it, and so the schema itself is not valid.
+    // This pattern is not a valid ECMAScript regular expression, which makes the schema itself invalid.
     for owner in ["run", "toolComponent"] {
         let language = &mut schema["definitions"][owner]["properties"]["language"];
         assert!(
@@ -170,18 +170,18 @@ fn oasis() -> Value {
     schema
 }
 
-/// What every kind of finding looks like, in texts that are hard to show.
-fn reports() -> Vec<(SourceFile, Report)> {
+/// Returns reports with every kind of finding, in texts that are hard to render.
+fn sample_reports() -> Vec<(SourceFile, Report)> {
     let pair = |id: &str, name: &str, value: &str| {
         format!("    <nvpair id=\"{id}\" name=\"{name}\" value=\"{value}\"/>\n")
     };
     let many = |count| pair("x", "y", "z").repeat(count);
     let long = "ü".repeat(100_000);
     let texts = [
-        config(""),
-        config(&pair("x", "odd", "v")).trim_end().to_owned(),
-        config(&many(3)),
-        config(
+        crm_config(""),
+        crm_config(&pair("x", "odd", "v")).trim_end().to_owned(),
+        crm_config(&many(3)),
+        crm_config(
             &[
                 pair("x", "passwd", "MARKER"),
                 pair("x", "odd", "漢字"),
@@ -189,7 +189,7 @@ fn reports() -> Vec<(SourceFile, Report)> {
             ]
             .concat(),
         ),
-        config(
+        crm_config(
             &[
                 pair("x", "odd", "a\n\nb"),
                 pair("y", "odd", &long),
@@ -197,10 +197,10 @@ fn reports() -> Vec<(SourceFile, Report)> {
             ]
             .concat(),
         ),
-        config(&[pair("x", "odd", "v"), pair("x", "odd", "v")].concat()).replace('\n', "\r\n"),
-        config(&[pair("x", "odd", "v"), pair("x", "odd", "v")].concat()).replace("    ", "\t"),
-        config(&[pair("x", "odd", "v"), pair("x", "odd", "v")].concat()).replace('\n', " "),
-        format!("\u{feff}{}", config(&pair("x", "odd", "\u{202e}v"))),
+        crm_config(&[pair("x", "odd", "v"), pair("x", "odd", "v")].concat()).replace('\n', "\r\n"),
+        crm_config(&[pair("x", "odd", "v"), pair("x", "odd", "v")].concat()).replace("    ", "\t"),
+        crm_config(&[pair("x", "odd", "v"), pair("x", "odd", "v")].concat()).replace('\n', " "),
+        format!("\u{feff}{}", crm_config(&pair("x", "odd", "\u{202e}v"))),
         "<a".to_owned(),
         "<a>\n".to_owned(),
         "<a>&passwd;</a>\n\n\n".to_owned(),
@@ -209,8 +209,8 @@ fn reports() -> Vec<(SourceFile, Report)> {
 }
 
 #[test]
-fn all_formats_tell_the_same_findings() {
-    for (source, report) in reports() {
+fn all_formats_report_the_same_findings() {
+    for (source, report) in sample_reports() {
         let count = report.findings().count();
         assert_eq!(concise(&report).lines().count(), count);
         assert_eq!(json(&report)["findings"].as_array().unwrap().len(), count);
@@ -230,8 +230,8 @@ fn all_formats_tell_the_same_findings() {
 }
 
 #[test]
-fn the_place_over_an_excerpt_is_that_of_the_concise_report() {
-    for (source, report) in reports() {
+fn fancy_and_concise_positions_match() {
+    for (source, report) in sample_reports() {
         let concise = concise(&report);
         let shown = fancy(source, &report);
         for line in concise.lines() {
@@ -242,8 +242,8 @@ fn the_place_over_an_excerpt_is_that_of_the_concise_report() {
 }
 
 #[test]
-fn what_is_shown_is_short_and_harmless() {
-    for (source, report) in reports() {
+fn text_output_is_short_and_printable() {
+    for (source, report) in sample_reports() {
         for text in [fancy(source, &report), concise(&report)] {
             let lines = text.split('\n');
             assert!(
@@ -262,12 +262,12 @@ fn what_is_shown_is_short_and_harmless() {
 }
 
 #[test]
-fn json_is_as_its_schema_says() {
+fn json_matches_schema() {
     let schema = include_str!("../../../docs/report-v1.schema.json");
     let schema = serde_json::from_str(schema).unwrap();
-    for (_, report) in reports() {
+    for (_, report) in sample_reports() {
         let value = json(&report);
-        valid(&schema, &value);
+        assert_matches_schema(&schema, &value);
         let mut written = Vec::new();
         render::json(&report, &mut written).unwrap();
         let pretty = serde_json::to_string_pretty(&report).unwrap() + "\n";
@@ -276,21 +276,21 @@ fn json_is_as_its_schema_says() {
 }
 
 #[test]
-fn sarif_is_as_oasis_says() {
-    let schema = oasis();
-    for (source, report) in reports() {
-        valid(&schema, &sarif(&report));
-        valid(&schema, &sarif_with_sources(&report, source));
+fn sarif_matches_oasis_schema() {
+    let schema = sarif_schema();
+    for (source, report) in sample_reports() {
+        assert_matches_schema(&schema, &sarif(&report));
+        assert_matches_schema(&schema, &sarif_with_sources(&report, source));
     }
-    valid(&schema, &sarif(&Report::default()));
+    assert_matches_schema(&schema, &sarif(&Report::default()));
     let source = SourceFile::new("cib.xml", "<cib/>");
     let all = Linter::new(Config::default()).lint(&source);
-    valid(&schema, &sarif(&all));
+    assert_matches_schema(&schema, &sarif(&all));
 }
 
 #[test]
-fn sarif_tells_the_rules_and_where_the_results_are() {
-    let (_, report) = lint(&config(
+fn sarif_has_rules_and_result_locations() {
+    let (_, report) = lint(&crm_config(
         "    <nvpair id=\"é\" name=\"odd\" value=\"vw\"/>\n",
     ));
     let log = sarif(&report);
@@ -324,7 +324,7 @@ fn sarif_tells_the_rules_and_where_the_results_are() {
 #[test]
 fn every_format_but_concise_offers_the_fix() {
     let body = "    <nvpair id=\"x\" name=\"odd\" value=\"v\"/>\n";
-    let (source, report) = lint(&config(body));
+    let (source, report) = lint(&crm_config(body));
     assert_eq!(json(&report)["findings"][0]["fix"]["safety"], "unsafe");
     let result = &sarif(&report)["runs"][0]["results"][0];
     assert_eq!(
@@ -344,7 +344,7 @@ fn every_format_but_concise_offers_the_fix() {
 }
 
 #[test]
-fn fingerprints_stay_when_lines_move_and_differ_between_findings() {
+fn fingerprints_are_stable_and_unique() {
     let body = "    <nvpair id=\"x\" name=\"odd\" value=\"v\"/>\n";
     let prints = |text: &str| {
         let log = sarif(&lint(text).1);
@@ -352,8 +352,11 @@ fn fingerprints_stay_when_lines_move_and_differ_between_findings() {
         let print = |result: &Value| result["partialFingerprints"]["ruleAndSubject/v1"].to_string();
         results.iter().map(print).collect::<Vec<_>>()
     };
-    let before = prints(&config(&body.repeat(3)));
-    let after = prints(&format!("\n\n<!-- moved -->{}", config(&body.repeat(3))));
+    let before = prints(&crm_config(&body.repeat(3)));
+    let after = prints(&format!(
+        "\n\n<!-- moved -->{}",
+        crm_config(&body.repeat(3))
+    ));
     assert_eq!(before, after);
     let mut apart = before.clone();
     apart.sort();
@@ -362,7 +365,7 @@ fn fingerprints_stay_when_lines_move_and_differ_between_findings() {
 }
 
 #[test]
-fn github_knows_lines_again_and_sees_no_secret() {
+fn github_line_hashes_are_stable_and_skip_secrets() {
     let body = [
         "    <nvpair id=\"x\" name=\"odd\" value=\"v\"/>\n",
         &"    <!-- far away -->\n".repeat(9),
@@ -379,19 +382,19 @@ fn github_knows_lines_again_and_sees_no_secret() {
         };
         results.iter().map(print).collect::<Vec<_>>()
     };
-    let before = prints(&config(&body.concat()));
+    let before = prints(&crm_config(&body.concat()));
     let hash = |rule: &str| {
         let found = before.iter().find(|(id, _)| id.contains(rule));
         found.unwrap().1.clone()
     };
     assert!(hash("odd-value").as_str().unwrap().ends_with(":1"));
     assert_eq!(hash("id-twice"), Value::Null);
-    let moved = format!("<!-- moved -->\n{}", config(&body.concat()));
+    let moved = format!("<!-- moved -->\n{}", crm_config(&body.concat()));
     assert_eq!(prints(&moved), before);
 }
 
 #[test]
-fn github_sorts_by_security_severity_and_precision() {
+fn sarif_rules_have_security_severity_and_precision() {
     let source = SourceFile::new("cib.xml", "<cib/>");
     let log = sarif(&Linter::new(Config::default()).lint(&source));
     let rules = log["runs"][0]["tool"]["driver"]["rules"]
@@ -415,9 +418,9 @@ fn github_sorts_by_security_severity_and_precision() {
 }
 
 #[test]
-fn two_places_far_apart_are_shown_without_what_is_between() {
+fn omits_lines_between_distant_locations() {
     let near = "    <nvpair id=\"x\" name=\"a\" value=\"b\"/>\n";
-    let (source, report) = lint(&config(&[near, &"\n".repeat(20), near].concat()));
+    let (source, report) = lint(&crm_config(&[near, &"\n".repeat(20), near].concat()));
     let shown = fancy(source, &report);
     let expected = [
         "id-twice",
@@ -445,7 +448,7 @@ fn two_places_far_apart_are_shown_without_what_is_between() {
 }
 
 #[test]
-fn a_clean_report_says_so() {
+fn clean_report_states_no_problems() {
     let (source, report) = lint("<resources/>");
     assert_eq!(
         fancy(source, &report),
@@ -456,7 +459,7 @@ fn a_clean_report_says_so() {
 }
 
 #[test]
-fn colours_come_only_where_they_are_wanted() {
+fn uses_color_only_if_enabled() {
     let (source, report) = lint("<a>");
     let colored = |color| {
         let mut out = Vec::new();

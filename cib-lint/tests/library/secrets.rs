@@ -1,4 +1,4 @@
-//! No output shows a secret, wherever in the files it stands and whatever is wrong there.
+//! Checks that no output shows a secret, wherever it is in the input and however broken the input is.
 
 #![expect(
     clippy::unwrap_used,
@@ -18,8 +18,8 @@ use std::process::Command;
 use marked::{SECRET, assert_hidden, names};
 use tempfile::TempDir;
 
-/// Every way to print something about files, but for `--fix`, which writes them.
-const PRINTERS: [&[&str]; 16] = [
+/// The arguments for every kind of output, except `--fix`, which rewrites the files.
+const OUTPUT_ARGUMENTS: [&[&str]; 16] = [
     &["--format", "concise"],
     &["--format", "fancy"],
     &["--format", "json"],
@@ -38,16 +38,16 @@ const PRINTERS: [&[&str]; 16] = [
     &["--profile", "sap-hana,azure,sbd", "--format", "fancy"],
 ];
 
-/// So many pairs stand in each place: all places together have every name.
-const A_PLACE: usize = 3;
+/// The number of pairs in each nvset. All sets together cover every secret name.
+const PAIRS_PER_SET: usize = 3;
 
-/// A document with pairs in every place that has any, and with every name. `pair` is given an id and a name.
-fn everywhere(pair: &dyn Fn(&str, &str) -> String) -> String {
+/// Returns a CIB with pairs in every kind of nvset, covering every secret name. `pair` receives an id and a name.
+fn config_with_pairs(pair: &dyn Fn(&str, &str) -> String) -> String {
     let names = names();
     let mut count = 0;
     let mut pairs = |prefix: &str| {
         let mut text = String::new();
-        for _ in 0..A_PLACE {
+        for _ in 0..PAIRS_PER_SET {
             let name = &names[count % names.len()];
             count += 1;
             writeln!(text, "{}", pair(&format!("{prefix}-{count}"), name)).unwrap();
@@ -106,9 +106,9 @@ fn everywhere(pair: &dyn Fn(&str, &str) -> String) -> String {
     text
 }
 
-/// Everything that the command says to files, and what is left of them.
+/// Asserts that no output of any command shows the secret in these files.
 #[track_caller]
-fn keeps(title: &str, files: &[(&str, &str)]) {
+fn assert_no_leak(title: &str, files: &[(&str, &str)]) {
     let folder = TempDir::new().unwrap();
     let write = || {
         for (name, text) in files {
@@ -117,61 +117,61 @@ fn keeps(title: &str, files: &[(&str, &str)]) {
         }
     };
     write();
-    for arguments in PRINTERS {
-        says_nothing(title, arguments, folder.path());
+    for arguments in OUTPUT_ARGUMENTS {
+        assert_run_hides_secret(title, arguments, folder.path());
     }
     for fixing in [
         &["--fix"][..],
         &["--fix", "--unsafe-fixes", "--format", "fancy"],
     ] {
         write();
-        says_nothing(title, fixing, folder.path());
+        assert_run_hides_secret(title, fixing, folder.path());
     }
 }
 
 #[track_caller]
-fn says_nothing(title: &str, arguments: &[&str], folder: &Path) {
-    let said = Command::new(env!("CARGO_BIN_EXE_cib-lint"))
+fn assert_run_hides_secret(title: &str, arguments: &[&str], folder: &Path) {
+    let output = Command::new(env!("CARGO_BIN_EXE_cib-lint"))
         .args(arguments)
         .arg(folder)
         .env("NO_COLOR", "1")
         .output()
         .unwrap();
     assert!(
-        said.status.code().is_some_and(|code| code < 3),
+        output.status.code().is_some_and(|code| code < 3),
         "{title}: {arguments:?}"
     );
-    for bytes in [&said.stdout, &said.stderr] {
+    for bytes in [&output.stdout, &output.stderr] {
         let title = format!("{title}: {arguments:?}");
         assert_hidden(&title, &String::from_utf8_lossy(bytes));
     }
 }
 
 #[track_caller]
-fn keeps_everywhere(title: &str, pair: &dyn Fn(&str, &str) -> String) {
-    keeps(title, &[("cib.xml", &everywhere(pair))]);
+fn assert_no_leak_in_any_nvset(title: &str, pair: &dyn Fn(&str, &str) -> String) {
+    assert_no_leak(title, &[("cib.xml", &config_with_pairs(pair))]);
 }
 
 #[test]
-fn pairs_of_every_name_in_every_place() {
-    keeps_everywhere("a pair", &|id, name| {
+fn redacts_every_secret_name_in_every_nvset() {
+    assert_no_leak_in_any_nvset("a pair", &|id, name| {
         format!("<nvpair id=\"{id}\" name=\"{name}\" value=\"{SECRET}\"/>")
     });
-    keeps_everywhere("another order", &|id, name| {
+    assert_no_leak_in_any_nvset("another order", &|id, name| {
         format!("<nvpair value='{SECRET}'\n name='{name}' id='{id}'></nvpair>")
     });
-    keeps_everywhere("twice", &|id, name| {
+    assert_no_leak_in_any_nvset("twice", &|id, name| {
         format!(
             "<nvpair id=\"{id}\" name=\"{name}\" value=\"{SECRET}\"/><nvpair id=\"{id}-2\" name=\"{name}\" value=\"{SECRET}2\"/>"
         )
     });
-    keeps_everywhere("the same id", &|_, name| {
+    assert_no_leak_in_any_nvset("the same id", &|_, name| {
         format!("<nvpair id=\"same\" name=\"{name}\" value=\"{SECRET}\"/>")
     });
 }
 
 #[test]
-fn values_that_are_written_strangely() {
+fn redacts_unusual_values() {
     for (title, value) in [
         ("escapes", format!("&#65;&amp;{SECRET}&lt;")),
         ("quotation marks", format!("&quot;{SECRET}&quot;")),
@@ -185,36 +185,36 @@ fn values_that_are_written_strangely() {
         ("an assignment", format!("passwd={SECRET}")),
         ("a number", format!("12{SECRET}")),
     ] {
-        keeps_everywhere(title, &|id, name| {
+        assert_no_leak_in_any_nvset(title, &|id, name| {
             format!("<nvpair id=\"{id}\" name=\"{name}\" value=\"{value}\"/>")
         });
     }
 }
 
 #[test]
-fn pairs_that_are_wrong() {
-    keeps_everywhere("no id", &|_, name| {
+fn redacts_invalid_pairs() {
+    assert_no_leak_in_any_nvset("no id", &|_, name| {
         format!("<nvpair name=\"{name}\" value=\"{SECRET}\"/>")
     });
-    keeps_everywhere("a wrong element", &|id, name| {
+    assert_no_leak_in_any_nvset("a wrong element", &|id, name| {
         format!("<nvpiar id=\"{id}\" name=\"{name}\" value=\"{SECRET}\"/>")
     });
-    keeps_everywhere("a wrong attribute", &|id, name| {
+    assert_no_leak_in_any_nvset("a wrong attribute", &|id, name| {
         format!("<nvpair id=\"{id}\" name=\"{name}\" vlaue=\"{SECRET}\"/>")
     });
-    keeps_everywhere("a wrong name of the name", &|id, name| {
+    assert_no_leak_in_any_nvset("a wrong name of the name", &|id, name| {
         format!("<nvpair id=\"{id}\" nmae=\"{name}\" value=\"{SECRET}\"/>")
     });
-    keeps_everywhere("an attribute too many", &|id, name| {
+    assert_no_leak_in_any_nvset("an attribute too many", &|id, name| {
         format!("<nvpair id=\"{id}\" name=\"{name}\" value=\"{SECRET}\" {name}=\"{SECRET}\"/>")
     });
-    keeps_everywhere("the value as text", &|id, name| {
+    assert_no_leak_in_any_nvset("the value as text", &|id, name| {
         format!("<nvpair id=\"{id}\" name=\"{name}\">{SECRET}</nvpair>")
     });
-    keeps_everywhere("an element of that name", &|id, name| {
+    assert_no_leak_in_any_nvset("an element of that name", &|id, name| {
         format!("<{name} id=\"{id}\" value=\"{SECRET}\"/>")
     });
-    keeps_everywhere("the id has it", &|id, name| {
+    assert_no_leak_in_any_nvset("the id has it", &|id, name| {
         format!(
             "<nvpair id=\"{id}\" name=\"{name}\" value=\"{SECRET}\" extra=\"1\"/><!-- {name}={SECRET} -->"
         )
@@ -222,13 +222,13 @@ fn pairs_that_are_wrong() {
 }
 
 #[test]
-fn pairs_that_refer_to_others() {
-    keeps_everywhere("a name for the value of another", &|id, name| {
+fn redacts_pairs_that_use_id_ref() {
+    assert_no_leak_in_any_nvset("a name for the value of another", &|id, name| {
         format!(
             "<nvpair id=\"{id}-v\" name=\"data\" value=\"{SECRET}\"/>\n<nvpair id-ref=\"{id}-v\" name=\"{name}\"/>"
         )
     });
-    keeps_everywhere("another name for a secret", &|id, name| {
+    assert_no_leak_in_any_nvset("another name for a secret", &|id, name| {
         format!(
             "<nvpair id=\"{id}\" name=\"{name}\" value=\"{SECRET}\"/>\n<nvpair id-ref=\"{id}\" name=\"hostlist\"/>"
         )
@@ -236,10 +236,10 @@ fn pairs_that_refer_to_others() {
 }
 
 #[test]
-fn documents_that_are_not_well_formed() {
+fn redacts_malformed_documents() {
     let pair =
         |id: &str, name: &str| format!("<nvpair id=\"{id}\" name=\"{name}\" value=\"{SECRET}\"/>");
-    let text = everywhere(&pair);
+    let text = config_with_pairs(&pair);
     for (title, broken) in [
         ("no end", text.replace("</cib>", "")),
         (
@@ -272,12 +272,12 @@ fn documents_that_are_not_well_formed() {
         ),
         ("another document", text.replace("cib", "cab")),
     ] {
-        keeps(title, &[("cib.xml", &broken)]);
+        assert_no_leak(title, &[("cib.xml", &broken)]);
     }
 }
 
 #[test]
-fn passwords_in_uris() {
+fn redacts_passwords_in_uris() {
     for uri in [
         "qemu+ssh://root:SECRET@host/system",
         "qemu+shs://root:SECRET@host/system",
@@ -295,12 +295,12 @@ fn passwords_in_uris() {
              <nvpair id=\"u\" name=\"hypervisor_uri\" value=\"{uri}\"/>\n<nvpair id=\"u2\" name=\"hypervisor_uri\" value=\"{uri}\"/>\n\
              </instance_attributes>\n</primitive>\n</resources>\n"
         );
-        keeps(&uri, &[("cib.xml", &text)]);
+        assert_no_leak(&uri, &[("cib.xml", &text)]);
     }
 }
 
 #[test]
-fn passwords_in_values_that_an_agent_does_not_take_or_that_two_resources_have() {
+fn redacts_passwords_in_invalid_or_shared_values() {
     for value in [
         format!("http://root:{SECRET}@host/"),
         format!("password={SECRET}"),
@@ -344,12 +344,12 @@ fn passwords_in_values_that_an_agent_does_not_take_or_that_two_resources_have() 
             text += "</instance_attributes>\n</primitive>\n";
         }
         text += "</resources>\n";
-        keeps(&value, &[("cib.xml", &text)]);
+        assert_no_leak(&value, &[("cib.xml", &text)]);
     }
 }
 
 #[test]
-fn places_that_are_no_pairs() {
+fn redacts_secrets_outside_nvpairs() {
     let compared = |id: &str, kind: &str| {
         format!(
             "<expression id=\"{id}\" attribute=\"db_password\" operation=\"gt\" {kind} value=\"{SECRET}\"/>\n"
@@ -376,23 +376,23 @@ fn places_that_are_no_pairs() {
         compared("e2", "type=\"number\""),
         compared("e3", "type=\"bogus\""),
     );
-    keeps("elsewhere", &[("cib.xml", &text)]);
+    assert_no_leak("elsewhere", &[("cib.xml", &text)]);
 }
 
 #[test]
-fn files_beside_the_cib() {
+fn redacts_secrets_in_related_files() {
     let conf = format!(
         "totem {{\n  version: 2\n  key: {SECRET}\n  key: {SECRET}\n  tokne: 5\n}}\nquorum {{\n  # key: {SECRET}\n  provider corosync\n}}\n"
     );
-    keeps("corosync.conf", &[("corosync.conf", &conf)]);
+    assert_no_leak("corosync.conf", &[("corosync.conf", &conf)]);
     let domain = format!(
         "<domain type='kvn'>\n<name>web</name>\n<devices><graphics type='vnc' passwd='{SECRET}'/></devices>\n<os><initenv name='DB'>{SECRET}</initenv></os>\n</domain>\n"
     );
-    keeps("a domain", &[("web.xml", &domain)]);
+    assert_no_leak("a domain", &[("web.xml", &domain)]);
     let broken = domain.replace("</os>", "");
-    keeps("a broken domain", &[("web.xml", &broken)]);
+    assert_no_leak("a broken domain", &[("web.xml", &broken)]);
     let conf = format!(
         "listen_tcp = 1\nkey = \"{SECRET}\"\n#passwd = \"{SECRET}\"\nauth_tcp = \"nothing\n"
     );
-    keeps("libvirtd.conf", &[("libvirtd.conf", &conf)]);
+    assert_no_leak("libvirtd.conf", &[("libvirtd.conf", &conf)]);
 }

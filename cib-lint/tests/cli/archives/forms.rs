@@ -1,14 +1,14 @@
-//! Archives as they arrive: in other formats, nested, damaged, or with several clusters.
+//! Archives in other formats, and archives that are nested, damaged or contain several clusters.
 
 use crate::encodings::{bzip2, gzip};
-use crate::place::{Place, Said};
+use crate::place::{RunResult, Sandbox};
 use crate::sample::{ha_text, healthy, tar, unfenced, with_other_nodes, zip, zstd};
 
-fn lint(archive: &[u8]) -> Said {
-    Place::new(&[("x", archive)]).run(&["x"])
+fn lint(archive: &[u8]) -> RunResult {
+    Sandbox::new(&[("x", archive)]).run(&["x"])
 }
 
-/// Writes the path `r/cib.xml` in a zip file as some tools for Windows do.
+/// Rewrites the path `r/cib.xml` in a zip file with a backslash, as some Windows tools do.
 fn with_backslashes(mut zip: Vec<u8>) -> Vec<u8> {
     while let Some(at) = zip.windows(5).position(|it| it == b"r/cib") {
         zip[at + 1] = b'\\';
@@ -17,14 +17,14 @@ fn with_backslashes(mut zip: Vec<u8>) -> Vec<u8> {
 }
 
 #[track_caller]
-fn assert_unfenced(said: &Said, file: &str) {
-    let mut lines = said.stdout.lines();
+fn assert_unfenced(result: &RunResult, file: &str) {
+    let mut lines = result.stdout.lines();
     let is_found = lines.any(|it| it.starts_with(file) && it.contains("[fencing-disabled]"));
     assert!(
-        is_found && said.code == 1,
+        is_found && result.code == 1,
         "{file}: {}{}",
-        said.stdout,
-        said.stderr
+        result.stdout,
+        result.stderr
     );
 }
 
@@ -49,23 +49,23 @@ fn reads_zip_zstd_and_nested_archives() {
         ),
     ] {
         assert_unfenced(&lint(&archive), file);
-        crate::bytes::assert_same(&[("x", &archive)]);
+        crate::bytes::assert_library_matches_command(&[("x", &archive)]);
     }
 }
 
 #[test]
-fn names_what_is_nested_too_deeply() {
+fn reports_archive_nested_too_deeply() {
     let cib = healthy();
     let mut archive = tar(&[("cib.xml", cib.as_bytes())]);
     for _ in 0..4 {
         archive = tar(&[("cib.xml", cib.as_bytes()), ("in.tar", &archive)]);
     }
-    let said = lint(&archive);
-    assert_eq!(said.code, 2);
+    let result = lint(&archive);
+    assert_eq!(result.code, 2);
     assert!(
-        said.stderr.contains("x!in.tar!in.tar!in.tar!in.tar is"),
+        result.stderr.contains("x!in.tar!in.tar!in.tar!in.tar is"),
         "{}",
-        said.stderr
+        result.stderr
     );
 }
 
@@ -86,8 +86,8 @@ fn checks_every_cluster_of_an_archive() {
         ),
         ("report.tar", &inner),
     ] {
-        let said = lint(&tar(&[("cib.xml", good.as_bytes()), (name, bytes)]));
-        assert_unfenced(&said, &format!("x!{name}"));
+        let result = lint(&tar(&[("cib.xml", good.as_bytes()), (name, bytes)]));
+        assert_unfenced(&result, &format!("x!{name}"));
     }
     let appended = [tar(&[("a/cib.xml", good.as_bytes())]), inner].concat();
     assert_unfenced(&lint(&appended), "x!cib.xml");
@@ -120,7 +120,7 @@ fn corosync_conf_stays_with_its_cluster() {
 }
 
 #[test]
-fn broken_member_is_reported_beside_a_good_one() {
+fn reports_broken_member_next_to_valid_one() {
     let (good, live) = (healthy(), unfenced());
     for (name, text) in [
         ("cib.xml.live", &live[..400]),
@@ -135,15 +135,18 @@ fn broken_member_is_reported_beside_a_good_one() {
             ("alpha1/cib.xml", good.as_bytes()),
             (&name, text.as_bytes()),
         ];
-        let said = lint(&tar(&files));
-        assert_ne!(said.code, 0, "{name}: {text}");
-        assert!((said.stdout + &said.stderr).contains(&name[7..]), "{name}");
+        let result = lint(&tar(&files));
+        assert_ne!(result.code, 0, "{name}: {text}");
+        assert!(
+            (result.stdout + &result.stderr).contains(&name[7..]),
+            "{name}"
+        );
     }
 }
 
 #[test]
-fn stopped_node_and_other_programs_are_no_damage() {
-    let said = lint(&tar(&[
+fn accepts_stopped_node_and_unrelated_files() {
+    let result = lint(&tar(&[
         ("alpha1/STOPPED", b""),
         ("alpha1/cib.xml", healthy().as_bytes()),
         ("alpha1/cib.xml.live", b"Signon to CIB failed\n"),
@@ -154,11 +157,11 @@ fn stopped_node_and_other_programs_are_no_damage() {
         ),
         ("etc/libvirt/qemu/vm.xml", b"<domain type='kvm'/>\n"),
     ]));
-    assert_eq!(said.code, 0, "{}", said.stderr);
+    assert_eq!(result.code, 0, "{}", result.stderr);
 }
 
 #[test]
-fn missing_end_and_wrong_checksum_are_damage() {
+fn reports_missing_end_and_wrong_checksum() {
     let cib = healthy();
     let member = [("cib.xml", cib.as_bytes())];
     let whole = tar(&member);
@@ -182,18 +185,18 @@ fn missing_end_and_wrong_checksum_are_damage() {
         flipped(zstd(&whole), |it| it.len() - 1),
         flipped(zip(&member), zip_checksum),
     ] {
-        let said = lint(&archive);
-        assert_eq!(said.code, 2, "{}", said.stderr);
+        let result = lint(&archive);
+        assert_eq!(result.code, 2, "{}", result.stderr);
         assert!(
-            said.stderr.contains("truncated or damaged"),
+            result.stderr.contains("truncated or damaged"),
             "{}",
-            said.stderr
+            result.stderr
         );
     }
 }
 
 #[test]
-fn only_the_cib_in_ha_txt_has_to_be_text() {
+fn ha_txt_may_contain_binary_data_outside_cib() {
     let text = ha_text(&unfenced());
     let log = b"#==[ Log File ]====#\n# /var/log/messages\n\0\0\0\xff\n";
     let utf16: Vec<_> = format!("\u{feff}{text}")
@@ -209,6 +212,6 @@ fn only_the_cib_in_ha_txt_has_to_be_text() {
         assert_unfenced(&lint(&bytes), "x:");
         assert_unfenced(&lint(&tar(&[("ha.txt", &bytes)])), "x!ha.txt");
     }
-    let said = lint(ha_text(&healthy().replace("alpha2", "\0\0")).as_bytes());
-    assert!(said.stdout.contains("[xml-syntax]"), "{}", said.stdout);
+    let result = lint(ha_text(&healthy().replace("alpha2", "\0\0")).as_bytes());
+    assert!(result.stdout.contains("[xml-syntax]"), "{}", result.stdout);
 }

@@ -1,13 +1,13 @@
-//! The archives of support tools, as small as they can be: the names are those of the real ones.
+//! Minimal archives with the same file names and layout as those of the real support tools.
 
 use crate::encodings::{bzip2, gzip};
 
-/// The files of an archive by their paths.
+/// The members of an archive, as path and content.
 pub(super) type Files = Vec<(String, Vec<u8>)>;
 
 pub(super) const SECRET: &str = "hunter2hunter2";
 
-/// Two nodes, a device with a password, and a mistake or two.
+/// Returns a CIB with two nodes, a fence device with a password, and a few mistakes.
 pub(super) fn cib(epoch: u32) -> String {
     format!(
         "<cib validate-with=\"pacemaker-3.9\" admin_epoch=\"0\" epoch=\"{epoch}\" num_updates=\"0\">
@@ -68,7 +68,7 @@ fn files(files: &[(&str, &str)]) -> Files {
     files.collect()
 }
 
-/// Of `crm_report` and `pcs cluster report`.
+/// Returns the files that `crm_report` and `pcs cluster report` collect.
 pub(super) fn crm_report(root: &str) -> Files {
     let (old, new, conf) = (cib(3), cib(5), corosync(3000));
     let mut all = files(&[
@@ -88,12 +88,12 @@ pub(super) fn crm_report(root: &str) -> Files {
             ("corosync.conf", &conf),
             ("crm_mon.txt", "Cluster Summary:\n"),
         ]);
-        all.extend(below(node, files));
+        all.extend(in_folder(node, files));
     }
-    below(root, all)
+    in_folder(root, all)
 }
 
-/// Of `crm report` and `hb_report`.
+/// Returns the files that `crm report` and `hb_report` collect.
 pub(super) fn hb_report(root: &str) -> Files {
     let (new, conf) = (cib(5), corosync(3000));
     let mut all = files(&[("description.txt", "Please edit\n")]);
@@ -104,13 +104,13 @@ pub(super) fn hb_report(root: &str) -> Files {
             ("configure_show.txt", "node 1: node1\n"),
             ("corosync.conf", &conf),
         ]);
-        all.extend(below(node, files));
+        all.extend(in_folder(node, files));
     }
     all.push((
         "node2/pengine/pe-input-7.bz2".to_owned(),
         bzip2(cib(9).as_bytes()),
     ));
-    below(root, all)
+    in_folder(root, all)
 }
 
 pub(super) fn sosreport(root: &str) -> Files {
@@ -128,10 +128,10 @@ pub(super) fn sosreport(root: &str) -> Files {
         ("etc/corosync/corosync.conf", &conf),
         ("etc/corosync/authkey", SECRET),
     ]);
-    below(root, all)
+    in_folder(root, all)
 }
 
-/// What `pcs config backup` makes: no folder, and keys.
+/// Returns the files of `pcs config backup`, which include keys and have no root folder.
 pub(super) fn backup() -> Files {
     files(&[
         ("version.txt", "1\n"),
@@ -142,7 +142,7 @@ pub(super) fn backup() -> Files {
     ])
 }
 
-/// What supportconfig writes about a cluster.
+/// Returns `ha.txt`, the file in which supportconfig describes the cluster.
 pub(super) fn ha_text() -> String {
     let bar = "=".repeat(30);
     let blocks = [
@@ -191,20 +191,20 @@ pub(super) fn supportconfig(root: &str) -> Files {
         ),
         ("ha.txt", &ha),
     ]);
-    // An archive of another day that lay in /var/log.
+    // An older report that supportconfig picked up from `/var/log`.
     all.extend(hb_report("crm_report-Thu-01-Jan-2026"));
-    below(root, all)
+    in_folder(root, all)
 }
 
-pub(super) fn below(folder: &str, files: Files) -> Files {
+pub(super) fn in_folder(folder: &str, files: Files) -> Files {
     let files = files.into_iter();
     files
         .map(|(path, bytes)| (format!("{folder}/{path}"), bytes))
         .collect()
 }
 
-/// The same of another cluster.
-pub(super) fn of_cluster(name: &str, files: Files) -> Files {
+/// Replaces the cluster name in all files.
+pub(super) fn with_cluster_name(name: &str, files: Files) -> Files {
     let files = files.into_iter().map(|(path, bytes)| {
         let text = String::from_utf8(bytes).unwrap();
         let value = format!("value=\"{name}\"");
@@ -224,8 +224,8 @@ pub(super) fn tar(files: &Files) -> Vec<u8> {
     archive.into_inner().unwrap()
 }
 
-/// One of each kind, as its tool names and packs it.
-pub(super) fn all() -> Vec<(&'static str, Vec<u8>)> {
+/// Returns one archive of each kind, named and packed as its tool does it.
+pub(super) fn sample_archives() -> Vec<(&'static str, Vec<u8>)> {
     vec![
         (
             "pcmk.tar.bz2",

@@ -1,11 +1,11 @@
-//! The archive that the real `crm_report` makes.
+//! An archive created by the real `crm_report`.
 
 use cib_tests::cluster::OneNodeCluster;
 
 use super::findings;
 use super::layouts::cib;
 
-/// Makes an archive where only this test sees it, lints it there, and then the CIB in it alone.
+/// Creates an archive in a private directory, lints it, and then lints only the CIB from it.
 const SCRIPT: &str = r#"set -e
 cd /run/cib-tests
 crm_report -S -M -C -f "$(date +%Y-%m-%d) 00:00:00" --dest report >report.log 2>&1 || { cat report.log >&2; exit 99; }
@@ -16,7 +16,7 @@ tar xjf report.tar.bz2
 "#;
 
 #[test]
-fn the_archive_of_a_running_cluster_has_the_findings_of_its_cib() {
+fn real_crm_report_has_findings_of_its_cib() {
     let what = "an archive of crm_report";
     let nodes = "<node id=\"1\" uname=\"node1\"/><node id=\"2\" uname=\"node2\"/>";
     let Some(cluster) = OneNodeCluster::require(what, Some(&cib(5).replace(nodes, ""))) else {

@@ -2,11 +2,11 @@
 
 use serde_json::{Value, json};
 
-use super::{cluster, drill_of, run, stdout};
+use super::{cluster, run, run_drill_on, stdout};
 
 const REASON: &str = "the agent of `db` chooses the instance to promote";
 
-/// A database on three nodes, its address, and a report that may run only on `n1`.
+/// Returns three nodes with a promotable database, its IP address, and a report that may run only on `n1`.
 fn three_nodes() -> String {
     let resources = r#"<clone id="c"><meta_attributes id="m"><nvpair id="p" name="promotable" value="true"/></meta_attributes>
 <primitive id="db" class="ocf" provider="pacemaker" type="Stateful"/></clone>
@@ -18,13 +18,13 @@ fn three_nodes() -> String {
 }
 
 fn event(words: &str) -> Value {
-    let printed = drill_of(&three_nodes(), &["--format", "json", "--event", words]);
-    let report: Value = serde_json::from_slice(&printed.stdout).unwrap();
+    let output = run_drill_on(&three_nodes(), &["--format", "json", "--event", words]);
+    let report: Value = serde_json::from_slice(&output.stdout).unwrap();
     report["events"][0].clone()
 }
 
 #[test]
-fn the_successor_of_a_promoted_instance_is_not_known() {
+fn successor_of_promoted_instance_is_unknown() {
     let failure = event("n1 fails");
     assert_eq!(failure["known"], false);
     assert_eq!(failure["reason"], REASON);
@@ -41,8 +41,8 @@ fn the_successor_of_a_promoted_instance_is_not_known() {
 }
 
 #[test]
-fn the_table_has_each_possible_result() {
-    let table = stdout(&drill_of(&three_nodes(), &[]));
+fn table_lists_each_possible_result() {
+    let table = stdout(&run_drill_on(&three_nodes(), &[]));
     let words = table.split_whitespace().collect::<Vec<_>>().join(" ");
     let result =
         |node| format!("- report RUNS NOWHERE; db is promoted on {node}; ip moves to {node}");
@@ -57,16 +57,22 @@ fn the_table_has_each_possible_result() {
 }
 
 #[test]
-fn a_service_that_stops_in_all_results_is_a_finding() {
-    let printed = drill_of(&three_nodes(), &["--event", "n1 fails"]);
-    assert_eq!(printed.status.code(), Some(1));
+fn service_stopped_in_every_result_exits_1() {
+    let output = run_drill_on(&three_nodes(), &["--event", "n1 fails"]);
+    assert_eq!(output.status.code(), Some(1));
 }
 
 #[test]
-fn the_row_and_its_reasons_have_the_default_scores_of_drbd() {
+fn table_and_why_use_default_drbd_scores() {
     let file = "tests/fixtures/healthy/postgresql-drbd.xml";
-    let told = stdout(&run(&["--event", "fs_pg fails", file]));
-    assert!(told.contains("fs_pg fails  it moves to birch"), "{told}");
-    assert!(told.contains("fs_pg runs on birch"), "{told}");
-    assert!(!told.to_lowercase().contains("nowhere"), "{told}");
+    let explanation = stdout(&run(&["--event", "fs_pg fails", file]));
+    assert!(
+        explanation.contains("fs_pg fails  it moves to birch"),
+        "{explanation}"
+    );
+    assert!(explanation.contains("fs_pg runs on birch"), "{explanation}");
+    assert!(
+        !explanation.to_lowercase().contains("nowhere"),
+        "{explanation}"
+    );
 }

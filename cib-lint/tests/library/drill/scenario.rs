@@ -1,6 +1,6 @@
-//! The drill names its scenario, and does not claim what it does not know.
+//! Checks that the drill names its scenario and makes no claims that it cannot support.
 
-use super::{cluster, drill_of, stdout};
+use super::{cluster, run_drill_on, stdout};
 
 const MONITOR: &str = r#"<operations><op id="m" name="monitor" interval="10s"/></operations>"#;
 
@@ -14,7 +14,7 @@ fn service(meta: &str) -> String {
 }
 
 /// Adds a status section in which `a` runs on `n2`.
-fn running(cib: &str) -> String {
+fn with_running_status(cib: &str) -> String {
     let state = |at, lrm: &str| {
         format!(
             r#"<node_state id="{at}" uname="n{at}" in_ccm="true" crmd="online" join="member">{lrm}</node_state>"#
@@ -34,14 +34,14 @@ fn running(cib: &str) -> String {
 }
 
 #[test]
-fn why_answers_for_the_present_if_there_is_a_status() {
+fn why_uses_current_state_if_status_exists() {
     let cib = cluster(&service("resource-stickiness=100"), "");
-    let cold = stdout(&drill_of(&cib, &["--why", "a"]));
+    let cold = stdout(&run_drill_on(&cib, &["--why", "a"]));
     assert!(
         cold.starts_with("After a cold start") && cold.contains("a runs on n1"),
         "{cold}"
     );
-    let now = stdout(&drill_of(&running(&cib), &["--why", "a"]));
+    let now = stdout(&run_drill_on(&with_running_status(&cib), &["--why", "a"]));
     assert!(
         now.starts_with("Now, ") && now.contains("a runs on n2"),
         "{now}"
@@ -49,32 +49,32 @@ fn why_answers_for_the_present_if_there_is_a_status() {
 }
 
 #[test]
-fn pacemaker_does_not_restart_what_it_does_not_manage() {
+fn unmanaged_resource_is_not_restarted() {
     for (meta, words) in [
         ("maintenance=true", "NOT NOTICED: in maintenance"),
         ("is-managed=false", "NOT RESTARTED: `is-managed` is `false`"),
     ] {
-        let cib = running(&cluster(&service(meta), ""));
-        let table = stdout(&drill_of(&cib, &[]));
+        let cib = with_running_status(&cluster(&service(meta), ""));
+        let table = stdout(&run_drill_on(&cib, &[]));
         assert!(
             table.contains(words) && !table.contains("again and again"),
             "{table}"
         );
-        assert!(!stdout(&drill_of(&cib, &["--format", "json"])).contains("restarts"));
+        assert!(!stdout(&run_drill_on(&cib, &["--format", "json"])).contains("restarts"));
     }
 }
 
 #[test]
-fn cluster_that_never_settles_is_no_outage() {
+fn cluster_that_never_settles_is_not_an_outage() {
     // `b` follows the unpromoted instance, and its stickiness then draws the promotion to its node.
     let clone = r#"<clone id="c"><meta_attributes id="t"><nvpair id="t1" name="promotable" value="true"/></meta_attributes>
 <primitive id="db" class="ocf" provider="pacemaker" type="Stateful"/></clone>
 <primitive id="b" class="systemd" type="b"><meta_attributes id="u">
 <nvpair id="u1" name="resource-stickiness" value="10"/></meta_attributes></primitive>"#;
     let constraints = r#"<rsc_colocation id="w" score="INFINITY" rsc="b" with-rsc="c" with-rsc-role="Unpromoted"/>"#;
-    let cib = running(&cluster(&(service("") + clone), constraints));
-    let printed = drill_of(&cib, &[]);
-    let table = stdout(&printed);
+    let cib = with_running_status(&cluster(&(service("") + clone), constraints));
+    let output = run_drill_on(&cib, &[]);
+    let table = stdout(&output);
     assert!(
         table.contains("soon   not known, because the cluster never settles"),
         "{table}"
@@ -83,5 +83,5 @@ fn cluster_that_never_settles_is_no_outage() {
         table.contains("`db`") && !table.contains("RUNS NOWHERE: g"),
         "{table}"
     );
-    assert_eq!(printed.status.code(), Some(0));
+    assert_eq!(output.status.code(), Some(0));
 }

@@ -1,18 +1,18 @@
-//! Why a service does not start.
+//! Explanations for a service that does not start.
 
-use super::{cluster, drill_of, stdout};
+use super::{cluster, run_drill_on, stdout};
 
 const SERVICE: &str = r#"<primitive id="api" class="ocf" provider="pacemaker" type="Dummy"/>"#;
 const ONLY_ON_CONTROLLERS: &str = r#"<rsc_location id="l" rsc="api" resource-discovery="exclusive">
 <rule id="r" score="0"><expression id="e" attribute="role" operation="eq" value="controller"/></rule></rsc_location>"#;
 
-fn words(text: &str, args: &[&str]) -> String {
-    let table = stdout(&drill_of(text, args));
+fn normalized_output(text: &str, args: &[&str]) -> String {
+    let table = stdout(&run_drill_on(text, args));
     table.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 #[test]
-fn the_attribute_that_no_node_has_is_named() {
+fn names_attribute_missing_on_all_nodes() {
     let state = |at| {
         format!(
             r#"<node_state id="{at}" uname="n{at}" in_ccm="true" crmd="online" join="member"/>"#
@@ -22,19 +22,19 @@ fn the_attribute_that_no_node_has_is_named() {
     let text = cluster(SERVICE, ONLY_ON_CONTROLLERS).replace("</cib>", &status);
     let why = "it may run only on nodes that match `l` (resource-discovery=exclusive), and no node has the attribute `role`";
     for args in [&[][..], &["--event", "start"], &["--why", "api"]] {
-        let told = words(&text, args);
-        assert!(told.contains(why), "{told}");
+        let explanation = normalized_output(&text, args);
+        assert!(explanation.contains(why), "{explanation}");
     }
 }
 
 #[test]
-fn reasons_that_differ_between_nodes_are_left_to_why() {
+fn refers_to_why_if_reasons_differ_by_node() {
     let ban =
         |at| format!(r#"<rsc_location id="l{at}" rsc="api" node="n{at}" score="-INFINITY"/>"#);
-    let told = words(&cluster(SERVICE, &(ban(1) + &ban(2))), &[]);
+    let explanation = normalized_output(&cluster(SERVICE, &(ban(1) + &ban(2))), &[]);
     assert!(
-        told.contains("`--why api` shows why it does not start"),
-        "{told}"
+        explanation.contains("`--why api` shows why it does not start"),
+        "{explanation}"
     );
-    assert!(!words(&cluster(SERVICE, &ban(1)), &[]).contains("does not start"));
+    assert!(!normalized_output(&cluster(SERVICE, &ban(1)), &[]).contains("does not start"));
 }

@@ -1,11 +1,12 @@
-//! Why resources run where they run: each case is a small cluster, an event, and the resource that somebody asks about.
+//! `drill --why`. Each case is a small cluster, an event, and the resource to explain.
 
 use std::fmt::Write as _;
 use std::fs;
 
-use super::{drill_of, is_updating, stderr, stdout, workspace};
+use super::{is_updating, run_drill_on, stderr, stdout, workspace};
 
-/// What it shows, the cluster in the words of crm, the event, and the resource. Primitives have a monitor, and are Dummies where nothing else is said.
+/// A title, the cluster in crm syntax, the event, and the resource to explain. Primitives get a monitor, and default to
+/// the `Dummy` agent.
 type Case = (&'static str, &'static str, &'static str, &'static str);
 
 const CASES: &[Case] = &[
@@ -170,19 +171,19 @@ colocation ip-with-db inf: ip db-clone:Master",
 ];
 
 #[test]
-fn a_resource_is_where_it_is_for_a_reason() {
+fn explanations_match_golden_file() {
     let mut answers = String::new();
     for (name, resources, event, resource) in CASES {
         let cluster = format!(
             "node 1: n1\nnode 2: n2\nnode 3: n3\n{}\nproperty cib-bootstrap-options: stonith-enabled=false\n",
             with_agents(resources)
         );
-        let printed = drill_of(&cluster, &["--event", event, "--why", resource]);
-        assert_eq!(stderr(&printed), "", "{name}");
+        let output = run_drill_on(&cluster, &["--event", event, "--why", resource]);
+        assert_eq!(stderr(&output), "", "{name}");
         write!(
             answers,
             "## {name}\n\n{resources}\n\n$ --event '{event}' --why {resource}\n{}\n",
-            stdout(&printed)
+            stdout(&output)
         )
         .unwrap();
     }
@@ -197,7 +198,7 @@ fn a_resource_is_where_it_is_for_a_reason() {
     );
 }
 
-/// `primitive db` is short for one with an agent and a monitor.
+/// Expands shorthand such as `primitive db` by adding an agent and a monitor.
 fn with_agents(resources: &str) -> String {
     let lines = resources.lines().map(|line| {
         let Some(primitive) = line.strip_prefix("primitive ") else {

@@ -1,4 +1,4 @@
-//! Arguments, input and exit codes.
+//! Arguments, input and exit codes of `cib-lint fencing`.
 
 use std::fs;
 use std::io::Write as _;
@@ -9,8 +9,8 @@ use tempfile::TempDir;
 
 use crate::fencing::{cib, libvirt, report};
 
-/// What the command says to a file: exit code, stdout, stderr.
-fn said(content: &str, args: &[&str]) -> (i32, String, String) {
+/// Writes `content` to `cib.xml` and runs the command. Returns the exit code, stdout and stderr.
+fn run_on_cib(content: &str, args: &[&str]) -> (i32, String, String) {
     let folder = TempDir::new().unwrap();
     fs::write(folder.path().join("cib.xml"), content).unwrap();
     run(folder.path(), args, "")
@@ -26,7 +26,7 @@ fn run(folder: &Path, args: &[&str], stdin: &str) -> (i32, String, String) {
         .stderr(Stdio::piped())
         .spawn()
         .unwrap();
-    // It may not want to read.
+    // The command may exit without reading stdin.
     let _ = child.stdin.take().unwrap().write_all(stdin.as_bytes());
     let output = child.wait_with_output().unwrap();
     (
@@ -36,17 +36,20 @@ fn run(folder: &Path, args: &[&str], stdin: &str) -> (i32, String, String) {
     )
 }
 
-fn covered() -> String {
+fn fully_fenced_cib() -> String {
     let devices = libvirt("f1", "n1", "hv1") + &libvirt("f2", "n2", "hv2");
     cib(&["n1", "n2"], &devices, "")
 }
 
 #[test]
-fn a_node_that_nobody_fences_is_exit_1() {
-    assert_eq!(said(&covered(), &["fencing", "cib.xml"]).0, 0);
+fn unfenceable_node_exits_1() {
+    assert_eq!(
+        run_on_cib(&fully_fenced_cib(), &["fencing", "cib.xml"]).0,
+        0
+    );
     let gap = cib(&["n1", "n2"], &libvirt("f1", "n1", "hv1"), "");
     for format in ["table", "json", "svg", "dot", "mermaid"] {
-        let (code, stdout, stderr) = said(&gap, &["fencing", "--format", format, "cib.xml"]);
+        let (code, stdout, stderr) = run_on_cib(&gap, &["fencing", "--format", format, "cib.xml"]);
         assert_eq!((code, &*stderr), (1, ""));
         let gap = if format == "json" {
             "uncovered"
@@ -56,15 +59,15 @@ fn a_node_that_nobody_fences_is_exit_1() {
         assert!(stdout.contains(gap), "{format}: {stdout}");
         assert!(stdout.ends_with('\n'), "{format}");
     }
-    let off = covered().replace(r#"value="true""#, r#"value="false""#);
-    let (code, stdout, _) = said(&off, &["fencing", "cib.xml"]);
+    let off = fully_fenced_cib().replace(r#"value="true""#, r#"value="false""#);
+    let (code, stdout, _) = run_on_cib(&off, &["fencing", "cib.xml"]);
     assert_eq!(code, 1);
     assert_eq!(stdout.matches("fencing is disabled").count(), 2, "{stdout}");
 }
 
 #[test]
-fn where_there_are_no_devices_what_is_said_of_a_node_is_one_line() {
-    let (_, stdout, _) = said(&cib(&["n1", "n2"], "", ""), &["fencing", "cib.xml"]);
+fn node_without_devices_takes_one_line() {
+    let (_, stdout, _) = run_on_cib(&cib(&["n1", "n2"], "", ""), &["fencing", "cib.xml"]);
     for node in ["n1", "n2"] {
         let line = format!("{node}    CANNOT BE FENCED  no fence device can fence it\n");
         assert!(stdout.contains(&line), "{stdout}");
@@ -72,18 +75,18 @@ fn where_there_are_no_devices_what_is_said_of_a_node_is_one_line() {
 }
 
 #[test]
-fn an_odd_cluster_that_ignores_quorum_has_two_partitions_that_fence() {
+fn both_partitions_fence_if_quorum_is_ignored() {
     let devices: String = ["n1", "n2", "n3"]
         .map(|node| libvirt(&format!("f-{node}"), node, "hv"))
         .concat();
     let asks = cib(&["n1", "n2", "n3"], &devices, "");
-    let (_, stdout, _) = said(&asks, &["fencing", "cib.xml"]);
+    let (_, stdout, _) = run_on_cib(&asks, &["fencing", "cib.xml"]);
     assert!(!stdout.contains("In a split"), "{stdout}");
     let ignores = asks.replace(
         "</cluster_property_set>",
         r#"<nvpair id="nqp" name="no-quorum-policy" value="ignore"/></cluster_property_set>"#,
     );
-    let (_, stdout, _) = said(&ignores, &["fencing", "cib.xml"]);
+    let (_, stdout, _) = run_on_cib(&ignores, &["fencing", "cib.xml"]);
     assert!(
         stdout.contains(
             "In a split into 1 and 2, n1 and the partition with n2 and n3 fence each other"
@@ -93,17 +96,17 @@ fn an_odd_cluster_that_ignores_quorum_has_two_partitions_that_fence() {
 }
 
 #[test]
-fn a_node_that_only_it_itself_could_fence_is_not_fenced() {
+fn node_cannot_fence_itself() {
     let ban =
         r#"<constraints><rsc_location id="b" rsc="f1" node="n2" score="-INFINITY"/></constraints>"#;
     let devices = libvirt("f1", "n1", "hv1") + &libvirt("f2", "n2", "hv2");
-    let (code, stdout, _) = said(&cib(&["n1", "n2"], &devices, ban), &["fencing", "cib.xml"]);
+    let (code, stdout, _) = run_on_cib(&cib(&["n1", "n2"], &devices, ban), &["fencing", "cib.xml"]);
     assert_eq!(code, 1);
     assert!(stdout.contains("only the node itself can run"), "{stdout}");
 }
 
 #[test]
-fn a_device_that_cannot_connect_fences_nobody() {
+fn device_that_cannot_connect_does_not_count() {
     let other = libvirt("f2", "n2", "hv2");
     let by_uri = |uri| {
         let parameters = [("hostlist", "n1"), ("hypervisor_uri", uri)];
@@ -121,16 +124,16 @@ fn a_device_that_cannot_connect_fences_nobody() {
     ] {
         let text = cib(&["n1", "n2"], &(device.clone() + &other), "");
         for format in ["table", "svg", "dot", "mermaid"] {
-            let (exit, stdout, _) = said(&text, &["fencing", "--format", format, "cib.xml"]);
+            let (exit, stdout, _) = run_on_cib(&text, &["fencing", "--format", format, "cib.xml"]);
             assert_eq!(exit, code, "{device}: {stdout}");
-            let says = stdout.contains("cannot connect");
-            assert_eq!(says, code == 1, "{format}: {stdout}");
+            let shown_text = stdout.contains("cannot connect");
+            assert_eq!(shown_text, code == 1, "{format}: {stdout}");
         }
     }
 }
 
 #[test]
-fn a_level_that_stops_nothing_does_not_work_and_hides_the_next() {
+fn no_op_level_fails_and_hides_next_level() {
     let device = |id: &str, agent: &str, action: &str| {
         let parameters = [
             ("ip", id),
@@ -151,29 +154,32 @@ fn a_level_that_stops_nothing_does_not_work_and_hides_the_next() {
             + &libvirt("f2", "n2", "hv2");
         let text = cib(&["n1", "n2"], &devices, levels);
         let args = ["fencing", "--pacemaker", "2.1.11", "cib.xml"];
-        let (code, table, _) = said(&text, &args);
-        let says = table.split_whitespace().collect::<Vec<_>>().join(" ");
+        let (code, table, _) = run_on_cib(&text, &args);
+        let shown_text = table.split_whitespace().collect::<Vec<_>>().join(" ");
         let works = report(&text).nodes[0]
             .ways
             .iter()
             .map(|way| way.works)
             .collect::<Vec<_>>();
-        (code, says, works)
+        (code, shown_text, works)
     };
-    let (code, says, works) = shown("off", "monitor");
+    let (code, shown_text, works) = shown("off", "monitor");
     assert_eq!((code, &works[..]), (0, &[Some(true), Some(false)][..]));
-    assert!(says.contains("level 2 reports success"), "{says}");
+    assert!(
+        shown_text.contains("level 2 reports success"),
+        "{shown_text}"
+    );
 
-    let (code, says, works) = shown("monitor", "off");
+    let (code, shown_text, works) = shown("monitor", "off");
     assert_eq!((code, &works[..]), (1, &[Some(false), Some(true)][..]));
     let why = "CANNOT BE FENCED level 1 reports success without stopping the node: level 2 is never tried";
-    assert!(says.contains(why), "{says}");
+    assert!(shown_text.contains(why), "{shown_text}");
 }
 
 #[test]
-fn what_only_the_agent_can_tell_is_no_gap() {
+fn unknown_agent_is_not_a_gap() {
     let device = crate::fencing::device("f1", "fence_of_mine", &[]);
-    let (code, stdout, _) = said(&cib(&["n1", "n2"], &device, ""), &["fencing", "cib.xml"]);
+    let (code, stdout, _) = run_on_cib(&cib(&["n1", "n2"], &device, ""), &["fencing", "cib.xml"]);
     assert_eq!(code, 0);
     assert!(
         stdout.contains("0 of 2 nodes can be fenced, 2 unknown"),
@@ -182,7 +188,7 @@ fn what_only_the_agent_can_tell_is_no_gap() {
 }
 
 #[test]
-fn input_that_shows_nothing_is_exit_2() {
+fn unusable_input_exits_2() {
     for (content, complaint) in [
         ("<resources/>", "cib-lint: cib.xml lists no nodes"),
         ("<nodes>\n<node></nodes>", "cib-lint: cib.xml:2:"),
@@ -195,7 +201,7 @@ fn input_that_shows_nothing_is_exit_2() {
         ("[mysqld]", "cib-lint: cib.xml is not a file that"),
         ("", "cib-lint: cib.xml "),
     ] {
-        let (code, stdout, stderr) = said(content, &["fencing", "cib.xml"]);
+        let (code, stdout, stderr) = run_on_cib(content, &["fencing", "cib.xml"]);
         assert_eq!((code, &*stdout), (2, ""), "{content}");
         assert!(stderr.starts_with(complaint), "{content}: {stderr}");
         assert_eq!(stderr.lines().count(), 1, "{stderr}");
@@ -207,17 +213,17 @@ fn input_that_shows_nothing_is_exit_2() {
         &["fencing", "--live", "cib.xml"],
         &["fencing", "--format", "png", "cib.xml"],
     ] {
-        let (code, stdout, stderr) = said(&covered(), args);
+        let (code, stdout, stderr) = run_on_cib(&fully_fenced_cib(), args);
         assert_eq!((code, &*stdout), (2, ""), "{args:?}");
         assert!(!stderr.is_empty());
     }
 }
 
 #[test]
-fn standard_input_is_a_file_too_and_the_command_wins_over_a_file() {
+fn reads_stdin_and_prefers_subcommand_over_file() {
     let folder = TempDir::new().unwrap();
     fs::write(folder.path().join("fencing"), "<resources/>").unwrap();
-    let (code, stdout, _) = run(folder.path(), &["fencing", "-"], &covered());
+    let (code, stdout, _) = run(folder.path(), &["fencing", "-"], &fully_fenced_cib());
     assert_eq!(code, 0);
     assert!(stdout.contains("2 of 2 nodes can be fenced"), "{stdout}");
     let (code, ..) = run(folder.path(), &["./fencing"], "");
@@ -225,10 +231,10 @@ fn standard_input_is_a_file_too_and_the_command_wins_over_a_file() {
 }
 
 #[test]
-fn colour_only_repeats_what_is_said() {
+fn color_adds_no_information() {
     let gap = cib(&["n1", "n2"], &libvirt("f1", "n1", "hv1"), "");
-    let plain = said(&gap, &["fencing", "cib.xml"]).1;
-    let coloured = said(&gap, &["fencing", "--color", "always", "cib.xml"]).1;
+    let plain = run_on_cib(&gap, &["fencing", "cib.xml"]).1;
+    let coloured = run_on_cib(&gap, &["fencing", "--color", "always", "cib.xml"]).1;
     assert!(!plain.contains('\u{1b}'));
     assert!(coloured.contains("\u{1b}[1m\u{1b}[97m\u{1b}[41mCANNOT BE FENCED\u{1b}[0m"));
     let mut stripped = String::new();
@@ -240,10 +246,10 @@ fn colour_only_repeats_what_is_said() {
 }
 
 #[test]
-fn corosync_conf_says_who_keeps_quorum() {
+fn corosync_conf_determines_quorum_after_split() {
     let folder = TempDir::new().unwrap();
-    fs::write(folder.path().join("cib.xml"), covered()).unwrap();
-    for (quorum, says) in [
+    fs::write(folder.path().join("cib.xml"), fully_fenced_cib()).unwrap();
+    for (quorum, shown_text) in [
         ("two_node: 1", "n1 and n2 fence each other"),
         ("", "corosync.conf gives quorum to neither partition"),
         (
@@ -259,7 +265,7 @@ fn corosync_conf_says_who_keeps_quorum() {
         fs::write(folder.path().join("corosync.conf"), conf).unwrap();
         let (code, stdout, _) = run(folder.path(), &["fencing", "corosync.conf", "cib.xml"], "");
         assert_eq!(code, 0);
-        assert!(stdout.contains(says), "{quorum}: {stdout}");
+        assert!(stdout.contains(shown_text), "{quorum}: {stdout}");
         let (_, directory, _) = run(folder.path(), &["fencing", "."], "");
         assert_eq!(directory, stdout);
     }
@@ -268,7 +274,7 @@ fn corosync_conf_says_who_keeps_quorum() {
 }
 
 #[test]
-fn a_picture_counts_all_nodes_that_can_run_a_device() {
+fn svg_counts_nodes_that_can_run_device() {
     let nodes = ["n1", "n2", "n3", "n4", "n5", "n6"];
     for (hosts, banned, words) in [
         ("n1 n2", "n1", "runs on 5 of 6 nodes"),
@@ -280,16 +286,16 @@ fn a_picture_counts_all_nodes_that_can_run_a_device() {
             r#"<constraints><rsc_location id="l" rsc="f" node="{banned}" score="-INFINITY"/></constraints>"#
         );
         let text = cib(&nodes, &libvirt("f", hosts, "hv"), &ban);
-        let (_, stdout, _) = said(&text, &["fencing", "--format", "svg", "cib.xml"]);
+        let (_, stdout, _) = run_on_cib(&text, &["fencing", "--format", "svg", "cib.xml"]);
         assert!(stdout.contains(words), "{hosts}, {banned}: {stdout}");
         assert_eq!(stdout, cib_lint::fencing::svg(&report(&text)));
     }
 }
 
 #[test]
-fn sbd_without_host_list_fences_on_a_condition() {
+fn sbd_without_host_list_fences_conditionally() {
     let sbd = crate::fencing::device("sbd", "external/sbd", &[("pcmk_delay_max", "30")]);
-    let (code, stdout, _) = said(&cib(&["n1", "n2"], &sbd, ""), &["fencing", "cib.xml"]);
+    let (code, stdout, _) = run_on_cib(&cib(&["n1", "n2"], &sbd, ""), &["fencing", "cib.xml"]);
     assert_eq!(code, 0);
     assert!(
         stdout.contains("can be fenced, if it runs SBD and has a slot on the disk of sbd"),
@@ -310,7 +316,7 @@ fn sbd_without_host_list_fences_on_a_condition() {
 }
 
 #[test]
-fn shows_findings_of_the_lint_about_devices() {
+fn shows_lint_findings_about_devices() {
     let cycle = [
         ("ip", "bmc1"),
         ("pcmk_host_list", "n1"),
@@ -322,7 +328,7 @@ fn shows_findings_of_the_lint_about_devices() {
             "fence_scsi",
             &[("devices", "/dev/sdb"), ("pcmk_host_list", "n2")],
         );
-    let (_, stdout, _) = said(&cib(&["n1", "n2"], &devices, ""), &["fencing", "cib.xml"]);
+    let (_, stdout, _) = run_on_cib(&cib(&["n1", "n2"], &devices, ""), &["fencing", "cib.xml"]);
     for rule in ["(fence-method-cycle)", "(fence-device-never-unfences)"] {
         assert_eq!(stdout.matches(rule).count(), 1, "{stdout}");
     }
@@ -358,7 +364,7 @@ fn narrow_table_keeps_names_whole() {
 }
 
 #[test]
-fn kdump_level_does_not_replace_a_second_way() {
+fn kdump_level_is_not_a_fallback() {
     let devices = crate::fencing::device("kdump", "fence_kdump", &[("pcmk_host_list", "n1")])
         + &crate::fencing::device(
             "ipmi",
@@ -377,7 +383,7 @@ fn kdump_level_does_not_replace_a_second_way() {
             .any(|it| it.kind == "only-onboard")
     );
     assert!(
-        said(&text, &["cib.xml"])
+        run_on_cib(&text, &["cib.xml"])
             .1
             .contains("fenced-by-own-board-only")
     );

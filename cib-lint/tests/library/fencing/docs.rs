@@ -1,4 +1,4 @@
-//! The sample and the picture in `docs/` are what the command prints. `UPDATE=1` writes them.
+//! Checks that the sample and the diagram in `docs/` match the command's output. `UPDATE=1` rewrites them.
 
 use std::fs;
 use std::path::PathBuf;
@@ -11,7 +11,7 @@ fn workspace() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("..")
 }
 
-fn printed(format: &str) -> String {
+fn example_output(format: &str) -> String {
     let output = Command::new(env!("CARGO_BIN_EXE_cib-lint"))
         .args(["fencing", "--format", format, "docs/fencing-example.xml"])
         .current_dir(workspace())
@@ -27,12 +27,12 @@ fn is_update() -> bool {
 }
 
 #[test]
-fn the_sample_is_what_the_command_prints() {
+fn manual_sample_is_up_to_date() {
     let path = workspace().join("docs/fencing.md");
     let page = fs::read_to_string(&path).unwrap();
     let (before, rest) = page.split_once(START).unwrap();
     let (sample, after) = rest.split_once(END).unwrap();
-    let printed = printed("table");
+    let printed = example_output("table");
     if is_update() {
         fs::write(path, [before, START, &printed, END, after].concat()).unwrap();
     } else {
@@ -41,9 +41,9 @@ fn the_sample_is_what_the_command_prints() {
 }
 
 #[test]
-fn the_picture_is_what_the_command_prints() {
+fn manual_diagram_is_up_to_date() {
     let path = workspace().join("docs/fencing-example.svg");
-    let printed = printed("svg");
+    let printed = example_output("svg");
     if is_update() {
         fs::write(path, printed).unwrap();
     } else {

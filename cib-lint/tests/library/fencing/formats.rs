@@ -1,4 +1,4 @@
-//! What every format keeps to.
+//! Invariants of every fencing output format.
 
 use cib_lint::fencing::{self, FencingReport};
 use cib_model::{SourceFile, parse};
@@ -9,8 +9,8 @@ use serde_json::Value;
 
 use crate::fencing::{cib, device, libvirt, report};
 
-/// Every format of a report, with its name.
-fn all(report: &FencingReport) -> [(&'static str, String); 5] {
+/// Renders a report in every format, and returns each with the format's name.
+fn render_all(report: &FencingReport) -> [(&'static str, String); 5] {
     let text = |bytes| String::from_utf8(bytes).unwrap();
     let (mut table, mut json) = (Vec::new(), Vec::new());
     fencing::table(report, true, 100, &mut table).unwrap();
@@ -24,8 +24,8 @@ fn all(report: &FencingReport) -> [(&'static str, String); 5] {
     ]
 }
 
-/// Names with whatever some format might take for something else.
-const NASTY: [&str; 8] = [
+/// Names with characters that are special in at least one format.
+const HOSTILE_NAMES: [&str; 8] = [
     r"a&quot;b\&quot; -&gt; c [label=&quot;x&quot;]",
     r"back\slash\n\",
     "&lt;/text&gt;&lt;script&gt;alert(1)&lt;/script&gt;",
@@ -36,9 +36,9 @@ const NASTY: [&str; 8] = [
     "end\ngraph",
 ];
 
-fn nasty() -> FencingReport {
+fn report_with_hostile_names() -> FencingReport {
     let mut devices = String::new();
-    for (at, name) in NASTY.iter().enumerate() {
+    for (at, name) in HOSTILE_NAMES.iter().enumerate() {
         let escaped = format!("f{at} {name}");
         devices += &device(
             &escaped,
@@ -46,35 +46,38 @@ fn nasty() -> FencingReport {
             &[("ip", name), ("pcmk_host_check", "none")],
         );
     }
-    report(&cib(&NASTY, &devices, ""))
+    report(&cib(&HOSTILE_NAMES, &devices, ""))
 }
 
 #[test]
-fn the_picture_is_well_formed_whatever_the_names() {
-    let report = nasty();
+fn svg_is_well_formed_with_any_names() {
+    let report = report_with_hostile_names();
     let svg = fencing::svg(&report);
     let source = SourceFile::new("picture.svg", svg.as_str());
     assert_eq!(source.slice(parse(&source).unwrap().root_tag), "svg");
     assert!(!svg.contains("<script"));
-    // Nothing is fetched from anywhere.
+    // The SVG loads no external resources.
     for word in ["href", "url(", "@import", "<image", "<foreignObject"] {
         assert!(!svg.contains(word), "{word}");
     }
 }
 
 #[test]
-fn no_format_writes_what_a_terminal_would_obey() {
+fn no_format_emits_terminal_control_characters() {
     let coloured = |c: char| c == '\u{1b}';
     let name = "a\u{85}b\u{202e}";
     let only = device(name, "external/ssh", &[("hostlist", "n1")]);
     let weak = report(&cib(&["n1", "n2"], &only, ""));
     assert!(weak.nodes[0].weaknesses[0].text.contains(name));
-    for (format, text) in all(&nasty()).into_iter().chain(all(&weak)) {
+    for (format, text) in render_all(&report_with_hostile_names())
+        .into_iter()
+        .chain(render_all(&weak))
+    {
         let obeyed = |c: &char| !cib_model::text::is_printable(*c) && *c != '\n';
         let found: Vec<char> = text.chars().filter(obeyed).collect();
         let found = found.into_iter().filter(|c| match format {
             "table" => !coloured(*c),
-            // For programs a name is what it is.
+            // JSON keeps names unchanged, and escapes only ASCII control characters.
             "json" => c.is_ascii_control(),
             _ => true,
         });
@@ -83,11 +86,11 @@ fn no_format_writes_what_a_terminal_would_obey() {
 }
 
 #[test]
-fn graphviz_takes_whatever_the_names_are() {
+fn graphviz_accepts_any_names() {
     if !require("the graph for Graphviz", &[Tool::Dot]) {
         return;
     }
-    let mut reports = vec![nasty()];
+    let mut reports = vec![report_with_hostile_names()];
     reports.push(report(&cib(&["n1"], "", "")));
     for report in reports {
         let ran = Invocation::new("dot")
@@ -98,15 +101,18 @@ fn graphviz_takes_whatever_the_names_are() {
         assert_eq!((ran.code, &*ran.stderr), (0, ""));
         let boxes = ran.stdout.matches("class=\"node\"").count();
         let devices = report.nodes.first().unwrap().ways.first();
-        // As many boxes as there are nodes, devices and endpoints.
+        // There is one box for each node, device and endpoint.
         let devices = devices.map_or(0, |way| way.devices.len());
         assert_eq!(boxes, report.nodes.len() + 2 * devices);
     }
 }
 
 #[test]
-fn a_label_of_mermaid_ends_where_it_should() {
-    for line in fencing::mermaid(&nasty()).lines().skip(1) {
+fn mermaid_labels_have_balanced_quotes() {
+    for line in fencing::mermaid(&report_with_hostile_names())
+        .lines()
+        .skip(1)
+    {
         assert!(matches!(line.matches('"').count(), 0 | 2), "{line}");
     }
 }
@@ -127,14 +133,14 @@ fn no_format_shows_a_password() {
             ("pcmk_host_list", "n1"),
         ],
     );
-    for (format, text) in all(&report(&cib(&["n1", "n2"], &devices, ""))) {
+    for (format, text) in render_all(&report(&cib(&["n1", "n2"], &devices, ""))) {
         assert!(!text.contains("hunter2"), "{format}: {text}");
         assert!(text.contains("hv1.example.com"), "{format}: {text}");
     }
 }
 
 #[test]
-fn the_report_for_programs_is_as_its_schema_says() {
+fn json_matches_schema() {
     let schema: Value =
         serde_json::from_str(include_str!("../../../../docs/fencing-v1.schema.json")).unwrap();
     let validator = jsonschema::validator_for(&schema).unwrap();
@@ -142,10 +148,10 @@ fn the_report_for_programs_is_as_its_schema_says() {
     let split = libvirt("f1", "n1", "hv") + &libvirt("f2", "n2", "hv");
     for report in [
         report(example),
-        nasty(),
+        report_with_hostile_names(),
         report(&cib(&["n1", "n2"], &split, "")),
     ] {
-        let [_, (_, json), ..] = all(&report);
+        let [_, (_, json), ..] = render_all(&report);
         let json: Value = serde_json::from_str(&json).unwrap();
         let errors: Vec<String> = validator
             .iter_errors(&json)
@@ -157,20 +163,20 @@ fn the_report_for_programs_is_as_its_schema_says() {
 }
 
 #[test]
-fn the_same_report_has_the_same_bytes() {
+fn output_is_deterministic() {
     let example = include_str!("../../../../docs/fencing-example.xml");
-    assert_eq!(all(&report(example)), all(&report(example)));
+    assert_eq!(render_all(&report(example)), render_all(&report(example)));
 }
 
 #[test]
-fn a_document_with_names_of_any_length_is_shown_in_a_page() {
+fn long_names_do_not_inflate_output() {
     let long = "n".repeat(100_000);
     let devices = device(
         &long,
         "fence_apc",
         &[("ip", &long), ("pcmk_host_list", &long)],
     );
-    for (format, text) in all(&report(&cib(&[&long, "n2", "n3"], &devices, ""))) {
+    for (format, text) in render_all(&report(&cib(&[&long, "n2", "n3"], &devices, ""))) {
         assert!(
             format == "json" || text.len() < 20_000,
             "{format}: {}",

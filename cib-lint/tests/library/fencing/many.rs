@@ -1,4 +1,4 @@
-//! A cluster of 32 nodes.
+//! Fencing reports for large clusters.
 
 use cib_lint::Linter;
 use cib_lint::fencing::{self, FencingReport};
@@ -6,8 +6,8 @@ use cib_model::SourceFile;
 
 use crate::fencing::{cib, libvirt, report};
 
-/// 32 nodes on three hypervisors, each with a device of its own but one.
-fn many() -> FencingReport {
+/// Returns the report for 32 nodes on three hypervisors. All nodes but one have their own device.
+fn report_for_32_nodes() -> FencingReport {
     let names: Vec<String> = (1..=32).map(|at| format!("node{at:02}")).collect();
     let covered = names.iter().enumerate().filter(|(at, _)| *at != 20);
     let devices = covered.map(|(at, name)| {
@@ -20,9 +20,9 @@ fn many() -> FencingReport {
 }
 
 #[test]
-fn the_table_has_a_line_a_node_and_fits_into_100_columns() {
+fn table_has_one_line_per_node_within_100_columns() {
     let mut out = Vec::new();
-    fencing::table(&many(), false, 100, &mut out).unwrap();
+    fencing::table(&report_for_32_nodes(), false, 100, &mut out).unwrap();
     let table = String::from_utf8(out).unwrap();
     let nodes: Vec<&str> = table
         .lines()
@@ -48,10 +48,10 @@ fn the_table_has_a_line_a_node_and_fits_into_100_columns() {
 }
 
 #[test]
-fn a_narrow_terminal_has_no_line_that_is_too_long() {
+fn table_fits_narrow_terminal() {
     for width in [72, 80, 90] {
         let mut out = Vec::new();
-        fencing::table(&many(), false, width, &mut out).unwrap();
+        fencing::table(&report_for_32_nodes(), false, width, &mut out).unwrap();
         let table = String::from_utf8(out).unwrap();
         let longest = table
             .lines()
@@ -63,8 +63,8 @@ fn a_narrow_terminal_has_no_line_that_is_too_long() {
 }
 
 #[test]
-fn the_picture_has_everything_once_and_the_gap_on_top() {
-    let svg = fencing::svg(&many());
+fn svg_shows_each_node_once_with_gap_first() {
+    let svg = fencing::svg(&report_for_32_nodes());
     for at in 1..=32 {
         let shown = svg.matches(&format!(">node{at:02}<")).count();
         assert_eq!(shown, 1, "node{at:02}");
@@ -81,15 +81,15 @@ fn the_picture_has_everything_once_and_the_gap_on_top() {
 }
 
 #[test]
-fn the_time_for_a_thousand_nodes_grows_with_their_number_alone() {
+fn lint_time_is_linear_in_node_count() {
     cib_tests::growth::assert_follows_size(3_000, |size| {
-        let source = fenced_one_by_one(size);
+        let source = cib_with_device_per_node(size);
         assert!(Linter::default().lint(&source).worst().is_some());
     });
 }
 
-/// So many nodes, each with a device and a level of its own.
-fn fenced_one_by_one(size: usize) -> SourceFile {
+/// Returns a CIB with `size` nodes, each with its own device and fencing level.
+fn cib_with_device_per_node(size: usize) -> SourceFile {
     let nodes: Vec<String> = (0..size).map(|at| format!("node{at}")).collect();
     let devices: String = nodes
         .iter()

@@ -1,4 +1,4 @@
-//! The report in a real browser, which says whether it accepts the styles and the script.
+//! Opens the report in a real browser to check its content security policy.
 
 use std::fs;
 use std::os::unix::fs::MetadataExt as _;
@@ -10,17 +10,17 @@ use tempfile::TempDir;
 
 use super::{cluster, report};
 
-/// How Chromium says that a page may not do something.
+/// The text in Chromium's log when it blocks content.
 const REFUSAL: &str = "Content Security Policy";
 
-/// Opens a page at a place. What it has become is on stdout, what the browser says of it on stderr.
+/// Opens a page at an anchor. The resulting DOM is on stdout, and the browser's log on stderr.
 fn open(page: &str, place: &str) -> Ran {
     let folder = TempDir::new().unwrap();
     let path = folder.path().join("report.html");
     fs::write(&path, page).unwrap();
     let is_root = fs::metadata("/proc/self").unwrap().uid() == 0;
     Invocation::new("chromium")
-        // Root has no sandbox.
+        // Chromium's sandbox does not work as root.
         .args(is_root.then_some("--no-sandbox"))
         .args([
             "--headless",
@@ -43,7 +43,7 @@ fn open(page: &str, place: &str) -> Ran {
 }
 
 #[test]
-fn a_browser_accepts_the_styles_and_the_script_and_nothing_else() {
+fn browser_allows_only_own_styles_and_script() {
     if !require("the report in a browser", &[Tool::Chromium]) {
         return;
     }
@@ -53,7 +53,7 @@ fn a_browser_accepts_the_styles_and_the_script_and_nothing_else() {
     assert!(page.contains("<details class=\"folded\"><summary>"));
     let ran = open(&page, place);
     assert!(!ran.stderr.contains(REFUSAL), "{}", ran.stderr);
-    // The script has run: the filters are there, and the place is no longer folded.
+    // The script has run: the filters are visible, and the linked line is unfolded.
     assert!(!ran.stdout.contains("hidden=\"\""), "{}", ran.stdout);
     assert!(
         ran.stdout

@@ -1,19 +1,19 @@
-//! Secrets in the language of crmsh, whole and damaged.
+//! Secrets in intact and damaged crmsh configurations.
 
 use cib_model::SourceFile;
 use cib_model::secrets::masked_text;
 
-use super::keeps;
+use super::assert_no_leak;
 use super::marked::{SECRET, names};
 
-/// A configuration in which a pair with each name of a secret stands in each kind of set.
-fn everywhere(pair: &dyn Fn(&str) -> String) -> String {
+/// Returns a crm configuration with secret pairs in each kind of set, covering every secret name.
+fn config_with_pairs(pair: &dyn Fn(&str) -> String) -> String {
     let mut names = names();
-    // Here a blank ends a name.
+    // In crm syntax, whitespace ends a name.
     names.retain(|name| !name.contains(char::is_whitespace));
     let mut count = 0;
     let mut pairs = |keyword: &str| {
-        // All places together have every name.
+        // All sets together cover every name.
         let own = names.iter().skip(count).step_by(5);
         count += 1;
         let pairs: Vec<_> = own.map(|name| pair(name)).collect();
@@ -30,12 +30,12 @@ fn everywhere(pair: &dyn Fn(&str) -> String) -> String {
     )
 }
 
-fn keeps_text(title: &str, text: &str) {
-    keeps(title, &[("cluster.crm", text)]);
+fn assert_no_leak_in_text(title: &str, text: &str) {
+    assert_no_leak(title, &[("cluster.crm", text)]);
 }
 
 #[test]
-fn pairs_in_the_language_of_crm() {
+fn redacts_pairs_in_crm_syntax() {
     for (title, pair) in [
         ("bare", "NAME=SECRET"),
         ("quoted", "NAME=\"SECRET\""),
@@ -47,12 +47,12 @@ fn pairs_in_the_language_of_crm() {
         ("twice", "NAME=SECRET NAME=SECRET2"),
     ] {
         let pair = |name: &str| pair.replace("SECRET", SECRET).replace("NAME", name);
-        keeps_text(title, &everywhere(&pair));
+        assert_no_leak_in_text(title, &config_with_pairs(&pair));
     }
 }
 
-/// Lines as a terminal of 80 columns breaks them.
-fn narrow(text: &str) -> String {
+/// Wraps lines the way a terminal with 80 columns does.
+fn wrap_at_80_columns(text: &str) -> String {
     let mut narrow = String::new();
     for line in text.lines() {
         let line: Vec<char> = line.replace('\t', "        ").chars().collect();
@@ -65,8 +65,8 @@ fn narrow(text: &str) -> String {
 }
 
 #[test]
-fn damaged_texts_of_crm() {
-    let text = everywhere(&|name| format!("{name}=\"{SECRET}\""));
+fn redacts_damaged_crm_text() {
+    let text = config_with_pairs(&|name| format!("{name}=\"{SECRET}\""));
     let marked = format!("> {}", text.trim_end().replace('\n', "\n> "));
     for (title, damaged) in [
         ("no backslashes", text.replace(" \\\n", "\n")),
@@ -75,7 +75,7 @@ fn damaged_texts_of_crm() {
         ("a ticket", format!("Hi,\n\n{{code}}{text}{{code}}\n")),
         ("colours", text.replace('=', "=\u{1b}[36m")),
         ("lost colours", text.replace('=', "=[36m")),
-        ("a narrow terminal", narrow(&text)),
+        ("a narrow terminal", wrap_at_80_columns(&text)),
         ("an old Mac", text.replace('\n', "\r")),
         ("HTML", text.replace('"', "&quot;")),
         (
@@ -96,7 +96,7 @@ fn damaged_texts_of_crm() {
             format!("{text}xml <nvpair id=\"a\" name=\"passwd\" value=\"{SECRET}\n"),
         ),
     ] {
-        keeps_text(title, &damaged);
+        assert_no_leak_in_text(title, &damaged);
     }
 }
 

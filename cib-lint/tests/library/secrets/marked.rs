@@ -1,13 +1,13 @@
-//! A secret that can be found in any text, and the names that it may have. The tests of cib-gen have this file, too.
+//! A marker secret that is easy to search for, and parameter names for it. The tests of cib-gen also include this file.
 
 use cib_model::facts;
 
-/// What must not come out, whole or in parts.
+/// The secret that must not appear in any output, whole or in part.
 pub(crate) const SECRET: &str = "Sw0rdF1shM4ck3rel";
-/// Every part of it that nothing else contains.
+/// Substrings of [`SECRET`] that occur nowhere else.
 const PARTS: [&str; 4] = ["Sw0r", "dF1s", "hM4c", "k3re"];
 
-/// The words of the table in `facts/secrets.toml` under that name.
+/// Returns the entries of the named list in `facts/secrets.toml`.
 fn words(list: &str) -> Vec<String> {
     let table = include_str!("../../../../cib-model/facts/secrets.toml");
     let start = format!("{list} = [");
@@ -16,7 +16,7 @@ fn words(list: &str) -> Vec<String> {
     words.map(str::to_owned).collect()
 }
 
-/// Names of secrets: those of the table, and such that contain them, also misspelt.
+/// Returns parameter names for secrets: those in the table, names that contain them, and misspellings.
 pub(crate) fn names() -> Vec<String> {
     let parts = [words("contains"), words("words"), words("ends")].concat();
     assert!(parts.len() > 10, "{parts:?}");
@@ -46,7 +46,7 @@ pub(crate) fn names() -> Vec<String> {
     names
 }
 
-/// Fails where a text shows the secret, or a part of it.
+/// Asserts that a text contains no part of the secret.
 #[track_caller]
 pub(crate) fn assert_hidden(title: &str, text: &str) {
     for part in PARTS {

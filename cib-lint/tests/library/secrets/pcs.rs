@@ -1,13 +1,13 @@
-//! Secrets in the output of pcs and in its commands.
+//! Secrets in pcs output and pcs commands.
 
-use super::keeps;
+use super::assert_no_leak;
 use super::marked::{SECRET, names};
 
-fn keeps_text(title: &str, text: &str) {
-    keeps(title, &[("cluster.txt", text)]);
+fn assert_no_leak_in_text(title: &str, text: &str) {
+    assert_no_leak(title, &[("cluster.txt", text)]);
 }
 
-/// A fifth of the names that may stand before `=`: all places together have every name.
+/// Formats pairs for one fifth of the names that are valid before `=`. The five parts together cover every name.
 fn pairs(pair: &str, place: usize, between: &str) -> String {
     let names = names().into_iter().skip(place).step_by(5);
     let names = names.filter(|name| !name.contains(|c: char| c.is_whitespace() || c == '='));
@@ -16,7 +16,7 @@ fn pairs(pair: &str, place: usize, between: &str) -> String {
 }
 
 #[test]
-fn pairs_in_the_output_of_pcs() {
+fn redacts_pairs_in_pcs_output_and_commands() {
     for pair in [
         "NAME=SECRET",
         "NAME=\"SECRET and SECRET\"",
@@ -27,19 +27,19 @@ fn pairs_in_the_output_of_pcs() {
             .join("\n      ");
         let one = [2, 3].map(|place| pairs(pair, place, " ")).join(" ");
         let command = pairs(pair, 4, " ");
-        keeps_text(
+        assert_no_leak_in_text(
             pair,
             &format!(
                 "Stonith Devices:\n  Resource: f (class=stonith type=fence_ipmilan)\n    Attributes: f-ia\n      {lines}\n"
             ),
         );
-        keeps_text(
+        assert_no_leak_in_text(
             pair,
             &format!(
                 "Stonith Devices:\n Resource: f (class=stonith type=fence_ipmilan)\n  Attributes: {one}\n"
             ),
         );
-        keeps_text(
+        assert_no_leak_in_text(
             pair,
             &format!("pcs stonith create f fence_ipmilan {command} op monitor interval=60s\n"),
         );
@@ -47,20 +47,20 @@ fn pairs_in_the_output_of_pcs() {
 }
 
 #[test]
-fn a_secret_that_a_terminal_has_broken() {
+fn redacts_secret_wrapped_by_terminal() {
     let half = SECRET.len() / 2;
     let (start, end) = SECRET.split_at(half);
     let text = format!(
         "Stonith Devices:\n  Resource: f (class=stonith type=fence_ipmilan)\n    Attributes: f-ia\n      passwd=x{start}\n          {end}{SECRET}\n      ipp=1\n"
     );
-    keeps_text("broken", &text);
+    assert_no_leak_in_text("broken", &text);
 }
 
 #[test]
-fn a_secret_in_json() {
+fn redacts_secret_in_pcs_json() {
     let text = format!(
         "{{\"primitives\": [{{\"id\": \"f\", \"agent_name\": {{\"standard\": \"stonith\", \"type\": \"fence_ipmilan\"}},\n\
          \"instance_attributes\": [{{\"id\": \"a\", \"nvpairs\": [\n{{\"id\": \"b\",\n\"name\": \"passwd\",\n\"value\": \"{SECRET}\"}},\n{{\"name\": \"x\", \"value\": \"1\"}}]}}]}}]}}\n"
     );
-    keeps_text("JSON", &text);
+    assert_no_leak_in_text("JSON", &text);
 }

@@ -1,4 +1,4 @@
-//! Whatever a secret is called, wherever it is and however it is written: no format shows it.
+//! Property tests: no format shows a secret, whatever its name, position or quoting.
 
 use cib_lint::fencing::{self, FencingReport};
 use cib_lint::render::{self, TerminalOptions};
@@ -12,7 +12,7 @@ use proptest::test_runner::{RngAlgorithm, TestRng, TestRunner};
 
 use crate::secrets::marked::{SECRET, assert_hidden, names};
 
-/// A configuration with something of everything that rules quote.
+/// A CIB with one of everything that rules quote in their messages.
 const CIB: &str = r#"<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.1" admin_epoch="0" epoch="1" num_updates="0">
 <configuration>
 <crm_config><cluster_property_set id="o">
@@ -72,8 +72,8 @@ quorum {
 }
 ";
 
-/// The secret as somebody may have written it.
-fn written() -> impl Strategy<Value = String> {
+/// Generates the secret with various escapes and surrounding characters.
+fn secret_variant() -> impl Strategy<Value = String> {
     let forms = [
         "SECRET",
         "a&amp;SECRET",
@@ -87,8 +87,8 @@ fn written() -> impl Strategy<Value = String> {
     select(forms.to_vec()).prop_map(|form| form.replace("SECRET", SECRET))
 }
 
-/// A value that is no secret by its name, but has one in it.
-fn carrier() -> impl Strategy<Value = String> {
+/// Generates a value that embeds a secret, such as a URI or a command line.
+fn value_embedding_secret() -> impl Strategy<Value = String> {
     let forms = [
         "lxc+tls://root:SECRET@hv/",
         "n1:lxc+tls://root:SECRET@hv/",
@@ -102,8 +102,8 @@ fn carrier() -> impl Strategy<Value = String> {
     select(forms.to_vec()).prop_map(|form| form.replace("SECRET", SECRET))
 }
 
-/// A text in which the value at one of the places is another one.
-fn replaced(text: &str, (before, behind): (&str, &str), at: Index, value: &str) -> String {
+/// Replaces one of the values between the delimiters `before` and `behind`, chosen by `at`.
+fn replace_value(text: &str, (before, behind): (&str, &str), at: Index, value: &str) -> String {
     let places: Vec<_> = text.match_indices(before).collect();
     let (start, _) = places[at.index(places.len())];
     let start = start + before.len();
@@ -114,18 +114,19 @@ fn replaced(text: &str, (before, behind): (&str, &str), at: Index, value: &str) 
 }
 
 fn cib() -> impl Strategy<Value = String> {
-    let named = (select(names()), written(), any::<Index>()).prop_map(|(name, value, at)| {
-        let text = replaced(
-            CIB,
-            (" name=\"", "/>"),
-            at,
-            &format!("{name}\" value=\"{value}\""),
-        );
-        assert!(text.contains(SECRET));
-        text
-    });
-    let carried = (carrier(), any::<Index>());
-    let carried = carried.prop_map(|(value, at)| replaced(CIB, ("=\"", "\""), at, &value));
+    let named =
+        (select(names()), secret_variant(), any::<Index>()).prop_map(|(name, value, at)| {
+            let text = replace_value(
+                CIB,
+                (" name=\"", "/>"),
+                at,
+                &format!("{name}\" value=\"{value}\""),
+            );
+            assert!(text.contains(SECRET));
+            text
+        });
+    let carried = (value_embedding_secret(), any::<Index>());
+    let carried = carried.prop_map(|(value, at)| replace_value(CIB, ("=\"", "\""), at, &value));
     prop_oneof![named, carried]
 }
 
@@ -133,11 +134,11 @@ fn corosync() -> impl Strategy<Value = String> {
     let lines = ["key: ", "key ", "Key: ", "KEY=", "kye: ", "#key: ", "key\t"];
     let named = (select(lines.to_vec()), any::<Index>()).prop_map(|(name, at)| {
         let line = format!("\n  {name}{SECRET}\n");
-        replaced(COROSYNC, ("\n", ""), at, &line)
+        replace_value(COROSYNC, ("\n", ""), at, &line)
     });
     let uri = any::<Index>().prop_map(|at| {
         let uri = format!("https://root:{SECRET}@host/");
-        replaced(COROSYNC, (": ", "\n"), at, &uri)
+        replace_value(COROSYNC, (": ", "\n"), at, &uri)
     });
     prop_oneof![named, uri]
 }
@@ -200,8 +201,8 @@ fn script() -> impl Strategy<Value = String> {
     )
 }
 
-/// All that is said of these files.
-fn outputs(sources: &[SourceFile]) -> Vec<(&'static str, String)> {
+/// Renders these files in every output format.
+fn render_all(sources: &[SourceFile]) -> Vec<(&'static str, String)> {
     let linter = Linter::new(Config::default());
     let review = linter.review(sources);
     let report = &review.report;
@@ -238,8 +239,8 @@ fn outputs(sources: &[SourceFile]) -> Vec<(&'static str, String)> {
     texts
 }
 
-/// The same secrets in every run.
-fn check(cases: u32, texts: impl Strategy<Value = [String; 2]>, with_diff: bool) {
+/// Asserts that no output shows the secret. The random inputs are the same in every run.
+fn assert_never_leaks(cases: u32, texts: impl Strategy<Value = [String; 2]>, with_diff: bool) {
     let config = ProptestConfig {
         cases,
         failure_persistence: None,
@@ -252,15 +253,15 @@ fn check(cases: u32, texts: impl Strategy<Value = [String; 2]>, with_diff: bool)
             SourceFile::new("cib.xml", cib),
             SourceFile::new("corosync.conf", conf),
         ];
-        let mut said = outputs(&sources);
+        let mut rendered = render_all(&sources);
         if with_diff {
             let fixed = Linter::new(Config::default()).fix(&sources[0], Safety::Unsafe);
             let titles = fixed.applied.iter().map(|it| it.title.as_str());
-            said.push(("titles", titles.collect()));
+            rendered.push(("titles", titles.collect()));
             let difference = diff::unified(&sources[0], &fixed.source, false);
-            said.push(("diff", difference));
+            rendered.push(("diff", difference));
         }
-        for (format, text) in said {
+        for (format, text) in rendered {
             assert_hidden(format, &text);
         }
         Ok(())
@@ -270,8 +271,8 @@ fn check(cases: u32, texts: impl Strategy<Value = [String; 2]>, with_diff: bool)
 }
 
 #[test]
-fn no_format_shows_a_secret_wherever_it_is() {
-    check(
+fn no_format_leaks_secret_from_any_position() {
+    assert_never_leaks(
         80,
         (cib(), corosync()).prop_map(|(cib, conf)| [cib, conf]),
         false,
@@ -279,8 +280,8 @@ fn no_format_shows_a_secret_wherever_it_is() {
 }
 
 #[test]
-fn no_format_shows_a_secret_of_a_script() {
-    check(
+fn no_format_leaks_secret_from_a_script() {
+    assert_never_leaks(
         200,
         script().prop_map(|script| [script, COROSYNC.to_owned()]),
         false,
@@ -288,6 +289,6 @@ fn no_format_shows_a_secret_of_a_script() {
 }
 
 #[test]
-fn no_difference_shows_a_secret() {
-    check(25, cib().prop_map(|cib| [cib, COROSYNC.to_owned()]), true);
+fn diff_never_leaks_secret() {
+    assert_never_leaks(25, cib().prop_map(|cib| [cib, COROSYNC.to_owned()]), true);
 }
