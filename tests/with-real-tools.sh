@@ -1,14 +1,14 @@
 #!/usr/bin/env bash
-# Runs all tests, with the real tools that they ask.
+# Runs all tests, including those that need real tools.
 #
 #   tests/with-real-tools.sh [ARGUMENT OF cargo test]...
 #
-# As root on Debian, installs what is missing first, and then a tool that is missing all the same is a failure. Else
-# says what is missing and goes on without it. The last lines say what was not checked.
+# As root on Debian, first installs missing packages, and then treats any tool that is still missing as a failure.
+# Otherwise, reports the missing tools and continues without them. The last lines list what was not checked.
 set -euo pipefail
 exec </dev/null
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.."
-# For Debian's ordinary users, whose PATH lacks the first two, and for rustup in a shell that has not read its profile.
+# Ordinary Debian users lack the sbin folders, and a shell that has not read its profile lacks rustup's folder.
 PATH=$PATH:/usr/sbin:/sbin:${CARGO_HOME:-${HOME:-/root}/.cargo}/bin
 
 packages=(pacemaker pacemaker-cli-utils corosync cluster-glue resource-agents
@@ -28,7 +28,7 @@ trap clean_up EXIT
 
 say() { printf '%s: %s\n' "${0##*/}" "$*" >&2; }
 
-# Prints the programs that are not there.
+# Prints the missing programs.
 missing() {
     local program
     for program in pacemakerd crm_verify corosync stonith libvirtd virsh crm pcs fence_virsh fence_xvm fence_virtd xmllint \
@@ -40,7 +40,7 @@ missing() {
     [[ -e /usr/lib/ocf/resource.d/heartbeat/pgsqlms ]] || printf 'resource-agents-paf '
 }
 
-# The packages' scripts ask this file whether to start their services; 101 is no. Nobody's cluster shall start here.
+# Package scripts call this file before starting a service, and 101 forbids that. No cluster service may start here.
 forbid_services() {
     if [[ ! -e $policy ]]; then
         made_policy=1
@@ -57,7 +57,7 @@ forbid_services() {
 
 install_packages() {
     local log=$scratch/apt.log daemon services=()
-    # Those that come now; who had one before may want it.
+    # Disable only newly installed services, because the user may want those that were already there.
     for daemon in corosync pacemakerd=pacemaker pcsd fence_virtd sshd=ssh sbd boothd=booth drbdadm=drbd; do
         command -v "${daemon%=*}" >/dev/null || services+=("${daemon#*=}")
     done
@@ -70,7 +70,7 @@ install_packages() {
         say "could not install the packages: see above"
         return 1
     fi
-    # Nor at the next boot.
+    # Also keep them from starting at the next boot.
     if ((${#services[@]})) && command -v systemctl >/dev/null; then
         systemctl --quiet disable "${services[@]}" >>"$log" 2>&1 || say "may start at the next boot: ${services[*]}"
     fi
@@ -89,7 +89,7 @@ export CIB_REAL_TOOLS=1
 export CIB_NOT_CHECKED_FILE=$scratch/not-checked
 status=0
 cargo test --workspace --all-features --no-fail-fast "$@" || status=$?
-# The lines are to be the last ones, also where both streams go to one place.
+# Print these lines last, even if both streams go to the same place.
 if [[ -s $CIB_NOT_CHECKED_FILE ]]; then
     sort -u "$CIB_NOT_CHECKED_FILE"
 elif [[ $status = 0 ]]; then

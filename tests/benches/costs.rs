@@ -1,6 +1,6 @@
-//! What each rule costs, and each part of the view: the dearest first, beside the parse alone.
+//! Measures each rule and each `Cluster` query relative to XML parsing, and lists the most expensive first.
 //!
-//! `cargo bench -p cib-tests --bench costs [RESOURCES]`. A rule that stands near the top of the list is worth a look.
+//! Run `cargo bench -p cib-tests --bench costs [RESOURCES]`. Rules near the top of the list are worth optimizing.
 
 #![expect(
     clippy::print_stdout,
@@ -17,10 +17,10 @@ use cib_model::{Cluster, Parsed, SourceFile, parse};
 use cib_rules::{ALL, Context};
 use cib_tests::large_cib;
 
-/// The least of so many times: what else the machine does only adds to a time.
+/// Each time is the best of this many runs, because other load on the machine can only add to it.
 const RUNS: usize = 7;
 
-fn least(mut work: impl FnMut()) -> Duration {
+fn best_time(mut work: impl FnMut()) -> Duration {
     let times = (0..RUNS).map(|_| {
         let start = Instant::now();
         work();
@@ -29,10 +29,10 @@ fn least(mut work: impl FnMut()) -> Duration {
     times.min().unwrap_or_default()
 }
 
-/// A question about a cluster that takes long to answer. Rules that ask the same share the answer.
-type Question = (&'static str, fn(&Cluster<'_>));
+/// The name and the call of an expensive `Cluster` query. Rules that make the same query share its result.
+type Query = (&'static str, fn(&Cluster<'_>));
 
-const QUESTIONS: [Question; 9] = [
+const QUERIES: [Query; 9] = [
     ("colocation_conflicts", |it| {
         black_box(it.colocation_conflicts().len());
     }),
@@ -63,66 +63,66 @@ const QUESTIONS: [Question; 9] = [
 ];
 
 fn main() {
-    // `cargo bench` adds arguments of its own.
+    // `cargo bench` adds its own arguments.
     let size = std::env::args().find_map(|it| it.parse().ok());
     let size = size.unwrap_or(1_000);
     let source = SourceFile::new("grown", large_cib::cib(size));
     let Ok(parsed) = parse(&source) else { return };
-    let alone = least(|| {
+    let parse_time = best_time(|| {
         black_box(roxmltree::Document::parse(source.text()).is_ok());
     });
     println!(
-        "{size} resources, {} KB, parsed in {alone:.1?}; the rest in hundredths of that",
+        "{size} resources, {} KB, parsed in {parse_time:.1?}; the rest in hundredths of that",
         source.text().len() / 1000
     );
-    parts(&source, &parsed, alone);
-    rules(&parsed, alone);
+    measure_phases(&source, &parsed, parse_time);
+    measure_rules(&parsed, parse_time);
 }
 
-fn parts(source: &SourceFile, parsed: &Parsed<'_>, alone: Duration) {
+fn measure_phases(source: &SourceFile, parsed: &Parsed<'_>, parse_time: Duration) {
     let cluster = Cluster::new(parsed, None);
     let mut costs = vec![
-        ("model", least(|| drop(black_box(parse(source))))),
+        ("model", best_time(|| drop(black_box(parse(source))))),
         (
             "schema",
-            least(|| drop(black_box(ValidationReport::new(parsed, None, None)))),
+            best_time(|| drop(black_box(ValidationReport::new(parsed, None, None)))),
         ),
         (
             "view",
-            least(|| drop(black_box(Cluster::new(parsed, None)))),
+            best_time(|| drop(black_box(Cluster::new(parsed, None)))),
         ),
     ];
-    costs.extend(QUESTIONS.map(|(name, ask)| (name, least(|| ask(&cluster)))));
-    show("Parts", costs, alone);
+    costs.extend(QUERIES.map(|(name, ask)| (name, best_time(|| ask(&cluster)))));
+    print_costs("Parts", costs, parse_time);
 }
 
-fn rules(parsed: &Parsed<'_>, alone: Duration) {
+fn measure_rules(parsed: &Parsed<'_>, parse_time: Duration) {
     let cluster = Cluster::new(parsed, None);
-    let judgement = ValidationReport::new(parsed, None, None);
+    let validation = ValidationReport::new(parsed, None, None);
     let companions = Companions::default();
-    let mut context = Context::new(&cluster, &judgement, &companions);
+    let mut context = Context::new(&cluster, &validation, &companions);
     context.now = Some(DateTime::utc(2026, 7, 1));
-    // What they share is known when the first of them is measured.
+    // Fill the shared caches before the first rule is measured.
     for rule in ALL {
         (rule.check)(&mut context);
     }
     let cost = |rule: &&'static cib_rules::Rule| {
-        let time = least(|| {
+        let time = best_time(|| {
             let mut context = context.fork();
             (rule.check)(&mut context);
             black_box(context.into_findings().len());
         });
         (rule.id, time)
     };
-    show("Rules", ALL.iter().map(cost).collect(), alone);
+    print_costs("Rules", ALL.iter().map(cost).collect(), parse_time);
 }
 
-fn show(title: &str, mut costs: Vec<(&str, Duration)>, alone: Duration) {
+fn print_costs(title: &str, mut costs: Vec<(&str, Duration)>, parse_time: Duration) {
     costs.sort_by_key(|(_, time)| std::cmp::Reverse(*time));
     let all: Duration = costs.iter().map(|(_, time)| *time).sum();
-    let hundredths = |time: Duration| 100.0 * time.as_secs_f64() / alone.as_secs_f64();
-    println!("\n{title}: {:.1}", hundredths(all));
+    let percent = |time: Duration| 100.0 * time.as_secs_f64() / parse_time.as_secs_f64();
+    println!("\n{title}: {:.1}", percent(all));
     for (name, time) in costs {
-        println!("{:8.2}  {name}", hundredths(time));
+        println!("{:8.2}  {name}", percent(time));
     }
 }

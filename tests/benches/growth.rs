@@ -1,7 +1,7 @@
-//! Which kinds of configuration take more than their share: the example of each rule, repeated.
+//! Finds superlinear work by linting each rule's example, repeated many times.
 //!
-//! `cargo bench -p cib-tests --bench growth` prints how much longer four times as many copies take, the worst first. About 4 is
-//! linear, and 16 the square. What was mended belongs into `cib-lint/tests/cli/growth.rs`.
+//! `cargo bench -p cib-tests --bench growth` prints how much longer four times as many copies take, worst first. About
+//! 4 is linear, and 16 is quadratic. Add each case that you fix to `cib-lint/tests/cli/growth.rs`.
 
 #![expect(
     clippy::print_stdout,
@@ -46,7 +46,7 @@ fn main() {
     }
 }
 
-/// All rules, with the settings that the example needs, and commands in their help.
+/// Returns a linter with all rules, the settings that the example needs, and pcs commands in the help.
 fn linter_for(example: &Example) -> Linter {
     let mut config = Config::default();
     config.pacemaker = example.pacemaker;
@@ -62,7 +62,7 @@ fn linter_for(example: &Example) -> Linter {
     Linter::new(config)
 }
 
-/// The least time that a lint of the text takes.
+/// Returns the best time of several lints of the text.
 fn time(linter: &Linter, text: String) -> Duration {
     let source = SourceFile::new("repeated", text);
     let times = (0..RUNS).map(|_| {

@@ -1,6 +1,6 @@
-//! What linting costs: beside parsing alone, and beside `crm_verify` on the same files.
+//! Compares the time for linting with that for parsing alone, and with `crm_verify` on the same files.
 //!
-//! `cargo bench -p cib-tests`. Needs the optional corpus; says so where it is absent.
+//! Run `cargo bench -p cib-tests`. Needs the optional corpus, and reports if it is missing.
 
 use std::path::PathBuf;
 
@@ -15,7 +15,7 @@ fn main() {
     divan::main();
 }
 
-/// The files of the corpus, the largest first.
+/// Returns the corpus files, largest first.
 fn files() -> Vec<(PathBuf, SourceFile)> {
     let mut files = corpus::files("the time that linting takes")
         .ok()
@@ -29,26 +29,27 @@ fn files() -> Vec<(PathBuf, SourceFile)> {
     files.into_iter().filter_map(read).collect()
 }
 
-fn names() -> Vec<String> {
+fn largest_file_names() -> Vec<String> {
     let largest = files().into_iter().take(5);
     largest
         .filter_map(|(path, _)| Some(path.file_name()?.to_str()?.to_owned()))
         .collect()
 }
 
-fn named(name: &str) -> Option<(PathBuf, SourceFile)> {
+fn find_file(name: &str) -> Option<(PathBuf, SourceFile)> {
     files().into_iter().find(|(path, _)| path.ends_with(name))
 }
 
-/// One large file at a time.
+/// Benchmarks for each of the five largest corpus files.
 mod large {
     use super::{
-        Bencher, BytesCount, Config, Linter, ValidationReport, XmlError, named, names, parse, tools,
+        Bencher, BytesCount, Config, Linter, ValidationReport, XmlError, find_file,
+        largest_file_names, parse, tools,
     };
 
-    #[divan::bench(args = names())]
+    #[divan::bench(args = largest_file_names())]
     fn roxmltree(bencher: Bencher<'_, '_>, name: &str) {
-        let Some((_, source)) = named(name) else {
+        let Some((_, source)) = find_file(name) else {
             return;
         };
         bencher
@@ -56,9 +57,9 @@ mod large {
             .bench(|| roxmltree::Document::parse(source.text()).is_ok());
     }
 
-    #[divan::bench(args = names())]
+    #[divan::bench(args = largest_file_names())]
     fn model(bencher: Bencher<'_, '_>, name: &str) {
-        let Some((_, source)) = named(name) else {
+        let Some((_, source)) = find_file(name) else {
             return;
         };
         bencher
@@ -66,10 +67,10 @@ mod large {
             .bench(|| parse(&source).is_ok());
     }
 
-    /// Parsed, and judged by the schema that it names.
-    #[divan::bench(args = names())]
+    /// Parses the file, and validates it against its declared schema.
+    #[divan::bench(args = largest_file_names())]
     fn model_and_schema(bencher: Bencher<'_, '_>, name: &str) {
-        let Some((_, source)) = named(name) else {
+        let Some((_, source)) = find_file(name) else {
             return;
         };
         bencher
@@ -80,9 +81,9 @@ mod large {
             });
     }
 
-    #[divan::bench(args = names())]
+    #[divan::bench(args = largest_file_names())]
     fn lint(bencher: Bencher<'_, '_>, name: &str) {
-        let Some((_, source)) = named(name) else {
+        let Some((_, source)) = find_file(name) else {
             return;
         };
         let linter = Linter::new(Config::default());
@@ -91,18 +92,20 @@ mod large {
             .bench(|| linter.lint(&source).counts());
     }
 
-    #[divan::bench(args = names(), sample_count = 5, sample_size = 1)]
+    #[divan::bench(args = largest_file_names(), sample_count = 5, sample_size = 1)]
     fn crm_verify(bencher: Bencher<'_, '_>, name: &str) {
-        let Some((path, _)) = named(name) else { return };
+        let Some((path, _)) = find_file(name) else {
+            return;
+        };
         bencher.bench(|| tools::crm_verify_file(&path).map(|ran| ran.code));
     }
 }
 
-/// Every file of the corpus, once.
+/// Benchmarks for one pass over the whole corpus.
 mod corpus_of_all {
     use super::{Bencher, BytesCount, Config, Linter, SourceFile, files, parse};
 
-    fn every(bencher: Bencher<'_, '_>, work: impl Fn(&SourceFile) -> usize + Sync) {
+    fn bench_each_file(bencher: Bencher<'_, '_>, work: impl Fn(&SourceFile) -> usize + Sync) {
         let files = files();
         let bytes: usize = files.iter().map(|(_, source)| source.text().len()).sum();
         bencher
@@ -112,23 +115,23 @@ mod corpus_of_all {
 
     #[divan::bench]
     fn roxmltree(bencher: Bencher<'_, '_>) {
-        every(bencher, |source| {
+        bench_each_file(bencher, |source| {
             usize::from(roxmltree::Document::parse(source.text()).is_ok())
         });
     }
 
     #[divan::bench]
     fn model(bencher: Bencher<'_, '_>) {
-        every(bencher, |source| usize::from(parse(source).is_ok()));
+        bench_each_file(bencher, |source| usize::from(parse(source).is_ok()));
     }
 
     #[divan::bench]
     fn lint(bencher: Bencher<'_, '_>) {
         let linter = Linter::new(Config::default());
-        every(bencher, |source| linter.lint(source).counts().errors);
+        bench_each_file(bencher, |source| linter.lint(source).counts().errors);
     }
 
-    /// The slowest file decides whether the aim holds: every file well under 100 ms.
+    /// Measures the slowest file. The goal is well under 100 ms for every file.
     #[divan::bench(sample_count = 10, sample_size = 1)]
     fn slowest_file(bencher: Bencher<'_, '_>) {
         let linter = Linter::new(Config::default());
@@ -143,7 +146,7 @@ mod corpus_of_all {
     }
 }
 
-/// Configurations of any size: the time has to grow as the size does.
+/// Benchmarks for generated CIBs of increasing size. The time must grow linearly.
 mod grown {
     use cib_model::input::Companions;
     use cib_model::schema::ValidationReport;
@@ -160,7 +163,7 @@ mod grown {
         SourceFile::new("grown", large_cib::cib(resources))
     }
 
-    /// The text to the model.
+    /// Parses the text into a `Cib`.
     #[divan::bench(args = SIZES, sample_count = 3, sample_size = 1)]
     fn model(bencher: Bencher<'_, '_>, resources: usize) {
         let source = source(resources);
@@ -169,7 +172,7 @@ mod grown {
             .bench(|| parse(&source).is_ok());
     }
 
-    /// The model to the view.
+    /// Builds the `Cluster` from the `Cib`.
     #[divan::bench(args = SIZES, sample_count = 3, sample_size = 1)]
     fn view(bencher: Bencher<'_, '_>, resources: usize) {
         let source = source(resources);
@@ -179,19 +182,19 @@ mod grown {
             .bench(|| Cluster::new(&parsed, None).primitives().len());
     }
 
-    /// The view to the findings of all rules.
+    /// Runs all rules on the `Cluster`.
     #[divan::bench(args = SIZES, sample_count = 3, sample_size = 1)]
     fn rules(bencher: Bencher<'_, '_>, resources: usize) {
         let source = source(resources);
         let Ok(parsed) = parse(&source) else { return };
         let cluster = Cluster::new(&parsed, None);
-        let judgement = ValidationReport::new(&parsed, None, None);
+        let validation = ValidationReport::new(&parsed, None, None);
         let companions = Companions::default();
         bencher
             .counter(BytesCount::of_str(source.text()))
             .bench(|| {
                 let found = ALL.iter().map(|rule| {
-                    let mut context = Context::new(&cluster, &judgement, &companions);
+                    let mut context = Context::new(&cluster, &validation, &companions);
                     context.now = Some(DateTime::utc(2026, 7, 1));
                     (rule.check)(&mut context);
                     context.into_findings().len()

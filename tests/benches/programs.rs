@@ -1,11 +1,11 @@
-//! What whole programs take, start included: time by the clock, processor time and memory, beside the parse alone and
+//! Measures wall-clock time, CPU time and memory of whole programs, including startup, next to parsing alone and
 //! `crm_verify`.
 //!
 //!     cargo build --release
 //!     cargo bench -p cib-tests --bench programs -- target/release [FOLDER OF OTHER BINARIES]...
 //!
-//! Each is the least of several runs. Other programs on the machine hardly change the processor time; that by the clock is for an
-//! idle machine.
+//! Each figure is the best of several runs. Other load hardly affects CPU time, but wall-clock time needs an idle
+//! machine.
 
 #![expect(
     clippy::print_stdout,
@@ -23,23 +23,23 @@ use cib_tests::large_cib::{self, Shape};
 use cib_tests::run::Invocation;
 use nix::sys::resource::{UsageWho, getrusage};
 
-/// How often a program runs at most and at least, and after how much time it runs no more. The host of a virtual machine can be
-/// busy for seconds: a few quick runs may all fall into that time.
-const RUNS: usize = 400;
-const FEWEST_RUNS: usize = 5;
-const ENOUGH: Duration = Duration::from_secs(3);
-/// `crm_verify` takes the square of the size.
-const MOST_FOR_CRM_VERIFY: u64 = 2 << 20;
-/// With this alone, a file is linted.
+/// The maximum number of runs. Runs stop earlier after [`MIN_RUNS`] and [`TIME_BUDGET`]. Many are needed because the
+/// host of a virtual machine can be busy for seconds, which could cover a few quick runs.
+const MAX_RUNS: usize = 400;
+const MIN_RUNS: usize = 5;
+const TIME_BUDGET: Duration = Duration::from_secs(3);
+/// The largest input for `crm_verify`, in bytes, because its time is quadratic in the size.
+const MAX_SIZE_FOR_CRM_VERIFY: u64 = 2 << 20;
+/// The only argument needed for a plain lint.
 const LINT: &str = "--no-config";
-/// What the program does that this one starts: run another and tell what that took, or parse a file.
+/// The subcommand with which this benchmark re-runs itself to measure a program. [`PARSE`] only parses a file.
 const MEASURE: &str = "measure";
 const PARSE: &str = "parse";
 
 type Outcome<T> = Result<T, Box<dyn Error>>;
 
 fn main() -> Outcome<()> {
-    // `cargo bench` adds an argument of its own.
+    // `cargo bench` adds its own argument.
     let arguments: Vec<_> = std::env::args_os().skip(1).collect();
     let arguments: Vec<_> = arguments.iter().filter(|it| *it != "--bench").collect();
     match arguments[..] {
@@ -57,25 +57,25 @@ fn main() -> Outcome<()> {
     }
 }
 
-/// Runs a program and prints what it took.
+/// Runs a program, and prints its wall-clock time, CPU time and peak memory.
 fn measure(program: &OsStr, arguments: &[&OsString]) -> Outcome<()> {
     let mut command = Command::new(program);
     let start = Instant::now();
     let code = command.args(arguments).stdout(Stdio::null()).status()?;
     let elapsed = start.elapsed().as_micros();
     let usage = getrusage(UsageWho::RUSAGE_CHILDREN)?;
-    // Findings are no trouble.
+    // Exit code 1 only means that there are findings.
     if code.code().is_none_or(|code| code > 1) && program.to_string_lossy().contains("cib-") {
         return Err(format!("{} said {code}", program.display()).into());
     }
-    // The sum is exact; which part of it is whose is guessed at every tick of the clock.
+    // Only the sum is exact: the split into user and system time is sampled at each clock tick.
     let time = usage.user_time() + usage.system_time();
     let microseconds = time.tv_sec() * 1_000_000 + time.tv_usec();
     println!("{elapsed} {microseconds} {}", usage.max_rss());
     Ok(())
 }
 
-/// What a program took.
+/// The time and memory that a program used.
 #[derive(Clone, Copy)]
 struct Cost {
     elapsed: Duration,
@@ -84,7 +84,7 @@ struct Cost {
 }
 
 impl Cost {
-    /// What [`measure`] has printed.
+    /// Parses the output of [`measure`].
     fn read(printed: &str) -> Option<Self> {
         let mut numbers = printed.split_whitespace().map(str::parse);
         let mut next = || numbers.next()?.ok();
@@ -95,7 +95,7 @@ impl Cost {
         })
     }
 
-    fn least(self, other: Self) -> Self {
+    fn best(self, other: Self) -> Self {
         Self {
             elapsed: self.elapsed.min(other.elapsed),
             processor: self.processor.min(other.processor),
@@ -116,30 +116,29 @@ impl fmt::Display for Cost {
 /// A program and its arguments.
 type Call<'a> = (PathBuf, Vec<&'a OsStr>);
 
-/// None for a program that does not know these arguments.
+/// Measures one run. Returns `None` if the program rejects the arguments.
 fn cost((program, arguments): &Call<'_>) -> Option<Cost> {
     let itself = std::env::current_exe().ok()?;
     let ran = Invocation::new(itself).arg(MEASURE).arg(program);
     Cost::read(&ran.args(arguments).run().ok()?.stdout)
 }
 
-/// The least of several runs of each. They take turns, so that a slow moment of the machine does not change their ratios.
+/// Returns the best of several runs for each call. The calls are interleaved, so that a slow phase of the machine does
+/// not distort their ratios.
 fn costs(calls: &[Option<Call<'_>>]) -> Vec<Option<Cost>> {
     let mut runs: Vec<Vec<Cost>> = vec![Vec::new(); calls.len()];
-    for run in 0..RUNS {
+    for run in 0..MAX_RUNS {
         for (call, runs) in calls.iter().zip(&mut runs) {
-            if run < FEWEST_RUNS || runs.iter().map(|it| it.elapsed).sum::<Duration>() < ENOUGH {
+            if run < MIN_RUNS || runs.iter().map(|it| it.elapsed).sum::<Duration>() < TIME_BUDGET {
                 runs.extend(call.as_ref().and_then(cost));
             }
         }
     }
-    let least = runs
-        .into_iter()
-        .map(|it| it.into_iter().reduce(Cost::least));
-    least.collect()
+    let best = runs.into_iter().map(|it| it.into_iter().reduce(Cost::best));
+    best.collect()
 }
 
-/// A column for each folder with programs.
+/// The result table, with one column for each folder of binaries.
 struct Table {
     folders: Vec<PathBuf>,
 }
@@ -150,7 +149,7 @@ impl Table {
         let is_xml = input.extension().is_some_and(|it| it == "xml");
         let itself = std::env::current_exe().ok().filter(|_| is_xml);
         let parse = itself.map(|it| (it, vec![PARSE.as_ref(), input.as_os_str()]));
-        let is_asked = arguments == [LINT] && size < MOST_FOR_CRM_VERIFY;
+        let is_asked = arguments == [LINT] && size < MAX_SIZE_FOR_CRM_VERIFY;
         let verify = vec!["-x".as_ref(), input.as_os_str()];
         let verify = is_asked.then(|| ("crm_verify".into(), verify));
         print!("{name:30}{:6} KB", size / 1000);
@@ -167,8 +166,8 @@ impl Table {
     }
 }
 
-/// The same lint with reports that have more than a line for each finding.
-fn formats(table: &Table, input: &Path) {
+/// Adds rows for the same lint with the JSON and fancy formats.
+fn add_format_rows(table: &Table, input: &Path) {
     for format in ["json", "fancy"] {
         let arguments = [LINT, "--format", format];
         table.row(&format!("  as {format}"), "cib-lint", &arguments, input);
@@ -182,17 +181,17 @@ fn compare(folders: &[&OsString]) -> Outcome<()> {
         fs::write(&path, text)?;
         Ok(path)
     };
-    // This program runs in the folder of its package.
-    let house = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    // Cargo runs benchmarks in the package folder.
+    let workspace = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let table = Table {
-        folders: folders.iter().map(|it| house.join(it)).collect(),
+        folders: folders.iter().map(|it| workspace.join(it)).collect(),
     };
     println!("In each column: ms by the clock, ms of the processors, MB.");
     println!("{:39}{:>28}{:>28}", "", "parse alone", "crm_verify");
     let uri = "qemu+ssh://root@host/system";
-    let small = house.join("tests/fixtures/healthy/postgresql-pgsql.xml");
+    let small = workspace.join("tests/fixtures/healthy/postgresql-pgsql.xml");
     table.row("a cluster from a guide", "cib-lint", &[LINT], &small);
-    formats(&table, &small);
+    add_format_rows(&table, &small);
     for resources in [64, 120, 600, 1_000, 10_000, 100_000] {
         let path = file(&format!("{resources}.xml"), &large_cib::cib(resources))?;
         table.row(
@@ -202,14 +201,14 @@ fn compare(folders: &[&OsString]) -> Outcome<()> {
             &path,
         );
         if matches!(resources, 64 | 600) {
-            // Its status has failures, after which nothing is known.
+            // Remove the status section: its failures would make every drill result unknown.
             let text = large_cib::cib(resources);
             let (healthy, _) = text.split_once("<status>").unwrap_or((&text, ""));
             let healthy = file("healthy.xml", &format!("{healthy}</cib>"))?;
             table.row("  drill", "cib-lint", &["drill"], &healthy);
         }
         if resources == 600 {
-            formats(&table, &path);
+            add_format_rows(&table, &path);
             let fix = [LINT, "--unsafe-fixes", "--diff"];
             table.row("  --fix", "cib-lint", &fix, &path);
             table.row("  fencing", "cib-lint", &["fencing"], &path);
@@ -225,17 +224,17 @@ fn compare(folders: &[&OsString]) -> Outcome<()> {
             &[LINT],
             &path,
         );
-        formats(&table, &path);
+        add_format_rows(&table, &path);
         if matches!(shape, Shape::OwnDevices | Shape::SharedDevices) {
             table.row("  fencing", "cib-lint", &["fencing"], &path);
             let picture = ["fencing", "--format", "svg"];
             table.row("  fencing as a picture", "cib-lint", &picture, &path);
         }
     }
-    // A finding for each 75 bytes: the JSON report is ten times as large as the file.
+    // One finding per 75 bytes, so the JSON report is ten times as large as the input.
     let path = file("findings.xml", &Shape::UnknownParameters.cib(4_000))?;
     table.row("4000 unknown parameters", "cib-lint", &[LINT], &path);
-    formats(&table, &path);
+    add_format_rows(&table, &path);
     let guests: Vec<_> = (0..1_000).map(|at| format!("\"n{at}\"")).collect();
     let guests = guests.join(",");
     let specification = format!("[[hypervisor]]\nuri = \"{uri}\"\nguests = [{guests}]\n");

@@ -1,6 +1,6 @@
-//! The cases of the rules: those in `rules/cases/`, and the examples that the rules themselves have.
+//! Loads the test cases of the rules: those in `rules/cases/`, and the examples in the rules themselves.
 //!
-//! `rules/cases/README.md` shows how a case is written.
+//! `rules/cases/README.md` describes the file format.
 
 #![expect(
     clippy::panic,
@@ -19,22 +19,22 @@ use std::sync::LazyLock;
 use cib_rules::{ALL, Example, Rule};
 pub use whole::{unmark, whole_document};
 
-/// All configurations in which the rule finds something.
+/// Returns the cases in which the rule must report a finding.
 pub fn bad(rule: &Rule) -> &'static [Example] {
-    &of(rule).bad
+    &cases_for(rule).bad
 }
 
-/// All configurations in which the rule finds nothing.
+/// Returns the cases in which the rule must report nothing.
 pub fn good(rule: &Rule) -> &'static [Example] {
-    &of(rule).good
+    &cases_for(rule).good
 }
 
-/// All of them, the bad ones first.
+/// Returns all cases of a rule, the bad ones first.
 pub fn all(rule: &Rule) -> impl Iterator<Item = &'static Example> {
     bad(rule).iter().chain(good(rule))
 }
 
-/// The file that has the cases of a rule.
+/// Returns the path of a rule's case file.
 pub fn file(rule: &Rule) -> PathBuf {
     let snake = |name: &str| name.replace('-', "_");
     folder()
@@ -42,7 +42,7 @@ pub fn file(rule: &Rule) -> PathBuf {
         .join(format!("{}.txt", snake(rule.id)))
 }
 
-/// The folder with the cases of all rules.
+/// Returns the folder with the case files of all rules.
 pub fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../rules/cases")
 }
@@ -54,28 +54,28 @@ struct Cases {
     good: Vec<Example>,
 }
 
-fn of(rule: &Rule) -> &'static Cases {
+fn cases_for(rule: &Rule) -> &'static Cases {
     static CASES: LazyLock<BTreeMap<&'static str, Cases>> = LazyLock::new(|| {
         let base = fs::read_to_string(folder().join("base.xml"));
         let base = base.unwrap_or_else(|error| panic!("rules/cases/base.xml: {error}"));
         ALL.iter()
-            .map(|rule| (rule.id, with_examples(rule, &base)))
+            .map(|rule| (rule.id, load_cases(rule, &base)))
             .collect()
     });
     &CASES[rule.id]
 }
 
-/// The examples in the rule, then the cases in its file, if it has one.
-fn with_examples(rule: &Rule, base: &str) -> Cases {
+/// Returns the rule's own examples, followed by the cases in its file, if it has one.
+fn load_cases(rule: &Rule, base: &str) -> Cases {
     let mut cases = Cases::default();
-    cases.bad.extend(rule.bad.iter().map(copy));
-    cases.good.extend(rule.good.iter().map(copy));
+    cases.bad.extend(rule.bad.iter().map(copy_example));
+    cases.good.extend(rule.good.iter().map(copy_example));
     let path = file(rule);
     if path.exists() {
         let text = fs::read_to_string(&path);
         let read = text
             .map_err(|error| error.to_string())
-            .and_then(|text| read::cases(&text, base));
+            .and_then(|text| read::parse_cases(&text, base));
         let (bad, good) = read.unwrap_or_else(|error| panic!("{}: {error}", path.display()));
         cases.bad.extend(bad);
         cases.good.extend(good);
@@ -83,7 +83,7 @@ fn with_examples(rule: &Rule, base: &str) -> Cases {
     cases
 }
 
-/// An example can be copied, although its type does not say so.
-fn copy(example: &Example) -> Example {
+/// Copies an example, whose type does not implement `Clone`.
+fn copy_example(example: &Example) -> Example {
     Example { ..*example }
 }

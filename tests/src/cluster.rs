@@ -1,16 +1,15 @@
-//! Real clusters, alive: corosync, Pacemaker and its fencer.
+//! Live test clusters with the real corosync, Pacemaker and fencer.
 //!
-//! [`OneNodeCluster`] is what most questions need; [`Containers`] is nodes that can be fenced for real.
+//! Most tests need only [`OneNodeCluster`]. [`Containers`] has nodes that can really be fenced.
 //!
-//! The one node lives in mount, network, PID, UTS and IPC namespaces of its own: it writes to memory file systems laid over
-//! `/var/lib/pacemaker`, `/var/log`, `/run` and `/dev/shm`, sees no network but its loopback, sees no process but its
-//! own, and cannot reboot the machine. So clusters neither harm the machine nor know of each other; tests may start as
-//! many in parallel as they like. The rest of the file system is the machine's, so that a test may run its own programs
-//! inside.
+//! The single node runs in its own mount, network, PID, UTS and IPC namespaces. It writes to tmpfs mounts over
+//! `/var/lib/pacemaker`, `/var/log`, `/run` and `/dev/shm`, sees only its loopback interface and its own processes, and
+//! cannot reboot the host. Clusters therefore affect neither the host nor each other, and tests may start any number in
+//! parallel. The rest of the file system is shared with the host, so a test can run its own programs inside.
 //!
-//! Where a machine denies namespaces (most containers), the node runs on the machine itself, if root's
-//! `/var/lib/pacemaker` is empty and no cluster runs; then there is one at a time, others wait for their turn, and the
-//! network is the machine's: a fence device in the CIB could reach its hypervisor.
+//! If the host denies namespaces, as most containers do, the node runs directly on the host, provided that
+//! `/var/lib/pacemaker` is empty and no cluster is running. Clusters then run one at a time and share the host's
+//! network, so a fence device in the CIB could reach its hypervisor.
 
 mod containers;
 pub(crate) mod enclosure;
@@ -28,64 +27,64 @@ use crate::cib_file::CibFile;
 use crate::run::{Invocation, Ran, RunError, poll};
 use crate::skip;
 
-/// The name of the one node, whatever the machine is called.
+/// The name of the single node, regardless of the host name.
 pub const NODE: &str = "node-a";
 
-/// How long the cluster may take to be at rest after its start, which takes 5 seconds, or 25 with a seed that sets
-/// `dc-deadtime` to its default.
+/// The timeout for a new cluster to become idle. It normally takes 5 seconds, or 25 if the seed sets `dc-deadtime` to
+/// its default.
 const START_LIMIT: Duration = Duration::from_secs(600);
 
-/// Why there is no cluster, or not as awaited.
+/// An error while starting or operating a test cluster.
 #[derive(Debug, thiserror::Error)]
 pub enum ClusterError {
-    /// This machine cannot run one; the text says what it lacks.
+    /// This machine cannot run a cluster. The text names the missing requirement.
     #[error("a live cluster needs {0}")]
     Unavailable(String),
-    /// The machine can, but something went wrong.
+    /// The machine can run a cluster, but an operation failed.
     #[error("{what}\n{logs}")]
     Failed {
-        /// What went wrong.
+        /// A description of the failure.
         what: String,
-        /// What the daemons logged.
+        /// The logs of the daemons.
         logs: String,
     },
-    /// A tool did not come to its end.
+    /// A tool could not be run or timed out.
     #[error(transparent)]
     Run(#[from] RunError),
-    /// Files or processes could not be handled.
+    /// A file or process operation failed.
     #[error(transparent)]
     Io(#[from] io::Error),
 }
 
-/// A live cluster, until it is dropped.
+/// A live single-node cluster that runs until it is dropped.
 #[derive(Debug)]
 pub struct OneNodeCluster(Node);
 
 impl OneNodeCluster {
-    /// Starts a cluster and waits until it is at rest: [`NODE`] is online, is the DC, and has nothing left to do.
+    /// Starts a cluster and waits until it is idle: [`NODE`] is online, is the DC, and has no pending actions.
     ///
-    /// It starts from `seed_cib`, or from an empty CIB. The seed needs to validate. Unless it sets `dc-deadtime`, it gets
-    /// a property set that sets it to 1 second: otherwise the start would take 25 seconds.
+    /// The initial CIB is `seed_cib`, which must validate, or an empty one. Unless it sets `dc-deadtime`, a property
+    /// set with a value of 1 second is added, because the start would otherwise take 25 seconds.
     pub fn start(seed_cib: Option<&str>) -> Result<Self, ClusterError> {
-        let place = node::place()?;
+        let mode = node::detect_mode()?;
         let seed = match seed_cib {
             Some(cib) => cib.to_owned(),
             None => CibFile::empty()?.text()?,
         };
         let seed = seed::with_quick_start(&seed);
-        check(&seed)?;
-        let cluster = Self(Node::start(place, &seed)?);
+        validate_seed(&seed)?;
+        let cluster = Self(Node::start(mode, &seed)?);
         cluster.wait_until("the cluster is at rest", START_LIMIT, Self::is_idle)?;
         Ok(cluster)
     }
 
-    /// The cluster for a test: [`start`](Self::start), or `None` where the machine cannot run one.
+    /// Calls [`start`](Self::start) for a test, or returns `None` if the machine cannot run a cluster.
     ///
     /// `what` completes the sentence "not checked: ...", see [`skip::unless_required`].
     ///
     /// # Panics
     ///
-    /// If the cluster does not start on a machine that can run one, or is expected to.
+    /// If the cluster fails to start on a machine that can run one, or is required to.
     pub fn require(what: &str, seed_cib: Option<&str>) -> Option<Self> {
         if !skip::are_tools_asked() {
             return None;
@@ -100,7 +99,7 @@ impl OneNodeCluster {
         }
     }
 
-    /// Runs a program inside, fed with `stdin`. See [`invocation`](Self::invocation).
+    /// Runs a program on the node with the given `stdin`. See [`invocation`](Self::invocation).
     pub fn run(
         &self,
         program: impl AsRef<OsStr>,
@@ -110,29 +109,29 @@ impl OneNodeCluster {
         self.invocation(program).args(args).stdin(stdin).run()
     }
 
-    /// A program to be run inside, with more say in how: a tool's name, or the absolute path of any program.
+    /// Prepares to run a program on the node. `program` is a tool's name or an absolute path.
     ///
     /// Its working directory is `/`.
     pub fn invocation(&self, program: impl AsRef<OsStr>) -> Invocation {
         self.0.invocation(program.as_ref())
     }
 
-    /// Whether the node has namespaces of its own, and is not on the machine itself.
+    /// Returns whether the node runs in its own namespaces rather than directly on the host.
     pub fn is_isolated(&self) -> bool {
         self.0.is_isolated()
     }
 
-    /// The live CIB, as `cibadmin --query` prints it.
+    /// Returns the live CIB from `cibadmin --query`.
     pub fn cib(&self) -> Result<String, ClusterError> {
         let ran = self.run("cibadmin", &["--query"], "")?;
         if ran.code == 0 {
             Ok(ran.stdout)
         } else {
-            Err(self.failed(format!("cibadmin --query: {ran:?}")))
+            Err(self.error_with_logs(format!("cibadmin --query: {ran:?}")))
         }
     }
 
-    /// Whether the cluster is at rest: it has a DC, which is in state `S_IDLE`.
+    /// Returns whether the cluster has a DC in state `S_IDLE`.
     pub fn is_idle(&self) -> Result<bool, ClusterError> {
         let asked = self
             .invocation("crmadmin")
@@ -141,39 +140,39 @@ impl OneNodeCluster {
             .run();
         match asked {
             Ok(ran) => Ok(ran.stdout.contains("S_IDLE")),
-            // A controller that is not up yet may leave the question unanswered.
+            // A controller that is still starting may not respond.
             Err(RunError::TimedOut { .. }) => Ok(false),
             Err(error) => Err(error.into()),
         }
     }
 
-    /// Waits until something `holds`, asking again and again; an error with `what` and the logs if it does not in time.
+    /// Polls until `condition` is true. On timeout, returns an error with `what` and the logs.
     pub fn wait_until(
         &self,
         what: &str,
         limit: Duration,
-        mut holds: impl FnMut(&Self) -> Result<bool, ClusterError>,
+        mut condition: impl FnMut(&Self) -> Result<bool, ClusterError>,
     ) -> Result<(), ClusterError> {
         let held = poll(limit, Duration::from_millis(50), || {
-            holds(self).map(|held| held.then_some(()))
+            condition(self).map(|held| held.then_some(()))
         })?;
-        held.ok_or_else(|| self.failed(format!("within {limit:?}, not so: {what}")))
+        held.ok_or_else(|| self.error_with_logs(format!("within {limit:?}, not so: {what}")))
     }
 
-    /// What corosync and Pacemaker logged.
+    /// Returns the logs of corosync and Pacemaker.
     pub fn logs(&self) -> Result<String, RunError> {
         self.run("sh", &["-c", "tail -n +1 /run/cib-tests/*.log"], "")
             .map(|ran| ran.stdout)
     }
 
-    fn failed(&self, what: String) -> ClusterError {
+    fn error_with_logs(&self, what: String) -> ClusterError {
         let logs = self.logs().unwrap_or_else(|error| error.to_string());
         ClusterError::Failed { what, logs }
     }
 }
 
-/// Pacemaker would neither start with a CIB that does not validate nor say so at once.
-fn check(seed: &str) -> Result<(), ClusterError> {
+/// Validates the seed CIB first, because with an invalid one Pacemaker neither starts nor fails promptly.
+fn validate_seed(seed: &str) -> Result<(), ClusterError> {
     let ran = CibFile::with(seed.as_bytes())?.cibadmin(&["--query"], "")?;
     if ran.code == 0 {
         return Ok(());

@@ -1,4 +1,4 @@
-//! Whether a command that somebody is advised to type exists, with its options. Nothing is run but the help of the program.
+//! Checks that recommended commands and their options exist. Only the programs' help is run.
 
 use std::fs;
 use std::path::Path;
@@ -6,7 +6,7 @@ use std::path::Path;
 use crate::run::{Invocation, RunError, SEARCH_PATH};
 use crate::skip::are_tools_asked;
 
-/// Programs that are asked. Whatever else stands in a text is no command, or one of the system.
+/// The programs to check. Any other word in a text is either not a command or a standard system command.
 const PROGRAMS: [&str; 16] = [
     "attrd_updater",
     "cibadmin",
@@ -26,11 +26,11 @@ const PROGRAMS: [&str; 16] = [
     "virsh",
 ];
 
-/// The manual of crmsh, which makes its help of it.
-const MANUAL_OF_CRM: &str = "/usr/share/crmsh/crm.8.adoc";
+/// The crmsh manual, from which crmsh generates its help.
+const CRM_MANUAL: &str = "/usr/share/crmsh/crm.8.adoc";
 
-/// What is wrong with the commands of a line, each behind a `|`, `&&` or `;`. Programs are asked
-/// where tests may ask real tools and they are installed.
+/// Returns an error message for each unknown command or option in a shell line, split at `|`, `&&` and `;`. Checks only
+/// installed programs, and only if real tools are enabled.
 pub fn complaints(line: &str) -> Result<Vec<String>, RunError> {
     let mut complaints = Vec::new();
     for command in line.replace("&&", "|").split(['|', ';']) {
@@ -41,7 +41,7 @@ pub fn complaints(line: &str) -> Result<Vec<String>, RunError> {
         let Some((program, arguments)) = words.split_first() else {
             continue;
         };
-        if PROGRAMS.contains(program) && is_there(program) {
+        if PROGRAMS.contains(program) && is_available(program) {
             let unknown = match *program {
                 "virsh" => unknown_to_virsh(arguments)?,
                 "crm" | "pcs" => unknown_command(program, arguments)?,
@@ -53,7 +53,7 @@ pub fn complaints(line: &str) -> Result<Vec<String>, RunError> {
     Ok(complaints)
 }
 
-fn is_there(program: &str) -> bool {
+fn is_available(program: &str) -> bool {
     let mut folders = SEARCH_PATH.split(':');
     are_tools_asked() && folders.any(|folder| Path::new(folder).join(program).exists())
 }
@@ -61,12 +61,13 @@ fn is_there(program: &str) -> bool {
 fn unknown_option(program: &str, arguments: &[&str]) -> Result<Option<String>, RunError> {
     let mut help = String::new();
     for ask in ["--help-all", "--help", "-h"] {
-        help += &said(program, &[ask])?;
+        help += &combined_output(program, &[ask])?;
     }
-    Ok(missing(arguments, &help))
+    Ok(first_undocumented_option(arguments, &help))
 }
 
-/// Its own options stand before the command, and one of them has a value: `-c URI`.
+/// Returns the first command or option that virsh does not know. Global options precede the command, and only `-c URI`
+/// takes a value.
 fn unknown_to_virsh(arguments: &[&str]) -> Result<Option<String>, RunError> {
     let mut rest = arguments;
     while let [option, others @ ..] = rest
@@ -77,32 +78,32 @@ fn unknown_to_virsh(arguments: &[&str]) -> Result<Option<String>, RunError> {
     let Some((command, options)) = rest.split_first() else {
         return Ok(None);
     };
-    let help = said("virsh", &["help", command])?;
+    let help = combined_output("virsh", &["help", command])?;
     if help.contains("SYNOPSIS") {
-        Ok(missing(options, &help))
+        Ok(first_undocumented_option(options, &help))
     } else {
         Ok(Some((*command).to_owned()))
     }
 }
 
-/// The command of a level, such as `resource clear`.
+/// Returns the crm or pcs subcommand, such as `resource clear`, if it does not exist.
 fn unknown_command(program: &str, arguments: &[&str]) -> Result<Option<String>, RunError> {
     let [level, command, ..] = arguments else {
         return Ok(None);
     };
     let is_known = if program == "crm" {
-        let manual = fs::read_to_string(MANUAL_OF_CRM).unwrap_or_default();
+        let manual = fs::read_to_string(CRM_MANUAL).unwrap_or_default();
         manual.contains(&format!("[[cmdhelp_{level}_{command},"))
     } else {
-        let help = said(program, &[level, "--help"])?;
+        let help = combined_output(program, &[level, "--help"])?;
         let mut lines = help.lines().map(str::split_whitespace);
         lines.any(|mut line| line.next() == Some(command))
     };
     Ok((!is_known).then(|| format!("{level} {command}")))
 }
 
-/// The first option that a help does not name.
-fn missing(arguments: &[&str], help: &str) -> Option<String> {
+/// Returns the first option that the help text does not mention.
+fn first_undocumented_option(arguments: &[&str], help: &str) -> Option<String> {
     let known: Vec<_> = help
         .split(|c: char| c.is_whitespace() || "=,[]|<".contains(c))
         .collect();
@@ -111,7 +112,7 @@ fn missing(arguments: &[&str], help: &str) -> Option<String> {
     names.find(|name| !known.contains(name)).map(str::to_owned)
 }
 
-fn said(program: &str, arguments: &[&str]) -> Result<String, RunError> {
+fn combined_output(program: &str, arguments: &[&str]) -> Result<String, RunError> {
     let ran = Invocation::new(program).args(arguments).run()?;
     Ok(ran.stdout + &ran.stderr)
 }
@@ -123,7 +124,7 @@ mod tests {
     use crate::tools::Tool;
 
     #[test]
-    fn what_does_not_exist_is_named() {
+    fn reports_unknown_commands_and_options() {
         let tools = [Tool::Cibadmin, Tool::Virsh, Tool::Crm, Tool::Pcs];
         if !require("commands that do not exist", &tools) {
             return;
@@ -139,14 +140,14 @@ mod tests {
             ("pcs resource clear x", None),
             ("pcs resource mend x", Some("resource mend")),
         ] {
-            let said = complaints(line).unwrap();
+            let reported = complaints(line).unwrap();
             let expected = wrong.map(|word| format!("has no `{word}`"));
-            let is_right = match (&said[..], expected) {
+            let is_right = match (&reported[..], expected) {
                 ([], None) => true,
                 ([one], Some(expected)) => one.ends_with(&expected),
                 _ => false,
             };
-            assert!(is_right, "{line}: {said:?}");
+            assert!(is_right, "{line}: {reported:?}");
         }
     }
 }

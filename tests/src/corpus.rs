@@ -1,7 +1,7 @@
-//! Real CIBs, where somebody has some.
+//! An optional corpus of real CIBs.
 //!
-//! Pacemaker's regression suite holds hundreds; they are under the GPL and so no part of this repository. Whoever has
-//! them points [`LOCATION`] at the folder.
+//! Pacemaker's regression suite has hundreds. They are under the GPL, so they are not part of this repository. Set
+//! [`LOCATION`] to their folder to use them.
 
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
@@ -15,9 +15,9 @@ pub const LOCATION: &str = "CIB_CORPUS";
 /// One CIB of the corpus.
 #[derive(Debug, Clone)]
 pub struct CorpusFile {
-    /// Where it is.
+    /// The path of the file.
     pub path: PathBuf,
-    /// What is in it.
+    /// The content of the file.
     pub bytes: Vec<u8>,
 }
 
@@ -57,7 +57,7 @@ mod tests {
     use super::files_in;
 
     #[test]
-    fn the_corpus_is_the_xml_files_of_the_folder_in_order() {
+    fn lists_xml_files_in_sorted_order() {
         let folder = tempfile::tempdir().unwrap();
         for name in ["b.xml", "a.xml", "README"] {
             fs::write(folder.path().join(name), name).unwrap();

@@ -13,7 +13,7 @@ const TIMES: usize = 4;
 const MAX_RATIO: f64 = 9.0;
 /// Below this ratio, fixed costs dominate and would hide quadratic work.
 const MIN_RATIO: f64 = 1.5;
-/// Other processes can disturb a measurement, but hardly all of them.
+/// The number of attempts. Other processes can disturb one measurement, but hardly all of them.
 const TRIES: usize = 5;
 /// Shorter work is repeated until it has taken this long.
 const MIN_TIME: Duration = Duration::from_millis(20);
@@ -62,7 +62,7 @@ fn mean_time(mut work: impl FnMut()) -> Duration {
     }
 }
 
-/// What this thread has had of the processors.
+/// Returns the CPU time that this thread has used.
 #[expect(
     clippy::expect_used,
     reason = "every system that can build this has that clock"
@@ -107,14 +107,14 @@ mod tests {
 
     use super::{assert_follows_size, processor_time};
 
-    /// Keeps the processor busy for as long on every machine, however fast it is.
+    /// Burns a fixed amount of CPU time, regardless of the machine's speed.
     fn work(time: Duration) {
         let start = processor_time();
         while processor_time().saturating_sub(start) < time {}
     }
 
     #[test]
-    fn a_loop_in_a_loop_is_noticed() {
+    fn detects_quadratic_work() {
         let micros = |size: usize| Duration::from_micros(size.try_into().unwrap_or(u64::MAX));
         assert_follows_size(4000, |size| work(micros(size) * 25));
         let squared = |size: usize| work(micros(size * size) / 40);
@@ -124,7 +124,7 @@ mod tests {
 
     #[test]
     #[should_panic(expected = "grows faster")]
-    fn quadratic_work_is_noticed_even_if_it_is_short() {
+    fn detects_short_quadratic_work() {
         assert_follows_size(100, |size| {
             work(Duration::from_micros((size * size) as u64));
         });
@@ -132,7 +132,7 @@ mod tests {
 
     #[test]
     #[should_panic(expected = "too small")]
-    fn an_input_that_hardly_affects_the_time_is_rejected() {
+    fn rejects_input_too_small_to_measure() {
         assert_follows_size(100, |_| work(Duration::from_millis(5)));
     }
 }

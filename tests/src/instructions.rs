@@ -1,4 +1,4 @@
-//! How much a program does, counted in instructions: the same on every run, however busy the machine is.
+//! Counts the instructions that a program executes. The count is the same on every run, regardless of load.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsStr;
@@ -6,28 +6,28 @@ use std::path::Path;
 
 use crate::run::{Invocation, RunError};
 
-/// The instructions of a program.
+/// The instruction counts of one program run.
 #[derive(Debug)]
 pub struct Instructions {
-    /// All of them.
+    /// The total for the whole program.
     pub total: u64,
-    /// Those of each function with all that it calls, by its whole name.
+    /// The count for each function including its callees, by full name.
     pub by_function: BTreeMap<String, u64>,
 }
 
-/// Runs a program to its end and counts, with valgrind's callgrind.
+/// Runs a program under valgrind's callgrind, and returns its instruction counts.
 ///
 /// # Errors
 ///
-/// As for every program ([`Invocation::run`]).
+/// If [`Invocation::run`] fails.
 pub fn count(
     program: &Path,
     arguments: impl IntoIterator<Item = impl AsRef<OsStr>>,
     stdin: impl Into<Vec<u8>>,
 ) -> Result<Instructions, RunError> {
-    let folder = tempfile::tempdir().map_err(trouble)?;
+    let folder = tempfile::tempdir().map_err(valgrind_error)?;
     let counts = folder.path().join("counts");
-    // What several functions need counts for the first that asks, and with several threads that is chance.
+    // Use one CPU: cached work is charged to the first caller, which would be random with several threads.
     let on_one = Invocation::new("taskset").args(["--cpu-list", &one_processor(), "valgrind"]);
     let counting = callgrind(on_one, &counts).arg(program).args(arguments);
     counting.stdin(stdin).run()?;
@@ -35,19 +35,19 @@ pub fn count(
         .args(["--inclusive=yes", "--threshold=100", "--auto=no"])
         .arg(&counts)
         .run()?;
-    Ok(read(&annotated.stdout))
+    Ok(parse_annotations(&annotated.stdout))
 }
 
-/// The mangled names of the functions that a program runs.
+/// Returns the mangled names of the functions that a program executes.
 ///
 /// # Errors
 ///
-/// As for every program ([`Invocation::run`]).
+/// If [`Invocation::run`] fails.
 pub fn functions(
     program: &Path,
     arguments: impl IntoIterator<Item = impl AsRef<OsStr>>,
 ) -> Result<BTreeSet<String>, RunError> {
-    let folder = tempfile::tempdir().map_err(trouble)?;
+    let folder = tempfile::tempdir().map_err(valgrind_error)?;
     let counts = folder.path().join("counts");
     callgrind(Invocation::new("valgrind"), &counts)
         .args([
@@ -59,7 +59,7 @@ pub fn functions(
         .arg(program)
         .args(arguments)
         .run()?;
-    let counts = std::fs::read_to_string(counts).map_err(trouble)?;
+    let counts = std::fs::read_to_string(counts).map_err(valgrind_error)?;
     let names = counts.lines().filter_map(|line| line.strip_prefix("fn="));
     Ok(names.map(str::to_owned).collect())
 }
@@ -70,14 +70,14 @@ fn callgrind(valgrind: Invocation, counts: &Path) -> Invocation {
     valgrind.args(["--quiet", "--tool=callgrind"]).arg(file)
 }
 
-fn trouble(source: std::io::Error) -> RunError {
+fn valgrind_error(source: std::io::Error) -> RunError {
     RunError::Io {
         program: "valgrind".to_owned(),
         source,
     }
 }
 
-/// The number of a processor that this process may use.
+/// Returns the number of a CPU that this process may use.
 fn one_processor() -> String {
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
     let allowed = status
@@ -87,8 +87,9 @@ fn one_processor() -> String {
     first.unwrap_or("0").to_owned()
 }
 
-/// Lines such as `1,234 ( 5.67%)  FILE:FUNCTION [PROGRAM]`. A function has one for each file that parts of it are from.
-fn read(annotated: &str) -> Instructions {
+/// Parses lines such as `1,234 ( 5.67%) FILE:FUNCTION [PROGRAM]`. A function has one line for each source file that
+/// contributes code to it.
+fn parse_annotations(annotated: &str) -> Instructions {
     let mut counts = Instructions {
         total: 0,
         by_function: BTreeMap::new(),
@@ -114,11 +115,11 @@ fn read(annotated: &str) -> Instructions {
 
 #[cfg(test)]
 mod tests {
-    use super::read;
+    use super::parse_annotations;
 
     #[test]
-    fn a_function_has_the_most_of_its_lines() {
-        let counts = read(
+    fn uses_highest_count_of_a_function() {
+        let counts = parse_annotations(
             "1,230 (100.0%)  PROGRAM TOTALS\n\nIr  file:function\n\
              1,000 (81.30%)  a.rs:a::b::check [/x]\n  900 (73.17%)  b.rs:a::b::check\n",
         );

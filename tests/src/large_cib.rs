@@ -1,26 +1,26 @@
-//! Configurations of any size, for what has to take time in proportion to that.
+//! Generates CIBs of any size, for tests that the work grows linearly.
 
 use std::fmt::Write as _;
 
-/// What a configuration has much of: each has had a question that took the square of it.
+/// The kind of element that a generated CIB has many of. Each kind once caused quadratic work.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Shape {
-    /// Of everything: see [`cib`].
+    /// A mix of everything: see [`cib`].
     Ordinary,
-    /// Nodes, each with a fence device of its own.
+    /// Nodes, each with its own fence device.
     OwnDevices,
-    /// Nodes that ten fence devices share.
+    /// Nodes that share ten fence devices.
     SharedDevices,
-    /// Nodes with fencing levels for patterns.
+    /// Nodes with fencing levels that use `target-pattern`.
     LevelPatterns,
-    /// Location constraints for patterns.
+    /// Location constraints that use `rsc-pattern`.
     ResourcePatterns,
-    /// Parameters that an agent does not know.
+    /// Parameters that the agent does not support.
     UnknownParameters,
 }
 
 impl Shape {
-    /// All of them.
+    /// All shapes.
     pub const ALL: [Self; 6] = [
         Self::Ordinary,
         Self::OwnDevices,
@@ -30,7 +30,7 @@ impl Shape {
         Self::UnknownParameters,
     ];
 
-    /// A configuration with so many of it.
+    /// Generates a CIB with `size` elements of this kind.
     pub fn cib(self, size: usize) -> String {
         let each = |text: fn(usize) -> String| (0..size).map(text).collect::<String>();
         let own = |at| device(at, &format!("n{at}"));
@@ -88,45 +88,45 @@ fn device(at: usize, targets: &str) -> String {
     )
 }
 
-/// The nodes of a cluster of so many resources: 4 to 64.
+/// Returns the number of nodes, 4 to 64, for a cluster with this many resources.
 fn node_count(resources: usize) -> usize {
     (resources / 500).clamp(4, 64)
 }
 
-/// A whole CIB with so many resources: primitives alone, in groups, clones and promotable clones, made from templates,
-/// with their operations, constraints of all sorts, tags, a fence device for each node, and a status.
+/// Generates a complete CIB with this many resources. It has primitives, groups, clones, promotable clones, templates,
+/// operations, all kinds of constraints, tags, a fence device for each node, and a status section.
 ///
-/// It is ordinary, and has a mistake here and there. The same number gives the same text.
+/// The CIB is realistic and contains a few mistakes. The same number always gives the same text.
 pub fn cib(resources: usize) -> String {
     let nodes = node_count(resources);
-    let mut it = Grown::default();
+    let mut it = CibBuilder::default();
     for node in 0..nodes {
-        it.fence_device(node);
+        it.add_fence_device(node);
     }
     for number in 0..resources.saturating_sub(nodes) / 10 {
-        it.ten_resources(number, nodes);
+        it.add_ten_resources(number, nodes);
     }
-    it.document(nodes)
+    it.finish(nodes)
 }
 
-/// The sections as they grow.
+/// Accumulates the sections of a generated CIB.
 #[derive(Debug, Default)]
-struct Grown {
+struct CibBuilder {
     resources: String,
     constraints: String,
     tags: String,
     names: Vec<String>,
 }
 
-/// Text that cannot fail to be added.
+/// Appends formatted text to a `String`, which cannot fail.
 macro_rules! add {
     ($to:expr, $($text:tt)*) => {{
         let _ = write!($to, $($text)*);
     }};
 }
 
-impl Grown {
-    fn fence_device(&mut self, node: usize) {
+impl CibBuilder {
+    fn add_fence_device(&mut self, node: usize) {
         add!(
             self.resources,
             r#"<primitive id="fence-n{node}" class="stonith" type="fence_ipmilan">
@@ -145,7 +145,7 @@ impl Grown {
         );
     }
 
-    fn primitive(&mut self, id: &str, template: bool) {
+    fn add_primitive(&mut self, id: &str, template: bool) {
         let agent = if template {
             r#"template="server""#
         } else {
@@ -163,16 +163,17 @@ impl Grown {
         self.names.push(id.to_owned());
     }
 
-    /// A group of four, a clone, a promotable clone, and four more; a chain of orders through all tens.
-    fn ten_resources(&mut self, number: usize, nodes: usize) {
+    /// Adds a group of four, a clone, a promotable clone and four primitives. Order constraints chain all such batches
+    /// together.
+    fn add_ten_resources(&mut self, number: usize, nodes: usize) {
         add!(self.resources, r#"<group id="g{number}">"#);
         for member in 0..4 {
-            self.primitive(&format!("g{number}-{member}"), false);
+            self.add_primitive(&format!("g{number}-{member}"), false);
         }
         add!(self.resources, "</group>\n");
         for (kind, promotable) in [("c", false), ("p", true)] {
             add!(self.resources, r#"<clone id="{kind}{number}-clone">"#);
-            self.primitive(&format!("{kind}{number}"), false);
+            self.add_primitive(&format!("{kind}{number}"), false);
             add!(
                 self.resources,
                 r#"<meta_attributes id="{kind}{number}-clone-meta"><nvpair id="{kind}{number}-promotable" name="promotable" value="{promotable}"/><nvpair id="{kind}{number}-interleave" name="interleave" value="true"/></meta_attributes></clone>
@@ -180,7 +181,7 @@ impl Grown {
             );
         }
         for single in 0..4 {
-            self.primitive(&format!("r{number}-{single}"), single == 0);
+            self.add_primitive(&format!("r{number}-{single}"), single == 0);
         }
         let node = number % nodes;
         let before = number.saturating_sub(1);
@@ -208,7 +209,7 @@ impl Grown {
         );
     }
 
-    fn document(self, nodes: usize) -> String {
+    fn finish(self, nodes: usize) -> String {
         let mut members = String::new();
         let mut status = String::new();
         for node in 0..nodes {

@@ -1,24 +1,24 @@
-//! The real tools, for the tests of the house.
+//! The test harness that runs real tools for the whole workspace.
 //!
-//! A claim about Pacemaker is worth what the real Pacemaker says about it. This crate lets every test ask:
+//! Claims about Pacemaker must be checked against the real Pacemaker. This crate gives every test the means:
 //!
-//! - [`tools`]: Pacemaker's offline tools, `xmllint` and cluster-glue's `stonith`, each fed from memory.
-//! - [`cases`]: every configuration that shows a rule.
-//! - [`cib_file`]: a CIB in a file that `cibadmin` works on, without a cluster.
-//! - [`cluster`]: a real cluster of one node, alive, in namespaces of its own; or one of containers that can be
-//!   fenced for real.
-//! - [`commands`]: whether a command that is advised exists, with its options.
-//! - [`corpus`]: real CIBs, where somebody has some.
-//! - [`sample_size`]: how much the longest comparisons compare.
-//! - [`large_cib`]: CIBs of any size.
-//! - [`growth`]: whether the work grows with them, and not faster.
-//! - [`instructions`]: how much a program does, whatever else the machine has to do.
-//! - [`libvirt_host`]: libvirt's daemon, alive, in namespaces of its own.
-//! - [`skip`]: what happens on a machine that lacks one of these.
-//! - [`repeated`]: a CIB many times over.
-//! - [`run`]: how every program is run: with nothing inherited, and within a time limit.
+//! - [`tools`]: runs Pacemaker's offline tools, `xmllint` and cluster-glue's `stonith` on in-memory input.
+//! - [`cases`]: the test cases of every rule.
+//! - [`cib_file`]: runs `cibadmin` on a file, without a cluster.
+//! - [`cluster`]: a live single-node cluster in its own namespaces, or a cluster of containers that can really be
+//!   fenced.
+//! - [`commands`]: checks that a recommended command and its options exist.
+//! - [`corpus`]: an optional corpus of real CIBs.
+//! - [`sample_size`]: the sample size and seed for the slowest comparisons.
+//! - [`large_cib`]: generates CIBs of any size.
+//! - [`growth`]: checks that CPU time grows linearly with the input.
+//! - [`instructions`]: counts instructions, independently of the machine's load.
+//! - [`libvirt_host`]: a live libvirtd in its own namespaces.
+//! - [`skip`]: skips tests on a machine that lacks a tool.
+//! - [`repeated`]: enlarges a CIB by repeating its elements.
+//! - [`run`]: runs a program with a clean environment and a time limit.
 //!
-//! A test begins with what it needs, and goes on as if it were there:
+//! A test first declares what it needs, and returns early if that is missing:
 //!
 //! ```no_run
 //! use cib_tests::cluster::OneNodeCluster;
@@ -26,7 +26,7 @@
 //! use cib_tests::tools::{self, Tool};
 //!
 //! // #[test]
-//! fn pacemaker_likes_what_we_write() {
+//! fn crm_verify_accepts_our_cib() {
 //!     if !require("our CIB with crm_verify", &[Tool::CrmVerify]) {
 //!         return;
 //!     }
@@ -35,7 +35,7 @@
 //! }
 //!
 //! // #[test]
-//! fn a_live_cluster_takes_what_we_write() {
+//! fn live_cluster_accepts_our_cib() {
 //!     let Some(cluster) = OneNodeCluster::require("our CIB with a live cluster", None) else {
 //!         return;
 //!     };

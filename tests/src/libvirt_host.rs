@@ -1,6 +1,6 @@
-//! A host with libvirt's daemon, alive, in namespaces of its own: for one connection, or for as long as a test lasts.
+//! Runs a live libvirtd in its own namespaces, either for one connection or for a whole test.
 //!
-//! The host has the addresses 192.0.2.1 and 192.0.2.2, which no machine has (RFC 5737).
+//! The host has the addresses 192.0.2.1 and 192.0.2.2, which are reserved for documentation (RFC 5737).
 
 use std::ffi::OsStr;
 use std::os::unix::fs::MetadataExt as _;
@@ -20,15 +20,16 @@ const SCRIPT: &str = include_str!("libvirt_host.sh");
 const NAMESPACES: [&str; 3] = ["--mount", "--propagation=private", "--net"];
 const PROBE: &str = "mount -t tmpfs none /run && ip link set lo up";
 
-/// Whoever reaches the port may do everything: nobody does but what runs inside.
-const OPEN: &str = "listen_tls = 0\nlisten_tcp = 1\nauth_tcp = \"none\"\nauth_unix_rw = \"none\"\n";
-/// A container that is only defined, until somebody starts it.
+/// A `libvirtd.conf` without authentication. Only processes inside the namespaces can reach the port.
+const UNAUTHENTICATED_CONF: &str =
+    "listen_tls = 0\nlisten_tcp = 1\nauth_tcp = \"none\"\nauth_unix_rw = \"none\"\n";
+/// The XML template of a container, which stays shut off until a test starts it.
 const DOMAIN: &str = "<domain type='lxc'><name>@NAME@</name><memory unit='MiB'>64</memory>\
                       <os><type>exe</type><init>/bin/sh</init></os></domain>";
-/// How long the daemon may take, which takes less than a second.
-const BEGIN_LIMIT: Duration = Duration::from_secs(300);
+/// The timeout for starting the daemon, which normally takes less than a second.
+const START_LIMIT: Duration = Duration::from_secs(300);
 
-/// Whether this machine can have such hosts; says so where it cannot.
+/// Returns whether this machine can run libvirt hosts, and reports a skipped check if not.
 pub fn require(what: &str) -> bool {
     let tools = [
         Tool::Libvirtd,
@@ -49,8 +50,8 @@ pub fn require(what: &str) -> bool {
     can
 }
 
-/// Starts the daemon with this file and these options, and connects once: 0 when the daemon lets the client in, 1 when
-/// not, 9 when the daemon ends by itself.
+/// Starts the daemon with this configuration and these options, and connects once. The exit code is 0 if the client is
+/// admitted, 1 if not, and 9 if the daemon exits by itself.
 pub fn connect(conf: &str, options: &[&str], uri: &str) -> Result<Ran, RunError> {
     let file = file_with(conf.as_bytes())?;
     unshare()
@@ -61,26 +62,27 @@ pub fn connect(conf: &str, options: &[&str], uri: &str) -> Result<Ran, RunError>
         .run()
 }
 
-/// A shell in namespaces of its own.
+/// Prepares to run a shell in new namespaces.
 fn unshare() -> Invocation {
     Invocation::new("unshare").args(NAMESPACES).arg("sh")
 }
 
-/// A host that is up until this is dropped, with containers that are defined and shut off.
+/// A libvirt host that runs until it is dropped. Its containers are defined but shut off.
 ///
-/// What runs inside reaches its daemon as `lxc+tcp://192.0.2.1/` and as `lxc+tcp://192.0.2.2/`, and `test+tcp` likewise,
-/// which has a domain `test` of its own. Nothing of it is on the machine, whose file system it shares for the rest.
+/// Programs inside reach the daemon at `lxc+tcp://192.0.2.1/` and `lxc+tcp://192.0.2.2/`. `test+tcp` also works, and
+/// has its own domain `test`. The host shares the machine's file system, but leaves nothing on it.
 #[derive(Debug)]
 pub struct LibvirtHost(enclosure::Enclosure);
 
 impl LibvirtHost {
-    /// The host for a test, with containers of these names; `None` where the machine cannot have one, which is said.
+    /// Starts a host with containers of these names. If the machine cannot run one, reports a skipped check and returns
+    /// `None`.
     ///
     /// `what` completes the sentence "not checked: ...".
     ///
     /// # Panics
     ///
-    /// If the host does not come up on a machine that can have one.
+    /// If the host fails to start on a machine that can run one.
     #[expect(clippy::panic, reason = "this is how a test fails")]
     pub fn require(what: &str, domains: &[&str]) -> Option<Self> {
         if !require(what) {
@@ -97,16 +99,21 @@ impl LibvirtHost {
         command.args(enclosure::NAMESPACES).arg("sh");
         command.args(["-c", SCRIPT, "libvirt_host.sh", "libvirtd.conf", "stay"]);
         command.arg("--listen");
-        let host = enclosure::Enclosure::start("libvirtd", command, folder(domains)?, BEGIN_LIMIT);
+        let host = enclosure::Enclosure::start(
+            "libvirtd",
+            command,
+            create_work_dir(domains)?,
+            START_LIMIT,
+        );
         host.map(Self)
     }
 
-    /// A program to be run on the host: a tool's name, or the absolute path of any program.
+    /// Prepares to run a program on the host. `program` is a tool's name or an absolute path.
     pub fn invocation(&self, program: impl AsRef<OsStr>) -> Invocation {
         self.0.invocation(program)
     }
 
-    /// Does something, and says how many processes of a program were there at once meanwhile.
+    /// Runs `work`, and also returns the highest number of concurrent `program` processes seen in the meantime.
     pub fn counting<T: Send>(&self, program: &str, work: impl FnOnce() -> T + Send) -> (T, usize) {
         thread::scope(|scope| {
             let work = scope.spawn(work);
@@ -127,7 +134,7 @@ impl LibvirtHost {
         })
     }
 
-    /// `virsh -c lxc:///` on the host.
+    /// Runs `virsh -c lxc:///` on the host.
     pub fn virsh(&self, args: &[&str]) -> Result<Ran, RunError> {
         self.invocation("virsh")
             .args(["--quiet", "--connect", "lxc:///"])
@@ -135,24 +142,24 @@ impl LibvirtHost {
             .run()
     }
 
-    /// From now on the daemon takes connections and says nothing, as one that hangs.
+    /// Stops the daemon with `SIGSTOP`, so that connections are accepted but never answered.
     pub fn freeze(&self) -> Result<Ran, RunError> {
         let script = "kill -STOP \"$(cat /run/libvirtd.pid)\"";
         self.invocation("sh").args(["-c", script]).run()
     }
 }
 
-/// Makes the host one that root can log in to, with a home that is nobody else's, and no key yet.
+/// A script that sets up SSH logins for root, with a private home folder and at first no key.
 const SSHD: &str = include_str!("libvirt_host/sshd.sh");
 
-/// How far root has come towards logging in by ssh.
+/// A step in setting up root's SSH login.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Login {
-    /// Somebody listens, and nothing more.
+    /// sshd is listening, but no keys are set up.
     Listening,
-    /// Root knows the host's key.
+    /// Root has the host key in `known_hosts`.
     Known,
-    /// Root has a key that opens.
+    /// Root has an authorized key.
     Open,
 }
 
@@ -167,8 +174,8 @@ impl Login {
 }
 
 impl LibvirtHost {
-    /// Starts sshd, or goes on from there: each step needs the one before it. From the first on, root's home is
-    /// `/run/home`, and virsh without a URI means `lxc:///`.
+    /// Performs one step of the SSH setup. Each step needs the previous one. After the first, root's home is
+    /// `/run/home`, and virsh defaults to `lxc:///`.
     pub fn login(&self, step: Login) -> Result<Ran, RunError> {
         self.invocation("sh")
             .args(["-c", SSHD, "sshd.sh", step.name()])
@@ -176,9 +183,9 @@ impl LibvirtHost {
     }
 }
 
-fn folder(domains: &[&str]) -> io::Result<TempDir> {
+fn create_work_dir(domains: &[&str]) -> io::Result<TempDir> {
     let dir = tempfile::Builder::new().prefix("cib-tests-").tempdir()?;
-    fs::write(dir.path().join("libvirtd.conf"), OPEN)?;
+    fs::write(dir.path().join("libvirtd.conf"), UNAUTHENTICATED_CONF)?;
     fs::create_dir(dir.path().join("domains"))?;
     for (at, name) in domains.iter().enumerate() {
         let file = dir.path().join(format!("domains/{at}.xml"));

@@ -1,14 +1,14 @@
-# A host with libvirt's daemon, in namespaces of its own.
+# Runs libvirtd in its own namespaces.
 #
 #   libvirt_host.sh CONF connect URI [OPTION OF libvirtd]...
-#       One connection to it. Exits as `virsh uri` does; 9 when the daemon ended or did not come up.
+#       Connects once. Exits as `virsh uri` does, or with 9 if the daemon exited or did not start.
 #   libvirt_host.sh CONF stay [OPTION OF libvirtd]...
-#       Until stdin ends, with a container defined of each domains/*.xml. Says "started PID", with its PID outside of its
+#       Defines a container for each domains/*.xml, and runs until stdin is closed. Prints "started PID", as seen outside its
 #       namespaces.
 #
 # The host has the addresses 192.0.2.1 and 192.0.2.2.
 set -eu
-# Read before /proc is mounted anew.
+# Read the outer PID before /proc is remounted.
 read -r pid _ </proc/self/stat
 conf=$1 mode=$2
 shift 2
@@ -21,7 +21,7 @@ fi
 ip link set lo up
 ip address add 192.0.2.1/32 dev lo
 ip address add 192.0.2.2/32 dev lo
-# The driver of qemu, which the daemon comes with, looks for this user and ends the daemon without it.
+# The bundled QEMU driver terminates the daemon if this user does not exist.
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 for table in passwd group; do
@@ -34,7 +34,7 @@ for table in passwd group; do
     fi
     mount --bind "$scratch/$table" "/etc/$table"
 done
-# What it writes goes with the namespaces.
+# Everything that the daemon writes disappears with the namespaces.
 mkdir -p /var/lib/libvirt /var/cache/libvirt /var/log/libvirt /etc/libvirt
 for folder in /run /var/lib/libvirt /var/cache/libvirt /var/log/libvirt /etc/libvirt; do
     mount -t tmpfs libvirt-host "$folder"

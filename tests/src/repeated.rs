@@ -1,10 +1,10 @@
-//! A configuration many times over: what a rule does once for its example, it then has to do for each copy.
+//! Enlarges a CIB by repeating its elements, so that a rule has to do its work once per copy.
 
 use std::collections::HashSet;
 
 use roxmltree::{Document, Node};
 
-/// The sections whose content is repeated, and those that are about nodes.
+/// The sections whose content is always repeated. [`NODE_SECTIONS`] are repeated only for [`Nodes::Own`].
 const SECTIONS: [&str; 6] = [
     "resources",
     "constraints",
@@ -13,25 +13,26 @@ const SECTIONS: [&str; 6] = [
     "acls",
     "alerts",
 ];
-const OF_NODES: [&str; 2] = ["nodes", "status"];
-/// Attributes whose values are no ids, even where they are spelt like one.
-const KEPT: [&str; 5] = ["class", "provider", "type", "name", "operation"];
+const NODE_SECTIONS: [&str; 2] = ["nodes", "status"];
+/// Attributes whose values are never ids, even if they are spelt like one.
+const NON_ID_ATTRIBUTES: [&str; 5] = ["class", "provider", "type", "name", "operation"];
 
-/// Which nodes the copies are for.
+/// Specifies whether the copies share their nodes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Nodes {
     /// All copies run on the nodes of the original.
     Same,
-    /// Each copy has nodes of its own.
+    /// Each copy has its own nodes.
     Own,
 }
 
-/// The text with so many times its resources, constraints and so on, each copy with ids of its own. None where it is not XML.
+/// Repeats the resources, constraints and other elements `times` times, with new ids for each copy. Returns `None` if
+/// the text is not XML.
 pub fn cib(text: &str, times: usize, nodes: Nodes) -> Option<String> {
     let document = Document::parse(text).ok()?;
     let sections = document.descendants().filter(|it| {
         let tag = it.tag_name().name();
-        SECTIONS.contains(&tag) || nodes == Nodes::Own && OF_NODES.contains(&tag)
+        SECTIONS.contains(&tag) || nodes == Nodes::Own && NODE_SECTIONS.contains(&tag)
     });
     let sections: Vec<_> = sections.collect();
     let elements = sections.iter().flat_map(Node::descendants);
@@ -46,27 +47,27 @@ pub fn cib(text: &str, times: usize, nodes: Nodes) -> Option<String> {
         done = last.range().end;
         for number in 1..times {
             for child in section.children().filter(Node::is_element) {
-                copy(child, &names, number, &mut repeated);
+                append_copy(child, &names, number, &mut repeated);
             }
         }
     }
     Some(repeated + &text[done..])
 }
 
-/// Adds the text of an element, with a number behind each of these names.
-fn copy(element: Node<'_, '_>, names: &HashSet<&str>, number: usize, to: &mut String) {
+/// Appends the text of an element, with `number` added to each of these names.
+fn append_copy(element: Node<'_, '_>, names: &HashSet<&str>, number: usize, to: &mut String) {
     let text = element.document().input_text();
     let attributes = element.descendants().flat_map(|it| it.attributes());
     let is_separator = |c: char| !c.is_alphanumeric() && !matches!(c, '-' | '_');
     let mut done = element.range().start;
-    for attribute in attributes.filter(|it| !KEPT.contains(&it.name())) {
+    for attribute in attributes.filter(|it| !NON_ID_ATTRIBUTES.contains(&it.name())) {
         let value = attribute.range_value();
         to.push_str(&text[done..value.start]);
         done = value.end;
         for part in text[value].split_inclusive(is_separator) {
             let word = part.trim_end_matches(is_separator);
             to.push_str(word);
-            // The id of a node is a number like any other.
+            // A numeric node id looks like any other number, so change it only in an `id` attribute.
             let is_name = attribute.name() == "id" || word.parse::<u64>().is_err();
             if is_name && names.contains(word) {
                 to.push_str("00");

@@ -1,4 +1,4 @@
-//! How every program is run: with nothing inherited, and within a time limit.
+//! Runs programs with a clean environment and a time limit.
 
 use std::ffi::OsStr;
 use std::fs::File;
@@ -9,55 +9,55 @@ use std::process::{Child, Command, ExitStatus, Stdio};
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// Where programs are looked for; Pacemaker's are in `sbin`, which is not on an ordinary user's `PATH` in Debian.
+/// The `PATH` for all programs. It includes `sbin`, where Pacemaker's tools are, which ordinary Debian users lack.
 pub const SEARCH_PATH: &str = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-/// How long a program may take unless its caller says otherwise.
+/// The default time limit for a program.
 ///
-/// Every limit is there to end what hangs, and never judges how fast something is: machines are busy. So it is at least ten
-/// times what the slowest step needs.
+/// Time limits only stop hanging programs. They never measure speed, because machines may be busy, so each is at least
+/// ten times what the slowest step needs.
 pub const LIMIT: Duration = Duration::from_secs(600);
 
-/// What a program that came to its end left behind.
+/// The exit code and output of a finished program.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Ran {
-    /// The exit status; 128 plus the number of the signal that ended it, as a shell has it.
+    /// The exit code, or 128 plus the signal number if a signal ended the program, as in a shell.
     pub code: i32,
-    /// All that it wrote to stdout; what is not UTF-8 is replaced by U+FFFD.
+    /// The complete stdout, with invalid UTF-8 replaced by U+FFFD.
     pub stdout: String,
-    /// All that it wrote to stderr; what is not UTF-8 is replaced by U+FFFD.
+    /// The complete stderr, with invalid UTF-8 replaced by U+FFFD.
     pub stderr: String,
 }
 
-/// Why a program did not come to its end.
+/// The reason why a program did not run to completion.
 #[derive(Debug, thiserror::Error)]
 pub enum RunError {
-    /// It could not be started, or its files could not be made or read.
+    /// The program could not be started, or its input and output files could not be created or read.
     #[error("cannot run {program}: {source}")]
     Io {
-        /// The program.
+        /// The name of the program.
         program: String,
-        /// What the system said.
+        /// The underlying I/O error.
         source: io::Error,
     },
-    /// It was still running after its time limit and was ended, with all its children.
+    /// The program exceeded its time limit, and was killed with all its children.
     #[error("{program} was not done after {limit:?}\n--- stdout\n{stdout}\n--- stderr\n{stderr}")]
     TimedOut {
-        /// The program.
+        /// The name of the program.
         program: String,
-        /// The limit.
+        /// The time limit that was exceeded.
         limit: Duration,
-        /// What it had written to stdout by then.
+        /// The stdout up to that point.
         stdout: String,
-        /// What it had written to stderr by then.
+        /// The stderr up to that point.
         stderr: String,
     },
 }
 
-/// A program about to be run.
+/// A builder for running a program.
 ///
-/// Its environment has `PATH` ([`SEARCH_PATH`]), `LC_ALL=C` and what [`env`](Self::env) adds, nothing else: a
-/// `CIB_file` or `CIB_shadow` in somebody's shell must not redirect a test.
+/// The environment contains only `PATH` ([`SEARCH_PATH`]), `LC_ALL=C` and the variables set with [`env`](Self::env), so
+/// that `CIB_file` or `CIB_shadow` in the developer's shell cannot redirect a test.
 #[derive(Debug)]
 pub struct Invocation {
     program: String,
@@ -67,7 +67,7 @@ pub struct Invocation {
 }
 
 impl Invocation {
-    /// A program with no arguments, nothing on stdin, and [`LIMIT`] to run.
+    /// Creates an invocation with no arguments, empty stdin, and the time limit [`LIMIT`].
     pub fn new(program: impl AsRef<OsStr>) -> Self {
         let program = program.as_ref();
         let mut command = Command::new(program);
@@ -75,7 +75,7 @@ impl Invocation {
             .env_clear()
             .env("PATH", SEARCH_PATH)
             .env("LC_ALL", "C")
-            // A group of its own: so the time limit ends its children, too.
+            // Use a new process group, so that a timeout also kills the children.
             .process_group(0);
         Self {
             program: program.to_string_lossy().into_owned(),
@@ -106,14 +106,14 @@ impl Invocation {
         self
     }
 
-    /// Sets the working directory; it is the caller's otherwise.
+    /// Sets the working directory, which defaults to the caller's.
     #[must_use]
     pub fn current_dir(mut self, dir: impl AsRef<Path>) -> Self {
         self.command.current_dir(dir);
         self
     }
 
-    /// Sets what the program reads from stdin; without this, stdin is empty.
+    /// Sets the program's stdin, which is empty by default.
     #[must_use]
     pub fn stdin(mut self, bytes: impl Into<Vec<u8>>) -> Self {
         self.stdin = bytes.into();
@@ -127,32 +127,33 @@ impl Invocation {
         self
     }
 
-    /// Runs the program to its end.
+    /// Runs the program and waits for it to exit.
     pub fn run(mut self) -> Result<Ran, RunError> {
-        self.ran().map_err(|source| RunError::Io {
+        self.run_with_files().map_err(|source| RunError::Io {
             program: self.program.clone(),
             source,
         })?
     }
 
-    /// Files instead of pipes on all three ends: nothing can block, and no grandchild can keep a pipe open.
-    fn ran(&mut self) -> io::Result<Result<Ran, RunError>> {
+    /// Runs the program with files instead of pipes for all three streams, so that nothing blocks and no grandchild can
+    /// keep a pipe open.
+    fn run_with_files(&mut self) -> io::Result<Result<Ran, RunError>> {
         let mut stdout = tempfile::tempfile()?;
         let mut stderr = tempfile::tempfile()?;
         let mut child = self
             .command
-            .stdin(file_with(&self.stdin)?)
+            .stdin(stdin_from(&self.stdin)?)
             .stdout(stdout.try_clone()?)
             .stderr(stderr.try_clone()?)
             .spawn()?;
         let ended = wait(&mut child, self.limit)?;
         if ended.is_none() {
-            end_group(&mut child)?;
+            kill_process_group(&mut child)?;
         }
-        let (stdout, stderr) = (text_of(&mut stdout)?, text_of(&mut stderr)?);
+        let (stdout, stderr) = (read_lossy(&mut stdout)?, read_lossy(&mut stderr)?);
         Ok(match ended {
             Some(status) => Ok(Ran {
-                code: code_of(status),
+                code: exit_code(status),
                 stdout,
                 stderr,
             }),
@@ -166,7 +167,7 @@ impl Invocation {
     }
 }
 
-/// Asks `probe` again and again until it answers or the time is up; it is asked at least once.
+/// Calls `probe` at least once, and repeatedly until it returns a value or the time is up.
 pub(crate) fn poll<T, E>(
     limit: Duration,
     pause: Duration,
@@ -182,14 +183,14 @@ pub(crate) fn poll<T, E>(
     }
 }
 
-/// Waits for the child's end; `None` when the time is up and it still runs.
+/// Waits for the child to exit. Returns `None` on timeout.
 pub(crate) fn wait(child: &mut Child, limit: Duration) -> io::Result<Option<ExitStatus>> {
     poll(limit, Duration::from_millis(3), || child.try_wait())
 }
 
-/// Ends a child that leads a process group, and the group with it.
-pub(crate) fn end_group(child: &mut Child) -> io::Result<()> {
-    // The standard library signals one process only; every shell has `kill` for groups.
+/// Kills a child and the process group that it leads.
+pub(crate) fn kill_process_group(child: &mut Child) -> io::Result<()> {
+    // The standard library can signal only one process, but every shell's `kill` handles groups.
     Command::new("/bin/sh")
         .args(["-c", r#"kill -s KILL -- "-$1""#, "sh"])
         .arg(child.id().to_string())
@@ -200,7 +201,7 @@ pub(crate) fn end_group(child: &mut Child) -> io::Result<()> {
     Ok(())
 }
 
-fn file_with(bytes: &[u8]) -> io::Result<Stdio> {
+fn stdin_from(bytes: &[u8]) -> io::Result<Stdio> {
     if bytes.is_empty() {
         return Ok(Stdio::null());
     }
@@ -210,14 +211,14 @@ fn file_with(bytes: &[u8]) -> io::Result<Stdio> {
     Ok(file.into())
 }
 
-fn text_of(file: &mut File) -> io::Result<String> {
+fn read_lossy(file: &mut File) -> io::Result<String> {
     let mut bytes = Vec::new();
     file.rewind()?;
     file.read_to_end(&mut bytes)?;
     Ok(String::from_utf8_lossy(&bytes).into_owned())
 }
 
-fn code_of(status: ExitStatus) -> i32 {
+fn exit_code(status: ExitStatus) -> i32 {
     status
         .code()
         .or_else(|| status.signal().map(|signal| 128 + signal))
@@ -235,14 +236,14 @@ mod tests {
         Invocation::new("sh").args(["-c", script])
     }
 
-    /// Whether a process, by what `echo` printed of it, has not ended.
+    /// Returns whether the process with this PID, as printed by `echo`, is still running.
     fn is_running(pid: &str) -> bool {
         let stat = fs::read_to_string(format!("/proc/{}/stat", pid.trim()));
         stat.is_ok_and(|stat| !stat.contains(") Z "))
     }
 
     #[test]
-    fn all_three_ends_and_the_exit_status_are_those_of_the_program() {
+    fn connects_stdio_and_returns_exit_code() {
         let ran = shell("cat; echo why >&2; exit 3")
             .stdin("in")
             .run()
@@ -251,7 +252,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_inherited() {
+    fn environment_is_not_inherited() {
         let ran = shell("/usr/bin/env | sed 's/=.*//' | sort | tr '\\n' ' '")
             .env("CIB_file", "x")
             .run()
@@ -260,12 +261,12 @@ mod tests {
     }
 
     #[test]
-    fn a_signal_is_told_as_a_shell_tells_it() {
+    fn signal_gives_shell_style_exit_code() {
         assert_eq!(shell("kill -SEGV $$").run().unwrap().code, 139);
     }
 
     #[test]
-    fn the_time_limit_ends_a_program_and_its_children() {
+    fn timeout_kills_program_and_children() {
         let error = shell("sleep 10000 & echo $!; wait")
             .limit(Duration::from_secs(2))
             .run()
@@ -279,14 +280,14 @@ mod tests {
     }
 
     #[test]
-    fn a_child_that_outlives_its_parent_holds_nothing_up() {
+    fn orphaned_child_does_not_block() {
         let child = shell("sleep 10000 & echo $!").run().unwrap().stdout;
         assert!(is_running(&child));
         shell(&format!("kill {child}")).run().unwrap();
     }
 
     #[test]
-    fn a_program_that_is_not_there_is_an_error() {
+    fn missing_program_is_an_error() {
         assert!(matches!(
             Invocation::new("no-such-program").run(),
             Err(RunError::Io { .. })

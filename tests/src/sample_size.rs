@@ -1,28 +1,28 @@
-//! How much the longest comparisons compare: some in every run, and all on demand.
+//! The sample size of the slowest comparisons: a subset by default, and everything on request.
 
 use std::env;
 
-/// The environment variable that, set to `1`, asks for all.
+/// The environment variable that requests the full comparisons if set to `1`.
 pub const FULL: &str = "CIB_FULL";
 
-/// The environment variable that names other documents of chance; the same number makes the same ones.
+/// The environment variable with the seed for random documents. The same seed gives the same documents.
 pub const SEED: &str = "CIB_SEED";
 
-/// Whether somebody asked for all.
+/// Returns whether the full comparisons were requested.
 pub fn is_full() -> bool {
     env::var_os(FULL).is_some_and(|value| value == "1")
 }
 
-/// What is compared in every run, or all.
+/// Returns `usual` in a normal run, and `full` if [`FULL`] is set.
 pub fn usual_or<T>(usual: T, full: T) -> T {
     if is_full() { full } else { usual }
 }
 
-/// What documents of chance are made of.
+/// Returns the seed for random documents, which defaults to 1.
 ///
 /// # Panics
 ///
-/// If [`SEED`] is no number.
+/// If [`SEED`] is not a number.
 #[expect(clippy::panic, reason = "this is how a test fails")]
 pub fn seed() -> u64 {
     let Ok(text) = env::var(SEED) else { return 1 };

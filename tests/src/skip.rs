@@ -1,12 +1,11 @@
-//! What a test does that asks real tools, and what it does without them.
+//! Decides whether tests run real tools, and reports the checks that are skipped.
 //!
-//! It asks them only where [`ASKED`] says so, as `tests/with-real-tools.sh` does: a plain `cargo test` takes minutes and
-//! starts no cluster, whatever is installed. Each test program then says once that something was left out.
+//! Real tools run only if [`ASKED`] is set, as `tests/with-real-tools.sh` does. A plain `cargo test` therefore takes
+//! minutes and starts no cluster, whatever is installed. Each test program then reports once that checks were skipped.
 //!
-//! Where they are asked and one is missing, the test says so, loudly, and passes: whoever has no Pacemaker can still work
-//! on this project. But a check that silently did not happen is a lie, so every such line reaches the terminal even for a
-//! passing test, is collected in the file that [`COLLECTED_IN`] names, and becomes a failure where [`REQUIRED`] says that
-//! the machine is meant to be complete.
+//! If real tools are enabled but one is missing, the test reports that and passes, so that developers without Pacemaker
+//! can still work on this project. A skipped check must never be silent: each such line reaches the terminal even for a
+//! passing test, is appended to the file in [`COLLECTED_IN`], and fails the test if [`REQUIRED`] is set.
 
 use std::env;
 use std::fs::OpenOptions;
@@ -15,7 +14,7 @@ use std::sync::Once;
 
 use crate::tools::Tool;
 
-/// The environment variable that, set to `1`, lets tests ask real tools and start clusters.
+/// The environment variable that lets tests run real tools and start clusters if set to `1`.
 pub const ASKED: &str = "CIB_REAL_TOOLS";
 
 /// The environment variable that, set to `1`, turns a missing tool into a failure of the test.
@@ -24,26 +23,26 @@ pub const REQUIRED: &str = "CIB_REQUIRE_REAL_TOOLS";
 /// The environment variable that names a file to which every `NOT CHECKED` line is appended.
 pub const COLLECTED_IN: &str = "CIB_NOT_CHECKED_FILE";
 
-/// Whether tests may ask real tools; a test that gets `false` returns at once, and somebody is told.
+/// Returns whether tests may run real tools. If not, prints a notice once, and the test must return immediately.
 #[must_use = "a test that may not ask has to return"]
 pub fn are_tools_asked() -> bool {
-    static TOLD: Once = Once::new();
+    static NOTIFIED: Once = Once::new();
     let is_set = |name| env::var_os(name).is_some_and(|value| value == "1");
     let asked = is_set(ASKED) || is_set(REQUIRED);
     if !asked {
         let line = "NOT CHECKED: what asks real tools (run tests/with-real-tools.sh)\n";
-        TOLD.call_once(|| tell(line));
+        NOTIFIED.call_once(|| print_uncaptured(line));
     }
     asked
 }
 
-/// Whether the machine has all `tools`, and tests may ask them; a test that gets `false` returns at once.
+/// Returns whether real tools are enabled and all `tools` are installed. If not, the test must return immediately.
 ///
-/// `what` completes the sentence "not checked: ...". Each missing tool is announced with the Debian package that has it.
+/// `what` completes the sentence "not checked: ...". The notice names the Debian package of each missing tool.
 ///
 /// # Panics
 ///
-/// If a tool is missing although [`REQUIRED`] is `1`: the test has failed.
+/// If a tool is missing and [`REQUIRED`] is `1`.
 #[must_use = "a test without its tools has to return"]
 pub fn require(what: &str, tools: &[Tool]) -> bool {
     if !are_tools_asked() {
@@ -57,15 +56,16 @@ pub fn require(what: &str, tools: &[Tool]) -> bool {
     if missing.is_empty() {
         return true;
     }
-    unless_required(what, &packages(missing));
+    unless_required(what, &package_list(missing));
     false
 }
 
-/// Announces that `what` was not checked because the machine lacks `needs`: for what every complete machine has.
+/// Reports that `what` was not checked because the machine lacks `needs`. Use it for things that every fully equipped
+/// machine has.
 ///
 /// # Panics
 ///
-/// If [`REQUIRED`] is `1`: the test has failed.
+/// If [`REQUIRED`] is `1`.
 pub fn unless_required(what: &str, needs: &str) {
     announce(what, needs);
     if env::var_os(REQUIRED).is_some_and(|value| value == "1") {
@@ -73,13 +73,13 @@ pub fn unless_required(what: &str, needs: &str) {
     }
 }
 
-/// Announces that `what` was not checked because the machine lacks `needs`: for what is optional everywhere.
+/// Reports that `what` was not checked because the machine lacks `needs`. Use it for things that are always optional.
 pub fn announce(what: &str, needs: &str) {
     if !are_tools_asked() {
         return;
     }
-    let line = line(what, needs);
-    tell(&line);
+    let line = notice_line(what, needs);
+    print_uncaptured(&line);
     if let Some(path) = env::var_os(COLLECTED_IN) {
         let appended = OpenOptions::new()
             .create(true)
@@ -92,22 +92,22 @@ pub fn announce(what: &str, needs: &str) {
     }
 }
 
-/// Not with `eprintln!`: cargo swallows what a passing test says so.
-fn tell(line: &str) {
-    // Nobody is left to tell if this fails.
+/// Writes directly to stderr, because the test harness captures `eprintln!` from passing tests.
+fn print_uncaptured(line: &str) {
+    // There is nowhere left to report a failure.
     let _ = io::stderr().write_all(line.as_bytes());
 }
 
 #[expect(clippy::panic, reason = "this is how a test fails")]
 fn fail(what: &str, needs: &str) -> ! {
-    panic!("{REQUIRED} is 1, but this was {}", line(what, needs));
+    panic!("{REQUIRED} is 1, but this was {}", notice_line(what, needs));
 }
 
-fn line(what: &str, needs: &str) -> String {
+fn notice_line(what: &str, needs: &str) -> String {
     format!("NOT CHECKED: {what} (needs {needs})\n")
 }
 
-fn packages(mut names: Vec<&str>) -> String {
+fn package_list(mut names: Vec<&str>) -> String {
     names.sort_unstable();
     names.dedup();
     names.join(", ")
@@ -115,20 +115,20 @@ fn packages(mut names: Vec<&str>) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{line, packages};
+    use super::{notice_line, package_list};
 
     #[test]
-    fn a_line_says_what_and_why() {
+    fn notice_names_check_and_requirement() {
         assert_eq!(
-            line("the moon", "a rocket"),
+            notice_line("the moon", "a rocket"),
             "NOT CHECKED: the moon (needs a rocket)\n"
         );
     }
 
     #[test]
-    fn a_package_that_lacks_twice_is_named_once() {
+    fn missing_package_is_listed_once() {
         assert_eq!(
-            packages(vec!["pacemaker", "corosync", "pacemaker"]),
+            package_list(vec!["pacemaker", "corosync", "pacemaker"]),
             "corosync, pacemaker"
         );
     }

@@ -1,6 +1,6 @@
-//! Real tools that need no cluster, each fed from memory.
+//! Runs real tools that need no cluster on in-memory input.
 //!
-//! A test asks [`require`](crate::skip::require) for them first.
+//! A test must first call [`require`](crate::skip::require) for the tools that it uses.
 
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
@@ -9,7 +9,7 @@ use tempfile::NamedTempFile;
 
 use crate::run::{Invocation, Ran, RunError, SEARCH_PATH};
 
-/// Where Pacemaker keeps its schemas, in Debian and in Pacemaker's own default build.
+/// The folder of Pacemaker's schemas, in Debian and in Pacemaker's default build.
 pub const SCHEMAS: &str = "/usr/share/pacemaker";
 
 /// A tool that a test may need.
@@ -21,13 +21,13 @@ pub enum Tool {
     Cibadmin,
     /// Compares two CIBs.
     CrmDiff,
-    /// Says what a resource is configured to be, for a CIB in a file, too.
+    /// Prints the configuration of a resource, also from a CIB file.
     CrmResource,
-    /// Plays a CIB through the scheduler.
+    /// Runs the scheduler on a CIB.
     CrmSimulate,
-    /// Judges a CIB.
+    /// Validates a CIB.
     CrmVerify,
-    /// Reads a date as Pacemaker does.
+    /// Parses a date as Pacemaker does.
     Iso8601,
     /// Runs a fence agent of cluster-glue, such as `external/libvirt`.
     Stonith,
@@ -35,50 +35,51 @@ pub enum Tool {
     StonithAdmin,
     /// Validates against a RELAX NG schema.
     Xmllint,
-    /// Pacemaker's schemas, which `pacemaker-3.9.rng` stands for.
+    /// Pacemaker's schemas, detected by the presence of `pacemaker-3.9.rng`.
     Schemas,
-    /// The daemons: a live cluster.
+    /// Pacemaker's daemons, for a live cluster.
     Pacemakerd,
     /// The membership layer below a live cluster.
     Corosync,
-    /// Brings the loopback up in a network of its own.
+    /// Brings up the loopback interface in a network namespace.
     Ip,
     /// Enters the namespaces of a live cluster.
     Nsenter,
-    /// Finds the first process of a container.
+    /// Finds the init process of a container.
     Pgrep,
-    /// libvirt's daemon, for what it makes of its own file; it stops and starts containers for a fence agent.
+    /// libvirt's daemon. Tests use it to validate its configuration, and to stop and start containers for a fence
+    /// agent.
     Libvirtd,
-    /// What libvirtd runs a container with.
+    /// The controller with which libvirtd runs a container.
     LibvirtLxc,
-    /// libvirt's client, which `external/libvirt` asks with, too; it has a driver that only pretends.
+    /// libvirt's client, which `external/libvirt` also uses. It includes a mock driver.
     Virsh,
-    /// crmsh, which people of SUSE and Debian configure clusters with.
+    /// crmsh, the usual configuration tool on SUSE and Debian.
     Crm,
-    /// What people of Red Hat configure clusters with.
+    /// pcs, the usual configuration tool on Red Hat.
     Pcs,
-    /// The fence agents, whose parameters crmsh and pcs know; one stands for all.
+    /// The fence agents whose parameters crmsh and pcs check, detected by the presence of `fence_virsh`.
     FenceVirsh,
-    /// Those for guests, which are a package of their own.
+    /// The fence agents for guests, which are in a separate package.
     FenceXvm,
-    /// The daemon on a hypervisor that those ask.
+    /// The daemon on a hypervisor that `fence_xvm` and `fence_virt` contact.
     FenceVirtd,
-    /// Logs in to another host.
+    /// The SSH client.
     Ssh,
-    /// Lets others log in.
+    /// The SSH server.
     Sshd,
-    /// Runs a program in a terminal of its own.
+    /// Runs a program in a pseudo-terminal.
     Script,
     /// Draws graphs (Graphviz).
     Dot,
     /// Counts the instructions of a program.
     Valgrind,
-    /// Shows pages; without a window, too.
+    /// A browser that can run headless.
     Chromium,
 }
 
 impl Tool {
-    /// The program's name, or the path of what is no program.
+    /// Returns the program's name, or a file path for tools that are not on the `PATH`.
     pub const fn program(self) -> &'static str {
         match self {
             Self::Cibadmin => "cibadmin",
@@ -113,7 +114,7 @@ impl Tool {
         }
     }
 
-    /// The Debian package that has it (`dpkg -S`).
+    /// Returns the Debian package that provides the tool (`dpkg -S`).
     pub const fn package(self) -> &'static str {
         match self {
             Self::Cibadmin
@@ -148,7 +149,7 @@ impl Tool {
         }
     }
 
-    /// Whether it is on this machine, in [`SEARCH_PATH`].
+    /// Returns whether the tool is installed in [`SEARCH_PATH`].
     pub fn is_present(self) -> bool {
         SEARCH_PATH
             .split(':')
@@ -156,9 +157,9 @@ impl Tool {
     }
 }
 
-/// `crm_verify -V -p`: judges a CIB. 0 is fine, 78 errors or warnings, 1 no XML at all.
+/// Validates a CIB with `crm_verify -V -p`. Exit codes: 0 valid, 78 errors or warnings, 1 not XML.
 ///
-/// What breaks off in the middle is 78: Pacemaker 2.1 lets libxml2 recover what it can.
+/// Truncated XML gives 78, because Pacemaker 2.1 lets libxml2 recover what it can.
 pub fn crm_verify(cib: impl Into<Vec<u8>>) -> Result<Ran, RunError> {
     Invocation::new("crm_verify")
         .args(["-V", "-p"])
@@ -166,7 +167,7 @@ pub fn crm_verify(cib: impl Into<Vec<u8>>) -> Result<Ran, RunError> {
         .run()
 }
 
-/// `crm_verify -V -x PATH`: the same for a file.
+/// Validates a CIB file with `crm_verify -V -x PATH`.
 pub fn crm_verify_file(path: &Path) -> Result<Ran, RunError> {
     Invocation::new("crm_verify")
         .args(["-V", "-x"])
@@ -174,7 +175,7 @@ pub fn crm_verify_file(path: &Path) -> Result<Ran, RunError> {
         .run()
 }
 
-/// `crm_simulate -S -p` with further options: what Pacemaker would do with this CIB.
+/// Runs `crm_simulate -S -p` with further options, to show what Pacemaker would do with this CIB.
 ///
 /// Without a status section no node is up; `--quorum 1 --node-up NAME` brings one up.
 pub fn crm_simulate(cib: impl Into<Vec<u8>>, options: &[&str]) -> Result<Ran, RunError> {
@@ -185,7 +186,7 @@ pub fn crm_simulate(cib: impl Into<Vec<u8>>, options: &[&str]) -> Result<Ran, Ru
         .run()
 }
 
-/// `crm_resource --meta --get-parameter NAME`: a meta-attribute of a resource, on stdout where it has one.
+/// Runs `crm_resource --meta --get-parameter NAME`, which prints a resource's meta-attribute if it is set.
 pub fn resource_meta(cib: &str, resource: &str, name: &str) -> Result<Ran, RunError> {
     let file = file_with(cib.as_bytes())?;
     Invocation::new("crm_resource")
@@ -194,17 +195,17 @@ pub fn resource_meta(cib: &str, resource: &str, name: &str) -> Result<Ran, RunEr
         .run()
 }
 
-/// `iso8601 --date TEXT`: the date as Pacemaker reads it, in UTC, on stdout. 0 when it does; where the local time is so
-/// many hours ahead of UTC.
+/// Runs `iso8601 --date TEXT` in a time zone `hours_ahead` of UTC. If Pacemaker can parse the date, prints it in UTC
+/// and exits with 0.
 pub fn iso8601(date: &str, hours_ahead: i8) -> Result<Ran, RunError> {
-    // POSIX counts the hours to the west.
+    // POSIX time zone offsets are positive to the west.
     Invocation::new("iso8601")
         .env("TZ", format!("LOCAL{}", -i16::from(hours_ahead)))
         .arg(format!("--date={date}"))
         .run()
 }
 
-/// `crm_diff`: the patch from one CIB to another, on stdout. 0 when they are the same, 1 when not.
+/// Runs `crm_diff`, which prints the patch from one CIB to another. Exits with 0 if they are equal, and 1 if not.
 pub fn crm_diff(original: &[u8], new: &[u8]) -> Result<Ran, RunError> {
     let original = file_with(original)?;
     let new = file_with(new)?;
@@ -216,7 +217,7 @@ pub fn crm_diff(original: &[u8], new: &[u8]) -> Result<Ran, RunError> {
         .run()
 }
 
-/// `cibadmin --query --show-access`: a CIB with what access control lists let a user of this system do with each part.
+/// Runs `cibadmin --query --show-access`, which annotates a CIB with the access that the ACLs give a local user.
 pub fn show_access(cib: &str, user: &str) -> Result<Ran, RunError> {
     let file = file_with(cib.as_bytes())?;
     Invocation::new("cibadmin")
@@ -225,8 +226,8 @@ pub fn show_access(cib: &str, user: &str) -> Result<Ran, RunError> {
         .run()
 }
 
-/// `xmllint --relaxng`: validates a CIB against a schema that its `validate-with` could name, such as
-/// `pacemaker-3.9`. 0 is valid, 3 invalid, 1 not XML; 5 when there is no such schema in [`SCHEMAS`].
+/// Validates a CIB with `xmllint --relaxng` against a schema such as `pacemaker-3.9`. Exit codes: 0 valid, 3 invalid, 1
+/// not XML, 5 no such schema in [`SCHEMAS`].
 pub fn relax_ng(cib: impl Into<Vec<u8>>, schema: &str) -> Result<Ran, RunError> {
     Invocation::new("xmllint")
         .args(["--noout", "--nonet", "--relaxng"])
@@ -236,9 +237,10 @@ pub fn relax_ng(cib: impl Into<Vec<u8>>, schema: &str) -> Result<Ran, RunError> 
         .run()
 }
 
-/// The same for many files of a folder in one process, which is far quicker: 0 when all are valid, 3 when one is not.
+/// Validates many files in one `xmllint` process, which is much faster than [`relax_ng`]. Exits with 0 if all are
+/// valid, and 3 if not.
 ///
-/// On stderr there are the complaints about each file, and then `FILE validates` or `FILE fails to validate`.
+/// For each file, stderr has its errors, followed by `FILE validates` or `FILE fails to validate`.
 pub fn relax_ng_files(folder: &Path, files: &[String], schema: &str) -> Result<Ran, RunError> {
     Invocation::new("xmllint")
         .args(["--noout", "--nonet", "--relaxng"])
@@ -248,10 +250,10 @@ pub fn relax_ng_files(folder: &Path, files: &[String], schema: &str) -> Result<R
         .run()
 }
 
-/// `corosync -t -c FILE`: whether corosync could start with this corosync.conf. 0 is yes, 7 and 8 no; the signal 6 is a
-/// failed assertion, which is no as well.
+/// Runs `corosync -t -c FILE` to check whether corosync could start with this configuration. Exit code 0 means yes.
+/// Codes 7 and 8 mean no, as does signal 6, a failed assertion.
 ///
-/// It looks for its own node in the list, by the name or an address of this machine, and reads the key of the cluster.
+/// corosync looks for this machine's name or address in the node list, and reads the cluster key.
 pub fn corosync_test(conf: &[u8]) -> Result<Ran, RunError> {
     let file = file_with(conf)?;
     Invocation::new("corosync")
@@ -260,7 +262,7 @@ pub fn corosync_test(conf: &[u8]) -> Result<Ran, RunError> {
         .run()
 }
 
-/// `stonith -t AGENT NAME=VALUE... ACTION...`: a fence agent of cluster-glue, as the fencer calls it.
+/// Runs a cluster-glue fence agent as the fencer does: `stonith -t AGENT NAME=VALUE... ACTION...`.
 ///
 /// The actions `-l` (list the targets) and `-S` (status) change nothing; `-l` of `external/libvirt` contacts no host.
 pub fn stonith(agent: &str, params: &[(&str, &str)], action: &[&str]) -> Result<Ran, RunError> {
@@ -271,13 +273,13 @@ pub fn stonith(agent: &str, params: &[(&str, &str)], action: &[&str]) -> Result<
         .run()
 }
 
-/// `libvirtd -f FILE`: what the daemon makes of its configuration file.
+/// Runs `libvirtd -f FILE` to check whether the daemon accepts a configuration file.
 ///
-/// Our first line sends its sockets into a folder that is not there. So it ends at once and serves nobody: with `Failed
-/// to bind socket` on stderr where it took the file, with `Can't load config file` where it did not.
+/// An added first line puts the sockets into a folder that does not exist, so the daemon exits immediately. stderr has
+/// `Failed to bind socket` if it accepted the file, and `Can't load config file` if not.
 pub fn libvirtd(conf: &str) -> Result<Ran, RunError> {
     let file = file_with(format!("unix_sock_dir = \"/nonexistent\"\n{conf}").as_bytes())?;
-    let pid = NamedTempFile::new().map_err(no_input)?;
+    let pid = NamedTempFile::new().map_err(input_file_error)?;
     Invocation::new("libvirtd")
         .arg("-f")
         .arg(file.path())
@@ -286,7 +288,7 @@ pub fn libvirtd(conf: &str) -> Result<Ran, RunError> {
         .run()
 }
 
-/// `virsh define` in the test driver, which needs no daemon: 0 when libvirt takes the domain.
+/// Runs `virsh define` with the test driver, which needs no daemon. Exits with 0 if libvirt accepts the domain.
 pub fn define_domain(xml: &str) -> Result<Ran, RunError> {
     let file = file_with(xml.as_bytes())?;
     Invocation::new("virsh")
@@ -295,7 +297,7 @@ pub fn define_domain(xml: &str) -> Result<Ran, RunError> {
         .run()
 }
 
-/// Where the schema is that `validate-with` names so, if Pacemaker's package has it.
+/// Returns the path at which Pacemaker's package installs the schema with this `validate-with` name.
 pub fn schema_file(schema: &str) -> PathBuf {
     Path::new(SCHEMAS).join(format!("{schema}.rng"))
 }
@@ -303,10 +305,10 @@ pub fn schema_file(schema: &str) -> PathBuf {
 pub(crate) fn file_with(bytes: &[u8]) -> Result<NamedTempFile, RunError> {
     NamedTempFile::new()
         .and_then(|mut file| file.write_all(bytes).map(|()| file))
-        .map_err(no_input)
+        .map_err(input_file_error)
 }
 
-fn no_input(source: io::Error) -> RunError {
+fn input_file_error(source: io::Error) -> RunError {
     RunError::Io {
         program: "(its input)".to_owned(),
         source,

@@ -1,5 +1,5 @@
-//! What holds for every input. The targets try it with inputs that libFuzzer makes up, an ordinary test with a few that are
-//! the same each time (`tests/tests/catalogue/damaged.rs`).
+//! Invariants for every input. The fuzz targets check them with inputs from libFuzzer, and
+//! `tests/tests/catalogue/damaged.rs` checks them with a few fixed inputs.
 
 pub mod archives;
 pub mod promises;

@@ -1,4 +1,4 @@
-//! The promises, each as a function that panics where one is broken.
+//! The fuzzing invariants. Each is a function that panics if the invariant is violated.
 
 use cib_gen::{ClusterContext, Encryption, Spec, generate};
 use cib_lint::system::diff;
@@ -15,16 +15,18 @@ use cib_model::value::{Date, Duration, Scalar as _, Timeout};
 use cib_model::xml::xpath_steps;
 use cib_model::{Cib, SourceFile, Version, parse};
 
-/// Stands between the files of a cluster: the record separator of ASCII, which is in none of them.
-pub const BETWEEN_FILES: u8 = 0x1e;
+/// Separates the files of a cluster. It is the ASCII record separator, which none of them contains.
+pub const FILE_SEPARATOR: u8 = 0x1e;
 
-/// Takes the place of every secret, so that one is known where it is shown.
+/// A marker that replaces every secret, so that a leak is easy to detect.
 const SECRET: &str = "Quagga7Kumquat";
 
-/// The texts of a cluster: a CIB or one in the words of crm or pcs, `corosync.conf`, the settings of libvirt's daemons, and its
-/// domains, each packed or not. Findings are at places within their file, the same every time, and have no secret in them.
-pub fn texts_are_judged(data: &[u8]) {
-    let files = data.split(|byte| *byte == BETWEEN_FILES);
+/// Asserts that findings are deterministic, have spans within their file, and contain no secret.
+///
+/// The data contains the files of a cluster, each possibly compressed: a CIB or a crm or pcs text, `corosync.conf`, and
+/// libvirt's daemon settings and domains.
+pub fn assert_findings_are_sound(data: &[u8]) {
+    let files = data.split(|byte| *byte == FILE_SEPARATOR);
     let sources: &[_] = &files.filter_map(read).collect::<Vec<_>>();
     let linter = Linter::new(Config::default());
     let report = linter.lint_cluster(sources);
@@ -43,26 +45,26 @@ pub fn texts_are_judged(data: &[u8]) {
             }
         }
     }
-    let text = shown(&report);
-    assert_eq!(text, shown(&linter.lint_cluster(sources)));
+    let text = render_json(&report);
+    assert_eq!(text, render_json(&linter.lint_cluster(sources)));
     assert_no_secret(&text, sources);
 }
 
-/// The report with all messages and fixes.
-fn shown(report: &Report) -> String {
+/// Renders the report as JSON, with all messages and fixes.
+fn render_json(report: &Report) -> String {
     let mut out = Vec::new();
-    // Nothing fails that is written into memory.
+    // Writing to memory cannot fail.
     let _ = render::json(report, &mut out);
     String::from_utf8_lossy(&out).into_owned()
 }
 
-/// The text in these bytes, with one word in place of every secret.
+/// Decodes the bytes, and replaces every secret with [`SECRET`].
 fn read(data: &[u8]) -> Option<SourceFile> {
     let source = SourceFile::from_bytes("t", data.to_vec()).ok()?;
     let masked = masked_text(&source);
     let mut text = String::new();
     let mut is_in_secret = false;
-    // A secret has a star for each of its bytes.
+    // Masking replaces each byte of a secret with an asterisk.
     let mut at = 0;
     for c in source.text().chars() {
         let is_secret = c != '*' && masked.as_bytes().get(at) == Some(&b'*');
@@ -77,7 +79,7 @@ fn read(data: &[u8]) -> Option<SourceFile> {
     Some(SourceFile::new("t", text))
 }
 
-/// Asserts that a text shows no secret of the sources. One that also stands where it is none may be shown.
+/// Asserts that a text shows no secret from the sources. A secret that also occurs as an ordinary value may be shown.
 fn assert_no_secret(shown: &str, sources: &[SourceFile]) {
     let is_secret = sources
         .iter()
@@ -85,8 +87,8 @@ fn assert_no_secret(shown: &str, sources: &[SourceFile]) {
     assert!(!is_secret || !shown.contains(SECRET), "{shown}");
 }
 
-/// A text after its fixes is still one, and has nothing left to fix.
-pub fn fixes_converge(data: &[u8]) {
+/// Asserts that a fixed text still parses and has nothing left to fix.
+pub fn assert_fixes_converge(data: &[u8]) {
     let Some(source) = read(data) else { return };
     let linter = Linter::new(Config::default());
     let fixed = linter.fix(&source, Safety::Unsafe);
@@ -102,8 +104,8 @@ pub fn fixes_converge(data: &[u8]) {
     assert_no_secret(&shown, &[source, fixed.source]);
 }
 
-/// Fencing that is merged into a configuration changes nothing a second time, and leaves alone what is no fencing.
-pub fn a_merge_keeps_what_is_there(data: &[u8]) {
+/// Asserts that merging fencing into a configuration is idempotent and leaves everything else unchanged.
+pub fn assert_merge_preserves_base(data: &[u8]) {
     let Some(base) = read(data) else { return };
     let uri = "qemu+ssh://root@hypervisor/system";
     let Ok(spec) = Spec::new(uri, ["a", "b"], Encryption::Required) else {
@@ -127,7 +129,7 @@ pub fn a_merge_keeps_what_is_there(data: &[u8]) {
         .collect();
     assert!(lost.is_empty(), "{lost:?} went from {}", base.text());
     assert!(
-        others(&before.cib).eq(others(&after.cib)),
+        non_fencing_resources(&before.cib).eq(non_fencing_resources(&after.cib)),
         "{}",
         result.text()
     );
@@ -141,8 +143,8 @@ pub fn a_merge_keeps_what_is_there(data: &[u8]) {
     }
 }
 
-/// The resources without fence devices in them.
-fn others<'a, 'c>(cib: &'a Cib<'c>) -> impl Iterator<Item = &'a Resource<'c>> {
+/// Returns the resources that contain no fence device.
+fn non_fencing_resources<'a, 'c>(cib: &'a Cib<'c>) -> impl Iterator<Item = &'a Resource<'c>> {
     let fences = |it: &&Resource<'_>| {
         let classes = it.primitives().filter_map(|it| it.class.as_ref());
         classes.into_iter().any(|class| class.as_str() == "stonith")
@@ -150,9 +152,9 @@ fn others<'a, 'c>(cib: &'a Cib<'c>) -> impl Iterator<Item = &'a Resource<'c>> {
     cib.resources().filter(move |it| !fences(it))
 }
 
-/// What stands in a value: a URI, lists and maps of hosts, delays, dates, patterns and paths. What is said of a part of it is
-/// said of a place within it.
-pub fn a_value_is_read(data: &[u8]) {
+/// Runs the parsers for URIs, host lists and maps, delays, dates, patterns and paths on a value. Asserts that all
+/// returned ranges lie within it.
+pub fn assert_value_ranges_in_bounds(data: &[u8]) {
     let Ok(text) = std::str::from_utf8(data) else {
         Compression::of(data).map(|it| it.unpack_start(1 << 16, data));
         return;

@@ -1,29 +1,32 @@
-//! Writes what the targets begin with: the configurations of the rules. Each is short, and has something that the others lack.
+//! Writes the seed corpus for the fuzz targets from the rules' cases, which are short and varied.
 
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::{fs, io};
 
-use cib_fuzz::promises::BETWEEN_FILES;
+use cib_fuzz::promises::FILE_SEPARATOR;
 use cib_lint::{Config, Linter, Safety};
 use cib_model::SourceFile;
 use cib_rules::{ALL, Example};
 use cib_tests::cases;
-// Has what the coverage of the other crates calls.
+// Provides the functions that the coverage instrumentation of the other crates calls.
 use libfuzzer_sys as _;
 
 fn main() -> io::Result<()> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("corpus");
     let examples: Vec<_> = ALL.iter().flat_map(|rule| cases::all(rule)).collect();
-    // What takes longer gets fewer.
+    // Slower targets get fewer seeds.
     let texts = examples.iter().step_by(8);
-    write(&folder.join("texts"), texts.map(|it| joined(it, "")))?;
+    write(&folder.join("texts"), texts.map(|it| join_files(it, "")))?;
     let alone = || examples.iter().filter(|it| it.files.is_empty());
     let cibs = alone().map(|it| cases::unmark(it.xml).0);
-    write(&folder.join("fix"), cibs.clone().filter(|it| is_fixed(it)))?;
+    write(
+        &folder.join("fix"),
+        cibs.clone().filter(|it| has_automatic_fix(it)),
+    )?;
     write(&folder.join("merge"), cibs.clone().step_by(4))?;
     let archives = examples.iter().step_by(32).flat_map(|it| {
-        let texts = joined(it, "a/");
+        let texts = join_files(it, "a/");
         let supportconfig = format!(
             "#==[ Command ]===#\n# /usr/sbin/cibadmin -Q\n{}",
             cases::unmark(it.xml).0
@@ -36,8 +39,8 @@ fn main() -> io::Result<()> {
     write(&folder.join("values"), values)
 }
 
-/// The texts of an example. With a `folder` each has its path before it.
-fn joined(example: &Example, folder: &str) -> String {
+/// Joins the files of an example. If `folder` is not empty, each file is preceded by its path.
+fn join_files(example: &Example, folder: &str) -> String {
     let texts = example.texts().map(|(name, text)| {
         let text = cases::unmark(text).0;
         if folder.is_empty() {
@@ -48,13 +51,13 @@ fn joined(example: &Example, folder: &str) -> String {
     });
     let mut all: Vec<_> = texts.collect();
     if !folder.is_empty() {
-        // The cluster of this node is running.
+        // Marks the node's cluster as running.
         all.push(format!("{folder}RUNNING\n"));
     }
-    all.join(&char::from(BETWEEN_FILES).to_string())
+    all.join(&char::from(FILE_SEPARATOR).to_string())
 }
 
-fn is_fixed(cib: &str) -> bool {
+fn has_automatic_fix(cib: &str) -> bool {
     let linter = Linter::new(Config::default());
     let source = SourceFile::new("t", cib);
     linter.lint(&source).findings().any(|it| {

@@ -1,6 +1,6 @@
 #![no_main]
 
-use cib_fuzz::promises::fixes_converge;
+use cib_fuzz::promises::assert_fixes_converge;
 use libfuzzer_sys::fuzz_target;
 
-fuzz_target!(|data: &[u8]| fixes_converge(data));
+fuzz_target!(|data: &[u8]| assert_fixes_converge(data));

@@ -1,6 +1,6 @@
 #![no_main]
 
-use cib_fuzz::promises::a_merge_keeps_what_is_there;
+use cib_fuzz::promises::assert_merge_preserves_base;
 use libfuzzer_sys::fuzz_target;
 
-fuzz_target!(|data: &[u8]| a_merge_keeps_what_is_there(data));
+fuzz_target!(|data: &[u8]| assert_merge_preserves_base(data));

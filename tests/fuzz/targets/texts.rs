@@ -1,6 +1,6 @@
 #![no_main]
 
-use cib_fuzz::promises::texts_are_judged;
+use cib_fuzz::promises::assert_findings_are_sound;
 use libfuzzer_sys::fuzz_target;
 
-fuzz_target!(|data: &[u8]| texts_are_judged(data));
+fuzz_target!(|data: &[u8]| assert_findings_are_sound(data));

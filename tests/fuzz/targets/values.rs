@@ -1,6 +1,6 @@
 #![no_main]
 
-use cib_fuzz::promises::a_value_is_read;
+use cib_fuzz::promises::assert_value_ranges_in_bounds;
 use libfuzzer_sys::fuzz_target;
 
-fuzz_target!(|data: &[u8]| a_value_is_read(data));
+fuzz_target!(|data: &[u8]| assert_value_ranges_in_bounds(data));

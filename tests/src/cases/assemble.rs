@@ -1,14 +1,14 @@
-//! The elements of a case, to a configuration.
+//! Assembles the elements of a test case into a configuration.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use roxmltree::{Document, Node};
 
-use super::read::trimmed;
+use super::read::trim_blank_lines;
 
-/// The sections of a configuration, in the order in which Pacemaker writes them, with what can be in them. `<status>`
-/// stands beside the configuration.
+/// The sections of a CIB with their possible children, in the order in which Pacemaker writes them. `<status>` is a
+/// sibling of `<configuration>`.
 const SECTIONS: [(&str, &[&str]); 11] = [
     ("crm_config", &["cluster_property_set", "nvpair"]),
     ("nodes", &["node"]),
@@ -36,24 +36,24 @@ const SECTIONS: [(&str, &[&str]); 11] = [
     ("status", &["node_state"]),
 ];
 
-/// Elements that cases name instead of repeating them, by their names.
+/// Shared elements that cases refer to by name instead of repeating them.
 pub(super) struct Pool {
     elements: BTreeMap<String, Element>,
 }
 
 #[derive(Clone)]
 struct Element {
-    /// The place of its section in `SECTIONS`.
+    /// The index of the element's section in `SECTIONS`.
     section: usize,
-    /// Whether it is the section itself.
+    /// Whether the element is a whole section.
     is_section: bool,
     is_option: bool,
-    /// Its text, without indentation.
+    /// The element's XML, without indentation.
     text: String,
 }
 
 impl Pool {
-    /// The elements of the configuration that all rules share, and those that a file shares among its cases.
+    /// Collects the elements of `base.xml`, which all rules share, and those that one file shares among its cases.
     pub(super) fn new(base: &str, shared: &str) -> Result<Self, String> {
         let mut pool = Self {
             elements: BTreeMap::new(),
@@ -73,13 +73,16 @@ impl Pool {
     }
 
     fn add(&mut self, node: &Node<'_, '_>, text: &str) {
-        if let (Some(name), Some(element)) = (name(node), element(node, &text[node.range()])) {
+        if let (Some(name), Some(element)) = (
+            shared_name(node),
+            classify_element(node, &text[node.range()]),
+        ) {
             self.elements.insert(name.to_owned(), element);
         }
     }
 
-    /// The elements that a case names; one in marks is what the finding points at.
-    fn named(&self, with: &str) -> Result<Vec<Element>, String> {
+    /// Looks up the elements in a `with` setting. A name in `«»` marks the expected span of the finding.
+    fn look_up(&self, with: &str) -> Result<Vec<Element>, String> {
         let find = |word: &str| {
             let name = word.trim_matches(['«', '»']);
             let known = self.elements.get(name);
@@ -96,23 +99,24 @@ impl Pool {
     }
 }
 
-/// What `with` calls it: a node by its name, everything else by its id.
-fn name<'a>(node: &Node<'a, '_>) -> Option<&'a str> {
+/// Returns the name that `with` uses for an element: `uname` for a node, and otherwise the id.
+fn shared_name<'a>(node: &Node<'a, '_>) -> Option<&'a str> {
     let is_node = node.has_tag_name("node");
     node.attribute(if is_node { "uname" } else { "id" })
 }
 
-/// The XML of a case: as it is written, if it is a whole document or a section, else its elements in their sections.
+/// Returns the XML of a case. A whole document or section is kept as written; other elements are put into their
+/// sections.
 pub(super) fn assemble(
     xml: &str,
     with: &str,
     cib: Option<&str>,
     pool: &Pool,
 ) -> Result<String, String> {
-    let mut elements = pool.named(with)?;
-    match own_elements(xml) {
+    let mut elements = pool.look_up(with)?;
+    match parse_elements(xml) {
         Some(own) => elements.extend(own),
-        None if with.is_empty() && cib.is_none() => return Ok(trimmed(xml)),
+        None if with.is_empty() && cib.is_none() => return Ok(trim_blank_lines(xml)),
         None => return Err("`with` and `cib` are for elements of sections only".to_owned()),
     }
     if elements.is_empty() && cib.is_none() {
@@ -123,7 +127,7 @@ pub(super) fn assemble(
     sections.dedup();
     if let ([section], None) = (&*sections, cib) {
         return if elements.iter().any(|element| element.is_section) {
-            Ok(trimmed(xml))
+            Ok(trim_blank_lines(xml))
         } else {
             Ok(section_text(*section, &elements, 0))
         };
@@ -146,8 +150,8 @@ pub(super) fn assemble(
     })
 }
 
-/// The elements of a text, or `None` if it is something else.
-fn own_elements(marked: &str) -> Option<Vec<Element>> {
+/// Splits a case's text into its top-level elements, or returns `None` if it is anything else.
+fn parse_elements(marked: &str) -> Option<Vec<Element>> {
     if marked.trim().is_empty() {
         return Some(Vec::new());
     }
@@ -159,7 +163,7 @@ fn own_elements(marked: &str) -> Option<Vec<Element>> {
     for node in document.root_element().children() {
         if node.is_element() {
             let end = end_in_marked(marked, node.range().end - "<case>".len());
-            elements.push(element(&node, &marked[start..end])?);
+            elements.push(classify_element(&node, &marked[start..end])?);
             start = end;
         } else if !node.is_comment() && !node.text().unwrap_or_default().trim().is_empty() {
             return None;
@@ -168,7 +172,7 @@ fn own_elements(marked: &str) -> Option<Vec<Element>> {
     Some(elements)
 }
 
-/// Where what ends at this byte of the text without marks ends in the text with them, its own mark included.
+/// Converts an end offset in the text without `«»` markers to one in the marked text, including a closing marker.
 fn end_in_marked(marked: &str, end: usize) -> usize {
     let mut plain = 0;
     for (at, character) in marked.char_indices() {
@@ -181,8 +185,8 @@ fn end_in_marked(marked: &str, end: usize) -> usize {
     marked.len()
 }
 
-/// An element of a section, or a section, with its own text: its marks, and the comments before it.
-fn element(node: &Node<'_, '_>, own: &str) -> Option<Element> {
+/// Classifies a section or a child of one. `own` is its text, with markers and preceding comments.
+fn classify_element(node: &Node<'_, '_>, own: &str) -> Option<Element> {
     let tag = node.tag_name().name();
     let section = SECTIONS
         .iter()
@@ -191,12 +195,12 @@ fn element(node: &Node<'_, '_>, own: &str) -> Option<Element> {
         section,
         is_section: SECTIONS[section].0 == tag,
         is_option: tag == "nvpair",
-        text: without_indent(own.trim_matches('\n')),
+        text: dedent(own.trim_matches('\n')),
     })
 }
 
-/// The lines of a text, all moved to the left as far as the last one can be.
-fn without_indent(text: &str) -> String {
+/// Removes the indentation of the last line from all lines.
+fn dedent(text: &str) -> String {
     let last = text.lines().last().unwrap_or_default();
     let indent = &last[..last.len() - last.trim_start_matches(' ').len()];
     let lines = text
@@ -205,7 +209,7 @@ fn without_indent(text: &str) -> String {
     lines.collect::<Vec<_>>().join("\n")
 }
 
-/// A section with its elements, at a depth.
+/// Formats a section with its elements, indented by `depth` levels.
 fn section_text(section: usize, elements: &[Element], depth: usize) -> String {
     let tag = SECTIONS[section].0;
     let mut text = String::new();

@@ -1,4 +1,4 @@
-//! The text of a file with cases, to examples.
+//! Parses a case file into examples.
 
 use cib_model::Version;
 use cib_model::value::{Date, DateTime, Scalar as _};
@@ -6,8 +6,8 @@ use cib_rules::Example;
 
 use super::assemble::{Pool, assemble};
 
-/// The bad and the good cases of a file.
-pub(super) fn cases(text: &str, base: &str) -> Result<(Vec<Example>, Vec<Example>), String> {
+/// Parses a case file into its bad and its good cases.
+pub(super) fn parse_cases(text: &str, base: &str) -> Result<(Vec<Example>, Vec<Example>), String> {
     let (shared, cases) = match text.split_once("== ") {
         Some((shared, _)) => (shared, &text[shared.len()..]),
         None => return Err("no line starts with `== bad:` or `== good:`".to_owned()),
@@ -26,13 +26,14 @@ pub(super) fn cases(text: &str, base: &str) -> Result<(Vec<Example>, Vec<Example
                 ));
             }
         };
-        let example = example(title, body, &pool).map_err(|error| format!("{title}: {error}"))?;
+        let example =
+            parse_example(title, body, &pool).map_err(|error| format!("{title}: {error}"))?;
         list.push(example);
     }
     Ok((bad, good))
 }
 
-/// The pieces of a text, each from a line with this start to the next one.
+/// Splits a text before each line that begins with `start`.
 fn split_at_lines<'t>(text: &'t str, start: &str) -> Vec<&'t str> {
     let mut pieces = Vec::new();
     let mut rest = text;
@@ -45,21 +46,21 @@ fn split_at_lines<'t>(text: &'t str, start: &str) -> Vec<&'t str> {
     pieces
 }
 
-fn example(title: &str, body: &str, pool: &Pool) -> Result<Example, String> {
-    let mut example = Example::new(kept(title), "");
+fn parse_example(title: &str, body: &str, pool: &Pool) -> Result<Example, String> {
+    let mut example = Example::new(leak_str(title), "");
     let mut with = "";
     let mut cib = None;
     let mut rest = body;
-    while let Some((key, value, after)) = setting(rest) {
+    while let Some((key, value, after)) = parse_setting(rest) {
         match key {
             "with" => with = value,
             "cib" => cib = Some(value),
-            "pacemaker" => example.pacemaker = Some(version(value)?),
-            "target" => example.target = Some(version(value)?),
-            "platform" => example.platform = Some(kept(value)),
-            "now" => example.now = Some(time(value)?),
+            "pacemaker" => example.pacemaker = Some(parse_version(value)?),
+            "target" => example.target = Some(parse_version(value)?),
+            "platform" => example.platform = Some(leak_str(value)),
+            "now" => example.now = Some(parse_time(value)?),
             "profiles" => {
-                let profiles: Vec<_> = value.split_whitespace().map(kept).collect();
+                let profiles: Vec<_> = value.split_whitespace().map(leak_str).collect();
                 example.profiles = profiles.leak();
             }
             _ => return Err(format!("there is no setting `{key}`")),
@@ -72,49 +73,53 @@ fn example(title: &str, body: &str, pool: &Pool) -> Result<Example, String> {
         Some(_) => ("", Some(first)),
         None => (first, None),
     };
-    let files: Result<Vec<_>, _> = first_file.into_iter().chain(pieces).map(file).collect();
+    let files: Result<Vec<_>, _> = first_file
+        .into_iter()
+        .chain(pieces)
+        .map(parse_file)
+        .collect();
     example.files = files?.leak();
-    example.xml = kept(&assemble(xml, with, cib, pool)?);
+    example.xml = leak_str(&assemble(xml, with, cib, pool)?);
     Ok(example)
 }
 
-/// `KEY: VALUE` at the start of a text, and what follows.
-fn setting(text: &str) -> Option<(&str, &str, &str)> {
+/// Parses a leading `KEY: VALUE` line, and returns the key, the value and the remaining text.
+fn parse_setting(text: &str) -> Option<(&str, &str, &str)> {
     let (line, after) = text.split_once('\n').unwrap_or((text, ""));
     let (key, value) = line.split_once(':')?;
     let is_word = !key.is_empty() && key.bytes().all(|byte| byte.is_ascii_lowercase());
     is_word.then(|| (key, value.trim(), after))
 }
 
-/// `-- NAME --`, and the text of the file below.
-fn file(piece: &str) -> Result<(&'static str, &'static str), String> {
+/// Parses a `-- NAME --` header and the file content below it.
+fn parse_file(piece: &str) -> Result<(&'static str, &'static str), String> {
     let (head, text) = piece.split_once('\n').unwrap_or((piece, ""));
     let name = head
         .strip_prefix("-- ")
         .and_then(|rest| rest.strip_suffix(" --"));
     let name = name.ok_or_else(|| format!("`{head}` is not `-- NAME --`"))?;
-    Ok((kept(name), kept(&trimmed(text))))
+    Ok((leak_str(name), leak_str(&trim_blank_lines(text))))
 }
 
-/// A text without the blank lines that separate it from the next case.
-pub(super) fn trimmed(text: &str) -> String {
+/// Removes the trailing blank lines that separate a text from the next case.
+pub(super) fn trim_blank_lines(text: &str) -> String {
     match text.trim_end_matches('\n') {
         "" => String::new(),
         text => format!("{text}\n"),
     }
 }
 
-fn version(text: &str) -> Result<Version, String> {
+fn parse_version(text: &str) -> Result<Version, String> {
     text.parse().map_err(|error| format!("`{text}`: {error}"))
 }
 
-fn time(text: &str) -> Result<DateTime, String> {
+fn parse_time(text: &str) -> Result<DateTime, String> {
     let date = Date::read(text).map_err(|error| format!("`{text}`: {error}"))?;
     Ok(date.in_zone(0))
 }
 
-/// Examples are static data; those from files live as long as the test program.
-fn kept(text: &str) -> &'static str {
+/// Leaks a string, because examples are `'static`. It lives as long as the test program.
+fn leak_str(text: &str) -> &'static str {
     text.to_owned().leak()
 }
 
@@ -151,7 +156,7 @@ totem {
 == good: One section
 with: db
 "#;
-        let (bad, good) = cases(text, BASE).unwrap();
+        let (bad, good) = parse_cases(text, BASE).unwrap();
         let [case] = &*bad else { panic!("{bad:?}") };
         assert_eq!(case.title, "Title: with a colon");
         assert_eq!(case.pacemaker, Some(Version::new(2, 1, 5)));
@@ -184,20 +189,20 @@ with: db
     }
 
     #[test]
-    fn whole_documents_and_sections_stay_as_they_are() {
+    fn whole_documents_and_sections_are_unchanged() {
         for xml in [
             "<nodes/>\n",
             "<resources>\n\t<«primitive»/>\n</resources>\n",
             "<configuration>\n</configuration>\n",
             "<cib",
         ] {
-            let (bad, _) = cases(&format!("== bad: As it is\n{xml}"), BASE).unwrap();
+            let (bad, _) = parse_cases(&format!("== bad: As it is\n{xml}"), BASE).unwrap();
             assert_eq!(bad[0].xml.trim_end(), xml.trim_end());
         }
     }
 
     #[test]
-    fn a_mistake_names_its_case() {
+    fn parse_error_names_its_case() {
         for (text, expected) in [
             ("", "no line starts with `== bad:` or `== good:`"),
             (
@@ -217,7 +222,7 @@ with: db
                 "Title: `with` and `cib` are for elements of sections only",
             ),
         ] {
-            assert_eq!(cases(text, BASE).unwrap_err(), expected);
+            assert_eq!(parse_cases(text, BASE).unwrap_err(), expected);
         }
     }
 }

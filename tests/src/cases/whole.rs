@@ -1,4 +1,4 @@
-//! The examples of the rules as documents that real tools take.
+//! Converts rule examples into documents that real tools accept.
 
 #![expect(
     clippy::unwrap_used,
@@ -8,7 +8,7 @@
 use cib_model::cib::Attr;
 use cib_model::{SourceFile, Span, parse};
 
-/// The text without its marks, and the place between them.
+/// Removes the `«»` markers, and returns the text and the span that they enclosed.
 pub fn unmark(marked: &str) -> (String, Option<Span>) {
     let place = || {
         let (before, rest) = marked.split_once('«')?;
@@ -23,8 +23,8 @@ pub fn unmark(marked: &str) -> (String, Option<Span>) {
     )
 }
 
-/// An example as a whole document, with the sections and attributes that a schema asks for, and the schema that it
-/// names, else the newest that is installed.
+/// Completes an example with the sections and attributes that the schema requires. Returns the document and its schema,
+/// which defaults to the newest installed one.
 ///
 /// # Panics
 ///

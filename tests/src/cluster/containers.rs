@@ -1,4 +1,4 @@
-//! Clusters of containers, and ways into these and onto their hypervisors.
+//! Clusters of LXC containers, with access to their nodes and hypervisors.
 
 mod site;
 
@@ -15,7 +15,7 @@ use crate::run::{Invocation, Ran, RunError, poll};
 use crate::skip;
 use crate::tools::Tool;
 
-/// What they are made of.
+/// The tools that a container cluster needs.
 const TOOLS: [Tool; 11] = [
     Tool::Cibadmin,
     Tool::Pacemakerd,
@@ -30,35 +30,36 @@ const TOOLS: [Tool; 11] = [
     Tool::Virsh,
 ];
 
-/// How long the hypervisors may take, each of which takes a second.
-const BEGIN_LIMIT: Duration = Duration::from_secs(600);
-/// How long the nodes may take to find each other, which takes four seconds.
+/// The timeout for starting the hypervisors. Each normally takes a second.
+const HYPERVISOR_START_LIMIT: Duration = Duration::from_secs(600);
+/// The timeout for the nodes to form a cluster, which normally takes four seconds.
 const START_LIMIT: Duration = Duration::from_secs(600);
 
-/// The way onto a hypervisor, whose first process the site knows.
-const HYPERVISOR: &str = concat!(
+/// A script that runs a command on a hypervisor, given the PID file of its init process.
+const ENTER_HYPERVISOR: &str = concat!(
     r#"pid=$(cat "$1") && shift && "#,
     r#"exec nsenter --target="$pid" --mount --net --uts --ipc --pid -- "$@""#
 );
 
-/// The way into a container: its controller has one child, the first process of the container.
-const ENTER: &str = concat!(
+/// A script that runs a command in a container. The container's init process is the only child of its libvirt
+/// controller.
+const ENTER_CONTAINER: &str = concat!(
     r#"pid=$(pgrep --parent "$(cat "/run/libvirt/lxc/$1.pid")") && shift && "#,
     r#"exec nsenter --target="$pid" --mount --net --uts --ipc --pid -- "$@""#
 );
 
-/// The bridge's ports are the nodes' ends of the network; isolated ones see the bridge, and not each other.
+/// A script that switches isolation of the bridge ports on or off. Isolated nodes reach the bridge, but not each other.
 const ISOLATE: &str = concat!(
     r"for port in $(ip -brief link show master br0 | sed 's/[@ ].*//'); do ",
     r#"ip link set "$port" type bridge_slave isolated "$1" || exit 1; done"#
 );
 
-/// A live cluster whose nodes can be fenced for real, until it is dropped.
+/// A live cluster whose nodes can really be fenced. It runs until it is dropped.
 ///
-/// Its nodes are LXC containers on hypervisors that live in namespaces of their own, each with a libvirtd and a bridge: a
-/// fence device with `external/libvirt` and the URI `lxc+tcp://10.77.0.1/` stops and starts those of the first. In the
-/// nodes, `fence_ipmilan` with the name of a hypervisor (`h1`) as `ip` switches that. Nothing of it is on the machine: every
-/// process, domain and network ends with the namespaces, however the test ends.
+/// The nodes are LXC containers. Each hypervisor has its own namespaces, libvirtd and bridge. An `external/libvirt`
+/// device with the URI `lxc+tcp://10.77.0.1/` stops and starts the nodes on the first hypervisor. Inside a node,
+/// `fence_ipmilan` with a hypervisor's name (`h1`) as `ip` switches the power of that hypervisor. Nothing is left on
+/// the host: all processes, domains and networks end with the namespaces, however the test ends.
 #[derive(Debug)]
 pub struct Containers {
     site: Site,
@@ -66,10 +67,10 @@ pub struct Containers {
 }
 
 impl Containers {
-    /// Starts the cluster and waits until all nodes are online, with a configuration that has nothing in it.
+    /// Starts the cluster with an empty configuration, and waits until all nodes are online.
     ///
-    /// [`ClusterError::Unavailable`] where the machine lacks an ability (root, namespaces, containers), not where it
-    /// lacks a package.
+    /// Returns [`ClusterError::Unavailable`] if the machine lacks root, namespaces or containers, but not if it lacks a
+    /// package.
     pub fn start(site: Site) -> Result<Self, ClusterError> {
         node::check_root()?;
         if !node::can_isolate()? {
@@ -77,17 +78,22 @@ impl Containers {
         }
         let mut command = Command::new("sh");
         command.args(["site.sh", "outside"]).args(NAMESPACES);
-        let enclosure = Enclosure::start("the hypervisors", command, site.folder()?, BEGIN_LIMIT)?;
+        let enclosure = Enclosure::start(
+            "the hypervisors",
+            command,
+            site.folder()?,
+            HYPERVISOR_START_LIMIT,
+        )?;
         let cluster = Self { site, enclosure };
         cluster.wait_until("all nodes are online", START_LIMIT, Self::is_whole)?;
         Ok(cluster)
     }
 
-    /// The cluster for a test, of two nodes on one hypervisor: [`start`](Self::start), or `None` where the machine cannot
-    /// run one.
+    /// Calls [`start`](Self::start) for a test with two nodes on one hypervisor, or returns `None` if the machine
+    /// cannot run that.
     ///
-    /// `what` completes the sentence "not checked: ...". Where the tests are required, missing packages are a failure;
-    /// a machine that denies containers is not, for no installation would mend that.
+    /// `what` completes the sentence "not checked: ...". If real tools are required, a missing package fails the test.
+    /// A machine that denies containers does not, because no installation would fix that.
     ///
     /// # Panics
     ///
@@ -96,11 +102,11 @@ impl Containers {
         Self::require_site(what, Site::two_nodes())
     }
 
-    /// The same with nodes and hypervisors of one's own.
+    /// Works like [`require`](Self::require), with a custom layout of nodes and hypervisors.
     ///
     /// # Panics
     ///
-    /// As [`require`](Self::require).
+    /// If the cluster does not start on a machine that can run one.
     pub fn require_site(what: &str, site: Site) -> Option<Self> {
         if !skip::require(what, &TOOLS) {
             return None;
@@ -115,51 +121,52 @@ impl Containers {
         }
     }
 
-    /// A program to be run on the first hypervisor.
+    /// Prepares to run a program on the first hypervisor.
     pub fn on_hypervisor(&self, program: impl AsRef<OsStr>) -> Invocation {
         self.on_host(&site::hypervisor(0), program)
     }
 
-    /// A program to be run on a hypervisor, `h1` or another. Where that is down, this ends with a code that is not 0.
+    /// Prepares to run a program on the named hypervisor, such as `h1`. The exit code is not 0 if the hypervisor is
+    /// down.
     pub fn on_host(&self, hypervisor: &str, program: impl AsRef<OsStr>) -> Invocation {
         let pid = self.enclosure.dir().join(format!("{hypervisor}.pid"));
         self.enclosure
             .invocation("sh")
-            .args(["-c", HYPERVISOR, "enter"])
+            .args(["-c", ENTER_HYPERVISOR, "enter"])
             .arg(pid)
             .arg(program)
     }
 
-    /// A program to be run in a node. Where the node is down, this ends with a code that is not 0.
+    /// Prepares to run a program on a node. The exit code is not 0 if the node is down.
     pub fn on(&self, node: &str, program: impl AsRef<OsStr>) -> Invocation {
         self.on_host(&self.site.hypervisor_of(node), "sh")
-            .args(["-c", ENTER, "enter", node])
+            .args(["-c", ENTER_CONTAINER, "enter", node])
             .arg(program)
     }
 
-    /// `virsh -c lxc:/// COMMAND NODE` on the node's hypervisor.
+    /// Runs `virsh -c lxc:/// COMMAND NODE` on the node's hypervisor.
     pub fn virsh(&self, command: &str, node: &str) -> Result<Ran, RunError> {
         self.on_host(&self.site.hypervisor_of(node), "virsh")
             .args(["--quiet", "--connect", "lxc:///", command, node])
             .run()
     }
 
-    /// What tells one life of a container from the next: the id of its domain; `None` while it is shut off.
+    /// Returns the node's libvirt domain id, which changes with each boot, or `None` while the node is shut off.
     pub fn life(&self, node: &str) -> Result<Option<u32>, RunError> {
         Ok(self.virsh("domid", node)?.stdout.trim().parse().ok())
     }
 
-    /// The nodes, in the order of their ids.
+    /// Returns the node names in the order of their ids.
     pub fn nodes(&self) -> impl Iterator<Item = &str> {
         self.site.nodes()
     }
 
-    /// The hypervisor that a node lives on, `h1` or another.
+    /// Returns the name of the hypervisor that hosts a node, such as `h1`.
     pub fn hypervisor_of(&self, node: &str) -> String {
         self.site.hypervisor_of(node)
     }
 
-    /// Whether all nodes see all online.
+    /// Returns whether every node sees all nodes as online.
     pub fn is_whole(&self) -> Result<bool, ClusterError> {
         let all: Vec<_> = self.nodes().collect();
         let all = format!("Online: [ {} ]", all.join(" "));
@@ -171,7 +178,7 @@ impl Containers {
         Ok(true)
     }
 
-    /// What `crm_mon` prints in a node; nothing while it is down.
+    /// Returns the output of `crm_mon` on a node, which is empty while the node is down.
     pub fn status(&self, node: &str) -> Result<String, RunError> {
         let asked = self
             .on(node, "crm_mon")
@@ -180,18 +187,19 @@ impl Containers {
             .run();
         match asked {
             Ok(ran) => Ok(ran.stdout),
-            // A cluster that is just coming up may leave the question unanswered.
+            // A cluster that is still starting may not respond.
             Err(RunError::TimedOut { .. }) => Ok(String::new()),
             Err(error) => Err(error),
         }
     }
 
-    /// Replaces the options, resources and constraints by those of this document, whatever its version.
+    /// Replaces the options, resources and constraints with those of this document, regardless of its version.
     ///
-    /// Section by section, asked in the first node: after a replaced whole the nodes join anew, which takes many seconds.
+    /// The sections are replaced one by one on the first node, because replacing the whole CIB makes the nodes rejoin,
+    /// which takes many seconds.
     pub fn configure(&self, cib: &str) -> Result<(), ClusterError> {
         let cib = &*seed::with_quick_start(cib);
-        // What refers to resources goes before them, and comes after them.
+        // Constraints refer to resources, so remove them first and add them afterwards.
         for (section, text) in [
             ("constraints", "<constraints/>"),
             ("resources", cib),
@@ -204,7 +212,7 @@ impl Containers {
                 .stdin(text)
                 .run()?;
             if ran.code != 0 {
-                return Err(self.failed(format!("cibadmin --replace: {ran:?}")));
+                return Err(self.error_with_logs(format!("cibadmin --replace: {ran:?}")));
             }
         }
         Ok(())
@@ -214,7 +222,7 @@ impl Containers {
         self.nodes().next().unwrap_or_default()
     }
 
-    /// Waits until the cluster has nothing left to do.
+    /// Waits until the cluster has no pending actions.
     pub fn settle(&self) -> Result<(), ClusterError> {
         let ran = self
             .on(self.first(), "crm_resource")
@@ -222,12 +230,12 @@ impl Containers {
             .run()?;
         match ran.code {
             0 => Ok(()),
-            _ => Err(self.failed(format!("crm_resource --wait: {ran:?}"))),
+            _ => Err(self.error_with_logs(format!("crm_resource --wait: {ran:?}"))),
         }
     }
 
-    /// Parts the network between the nodes of the first hypervisor, which still reach that, and nothing else. A container
-    /// that starts is not parted.
+    /// Partitions the network: the nodes of the first hypervisor can reach only that hypervisor. A container that
+    /// starts later is not isolated.
     pub fn split(&self) -> Result<(), ClusterError> {
         self.isolate("on")
     }
@@ -244,42 +252,42 @@ impl Containers {
             .run()?;
         match ran.code {
             0 => Ok(()),
-            _ => Err(self.failed(format!("ip link: {ran:?}"))),
+            _ => Err(self.error_with_logs(format!("ip link: {ran:?}"))),
         }
     }
 
-    /// Starts a node anew, whatever it is doing.
+    /// Forcibly restarts a node.
     pub fn restart(&self, node: &str) -> Result<(), ClusterError> {
-        // Without effect on one that is shut off.
+        // This has no effect if the node is already shut off.
         self.virsh("destroy", node)?;
         let ran = self.virsh("start", node)?;
         match ran.code {
             0 => Ok(()),
-            _ => Err(self.failed(format!("virsh start: {ran:?}"))),
+            _ => Err(self.error_with_logs(format!("virsh start: {ran:?}"))),
         }
     }
 
-    /// Waits until something `holds`, asking again and again; an error with `what` and the logs if it does not in time.
+    /// Polls until `condition` is true. On timeout, returns an error with `what` and the logs.
     pub fn wait_until(
         &self,
         what: &str,
         limit: Duration,
-        mut holds: impl FnMut(&Self) -> Result<bool, ClusterError>,
+        mut condition: impl FnMut(&Self) -> Result<bool, ClusterError>,
     ) -> Result<(), ClusterError> {
         let held = poll(limit, Duration::from_millis(100), || {
-            holds(self).map(|held| held.then_some(()))
+            condition(self).map(|held| held.then_some(()))
         })?;
-        held.ok_or_else(|| self.failed(format!("within {limit:?}, not so: {what}")))
+        held.ok_or_else(|| self.error_with_logs(format!("within {limit:?}, not so: {what}")))
     }
 
-    fn failed(&self, what: String) -> ClusterError {
+    fn error_with_logs(&self, what: String) -> ClusterError {
         ClusterError::Failed {
             what,
             logs: self.logs(),
         }
     }
 
-    /// Takes the power from a hypervisor; its board still answers, and gives it back.
+    /// Cuts the power of a hypervisor. Its BMC still responds and can switch it back on.
     pub fn cut_power(&self, hypervisor: &str) -> Result<(), ClusterError> {
         let pid = self.enclosure.dir().join(format!("{hypervisor}.pid"));
         let kill = self.enclosure.invocation("sh");
@@ -289,16 +297,16 @@ impl Containers {
             .run()?;
         match ran.code {
             0 => Ok(()),
-            _ => Err(self.failed(format!("kill: {ran:?}"))),
+            _ => Err(self.error_with_logs(format!("kill: {ran:?}"))),
         }
     }
 
-    /// All that was asked of the boards of hypervisors so far: a line for each order.
+    /// Returns the log of the hypervisors' BMCs, with one line for each command received.
     pub fn boards(&self) -> String {
         fs::read_to_string(self.enclosure.dir().join("boards.log")).unwrap_or_default()
     }
 
-    /// The end of what the hypervisors and the nodes logged.
+    /// Returns the last lines of each hypervisor and node log.
     fn logs(&self) -> String {
         let mut files: Vec<_> = fs::read_dir(self.enclosure.dir())
             .into_iter()
@@ -311,7 +319,7 @@ impl Containers {
         let mut logs = String::new();
         for file in files {
             let text = fs::read_to_string(&file).unwrap_or_default();
-            // Libvirt tells this all the time where it is told to do without.
+            // libvirt repeats this message constantly when it is configured to run without cgroup controllers.
             let lines = text
                 .lines()
                 .filter(|line| !line.contains("cgroup.controllers"));

@@ -1,4 +1,4 @@
-//! A script in namespaces of its own, from its start to its end.
+//! Runs a script in its own namespaces, and manages its lifetime.
 
 use std::ffi::OsStr;
 use std::fs::{self, File};
@@ -11,9 +11,10 @@ use std::time::Duration;
 use tempfile::TempDir;
 
 use super::ClusterError;
-use crate::run::{Invocation, SEARCH_PATH, end_group, poll, wait};
+use crate::run::{Invocation, SEARCH_PATH, kill_process_group, poll, wait};
 
-/// The namespaces of an enclosure. Its PID namespace ends with its first process, and everything in it.
+/// The `unshare` options for an enclosure. When the init process of its PID namespace exits, all other processes in it
+/// are killed.
 pub(crate) const NAMESPACES: [&str; 8] = [
     "--mount",
     "--propagation=private",
@@ -25,24 +26,24 @@ pub(crate) const NAMESPACES: [&str; 8] = [
     "--kill-child",
 ];
 
-/// How long an orderly end on the machine itself may take; in namespaces it is immediate.
-const END_LIMIT: Duration = Duration::from_secs(400);
+/// The timeout for a clean shutdown directly on the host. In namespaces, shutdown is immediate.
+const SHUTDOWN_LIMIT: Duration = Duration::from_secs(400);
 
-/// A script that runs until this is dropped, or until the process that holds this dies.
+/// A script that runs until this value is dropped or the test process dies.
 ///
-/// It says "started PID", with the PID of the process whose namespaces it works in, or "unavailable REASON". After that
-/// it reads stdin to its end, and then leaves nothing behind.
+/// The script prints either "started PID", with the process whose namespaces it uses, or "unavailable REASON". It then
+/// reads stdin until EOF, and cleans up.
 #[derive(Debug)]
 pub(crate) struct Enclosure {
-    /// Its stdin is a pipe that we hold: that pipe's end is the end of the script.
+    /// The script's process. Closing the pipe to its stdin ends the script.
     supervisor: Child,
-    /// The first process in the namespaces, by its PID outside of them; 0 until it is known.
+    /// The host PID of the init process in the namespaces, or 0 until it is known.
     pid: u32,
     dir: TempDir,
 }
 
 impl Enclosure {
-    /// Starts `command`, which runs the script, in `dir`, and waits until it has started.
+    /// Runs the script with `command` in `dir`, and waits until it reports that it has started.
     ///
     /// `what` completes the sentence "... did not start".
     pub(crate) fn start(
@@ -52,7 +53,7 @@ impl Enclosure {
         limit: Duration,
     ) -> Result<Self, ClusterError> {
         let mut enclosure = Self {
-            supervisor: supervise(command, dir.path())?,
+            supervisor: spawn_supervisor(command, dir.path())?,
             pid: 0,
             dir,
         };
@@ -60,7 +61,7 @@ impl Enclosure {
         Ok(enclosure)
     }
 
-    /// A program to be run in the namespaces.
+    /// Prepares to run a program in the namespaces.
     pub(crate) fn invocation(&self, program: impl AsRef<OsStr>) -> Invocation {
         Invocation::new("nsenter")
             .arg(format!("--target={}", self.pid))
@@ -68,23 +69,24 @@ impl Enclosure {
             .arg(program)
     }
 
-    /// The folder that the script works in.
+    /// Returns the script's working directory.
     pub(crate) fn dir(&self) -> &Path {
         self.dir.path()
     }
 
     fn wait_for_pid(&mut self, what: &str, limit: Duration) -> Result<u32, ClusterError> {
-        let said = poll(limit, Duration::from_millis(20), || {
-            // In this order: what is said before the end must be read.
+        let output = poll(limit, Duration::from_millis(20), || {
+            // Check for exit before reading, so that no output from before the exit is missed.
             let ended = self.supervisor.try_wait()?.is_some();
-            let said = fs::read_to_string(self.dir().join("stdout"))?;
-            io::Result::Ok((ended || said.ends_with('\n')).then_some(said))
+            let output = fs::read_to_string(self.dir().join("stdout"))?;
+            io::Result::Ok((ended || output.ends_with('\n')).then_some(output))
         })?;
-        let said = said.as_deref().unwrap_or_default().trim_end();
-        if let Some(needs) = said.strip_prefix("unavailable ") {
+        let output = output.as_deref().unwrap_or_default().trim_end();
+        if let Some(needs) = output.strip_prefix("unavailable ") {
             return Err(ClusterError::Unavailable(needs.to_owned()));
         }
-        said.strip_prefix("started ")
+        output
+            .strip_prefix("started ")
             .and_then(|pid| pid.parse().ok())
             .ok_or_else(|| ClusterError::Failed {
                 what: format!("{what} did not start"),
@@ -96,20 +98,20 @@ impl Enclosure {
 impl Drop for Enclosure {
     fn drop(&mut self) {
         drop(self.supervisor.stdin.take());
-        if !matches!(wait(&mut self.supervisor, END_LIMIT), Ok(Some(_))) {
-            // Nobody is left to tell if even this fails.
-            let _ = end_group(&mut self.supervisor);
+        if !matches!(wait(&mut self.supervisor, SHUTDOWN_LIMIT), Ok(Some(_))) {
+            // An error cannot be reported from `drop`.
+            let _ = kill_process_group(&mut self.supervisor);
         }
     }
 }
 
-fn supervise(mut command: Command, dir: &Path) -> io::Result<Child> {
+fn spawn_supervisor(mut command: Command, dir: &Path) -> io::Result<Child> {
     command
         .env_clear()
         .env("PATH", SEARCH_PATH)
         .env("LC_ALL", "C")
         .current_dir(dir)
-        // An interrupt from the terminal is for the test; the script then ends in its own order.
+        // Ctrl-C should reach only the test, so that the script shuts down cleanly.
         .process_group(0)
         .stdin(Stdio::piped())
         .stdout(File::create(dir.join("stdout"))?)

@@ -1,4 +1,4 @@
-//! The processes of one node.
+//! Starts and stops the daemons of a single node.
 
 use std::ffi::OsStr;
 use std::os::unix::fs::MetadataExt as _;
@@ -16,56 +16,56 @@ use crate::tools::Tool;
 const SCRIPT: &str = include_str!("node.sh");
 const COROSYNC_CONF: &str = include_str!("corosync.conf");
 
-/// All that the script does at first and a container may not be allowed to do.
+/// The script's first steps, which a container may not be allowed to perform.
 const PROBE: &str = "mount -t proc proc /proc && mount -t tmpfs none /run && ip link set lo up";
 
-/// How long corosync may take, which takes half a second.
-const BEGIN_LIMIT: Duration = Duration::from_secs(200);
-/// How long another test's cluster may be in the way, where there can be only one.
-const TURN_LIMIT: Duration = Duration::from_secs(3000);
+/// The timeout for starting corosync, which normally takes half a second.
+const START_LIMIT: Duration = Duration::from_secs(200);
+/// The timeout for another test's cluster to finish, if only one can run at a time.
+const LOCK_WAIT_LIMIT: Duration = Duration::from_secs(3000);
 
-/// Where the node is.
+/// The way in which a node is run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Place {
-    /// In namespaces of its own.
+pub(super) enum RunMode {
+    /// In its own namespaces.
     Isolated,
-    /// On the machine itself.
+    /// Directly on the host.
     Direct,
 }
 
-/// A running node; it ends when this is dropped, or when the process that holds this dies.
+/// A running node. It stops when this value is dropped or the test process dies.
 #[derive(Debug)]
 pub(super) struct Node {
-    place: Place,
+    mode: RunMode,
     enclosure: Enclosure,
 }
 
 impl Node {
-    /// Starts the daemons; they are not ready for work yet.
-    pub(super) fn start(place: Place, cib: &str) -> Result<Self, ClusterError> {
-        let limit = match place {
-            Place::Isolated => BEGIN_LIMIT,
-            Place::Direct => TURN_LIMIT + BEGIN_LIMIT,
+    /// Starts the daemons, without waiting until they are ready.
+    pub(super) fn start(mode: RunMode, cib: &str) -> Result<Self, ClusterError> {
+        let limit = match mode {
+            RunMode::Isolated => START_LIMIT,
+            RunMode::Direct => LOCK_WAIT_LIMIT + START_LIMIT,
         };
-        let enclosure = Enclosure::start("corosync", command(place), folder(cib)?, limit)?;
-        Ok(Self { place, enclosure })
+        let enclosure = Enclosure::start("corosync", command(mode), create_work_dir(cib)?, limit)?;
+        Ok(Self { mode, enclosure })
     }
 
-    /// A program to be run inside.
+    /// Prepares to run a program on the node.
     pub(super) fn invocation(&self, program: &OsStr) -> Invocation {
-        match self.place {
-            Place::Direct => Invocation::new(program),
-            Place::Isolated => self.enclosure.invocation(program),
+        match self.mode {
+            RunMode::Direct => Invocation::new(program),
+            RunMode::Isolated => self.enclosure.invocation(program),
         }
     }
 
     pub(super) fn is_isolated(&self) -> bool {
-        self.place == Place::Isolated
+        self.mode == RunMode::Isolated
     }
 }
 
-/// Where a node can be on this machine, if anywhere.
-pub(super) fn place() -> Result<Place, ClusterError> {
+/// Determines how this machine can run a node, or returns an error if it cannot.
+pub(super) fn detect_mode() -> Result<RunMode, ClusterError> {
     check_root()?;
     let needed = [
         Tool::Cibadmin,
@@ -78,15 +78,15 @@ pub(super) fn place() -> Result<Place, ClusterError> {
         return Err(ClusterError::Unavailable(missing.package().to_owned()));
     }
     Ok(if can_isolate()? {
-        Place::Isolated
+        RunMode::Isolated
     } else {
-        Place::Direct
+        RunMode::Direct
     })
 }
 
-/// That we are root.
+/// Returns an error unless the process runs as root.
 pub(super) fn check_root() -> Result<(), ClusterError> {
-    // The owner of this is the effective user of this process.
+    // `/proc/self` is owned by the effective user of this process.
     if fs::metadata("/proc/self")?.uid() == 0 {
         Ok(())
     } else {
@@ -94,7 +94,7 @@ pub(super) fn check_root() -> Result<(), ClusterError> {
     }
 }
 
-/// Whether this machine lets us have namespaces and use them.
+/// Returns whether this machine allows creating and using namespaces.
 pub(super) fn can_isolate() -> Result<bool, ClusterError> {
     let probe = Invocation::new("unshare")
         .args(NAMESPACES)
@@ -103,22 +103,22 @@ pub(super) fn can_isolate() -> Result<bool, ClusterError> {
     Ok(probe.code == 0)
 }
 
-fn folder(cib: &str) -> io::Result<TempDir> {
+fn create_work_dir(cib: &str) -> io::Result<TempDir> {
     let dir = tempfile::Builder::new().prefix("cib-tests-").tempdir()?;
     fs::write(dir.path().join("cib.xml"), cib)?;
     fs::write(dir.path().join("corosync.conf"), COROSYNC_CONF)?;
     Ok(dir)
 }
 
-fn command(place: Place) -> Command {
-    let (mut command, place) = match place {
-        Place::Direct => (Command::new("sh"), "direct"),
-        Place::Isolated => {
+fn command(mode: RunMode) -> Command {
+    let (mut command, mode) = match mode {
+        RunMode::Direct => (Command::new("sh"), "direct"),
+        RunMode::Isolated => {
             let mut command = Command::new("unshare");
             command.args(NAMESPACES).arg("sh");
             (command, "isolated")
         }
     };
-    command.args(["-c", SCRIPT, "node.sh", place]);
+    command.args(["-c", SCRIPT, "node.sh", mode]);
     command
 }

@@ -1,10 +1,10 @@
 #!/bin/sh
-# One cluster node: corosync and pacemakerd, up until stdin ends.
+# Runs one cluster node, corosync and pacemakerd, until stdin is closed.
 #
-#   node.sh isolated    as the first process of namespaces of its own; what it leaves goes with them
-#   node.sh direct      on the machine itself, if nobody has a cluster there, and one at a time
+#   node.sh isolated    as the init process of its own namespaces, which take all its state with them
+#   node.sh direct      directly on the host, if no other cluster is there, and one at a time
 #
-# Reads corosync.conf and cib.xml in the working directory. Says "started PID", with its PID outside of its namespaces,
+# Reads corosync.conf and cib.xml from the working directory. Prints "started PID", with its PID outside its namespaces,
 # or "unavailable REASON".
 set -eu
 
@@ -18,7 +18,7 @@ unavailable() {
 
 isolate() {
     mount -t proc proc /proc
-    # A Pacemaker that panics reboots its machine with this.
+    # Pacemaker uses this file to reboot the machine when it panics.
     if [ -e /proc/sysrq-trigger ]; then mount --bind /dev/null /proc/sysrq-trigger; fi
     hostname node-a
     ip link set lo up
@@ -56,7 +56,7 @@ begin() {
     pacemakerd=$!
 }
 
-# Ends a daemon of ours and what it started: kindly for $2 tenths of a second, then not.
+# Stops one of our daemons with SIGTERM. After $2 tenths of a second, kills it and its children.
 end() {
     if [ -z "$1" ]; then return; fi
     left=$2
@@ -73,11 +73,11 @@ leave() {
     end "$pacemakerd" 200
     end "$corosync" 50
     rm -rf "$state" /var/lib/pacemaker/cib/* /var/lib/pacemaker/pengine/* /dev/shm/qb-corosync-*-blackbox-*
-    # pacemakerd makes it where it is not; it is empty now.
+    # pacemakerd creates this folder if it is missing. It is empty now.
     rmdir /run/crm || :
 }
 
-# Until /proc is mounted anew, it shows the PID that the outside knows.
+# Read the outer PID before /proc is remounted.
 read -r pid _ </proc/self/stat
 case $1 in
 isolated) isolate ;;

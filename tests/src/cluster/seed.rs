@@ -1,15 +1,15 @@
-//! The CIB that a cluster starts from.
+//! The initial CIB of a test cluster.
 
-/// Finds nobody else within this time, and so starts to work; Pacemaker's default is 20 seconds.
+/// A property set that shortens the wait for other nodes at startup. Pacemaker's default is 20 seconds.
 const QUICK: &str = concat!(
     r#"<cluster_property_set id="cib-tests-quick-start">"#,
     r#"<nvpair id="cib-tests-quick-start-dc-deadtime" name="dc-deadtime" value="1s"/>"#,
     r"</cluster_property_set>"
 );
 
-/// The same CIB with a short `dc-deadtime`, unless it has one, or has no `crm_config` to put it in.
+/// Adds a short `dc-deadtime` to a CIB, unless it already sets one or has no `crm_config`.
 ///
-/// It goes in last, as a property set of its own, so that every property of the seed keeps its effect.
+/// The option goes into a separate, last property set, so that every property of the seed keeps its effect.
 pub(super) fn with_quick_start(seed: &str) -> String {
     if seed.contains(r#""dc-deadtime""#) {
         return seed.to_owned();
@@ -28,7 +28,7 @@ mod tests {
     use super::{QUICK, with_quick_start};
 
     #[test]
-    fn an_empty_crm_config_is_filled() {
+    fn fills_empty_crm_config() {
         assert_eq!(
             with_quick_start("<a><crm_config/></a>"),
             format!("<a><crm_config>{QUICK}</crm_config></a>")
@@ -36,7 +36,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_there_stays_first() {
+    fn appends_after_existing_property_sets() {
         assert_eq!(
             with_quick_start("<crm_config><x/></crm_config>"),
             format!("<crm_config><x/>{QUICK}</crm_config>")
@@ -44,7 +44,7 @@ mod tests {
     }
 
     #[test]
-    fn a_seed_that_knows_better_is_left_alone() {
+    fn keeps_existing_dc_deadtime() {
         let seed = r#"<crm_config><nvpair name="dc-deadtime" value="9s"/></crm_config>"#;
         assert_eq!(with_quick_start(seed), seed);
     }

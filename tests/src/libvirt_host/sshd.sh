@@ -1,12 +1,12 @@
-# Lets root log in to the host that this runs on, from the same host, step by step.
+# Sets up SSH logins for root from this host to itself, one step at a time.
 #
 #   sshd.sh listening | known | open
 #
-# Nothing of the machine's is read or written: root gets another home, and a password that opens nothing.
+# The machine's own SSH files are neither read nor written: root gets another home and an unusable password.
 set -eu
 home=/run/home
 
-# The file in the place of the machine's, which stays as it is.
+# Bind-mounts the text from stdin over a file in /etc, leaving the real file unchanged.
 instead() {
     cat >"/run/$1"
     mount --bind "/run/$1" "/etc/$1"
@@ -16,7 +16,7 @@ case $1 in
 listening)
     mkdir -p "$home/.ssh" /run/sshd
     sed "s|^root:.*|root:x:0:0:root:$home:/bin/sh|" /etc/passwd | instead passwd
-    # A `!` in the place of a password would lock root out, keys or not.
+    # A `!` in the password field would lock root out, even with a key.
     sed 's|^root:[^:]*:|root:*:|' /etc/shadow | instead shadow
     echo 'uri_default = "lxc:///"' >/etc/libvirt/libvirt.conf
     ssh-keygen -q -t ed25519 -N '' -f /run/host_key

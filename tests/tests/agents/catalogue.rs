@@ -1,4 +1,4 @@
-//! The catalogue of agents, against the agents that are installed.
+//! Compares the agent catalogue with the installed agents.
 
 #![expect(
     clippy::unwrap_used,
@@ -19,10 +19,10 @@ const CORRECTIONS: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),
     "/../cib-model/facts/agents/corrections"
 );
-/// The keys of a correction whose values are parameters that the agent has, by its metadata or by `reads`.
-const OF_PARAMETERS: [&str; 6] = ["optional", "one_of", "values", "free", "shared", "unique"];
+/// The keys of a correction whose values name parameters that the agent has, according to its metadata or `reads`.
+const PARAMETER_KEYS: [&str; 6] = ["optional", "one_of", "values", "free", "shared", "unique"];
 #[test]
-fn the_agents_that_are_installed_say_what_is_known_of_them() {
+fn installed_agents_match_catalogue() {
     let what = "the catalogue of agents with the agents themselves";
     if !require(what, &[Tool::CrmResource, Tool::FenceVirsh]) {
         return;
@@ -52,7 +52,7 @@ fn the_agents_that_are_installed_say_what_is_known_of_them() {
 }
 
 #[test]
-fn a_list_of_packages_names_no_file_outside_its_folder_and_that_of_the_facts() {
+fn package_list_cannot_escape_its_folders() {
     let metadata = "<resource-agent/>";
     let read = |file: &str, source: &str| {
         let folder = tempfile::tempdir().unwrap();
@@ -82,7 +82,7 @@ fn a_list_of_packages_names_no_file_outside_its_folder_and_that_of_the_facts() {
 }
 
 #[test]
-fn there_are_as_many_agents_as_debian_packages() {
+fn catalogue_is_complete_and_sorted() {
     let names: Vec<_> = facts::agent_names().collect();
     assert!(names.len() >= 220, "{}", names.len());
     assert!(names.is_sorted());
@@ -95,7 +95,7 @@ fn there_are_as_many_agents_as_debian_packages() {
 }
 
 #[test]
-fn pacemaker_has_what_a_misspelt_agent_was_meant_to_be_and_not_what_is_written() {
+fn suggested_agents_exist_and_misspelt_ones_do_not() {
     if !require(
         "what misspelt agents were meant to be",
         &[Tool::CrmResource, Tool::FenceVirsh],
@@ -105,7 +105,7 @@ fn pacemaker_has_what_a_misspelt_agent_was_meant_to_be_and_not_what_is_written()
     let is_there = |name: &str| {
         let ask = Invocation::new("crm_resource").args(["--show-metadata", name]);
         let ran = ask.run().unwrap();
-        // Of a plugin of cluster-glue that is not there, something is made up.
+        // Pacemaker invents metadata for a cluster-glue plugin that does not exist.
         ran.code == 0 && ran.stdout.contains("<parameters>")
     };
     for written in [
@@ -138,12 +138,12 @@ fn pacemaker_has_what_a_misspelt_agent_was_meant_to_be_and_not_what_is_written()
 }
 
 #[test]
-fn corrections_are_of_parameters_that_the_agents_have() {
+fn corrections_name_existing_parameters() {
     let mut wrong = Vec::new();
     for file in fs::read_dir(CORRECTIONS).unwrap() {
         for correction in corrections(&file.unwrap().path()) {
-            let mut names = texts(&correction["name"]);
-            names.extend(correction.get("also").into_iter().flat_map(texts));
+            let mut names = strings_in(&correction["name"]);
+            names.extend(correction.get("also").into_iter().flat_map(strings_in));
             for name in names {
                 let Some(agent) = facts::agent(name) else {
                     wrong.push(name.to_owned());
@@ -151,7 +151,7 @@ fn corrections_are_of_parameters_that_the_agents_have() {
                 };
                 let lacking = parameters(&correction)
                     .into_iter()
-                    .filter(|parameter| !has(&agent, parameter));
+                    .filter(|parameter| !has_parameter(&agent, parameter));
                 wrong.extend(lacking.map(|parameter| format!("{name}: {parameter}")));
             }
         }
@@ -169,36 +169,37 @@ fn corrections(path: &Path) -> Vec<Table> {
 }
 
 fn parameters(correction: &Table) -> Vec<&str> {
-    let keys = OF_PARAMETERS.iter();
+    let keys = PARAMETER_KEYS.iter();
     keys.filter_map(|key| correction.get(*key))
-        .flat_map(texts)
+        .flat_map(strings_in)
         .collect()
 }
 
-/// All names in a value, however deep; of a closed set, the name alone.
-fn texts(value: &Value) -> Vec<&str> {
+/// Returns all strings in a value, recursively. For a table, which describes a set of allowed values, returns only its
+/// name.
+fn strings_in(value: &Value) -> Vec<&str> {
     match value {
         Value::String(text) => vec![text],
-        Value::Array(values) => values.iter().flat_map(texts).collect(),
-        Value::Table(table) => texts(&table["name"]),
+        Value::Array(values) => values.iter().flat_map(strings_in).collect(),
+        Value::Table(table) => strings_in(&table["name"]),
         _ => Vec::new(),
     }
 }
 
-fn has(agent: &Agent, parameter: &str) -> bool {
+fn has_parameter(agent: &Agent, parameter: &str) -> bool {
     agent.parameter(parameter).is_some()
         || facts::read_by_any_agent(agent.class(), parameter).is_some()
 }
 
 const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/known-agents.md");
 
-/// `UPDATE=1` writes it.
+/// `UPDATE=1` rewrites the page.
 #[test]
-fn the_page_says_which_versions_of_which_packages_were_read() {
+fn known_agents_page_is_up_to_date() {
     let page = fs::read_to_string(PAGE).unwrap();
     let (before, rest) = page.split_once("these lines -->\n").unwrap();
     let (_, after) = rest.split_once("<!-- end of packages -->\n").unwrap();
-    let rows: String = packages().iter().map(row).collect();
+    let rows: String = packages().iter().map(table_row).collect();
     let names = facts::agent_names().len();
     let written = format!(
         "{before}these lines -->\n{names} agents:\n\n| source package | versions | agents |\n|---|---|---|\n{rows}\
@@ -211,17 +212,17 @@ fn the_page_says_which_versions_of_which_packages_were_read() {
     assert_eq!(found, written, "run this test with UPDATE=1");
 }
 
-/// What was read of each source package, by its name.
+/// Returns the imported facts of each source package, sorted by name.
 fn packages() -> Vec<Table> {
     let files = fs::read_dir(agents::facts()).unwrap();
     let mut files: Vec<_> = files.map(|file| file.unwrap().path()).collect();
     files.sort();
-    let texts = files.iter().map(|file| fs::read_to_string(file).unwrap());
-    texts.map(|text| text.parse().unwrap()).collect()
+    let contents = files.iter().map(|file| fs::read_to_string(file).unwrap());
+    contents.map(|text| text.parse().unwrap()).collect()
 }
 
-fn row(package: &Table) -> String {
-    let versions = texts(&package["versions"]).join(", ");
+fn table_row(package: &Table) -> String {
+    let versions = strings_in(&package["versions"]).join(", ");
     let agents = package["agent"].as_array().unwrap().len();
     let source = package["source"].as_str().unwrap();
     format!("| {source} | {versions} | {agents} |\n")

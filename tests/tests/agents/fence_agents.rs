@@ -1,4 +1,5 @@
-//! What is known of fence agents beyond their metadata is what the installed ones do. No call here reaches a device.
+//! Checks the facts about fence agents that go beyond their metadata against the installed agents. No call contacts a
+//! device.
 
 #![expect(
     clippy::unwrap_used,
@@ -15,8 +16,8 @@ use cib_tests::run::{Invocation, Ran};
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
-/// Those that find out only when they are to do something that they lack what they need.
-const ASK_LATER: [&str; 11] = [
+/// Agents that notice a missing parameter only when they perform an action, not during validation.
+const VALIDATE_LATE: [&str; 11] = [
     "fence_aliyun",
     "fence_azure_arm",
     "fence_compute",
@@ -30,8 +31,11 @@ const ASK_LATER: [&str; 11] = [
     "fence_xenapi",
 ];
 
-/// What a fence agent answers when it is told something as Pacemaker does: in lines on stdin.
-fn ask<'a>(agent: &str, parameters: impl IntoIterator<Item = (&'a str, &'a str)>) -> Ran {
+/// Runs a fence agent as Pacemaker does, with the parameters as lines on stdin.
+fn run_fence_agent<'a>(
+    agent: &str,
+    parameters: impl IntoIterator<Item = (&'a str, &'a str)>,
+) -> Ran {
     let lines: Vec<String> = parameters
         .into_iter()
         .map(|(name, value)| format!("{name}={value}\n"))
@@ -39,7 +43,7 @@ fn ask<'a>(agent: &str, parameters: impl IntoIterator<Item = (&'a str, &'a str)>
     Invocation::new(agent).stdin(lines.concat()).run().unwrap()
 }
 
-/// The fence agents that are installed, and may lack something that their metadata calls optional.
+/// Returns the installed fence agents that need at least one of a group of nominally optional parameters.
 fn installed() -> impl Iterator<Item = Agent> {
     facts::agent_names()
         .filter_map(|name| name.strip_prefix("stonith:"))
@@ -48,8 +52,9 @@ fn installed() -> impl Iterator<Item = Agent> {
         .filter(|agent| !agent.one_of.is_empty())
 }
 
-/// Whether the agent takes all that it requires and one of each of its groups, but none of the group `without`.
-fn is_content(agent: &Agent, without: usize) -> bool {
+/// Returns whether the agent validates with its required parameters and one from each `one_of` group, except the group
+/// at index `without`.
+fn validates_without(agent: &Agent, without: usize) -> bool {
     let required = agent
         .parameters
         .iter()
@@ -73,11 +78,11 @@ fn is_content(agent: &Agent, without: usize) -> bool {
         .into_iter()
         .filter(|(name, _)| !missing.iter().any(|it| it == name));
     let values = names.into_iter().map(|name| (name, "1"));
-    ask(agent.kind(), told.chain(values)).code == 0
+    run_fence_agent(agent.kind(), told.chain(values)).code == 0
 }
 
 #[test]
-fn fence_agents_refuse_to_work_without_one_of_each_group() {
+fn fence_agents_require_one_of_each_group() {
     if !require("what fence agents cannot do without", &[Tool::FenceVirsh]) {
         return;
     }
@@ -86,11 +91,11 @@ fn fence_agents_refuse_to_work_without_one_of_each_group() {
     for agent in installed() {
         let kind = agent.kind();
         assert!(
-            is_content(&agent, usize::MAX),
+            validates_without(&agent, usize::MAX),
             "{kind} wants more than is known"
         );
         for number in 0..agent.one_of.len() {
-            if is_content(&agent, number) {
+            if validates_without(&agent, number) {
                 later.insert(kind.to_owned());
             } else {
                 refused += 1;
@@ -98,7 +103,9 @@ fn fence_agents_refuse_to_work_without_one_of_each_group() {
         }
     }
     assert!(
-        later.iter().all(|kind| ASK_LATER.contains(&kind.as_str())),
+        later
+            .iter()
+            .all(|kind| VALIDATE_LATE.contains(&kind.as_str())),
         "{later:?}"
     );
     assert!(
@@ -107,28 +114,28 @@ fn fence_agents_refuse_to_work_without_one_of_each_group() {
     );
 }
 
-/// Whether a value is known to be none of those that mean what one would think.
-fn is_known_as_a_trap(agent: &str, name: &str, value: &str) -> bool {
+/// Returns whether the facts list this value as invalid, because it does not mean what it seems to.
+fn is_known_invalid(agent: &str, name: &str, value: &str) -> bool {
     let agent = facts::agent(agent).unwrap();
     let parameter = agent.parameter(name).unwrap();
     matches!(&parameter.kind, ParameterKind::Values(words) if !words.iter().any(|word| word == value))
 }
 
 #[test]
-fn a_fence_agent_that_is_asked_for_help_reports_success() {
+fn help_parameter_makes_fence_agent_report_success() {
     if !require("what fence agents make of `help`", &[Tool::FenceVirsh]) {
         return;
     }
     for name in ["help", "version"] {
-        let ran = ask("fence_virsh", [("action", "off"), (name, "0")]);
+        let ran = run_fence_agent("fence_virsh", [("action", "off"), (name, "0")]);
         assert_eq!(ran.code, 0, "{name}: {}", ran.stderr);
         assert!(!ran.stdout.contains("Success"), "{name}: {}", ran.stdout);
-        assert!(is_known_as_a_trap("stonith:fence_virsh", name, "0"));
+        assert!(is_known_invalid("stonith:fence_virsh", name, "0"));
     }
 }
 
 #[test]
-fn a_boolean_of_a_fence_agent_that_is_off_counts_as_on() {
+fn fence_agent_treats_zero_as_true() {
     if !require("what fence agents make of booleans", &[Tool::FenceVirsh]) {
         return;
     }
@@ -158,7 +165,7 @@ fn a_boolean_of_a_fence_agent_that_is_off_counts_as_on() {
         ("port_as_ip", "-H n1 ", &tool),
         ("use_sudo", "-H 192.0.2.1 ", &sudo),
     ] {
-        let ran = ask("fence_ipmilan", known.into_iter().chain([(name, "0")]));
+        let ran = run_fence_agent("fence_ipmilan", known.into_iter().chain([(name, "0")]));
         assert_eq!(ran.code, 0, "{name}: {}", ran.stderr);
         let told = fs::read_to_string(&told).unwrap();
         assert!(
@@ -167,7 +174,7 @@ fn a_boolean_of_a_fence_agent_that_is_off_counts_as_on() {
         );
         assert!(told.contains(host), "{name}: {told}");
         if name != "quiet" {
-            assert!(is_known_as_a_trap("stonith:fence_ipmilan", name, "0"));
+            assert!(is_known_invalid("stonith:fence_ipmilan", name, "0"));
         }
     }
 }

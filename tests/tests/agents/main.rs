@@ -1,4 +1,4 @@
-//! What is known of agents, against the agents that are installed.
+//! Compares the facts about agents with the installed agents.
 
 mod catalogue;
 mod fence_agents;

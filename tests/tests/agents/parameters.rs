@@ -1,4 +1,4 @@
-//! What is said of the parameters of agents is what the agents make of them. No call here reaches a device.
+//! Checks the findings about parameters against the real agents. No call contacts a device.
 
 #![expect(
     clippy::unwrap_used,
@@ -22,7 +22,7 @@ use cib_tests::tools::Tool;
 
 const AGENTS: &str = "/usr/lib/ocf/resource.d/heartbeat";
 
-/// `ipmitool`, which says that everything is on, and keeps what it was told.
+/// A mock `ipmitool` that always reports power on and records its arguments.
 struct Ipmitool {
     folder: tempfile::TempDir,
 }
@@ -41,8 +41,8 @@ impl Ipmitool {
         Self { folder }
     }
 
-    /// What `fence_ipmilan` answers when it is told these, as Pacemaker tells it.
-    fn ask<'a>(&self, parameters: impl IntoIterator<Item = (&'a str, &'a str)>) -> Ran {
+    /// Runs `fence_ipmilan` with these parameters, as Pacemaker does.
+    fn run_agent<'a>(&self, parameters: impl IntoIterator<Item = (&'a str, &'a str)>) -> Ran {
         let program = self.folder.path().join("ipmitool");
         let told = format!(
             "action=status\nplug=node1\nipmitool_path={}\n",
@@ -56,13 +56,13 @@ impl Ipmitool {
         asked.run().unwrap()
     }
 
-    fn told(&self) -> String {
+    fn recorded_arguments(&self) -> String {
         fs::read_to_string(self.folder.path().join("told")).unwrap()
     }
 }
 
-/// The only resource of an example: its agent and its parameters.
-fn resource(xml: &str) -> (String, BTreeMap<String, String>) {
+/// Returns the agent name and the parameters of an example's only resource.
+fn only_resource(xml: &str) -> (String, BTreeMap<String, String>) {
     let source = SourceFile::new("cib.xml", xml.replace(['«', '»'], ""));
     let parsed = parse(&source).unwrap();
     let cluster = Cluster::new(&parsed, None);
@@ -73,11 +73,11 @@ fn resource(xml: &str) -> (String, BTreeMap<String, String>) {
     (primitive.agent_name(), pairs.collect())
 }
 
-/// The bad examples of a rule that are about an agent, with what their only resource sets.
+/// Returns the bad examples of a rule that use this agent, each with its resource's parameters.
 fn examples(rule: &str, agent: &str) -> Vec<(&'static Example, BTreeMap<String, String>)> {
     let bad = cases::bad(find(rule).unwrap()).iter();
     let of_agent = bad.filter_map(|example| {
-        let (name, parameters) = resource(example.xml);
+        let (name, parameters) = only_resource(example.xml);
         (name == agent).then_some((example, parameters))
     });
     of_agent.collect()
@@ -88,15 +88,15 @@ fn pairs(parameters: &BTreeMap<String, String>) -> impl Iterator<Item = (&str, &
     pairs.map(|(name, value)| (name.as_str(), value.as_str()))
 }
 
-/// The same after all fixes.
-fn mended(example: &Example) -> BTreeMap<String, String> {
+/// Returns the parameters of an example's resource after all fixes.
+fn fixed_parameters(example: &Example) -> BTreeMap<String, String> {
     let source = SourceFile::new("cib.xml", example.xml.replace(['«', '»'], ""));
     let fixed = Linter::new(Config::default()).fix(&source, Safety::Unsafe);
-    resource(fixed.source.text()).1
+    only_resource(fixed.source.text()).1
 }
 
 #[test]
-fn a_fence_agent_refuses_what_is_said_to_be_refused_and_passes_over_the_rest() {
+fn fence_agent_rejects_exactly_the_error_values() {
     if !require("values that fence agents refuse", &[Tool::FenceVirsh]) {
         return;
     }
@@ -109,14 +109,14 @@ fn a_fence_agent_refuses_what_is_said_to_be_refused_and_passes_over_the_rest() {
         let mut findings = report.findings();
         let finding = findings.find(|it| it.rule.id == "parameter-value-invalid");
         let is_error = finding.unwrap().severity == Severity::Error;
-        // A password script is run, and sudo is called: neither is here.
+        // Skip parameters that would run a password script or sudo, which are not available here.
         let harmless =
             |(name, _): &(&str, &str)| !name.starts_with("password") && *name != "use_sudo";
-        let ran = ipmitool.ask(pairs(&parameters).filter(harmless));
+        let ran = ipmitool.run_agent(pairs(&parameters).filter(harmless));
         assert_eq!(ran.code != 0, is_error, "{}: {ran:?}", example.title);
         if is_error {
-            let mended = mended(example);
-            let ran = ipmitool.ask(pairs(&mended).filter(harmless));
+            let fixed = fixed_parameters(example);
+            let ran = ipmitool.run_agent(pairs(&fixed).filter(harmless));
             assert_eq!(ran.code, 0, "{}: {ran:?}", example.title);
             refused += 1;
         } else {
@@ -127,7 +127,7 @@ fn a_fence_agent_refuses_what_is_said_to_be_refused_and_passes_over_the_rest() {
 }
 
 #[test]
-fn a_fence_agent_only_logs_that_it_does_not_know_a_parameter() {
+fn fence_agent_only_logs_unknown_parameter() {
     if !require("unknown parameters of fence agents", &[Tool::FenceVirsh]) {
         return;
     }
@@ -141,7 +141,7 @@ fn a_fence_agent_only_logs_that_it_does_not_know_a_parameter() {
         "login_timeout",
         "ip",
     ] {
-        let ran = ipmitool.ask([("ip", "192.0.2.1"), (name, "20")]);
+        let ran = ipmitool.run_agent([("ip", "192.0.2.1"), (name, "20")]);
         assert_eq!(ran.code, 0, "{name}: {ran:?}");
         let is_ignored = ran.stderr.contains("Ignoring unknown option");
         assert_eq!(
@@ -153,39 +153,39 @@ fn a_fence_agent_only_logs_that_it_does_not_know_a_parameter() {
 }
 
 #[test]
-fn of_two_names_of_a_parameter_the_last_that_a_fence_agent_reads_counts() {
+fn last_of_two_parameter_aliases_wins() {
     if !require("two names of a parameter", &[Tool::FenceVirsh]) {
         return;
     }
     let ipmitool = Ipmitool::new();
     let (new, old) = (("ip", "192.0.2.1"), ("ipaddr", "192.0.2.2"));
     for order in [[new, old], [old, new]] {
-        assert_eq!(ipmitool.ask(order).code, 0);
-        let told = ipmitool.told();
+        assert_eq!(ipmitool.run_agent(order).code, 0);
+        let told = ipmitool.recorded_arguments();
         assert!(told.contains(&format!("-H {} ", order[1].1)), "{told}");
     }
 }
 
 #[test]
-fn a_fence_agent_reads_old_names_as_it_reads_new_ones() {
+fn fence_agent_treats_old_and_new_names_alike() {
     if !require("old names of parameters", &[Tool::FenceVirsh]) {
         return;
     }
     let ipmitool = Ipmitool::new();
     let (example, parameters) = &examples("parameter-deprecated", "stonith:fence_ipmilan")[0];
     let scripts = |(name, _): &(&str, &str)| !name.ends_with("_script");
-    let told_by = |parameters: &BTreeMap<String, String>| {
-        let ran = ipmitool.ask(pairs(parameters).filter(scripts));
+    let arguments_for = |parameters: &BTreeMap<String, String>| {
+        let ran = ipmitool.run_agent(pairs(parameters).filter(scripts));
         assert_eq!(ran.code, 0, "{ran:?}");
-        ipmitool.told()
+        ipmitool.recorded_arguments()
     };
-    let mended = mended(example);
-    assert!(mended.contains_key("ip") && !mended.contains_key("ipaddr"));
-    assert_eq!(told_by(parameters), told_by(&mended));
+    let fixed = fixed_parameters(example);
+    assert!(fixed.contains_key("ip") && !fixed.contains_key("ipaddr"));
+    assert_eq!(arguments_for(parameters), arguments_for(&fixed));
 }
 
 #[test]
-fn fence_virt_connects_to_an_address_and_resolves_no_name() {
+fn fence_virt_does_not_resolve_host_names() {
     if !require("the address of fence_virt", &[Tool::FenceXvm]) {
         return;
     }
@@ -201,7 +201,7 @@ fn fence_virt_connects_to_an_address_and_resolves_no_name() {
     }
 }
 
-/// What an OCF agent answers when it is asked whether that is all it needs.
+/// Runs `validate-all` of an OCF agent with these parameters.
 fn validate(agent: &str, parameters: &BTreeMap<String, String>) -> Ran {
     let path = Path::new(AGENTS).join(agent);
     let asked = Invocation::new(path)
@@ -214,7 +214,7 @@ fn validate(agent: &str, parameters: &BTreeMap<String, String>) -> Ran {
     asked.run().unwrap()
 }
 
-fn are_there(what: &str, agents: &[&str]) -> bool {
+fn require_agents(what: &str, agents: &[&str]) -> bool {
     if !are_tools_asked() {
         return false;
     }
@@ -228,9 +228,9 @@ fn are_there(what: &str, agents: &[&str]) -> bool {
 }
 
 #[test]
-fn an_agent_refuses_to_work_without_what_is_said_to_be_missing() {
+fn agent_fails_without_parameter_reported_missing() {
     const NOT_CONFIGURED: i32 = 6;
-    if !are_there(
+    if !require_agents(
         "parameters that agents cannot do without",
         &["IPaddr2", "iface-vlan"],
     ) {
@@ -253,7 +253,7 @@ fn an_agent_refuses_to_work_without_what_is_said_to_be_missing() {
 }
 
 #[test]
-fn yes_and_no_are_what_the_library_of_shell_agents_takes_for_them() {
+fn boolean_parsing_matches_ocf_is_true() {
     const LIBRARY: &str = "/usr/lib/ocf/lib/heartbeat/ocf-shellfuncs";
     if !are_tools_asked() {
         return;
@@ -279,7 +279,7 @@ fn yes_and_no_are_what_the_library_of_shell_agents_takes_for_them() {
 }
 
 #[test]
-fn an_agent_of_ones_own_is_taken_at_its_word() {
+fn custom_agent_metadata_is_trusted() {
     let metadata = SourceFile::new(
         "vip.xml",
         r#"<resource-agent><parameters>

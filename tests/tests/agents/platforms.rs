@@ -1,4 +1,4 @@
-//! What became of agents: the facts, the handbook, and the agents of Debian.
+//! Checks the facts about replaced and removed agents against the manual and Debian's agents.
 
 use std::fs;
 use std::path::Path;
@@ -6,14 +6,14 @@ use std::path::Path;
 use cib_model::facts;
 use cib_tests::skip::{are_tools_asked, unless_required};
 
-/// Agents of resource-agents by their provider's folder.
+/// The folder of the `heartbeat` provider from resource-agents.
 const HEARTBEAT: &str = "/usr/lib/ocf/resource.d/heartbeat";
 
-/// The agents that Debian 12 does not have either.
+/// Former agents that Debian 12 also lacks.
 const ABSENT: &[&str] = &["drbd"];
 
 #[test]
-fn the_handbook_names_every_platform_with_its_pacemaker() {
+fn manual_lists_every_platform_and_its_release() {
     let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/schema.md");
     let page = fs::read_to_string(page).unwrap();
     let rows = facts::platforms().iter().map(|it| {
@@ -28,7 +28,7 @@ fn the_handbook_names_every_platform_with_its_pacemaker() {
 }
 
 #[test]
-fn what_takes_the_place_of_an_agent_is_not_replaced_itself() {
+fn replacement_agent_is_not_itself_replaced() {
     for former in facts::former_agents() {
         assert!(
             !(former.is_replaced && former.instead.is_empty()),
@@ -42,7 +42,7 @@ fn what_takes_the_place_of_an_agent_is_not_replaced_itself() {
 }
 
 #[test]
-fn an_agent_that_a_platform_lacks_is_one_that_there_is() {
+fn former_agents_and_replacements_exist() {
     if !are_tools_asked() {
         return;
     }

@@ -1,7 +1,7 @@
-//! What the corrections of agents' metadata claim to have been tried, tried with the agents themselves.
+//! Repeats the experiments behind the corrections to agent metadata, using the real agents.
 //!
-//! Every trial is a few lines of shell, which run in a network, a file system and processes of their own, with stand-ins
-//! for the programs that an agent calls.
+//! Each trial is a short shell script that runs in its own network, mount and PID namespaces, with mocks for the
+//! programs that the agent calls.
 
 #![expect(
     clippy::unwrap_used,
@@ -34,8 +34,8 @@ const NAMESPACES: [&str; 7] = [
     "--mount-proc",
 ];
 
-/// What was tried with these came with resource-agents 4.16, and Debian 12 has 4.12.
-const LATER: [&str; 2] = ["aws-vpc-move-ip", "aws-vpc-route53"];
+/// Agents whose tested behavior needs resource-agents 4.16. Debian 12 has 4.12.
+const NEED_NEWER_RELEASE: [&str; 2] = ["aws-vpc-move-ip", "aws-vpc-route53"];
 
 #[derive(Deserialize)]
 struct Trials {
@@ -63,13 +63,13 @@ fn trials() -> Vec<Trial> {
     toml::from_str::<Trials>(TRIALS).unwrap().trial
 }
 
-fn in_namespaces(script: &str) -> Result<Ran, RunError> {
+fn run_in_namespaces(script: &str) -> Result<Ran, RunError> {
     let shell = Invocation::new("unshare").args(NAMESPACES);
     shell.args(["sh", "-c", script]).run()
 }
 
-/// Whether the agents and namespaces are there; says so where not.
-fn can_try(what: &str) -> bool {
+/// Returns whether the agents and namespaces are available, and reports a skipped check if not.
+fn can_run_trials(what: &str) -> bool {
     if !require(what, &[Tool::Ip]) {
         return false;
     }
@@ -78,7 +78,7 @@ fn can_try(what: &str) -> bool {
         return false;
     }
     let is_root = fs::metadata("/proc/self").is_ok_and(|process| process.uid() == 0);
-    let can = is_root && in_namespaces(PRELUDE).is_ok_and(|ran| ran.code == 0);
+    let can = is_root && run_in_namespaces(PRELUDE).is_ok_and(|ran| ran.code == 0);
     if !can {
         announce(what, "root, and namespaces");
     }
@@ -86,15 +86,15 @@ fn can_try(what: &str) -> bool {
 }
 
 #[test]
-fn agents_do_what_the_corrections_say() {
-    if !can_try("what corrections of agents' metadata claim to have been tried") {
+fn agents_behave_as_corrections_claim() {
+    if !can_run_trials("what corrections of agents' metadata claim to have been tried") {
         return;
     }
     let failures: Vec<String> = thread::scope(|scope| {
         let trials = trials();
         let running: Vec<_> = trials
             .into_iter()
-            .map(|trial| scope.spawn(move || failure(&trial)))
+            .map(|trial| scope.spawn(move || run_trial(&trial)))
             .collect();
         running
             .into_iter()
@@ -104,19 +104,19 @@ fn agents_do_what_the_corrections_say() {
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
-fn failure(trial: &Trial) -> Option<String> {
-    let ran = in_namespaces(&format!("{PRELUDE}{}\nexit 0\n", trial.script)).unwrap();
+fn run_trial(trial: &Trial) -> Option<String> {
+    let ran = run_in_namespaces(&format!("{PRELUDE}{}\nexit 0\n", trial.script)).unwrap();
     (ran.code != 0).then(|| format!("{}: {}{}", trial.agent, ran.stdout, ran.stderr))
 }
 
 #[test]
-fn what_is_said_to_be_tried_has_a_trial() {
+fn every_tested_correction_has_a_trial() {
     let corrections = toml::from_str::<Corrections>(CORRECTIONS).unwrap().agent;
     let claimed: BTreeSet<String> = corrections
         .iter()
         .filter(|correction| correction.reason.contains("Tried"))
         .map(|correction| correction.name.replace("ocf:heartbeat:", ""))
-        .filter(|agent| !LATER.contains(&agent.as_str()))
+        .filter(|agent| !NEED_NEWER_RELEASE.contains(&agent.as_str()))
         .collect();
     let tried: BTreeSet<String> = trials().into_iter().map(|trial| trial.agent).collect();
     let untried: Vec<&String> = claimed.difference(&tried).collect();

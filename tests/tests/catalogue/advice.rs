@@ -37,7 +37,7 @@ quorum {\n provider: corosync_votequorum\n two_node: 1\n}\n";
 const QUORUM_DEVICE: &str =
     "device {\n model: net\n votes: 1\n net {\n host: 192.0.2.99\n algorithm: ffsplit\n }\n }";
 
-/// Replaces a text in whichever file has it.
+/// The old and the new text of a replacement, applied to whichever file contains the old one.
 type Edit<'a> = (&'a str, &'a str);
 
 fn lint(edits: &[Edit<'_>]) -> Report {
@@ -56,7 +56,7 @@ fn lint(edits: &[Edit<'_>]) -> Report {
 
 /// Makes a mistake, expects a finding whose help contains `help`, and follows that help with `correction`.
 #[track_caller]
-fn follow(mistake: &[Edit<'_>], help: &str, correction: &[Edit<'_>]) {
+fn assert_advice_works(mistake: &[Edit<'_>], help: &str, correction: &[Edit<'_>]) {
     let before = lint(mistake);
     let serious = before.findings().filter(|it| it.severity > Severity::Info);
     let helps: Vec<_> = serious.filter_map(|it| it.help.as_deref()).collect();
@@ -141,13 +141,13 @@ fn advice_about_uris_works() {
             "root@kvm2",
         ),
     ] {
-        follow(&[("root@kvm2/system", wrong)], help, &[(old, new)]);
+        assert_advice_works(&[("root@kvm2/system", wrong)], help, &[(old, new)]);
     }
     let quoted = [(
         "\"qemu+ssh://root@kvm2/system\"",
         "\"&quot;qemu+ssh://root@kvm2/system&quot;\"",
     )];
-    follow(
+    assert_advice_works(
         &quoted,
         "remove the quotation marks",
         &[("&quot;", ""), ("&quot;", "")],
@@ -157,17 +157,17 @@ fn advice_about_uris_works() {
 #[test]
 fn advice_about_hosts_works() {
     let port = pair("ipport", "2222");
-    follow(
+    assert_advice_works(
         &[("kvm1", "kvm1:2222")],
         "write `kvm1`, and set `ipport` to `2222`",
         &[(":2222", ""), ("<!--parameter-->", &port)],
     );
-    follow(
+    assert_advice_works(
         &[("kvm1", "root@kvm1")],
         "write `kvm1`, and set the user in `username`",
         &[("root@kvm1", "kvm1")],
     );
-    follow(
+    assert_advice_works(
         &[("kvm1", "127.0.0.1")],
         "of the hypervisor",
         &[("127.0.0.1", "kvm1")],
@@ -177,30 +177,30 @@ fn advice_about_hosts_works() {
 #[test]
 fn advice_about_parameters_works() {
     let options = pair("ssh_options", "-4");
-    follow(
+    assert_advice_works(
         &[("<!--parameter-->", &options)],
         "remove `ssh_options`",
         &[(&options, "")],
     );
     let check = pair("pcmk_host_check", "static");
-    follow(
+    assert_advice_works(
         &[("<!--parameter-->", &check)],
         "`static-list`",
         &[("\"static\"", "\"static-list\"")],
     );
     let list = r#"<nvpair id="a-list" name="pcmk_host_list" value="a"/>"#;
-    follow(
+    assert_advice_works(
         &[(list, "")],
         "keep `plug`, and set `pcmk_host_list`",
         &[("<!--parameter-->", list)],
     );
-    follow(
+    assert_advice_works(
         &[("b:vm-b", "b:a")],
         "write the domain in which `b` runs",
         &[("b:a", "b:vm-b")],
     );
     let timeout = pair("stonith-timeout", "2s");
-    follow(
+    assert_advice_works(
         &[("<!--option-->", &timeout)],
         "set `stonith-timeout` to `60`",
         &[("\"2s\"", "\"60\"")],
@@ -210,7 +210,7 @@ fn advice_about_parameters_works() {
 #[test]
 fn advice_about_constraints_works() {
     let ban = r#"<rsc_location id="ban" rsc="fence-a" node="b" score="-INFINITY"/>"#;
-    follow(
+    assert_advice_works(
         &[("<!--constraint-->", ban)],
         "allow it on a node other than `a`",
         &[("node=\"b\"", "node=\"a\"")],
@@ -226,19 +226,19 @@ fn advice_about_quorum_works() {
         ("two_node: 1", QUORUM_DEVICE),
         (delay, ""),
     ];
-    follow(&with_device, "corosync already decides", &[(&ignore, "")]);
+    assert_advice_works(&with_device, "corosync already decides", &[(&ignore, "")]);
     let without = [("<!--option-->", &*ignore), ("two_node: 1", "# here")];
-    follow(
+    assert_advice_works(
         &without,
         "also set `two_node: 1`",
         &[(&ignore, ""), ("# here", "two_node: 1")],
     );
-    follow(
+    assert_advice_works(
         &[("two_node: 1", "auto_tie_breaker: 1")],
         "remove `auto_tie_breaker`, and set `two_node: 1`",
         &[("auto_tie_breaker: 1", "two_node: 1")],
     );
-    follow(
+    assert_advice_works(
         &[
             ("two_node: 1", "# here"),
             ("nodeid: 1", "nodeid: 1\n quorum_votes: 2"),

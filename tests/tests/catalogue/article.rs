@@ -1,8 +1,9 @@
-//! The setup that the project started from: two containers that fence each other through libvirt.
+//! The setup from the article that started this project: two containers that fence each other through libvirt.
 //!
-//! `as-printed.xml` is what the commands of the article produce as they stand there: the URIs have lost their host,
-//! the monitors and the bans never arrive. `as-meant.xml` is what its author had in mind. Both have flaws, and every
-//! one that a CIB can show is found, at its place. That quorum is ignored is none: openais has no other way for two nodes.
+//! `as-printed.xml` is the result of the article's commands as printed: the URIs lack their host, and the monitors and
+//! bans are never created. `as-meant.xml` is what the author intended. Both have flaws, and each one that is visible in
+//! a CIB must be found at the right span. Ignoring quorum is not a flaw, because openais has no other option for two
+//! nodes.
 
 use std::path::{Path, PathBuf};
 
@@ -11,8 +12,8 @@ use cib_model::SourceFile;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
-/// What stands beside the CIB.
-const BESIDE: [&str; 4] = [
+/// The related files that accompany the CIB.
+const RELATED_FILES: [&str; 4] = [
     "corosync.conf",
     "libvirtd.conf",
     "mon-conteneur.xml",
@@ -35,14 +36,14 @@ fn lint(folder: &str, names: &[&str]) -> (Vec<SourceFile>, Report) {
     (sources, report)
 }
 
-/// Severity, rule and the words that the finding points at.
-fn found(name: &str) -> Vec<String> {
-    let (_, lines) = found_in("article", &[name]).remove(0);
+/// Lints one file of the article, and returns the severity, rule and marked text of each finding.
+fn findings_in(name: &str) -> Vec<String> {
+    let (_, lines) = findings_by_file("article", &[name]).remove(0);
     lines
 }
 
-/// The same for several files, each with what is found in it.
-fn found_in(folder: &str, names: &[&str]) -> Vec<(String, Vec<String>)> {
+/// Lints several files together, and returns each file's name with its findings.
+fn findings_by_file(folder: &str, names: &[&str]) -> Vec<(String, Vec<String>)> {
     let (sources, report) = lint(folder, names);
     let files = sources.iter().zip(&report.files);
     let in_file = |(source, file): (&SourceFile, &cib_lint::FileReport)| {
@@ -56,9 +57,9 @@ fn found_in(folder: &str, names: &[&str]) -> Vec<(String, Vec<String>)> {
 }
 
 #[test]
-fn every_flaw_of_the_article_as_printed_is_found() {
+fn finds_all_flaws_in_article_as_printed() {
     assert_eq!(
-        found("as-printed.xml"),
+        findings_in("as-printed.xml"),
         [
             "info fence-device-without-ban p_fence_mon_conteneur",
             "warning fence-device-without-monitor p_fence_mon_conteneur",
@@ -73,9 +74,9 @@ fn every_flaw_of_the_article_as_printed_is_found() {
 }
 
 #[test]
-fn every_flaw_of_the_article_as_meant_is_found() {
+fn finds_all_flaws_in_article_as_intended() {
     assert_eq!(
-        found("as-meant.xml"),
+        findings_in("as-meant.xml"),
         [
             "warning fence-race p_fence_mon_conteneur",
             "warning hypervisor-uri-unencrypted tcp",
@@ -85,13 +86,13 @@ fn every_flaw_of_the_article_as_meant_is_found() {
     );
 }
 
-/// The files of the article together: the CIB, what its nodes and its host have, and the two containers.
+/// Lints the article's files together: the CIB, the settings of the nodes and the host, and both domains.
 #[test]
-fn every_flaw_of_the_article_s_files_is_found_in_its_file() {
+fn finds_all_flaws_in_related_files() {
     let mut files = vec!["as-meant.xml"];
-    files.extend(BESIDE);
-    let found = found_in("article", &files);
-    let alone = found_in("article", &["as-meant.xml"]);
+    files.extend(RELATED_FILES);
+    let found = findings_by_file("article", &files);
+    let alone = findings_by_file("article", &["as-meant.xml"]);
     assert_eq!(found[0], alone[0], "what the CIB shows does not change");
     let removed = |rest: &str| format!("info corosync-setting-removed {rest}");
     let expected: [(&str, Vec<String>); 4] = [
@@ -127,11 +128,11 @@ fn every_flaw_of_the_article_s_files_is_found_in_its_file() {
     }
 }
 
-/// The port is open for the fence devices, and the finding shows them.
+/// The finding about the open port points at the fence devices that use it.
 #[test]
-fn a_finding_names_the_places_in_the_other_files() {
+fn finding_points_into_other_files() {
     let mut files = vec!["as-meant.xml"];
-    files.extend(BESIDE);
+    files.extend(RELATED_FILES);
     let (sources, report) = lint("article", &files);
     let finding = report
         .findings()
@@ -146,11 +147,11 @@ fn a_finding_names_the_places_in_the_other_files() {
     assert_eq!(words, ["tcp"]);
 }
 
-/// The same two containers, set up as one would today: nothing but advice is left, and the real tools take each file.
+/// Lints the containers with a modern setup. Only info findings remain, and the real tools accept each file.
 #[test]
-fn the_repaired_files_leave_nothing_above_info() {
+fn repaired_files_have_only_info_findings() {
     let mut files = vec!["cib.xml"];
-    files.extend(BESIDE);
+    files.extend(RELATED_FILES);
     let (_, report) = lint("article-repaired", &files);
     let left: Vec<_> = report
         .findings()
@@ -168,7 +169,7 @@ fn the_repaired_files_leave_nothing_above_info() {
     let ran = tools::relax_ng(text("cib.xml"), "pacemaker-3.9").unwrap();
     assert_eq!(ran.code, 0, "{}", ran.stderr);
     let ran = tools::libvirtd(&text("libvirtd.conf")).unwrap();
-    // The group is that of another machine; that it is looked for says that the file was read.
+    // The socket group does not exist on this machine. That libvirtd looks it up shows that it parsed the file.
     let is_read = !ran.stderr.contains("Can't load config file");
     assert!(is_read, "{}", ran.stderr);
     for name in ["mon-conteneur.xml", "mon-conteneur-2.xml"] {
@@ -177,9 +178,9 @@ fn the_repaired_files_leave_nothing_above_info() {
     }
 }
 
-/// What the README says of its example.
+/// Checks the README's claim about its example.
 #[test]
-fn crm_verify_accepts_the_example_in_which_we_find_errors() {
+fn crm_verify_accepts_readme_example() {
     if !require(
         "the example of the README with crm_verify",
         &[Tool::CrmVerify],
@@ -191,11 +192,11 @@ fn crm_verify_accepts_the_example_in_which_we_find_errors() {
     assert_eq!(ran.code, 0, "{}", ran.stderr);
 }
 
-/// The commands as they stand there: two lines have lost their continuation, and two bans have a word too many.
+/// In the commands as printed, two lines lack their continuation, and two bans have an extra word.
 #[test]
-fn every_flaw_of_the_commands_is_found_at_its_place() {
+fn finds_all_flaws_in_article_commands() {
     assert_eq!(
-        found("commands.txt"),
+        findings_in("commands.txt"),
         [
             "warning fence-device-without-monitor p_fence_mon_conteneur",
             "error hypervisor-uri-without-host lxc+tcp",

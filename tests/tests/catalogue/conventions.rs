@@ -11,21 +11,21 @@ use cib_tests::cases;
 use crate::examples::linter;
 
 #[test]
-fn rules_are_ordered_by_id_and_no_id_is_used_twice() {
+fn rule_ids_are_sorted_and_unique() {
     let ids: Vec<_> = ALL.iter().map(|rule| rule.id).collect();
     let sorted: BTreeSet<_> = ids.iter().copied().collect();
     assert_eq!(ids, sorted.into_iter().collect::<Vec<_>>());
 }
 
 #[test]
-fn a_rule_is_found_by_its_id() {
+fn finds_rule_by_id() {
     for rule in ALL {
         assert_eq!(find(rule.id).map(|found| found.id), Some(rule.id));
     }
 }
 
 #[test]
-fn a_rule_stands_in_the_file_of_its_name_in_the_folder_of_its_area() {
+fn rule_file_matches_id_and_area() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../rules/src/catalogue");
     for rule in ALL {
         let file = format!("{}.rs", rule.id.replace('-', "_"));
@@ -36,7 +36,7 @@ fn a_rule_stands_in_the_file_of_its_name_in_the_folder_of_its_area() {
 }
 
 #[test]
-fn every_file_of_cases_belongs_to_a_rule() {
+fn every_case_file_belongs_to_a_rule() {
     let files: BTreeSet<_> = ALL.iter().map(|rule| cases::file(rule)).collect();
     for area in fs::read_dir(cases::folder()).unwrap() {
         let area = area.unwrap().path();
@@ -49,9 +49,9 @@ fn every_file_of_cases_belongs_to_a_rule() {
     }
 }
 
-/// The page of a rule is to fit on a screen.
+/// A rule's page should fit on one screen.
 #[test]
-fn a_rule_shows_one_or_two_bad_examples_and_a_good_one() {
+fn rule_has_few_bad_examples_and_one_good() {
     for rule in ALL {
         let shown = (rule.bad.len(), rule.good.len());
         assert!(matches!(shown, (1 | 2, 1)), "{}: {shown:?}", rule.id);
@@ -59,7 +59,7 @@ fn a_rule_shows_one_or_two_bad_examples_and_a_good_one() {
 }
 
 #[test]
-fn ids_name_the_problem_and_not_the_cure() {
+fn ids_name_the_problem_not_the_fix() {
     const CURES: [&str; 8] = [
         "avoid", "use", "prefer", "no-use", "enable", "should", "check", "require",
     ];
@@ -94,9 +94,9 @@ fn every_rule_is_documented() {
     }
 }
 
-/// What the sources of a rule do to its texts when their lines are broken by hand, or their quotes escaped twice.
+/// Catches mistakes from wrapping string literals by hand or escaping quotes twice.
 #[test]
-fn no_text_has_a_name_in_two_pieces_or_a_backslash_too_many() {
+fn texts_have_no_split_names_or_stray_backslashes() {
     for rule in ALL {
         let titles = cases::all(rule).map(|example| example.title);
         for text in [rule.summary, rule.why, rule.remedy]
@@ -110,7 +110,7 @@ fn no_text_has_a_name_in_two_pieces_or_a_backslash_too_many() {
             );
         }
         for example in cases::all(rule) {
-            for text in said(rule, example) {
+            for text in finding_texts(rule, example) {
                 let is_quoted = |part: &str| example.texts().any(|(_, own)| own.contains(part));
                 let is_plain = |part: &str| !part.contains('\\') || is_quoted(part);
                 assert!(
@@ -123,7 +123,7 @@ fn no_text_has_a_name_in_two_pieces_or_a_backslash_too_many() {
     }
 }
 
-/// Whether a text has something like `failure- timeout`.
+/// Returns whether a text contains a name split after a hyphen, such as `failure- timeout`.
 fn has_broken_name(text: &str) -> bool {
     let is_letter = |c: char| c.is_ascii_lowercase();
     text.match_indices("- ").any(|(at, hyphen)| {
@@ -131,8 +131,8 @@ fn has_broken_name(text: &str) -> bool {
     })
 }
 
-/// Words that readers had to read twice. Plain ones say the same.
-const PUZZLING: [&str; 16] = [
+/// Phrases that confused readers and have plainer equivalents.
+const CONFUSING_PHRASES: [&str; 16] = [
     " is none",
     " are none",
     " stands ",
@@ -152,13 +152,15 @@ const PUZZLING: [&str; 16] = [
 ];
 
 #[test]
-fn no_text_has_words_that_readers_stumbled_over() {
+fn texts_avoid_confusing_phrases() {
     for rule in ALL {
-        let examples = cases::all(rule).flat_map(|example| said(rule, example));
+        let examples = cases::all(rule).flat_map(|example| finding_texts(rule, example));
         let own = [rule.summary, rule.why, rule.remedy].map(str::to_owned);
         for text in own.into_iter().chain(examples) {
             let words = format!(" {} ", text.to_lowercase());
-            let found = PUZZLING.iter().find(|phrase| words.contains(*phrase));
+            let found = CONFUSING_PHRASES
+                .iter()
+                .find(|phrase| words.contains(*phrase));
             assert!(
                 found.is_none(),
                 "{}: readers stumble over {found:?}; write it in plainer words: {text}",
@@ -169,10 +171,10 @@ fn no_text_has_words_that_readers_stumbled_over() {
 }
 
 #[test]
-fn no_finding_has_a_placeholder_that_was_not_filled() {
+fn findings_have_no_unfilled_placeholders() {
     for rule in ALL {
         for example in cases::all(rule) {
-            for text in said(rule, example) {
+            for text in finding_texts(rule, example) {
                 let is_of_user = example.texts().any(|(_, own)| own.contains('{'));
                 assert!(is_of_user || !text.contains('{'), "{}: {text}", rule.id);
             }
@@ -180,8 +182,8 @@ fn no_finding_has_a_placeholder_that_was_not_filled() {
     }
 }
 
-/// All that a rule says about an example.
-fn said(rule: &'static Rule, example: &Example) -> Vec<String> {
+/// Returns every message, help text, fix title and label that a rule produces for an example.
+fn finding_texts(rule: &'static Rule, example: &Example) -> Vec<String> {
     let texts = example.texts();
     let sources = texts.map(|(name, text)| SourceFile::new(name, text.replace(['«', '»'], "")));
     let report = linter(&[rule], example).lint_cluster(&sources.collect::<Vec<_>>());

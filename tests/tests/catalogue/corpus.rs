@@ -1,4 +1,4 @@
-//! What holds for every real configuration: the optional corpus of Pacemaker's own regression tests.
+//! Invariants for real configurations, checked on the optional corpus from Pacemaker's regression tests.
 
 #![expect(
     clippy::unwrap_used,
@@ -28,7 +28,7 @@ fn files(what: &str) -> Vec<(SourceFile, CorpusFile)> {
     clippy::print_stdout,
     reason = "the counts are for whoever runs the test with --nocapture"
 )]
-fn the_findings_of_every_rule_are_counted() {
+fn counts_findings_per_rule() {
     let files = files("findings on real configurations");
     let linter = Linter::new(Config::default());
     let mut counts: BTreeMap<&str, (usize, usize)> = BTreeMap::new();
@@ -68,7 +68,7 @@ fn the_findings_of_every_rule_are_counted() {
     clippy::print_stdout,
     reason = "the counts are for whoever runs the test with --nocapture"
 )]
-fn no_real_configuration_is_damaged_by_fixes() {
+fn fixes_never_damage_real_configurations() {
     let mut config = Config::default();
     config.target = Some(Version::new(3, 0, 0));
     let linter = Linter::new(config);
@@ -100,13 +100,14 @@ fn no_real_configuration_is_damaged_by_fixes() {
     println!("{applied} fixes applied");
 }
 
-/// The model prints every value with its span; where the text has no escapes, it must say the same there.
+/// The model's `Debug` output has each value with its span. Unless the source uses escapes, that span must contain
+/// exactly the value.
 #[test]
 #[expect(
     clippy::print_stdout,
     reason = "the counts are for whoever runs the test with --nocapture"
 )]
-fn every_value_stands_where_its_span_says() {
+fn every_span_contains_its_value() {
     let mut values = 0;
     let mut escaped = 0;
     for (source, _) in files("places of values in real configurations") {
@@ -126,7 +127,7 @@ fn every_value_stands_where_its_span_says() {
     println!("{values} values stand where their span says; {escaped} are written with escapes");
 }
 
-/// The values and their places, as the model prints them: `"value" @ 10..15`.
+/// Extracts the values and spans from the model's `Debug` output, such as `"value" @ 10..15`.
 fn spans(debug: &str) -> Vec<(&str, std::ops::Range<usize>)> {
     let mut found = Vec::new();
     let mut rest = debug;
@@ -145,7 +146,7 @@ fn spans(debug: &str) -> Vec<(&str, std::ops::Range<usize>)> {
     found
 }
 
-/// Where the string literal at the end of `text` begins.
+/// Returns the start offset of the string literal at the end of `text`.
 fn opening_quote(text: &str) -> usize {
     let inner = &text[..text.len() - 1];
     let mut quotes = inner.match_indices('"').rev().map(|(at, _)| at);
@@ -162,7 +163,7 @@ fn opening_quote(text: &str) -> usize {
 }
 
 #[test]
-fn what_was_read_is_written_and_read_the_same() {
+fn real_configurations_round_trip() {
     for (source, _) in files("reading and writing real configurations") {
         let parsed = parse(&source).unwrap();
         let written = SourceFile::new("written", parsed.cib.to_xml("cib"));
@@ -172,7 +173,7 @@ fn what_was_read_is_written_and_read_the_same() {
 }
 
 #[test]
-fn nothing_in_a_real_configuration_is_unknown_to_the_model() {
+fn model_knows_every_element_and_attribute() {
     for (source, _) in files("elements and attributes of real configurations") {
         let parsed = parse(&source).unwrap();
         let configuration = parsed.cib.configuration.as_ref().unwrap();

@@ -1,4 +1,4 @@
-//! Every rule holds what its examples promise: it finds the marked place in the bad ones, and nothing in the good.
+//! Checks every rule against its examples: one finding at the marked span in each bad one, and none in the good ones.
 
 #![expect(
     clippy::unwrap_used,
@@ -31,46 +31,47 @@ fn lint(rule: &'static Rule, example: &Example, sources: &[SourceFile]) -> Repor
     linter(&[rule], example).lint_cluster(sources)
 }
 
-/// The texts of an example, and of a bad one the marked place.
-struct Texts {
+/// The source files of an example, and the marked span if it is a bad one.
+struct ExampleSources {
     sources: Vec<SourceFile>,
     mark: Option<Mark>,
 }
 
-/// A place in the text of that number.
+/// A span in the source file with index `at`.
 struct Mark {
     at: usize,
     span: Span,
 }
 
-/// The ways to write the same texts that no rule may care about: these are to stand in front of the XML.
-fn disguises(example: &Example) -> [Texts; 3] {
+/// Returns variants of an example that no rule may distinguish: unchanged, with a byte order mark, and with a leading
+/// comment.
+fn equivalent_variants(example: &Example) -> [ExampleSources; 3] {
     let comment = "<!-- une étoile ★ -->\n";
     let declared = example.xml.starts_with("<?xml");
-    ["", "\u{feff}", if declared { "" } else { comment }].map(|front| disguised(example, front))
+    ["", "\u{feff}", if declared { "" } else { comment }].map(|prefix| with_prefix(example, prefix))
 }
 
-fn disguised(example: &Example, front: &str) -> Texts {
-    let mut texts = Texts {
+fn with_prefix(example: &Example, prefix: &str) -> ExampleSources {
+    let mut texts = ExampleSources {
         sources: Vec::new(),
         mark: None,
     };
     for (at, (name, marked)) in example.texts().enumerate() {
         let (text, span) = unmark(marked);
-        let front = if text.starts_with('<') { front } else { "" };
-        let shift = u32::try_from(front.len()).unwrap();
+        let prefix = if text.starts_with('<') { prefix } else { "" };
+        let shift = u32::try_from(prefix.len()).unwrap();
         if let Some(span) = span {
             let span = Span::new(span.start() + shift, span.end() + shift);
             texts.mark = Some(Mark { at, span });
         }
-        let text = format!("{front}{text}");
+        let text = format!("{prefix}{text}");
         texts.sources.push(SourceFile::new(name, text));
     }
     texts
 }
 
 #[test]
-fn missing_fencing_is_an_error_where_a_node_could_be_fenced() {
+fn disabled_fencing_is_error_only_with_fenceable_node() {
     let rule = ALL.iter().find(|rule| rule.id == "fencing-disabled");
     let rule = rule.unwrap();
     for (title, severity) in [
@@ -85,14 +86,14 @@ fn missing_fencing_is_an_error_where_a_node_could_be_fenced() {
             .iter()
             .find(|example| example.title == title);
         let example = example.unwrap();
-        let report = lint(rule, example, &disguised(example, "").sources);
+        let report = lint(rule, example, &with_prefix(example, "").sources);
         let found: Vec<_> = report.findings().map(|finding| finding.severity).collect();
         assert_eq!(found, [severity], "{title}");
     }
 }
 
 #[test]
-fn a_meta_attribute_that_the_clone_has_itself_is_to_be_removed_from_its_member() {
+fn advises_removing_meta_attribute_that_clone_overrides() {
     let mut rules = ALL.iter();
     let rule = rules.find(|rule| rule.id == "meta-attribute-without-effect");
     let rule = rule.unwrap();
@@ -112,7 +113,7 @@ fn a_meta_attribute_that_the_clone_has_itself_is_to_be_removed_from_its_member()
             .iter()
             .find(|example| example.title == title);
         let example = example.unwrap();
-        let report = lint(rule, example, &disguised(example, "").sources);
+        let report = lint(rule, example, &with_prefix(example, "").sources);
         let finding = report.findings().next().unwrap();
         assert!(finding.message.ends_with(why), "{}", finding.message);
         assert_eq!(finding.help.as_deref(), Some(help));
@@ -120,25 +121,29 @@ fn a_meta_attribute_that_the_clone_has_itself_is_to_be_removed_from_its_member()
 }
 
 #[test]
-fn every_bad_example_is_found_once_at_its_mark() {
+fn bad_examples_have_one_finding_at_mark() {
     let examples = ALL.iter().flat_map(|rule| {
         let examples = cases::bad(rule).iter();
         examples.map(move |example| (*rule, example))
     });
     let wrong: Vec<_> = examples
         .filter_map(|(rule, example)| {
-            let texts = disguises(example);
+            let texts = equivalent_variants(example);
             let problem = texts
                 .iter()
-                .find_map(|texts| missed(rule, example, texts))?;
+                .find_map(|texts| describe_mismatch(rule, example, texts))?;
             Some(format!("{}: {}: {problem}", rule.id, example.title))
         })
         .collect();
     assert!(wrong.is_empty(), "\n{}\n", wrong.join("\n"));
 }
 
-/// What is found instead of one finding at the mark.
-fn missed(rule: &'static Rule, example: &Example, texts: &Texts) -> Option<String> {
+/// Describes what was found instead, unless there is exactly one finding at the marked span.
+fn describe_mismatch(
+    rule: &'static Rule,
+    example: &Example,
+    texts: &ExampleSources,
+) -> Option<String> {
     let Some(mark) = &texts.mark else {
         return Some("the example marks no place with « and »".to_owned());
     };
@@ -165,10 +170,10 @@ fn missed(rule: &'static Rule, example: &Example, texts: &Texts) -> Option<Strin
 }
 
 #[test]
-fn no_good_example_is_found() {
+fn good_examples_have_no_findings() {
     for rule in ALL {
         for example in cases::good(rule) {
-            for Texts { sources, .. } in disguises(example) {
+            for ExampleSources { sources, .. } in equivalent_variants(example) {
                 let report = lint(rule, example, &sources);
                 let found: Vec<_> = report.findings().map(|finding| &finding.message).collect();
                 assert!(
@@ -182,15 +187,15 @@ fn no_good_example_is_found() {
     }
 }
 
-/// Where no configuration is given, this is judged in its place.
+/// This document is linted when the input has no configuration.
 #[test]
-fn nothing_is_found_where_nothing_is_known() {
+fn empty_document_has_no_findings() {
     let report = Linter::new(Config::default()).lint(&SourceFile::new("none", "<tags/>"));
     assert_eq!(report.findings().count(), 0, "{report:#?}");
 }
 
-/// The text after a fix, made without the engine that the fix is for.
-fn after(fix: &ReportedFix, text: &str) -> String {
+/// Applies a fix to a text independently of the fix engine.
+fn apply_fix(fix: &ReportedFix, text: &str) -> String {
     let mut text = text.to_owned();
     for edit in fix.edits.iter().rev() {
         text.replace_range(edit.span.range(), &edit.text);
@@ -198,7 +203,7 @@ fn after(fix: &ReportedFix, text: &str) -> String {
     text
 }
 
-fn counts(report: &Report) -> BTreeMap<&'static str, usize> {
+fn counts_by_rule(report: &Report) -> BTreeMap<&'static str, usize> {
     let mut counts = BTreeMap::new();
     for finding in report.findings() {
         *counts.entry(finding.rule.id).or_default() += 1;
@@ -207,12 +212,12 @@ fn counts(report: &Report) -> BTreeMap<&'static str, usize> {
 }
 
 #[test]
-fn every_fix_mends_its_example_and_breaks_nothing() {
+fn fixes_resolve_their_finding_and_add_none() {
     let mut count = 0;
     for rule in ALL {
         for example in cases::bad(rule) {
             let title = format!("{}: {}", rule.id, example.title);
-            for Texts { sources, .. } in disguises(example) {
+            for ExampleSources { sources, .. } in equivalent_variants(example) {
                 let report = lint(rule, example, &sources);
                 let Some(fix) = report.findings().find_map(|finding| finding.fix.as_ref()) else {
                     continue;
@@ -220,7 +225,7 @@ fn every_fix_mends_its_example_and_breaks_nothing() {
                 assert!(example.files.is_empty(), "{title}: fixes see one file only");
                 assert!(!fix.edits.is_empty() && !fix.has_secret, "{title}");
                 let source = &sources[0];
-                let expected = after(fix, source.text());
+                let expected = apply_fix(fix, source.text());
                 let fixed = linter(ALL, example).fix(source, fix.safety);
                 if fix.safety == Safety::Manual {
                     assert_eq!(fixed.source.text(), source.text(), "{title}");
@@ -232,8 +237,8 @@ fn every_fix_mends_its_example_and_breaks_nothing() {
                 assert_eq!(alone.source.text(), expected, "{title}");
                 assert_eq!(alone.report.findings().count(), 0, "{title}: still found");
                 assert!(parse(&alone.source).is_ok(), "{title}");
-                let before = counts(&linter(ALL, example).lint(source));
-                for (other, found) in counts(&linter(ALL, example).lint(&alone.source)) {
+                let before = counts_by_rule(&linter(ALL, example).lint(source));
+                for (other, found) in counts_by_rule(&linter(ALL, example).lint(&alone.source)) {
                     let had = before.get(other).copied().unwrap_or_default();
                     assert!(found <= had, "{title}: {other} finds more");
                 }
@@ -244,10 +249,10 @@ fn every_fix_mends_its_example_and_breaks_nothing() {
 }
 
 #[test]
-fn every_message_is_one_line_that_starts_low_and_does_not_stop() {
+fn messages_follow_style_and_have_help() {
     for rule in ALL {
         for example in cases::bad(rule) {
-            let report = lint(rule, example, &disguised(example, "").sources);
+            let report = lint(rule, example, &with_prefix(example, "").sources);
             for finding in report.findings() {
                 let message = &finding.message;
                 assert!(
@@ -268,14 +273,14 @@ fn every_message_is_one_line_that_starts_low_and_does_not_stop() {
 }
 
 #[test]
-fn pacemaker_s_schema_accepts_every_example() {
+fn examples_validate_against_pacemaker_schema() {
     if !require(
         "the examples against Pacemaker's schema",
         &[Tool::Xmllint, Tool::Schemas],
     ) {
         return;
     }
-    // One process for all documents of a schema: reading that takes far longer than judging by it.
+    // Use one process for all documents of a schema, because loading the schema takes far longer than validating.
     let folder = tempfile::tempdir().unwrap();
     let mut files: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for rule in ALL.iter().filter(|rule| rule.area != Area::Schema) {

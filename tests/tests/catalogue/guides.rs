@@ -1,4 +1,4 @@
-//! Nothing is found fault with that vendors' guides write for agents, or that pcs writes of its own accord.
+//! Checks that the operations from vendor guides and the defaults that pcs adds cause no findings.
 
 use std::fs;
 use std::path::Path;
@@ -10,7 +10,7 @@ use cib_tests::run::Invocation;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
-/// The rules that hold operations and meta-attributes against what agents ask for and can do.
+/// The rules that compare operations and meta-attributes with the agent's recommendations and capabilities.
 const RULES: [&str; 8] = [
     "default-timeout-below-advised",
     "migration-not-supported",
@@ -22,8 +22,8 @@ const RULES: [&str; 8] = [
     "unique-parameter-shared",
 ];
 
-/// What is created, as it is said to pcs.
-const CREATED: &str = "\
+/// The arguments for `pcs resource create`, one resource per line.
+const PCS_RESOURCES: &str = "\
 ocf:heartbeat:IPaddr2 ip=192.0.2.1
 ocf:heartbeat:Filesystem device=/dev/vg/data directory=/srv fstype=xfs
 ocf:heartbeat:LVM-activate vgname=vg vg_access_mode=system_id
@@ -56,8 +56,8 @@ ocf:pacemaker:ping host_list=192.0.2.1 clone
 ocf:pacemaker:Stateful promotable
 ocf:pacemaker:remote server=a";
 
-/// What these rules say of a configuration.
-fn said(name: &str, text: String) -> Vec<String> {
+/// Returns the findings of these rules for a configuration.
+fn agent_findings(name: &str, text: String) -> Vec<String> {
     let report = Linter::new(Config::default()).lint_cluster(&[SourceFile::new(name, text)]);
     let findings = report.findings().filter(|it| RULES.contains(&it.rule.id));
     let lines = findings.map(|it| format!("{name}: {}: {}", it.rule.id, it.message));
@@ -65,7 +65,7 @@ fn said(name: &str, text: String) -> Vec<String> {
 }
 
 #[test]
-fn what_guides_write_is_enough() {
+fn operations_from_guides_have_no_findings() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/guides");
     let files = fs::read_dir(folder).unwrap().map(|it| it.unwrap().path());
     let files = files.filter(|path| path.extension().is_some_and(|it| it == "xml"));
@@ -74,34 +74,37 @@ fn what_guides_write_is_enough() {
     assert!(files.len() >= 15);
     for path in files {
         let name = path.file_name().unwrap().to_str().unwrap();
-        let said = said(name, fs::read_to_string(&path).unwrap());
+        let findings = agent_findings(name, fs::read_to_string(&path).unwrap());
         if name == "nfs-drbd.xml" {
-            // This guide leaves all timeouts to the default.
+            // This guide uses the default for all timeouts.
             let only = |it: &String| it.contains("default-timeout-below-advised");
-            assert!(!said.is_empty() && said.iter().all(only), "{said:#?}");
+            assert!(
+                !findings.is_empty() && findings.iter().all(only),
+                "{findings:#?}"
+            );
         } else {
-            assert_eq!(said, Vec::<String>::new());
+            assert_eq!(findings, Vec::<String>::new());
         }
     }
 }
 
 #[test]
-fn what_pcs_writes_of_its_own_accord_is_enough() {
+fn pcs_default_operations_have_no_findings() {
     if !require("what pcs writes for agents", &[Tool::Pcs]) {
         return;
     }
     let file = CibFile::empty().unwrap();
     let path = file.path().to_str().unwrap();
-    for (number, line) in CREATED.lines().enumerate() {
+    for (number, line) in PCS_RESOURCES.lines().enumerate() {
         let id = format!("r{number}");
         let mut args = vec!["-f", path, "resource", "create", &id];
         args.extend(line.split(' '));
-        // Without it, what is not installed is refused.
+        // Without `--force`, pcs rejects agents that are not installed.
         args.push("--force");
         let ran = Invocation::new("pcs").args(args).run().unwrap();
         assert_eq!(ran.code, 0, "{line}: {ran:?}");
     }
     let text = file.text().unwrap();
     assert!(text.contains(r#"type="IPaddr2""#));
-    assert_eq!(said("pcs", text), Vec::<String>::new());
+    assert_eq!(agent_findings("pcs", text), Vec::<String>::new());
 }

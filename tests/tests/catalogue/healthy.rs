@@ -1,5 +1,5 @@
-//! Of clusters that are built as vendors' guides say, nothing is said but what is true and worth knowing; and one mistake
-//! in them is found.
+//! Clusters built from vendor guides get only correct and useful findings, and any single mistake added to them is
+//! found.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -8,8 +8,8 @@ use std::path::{Path, PathBuf};
 use cib_lint::{Config, Linter, Safety, Severity};
 use cib_model::{Cluster, SourceFile, parse};
 
-/// The warnings and errors that whoever followed the guide should see: the file, the rule, and why it is right.
-const TRUE: [(&str, &str, &str); 9] = [
+/// The expected warnings and errors: the file, the rule, and why the finding is correct.
+const EXPECTED_FINDINGS: [(&str, &str, &str); 9] = [
     ("apache-apc", "fence-race", RACE),
     ("clusters-from-scratch", "fence-race", RACE),
     ("gfs2", "fence-race", RACE),
@@ -43,7 +43,7 @@ const TRUE: [(&str, &str, &str); 9] = [
 
 const RACE: &str = "two nodes without a delay can switch each other off";
 
-/// One mistake that people make: the file, what is written, what is written instead, and the rule that finds it.
+/// Typical mistakes: the file, the original text, its replacement, and the rule that must find it.
 const MISTAKES: [(&str, &str, &str, &str); 14] = [
     (
         "sbd-crm-init",
@@ -135,7 +135,7 @@ fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/healthy")
 }
 
-/// The rules that warn of a configuration.
+/// Returns the rules that report a warning or an error for a configuration.
 fn warnings(name: &str, text: String) -> BTreeSet<&'static str> {
     let report = Linter::new(Config::default()).lint_cluster(&[SourceFile::new(name, text)]);
     let findings = report.findings();
@@ -144,18 +144,18 @@ fn warnings(name: &str, text: String) -> BTreeSet<&'static str> {
 }
 
 #[test]
-fn of_clusters_from_guides_only_what_is_true_is_said() {
+fn guide_clusters_have_only_expected_findings() {
     let files = fs::read_dir(folder()).unwrap().map(|it| it.unwrap().path());
     let files = files.filter(|path| path.extension().is_some_and(|it| it == "xml"));
     let mut count = 0;
     let mut wrong = Vec::new();
     for path in files {
         let name = path.file_stem().unwrap().to_str().unwrap();
-        let said = warnings(name, fs::read_to_string(&path).unwrap());
-        let right = TRUE.iter().filter(|(file, ..)| *file == name);
+        let found = warnings(name, fs::read_to_string(&path).unwrap());
+        let right = EXPECTED_FINDINGS.iter().filter(|(file, ..)| *file == name);
         let right: BTreeSet<_> = right.map(|(_, rule, _)| *rule).collect();
-        if said != right {
-            wrong.push(format!("{name}: {said:?} instead of {right:?}"));
+        if found != right {
+            wrong.push(format!("{name}: {found:?} instead of {right:?}"));
         }
         count += 1;
     }
@@ -164,24 +164,24 @@ fn of_clusters_from_guides_only_what_is_true_is_said() {
 }
 
 #[test]
-fn one_mistake_in_a_cluster_from_a_guide_is_found() {
+fn finds_mistake_added_to_guide_cluster() {
     let mut missed = Vec::new();
     for (name, written, mistaken, rule) in MISTAKES {
         let text = fs::read_to_string(folder().join(format!("{name}.xml"))).unwrap();
         assert!(text.contains(written), "{name} has no {written}");
-        let said = warnings(name, text.replacen(written, mistaken, 1));
-        let is_new = !TRUE
+        let found = warnings(name, text.replacen(written, mistaken, 1));
+        let is_new = !EXPECTED_FINDINGS
             .iter()
             .any(|(file, known, _)| (*file, *known) == (name, rule));
-        if !said.contains(rule) || !is_new {
-            missed.push(format!("{name}: {rule} is not among {said:?}"));
+        if !found.contains(rule) || !is_new {
+            missed.push(format!("{name}: {rule} is not among {found:?}"));
         }
     }
     assert_eq!(missed, Vec::<String>::new());
 }
 
 #[test]
-fn what_pcs_puts_on_the_primitive_is_moved_to_its_clone() {
+fn fix_moves_clone_options_from_primitive_to_clone() {
     let text = fs::read_to_string(folder().join("hana-gcp.xml")).unwrap();
     let source = SourceFile::new("cib.xml", text);
     let fixed = Linter::new(Config::default()).fix(&source, Safety::Unsafe);

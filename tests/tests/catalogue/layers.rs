@@ -96,7 +96,7 @@ fn modules_import_only_from_lower_layers() {
 }
 
 #[test]
-fn finds_every_way_to_reach_the_root() {
+fn detects_all_forms_of_root_import() {
     let source = "use crate::text::Span;\nuse crate::{Cib, Span};\nuse super::super::xml;\nuse super::near;\n// crate::drill";
     assert_eq!(imports(source, 2), ["text", "", "xml"]);
 }

@@ -1,4 +1,4 @@
-//! The rules against their promises, and against configurations that are known to be right or wrong.
+//! Tests of the rule catalogue: its conventions, its examples, and configurations known to be right or wrong.
 
 mod advice;
 mod article;

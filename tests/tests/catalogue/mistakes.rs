@@ -1,4 +1,4 @@
-//! One mistake in a valid configuration is one finding, at the place that was changed.
+//! Each schema mistake added to a valid configuration gives exactly one finding, at the changed span.
 
 #![expect(
     clippy::unwrap_used,
@@ -28,15 +28,15 @@ struct Mistake {
     kind: String,
     from: String,
     to: String,
-    /// The place, where it is not in `to`.
+    /// The text with the marked span, if that span is not in `to`.
     mark: Option<String>,
-    /// Which of several such places it is.
+    /// The occurrence of `mark` to use, counted from 1.
     nth: Option<usize>,
 }
 
 impl Mistake {
-    /// The configuration with the mistake, and its place.
-    fn make(&self) -> (String, Span) {
+    /// Returns the configuration with this mistake, and the expected span.
+    fn apply(&self) -> (String, Span) {
         let at = VALID.find(&self.from).unwrap();
         let behind = at + self.from.len();
         let to = self.to.replace(['«', '»'], "");
@@ -46,9 +46,9 @@ impl Mistake {
                 let place = mark.replace(['«', '»'], "");
                 let nth = self.nth.unwrap_or(1) - 1;
                 let (start, _) = text.match_indices(&place).nth(nth).unwrap();
-                split(mark, start)
+                marked_part(mark, start)
             }
-            None => split(&self.to, at),
+            None => marked_part(&self.to, at),
         };
         let end = before + inside.len();
         (
@@ -58,14 +58,14 @@ impl Mistake {
     }
 }
 
-/// Where the marked part begins in a text in which `marked` stands at `start`, and the part.
-fn split(marked: &str, start: usize) -> (usize, &str) {
+/// Returns the offset and the text of the marked part, given that `marked` starts at offset `start`.
+fn marked_part(marked: &str, start: usize) -> (usize, &str) {
     let (before, rest) = marked.split_once('«').unwrap();
     let (inside, _) = rest.split_once('»').unwrap();
     (start + before.len(), inside)
 }
 
-fn table() -> Vec<Mistake> {
+fn load_mistakes() -> Vec<Mistake> {
     toml::from_str::<Table>(MISTAKES).unwrap().mistake
 }
 
@@ -79,11 +79,11 @@ fn linter() -> Linter {
 }
 
 #[test]
-fn one_mistake_is_one_finding_at_its_place() {
+fn each_mistake_gives_one_finding_at_its_span() {
     let linter = linter();
     let mut wrong = Vec::new();
-    for mistake in table() {
-        let (text, place) = mistake.make();
+    for mistake in load_mistakes() {
+        let (text, place) = mistake.apply();
         let source = SourceFile::new("cib.xml", text.as_str());
         let report = linter.lint(&source);
         let found: Vec<_> = report.findings().collect();
@@ -119,8 +119,8 @@ fn one_mistake_is_one_finding_at_its_place() {
 }
 
 #[test]
-fn the_table_is_large_enough() {
-    let table = table();
+fn mistake_table_is_large_enough() {
+    let table = load_mistakes();
     let kinds: BTreeSet<_> = table.iter().map(|mistake| mistake.kind.as_str()).collect();
     assert!(
         table.len() >= 60 && kinds.len() >= 20,
@@ -131,7 +131,7 @@ fn the_table_is_large_enough() {
 }
 
 #[test]
-fn the_configuration_is_valid_without_a_mistake_and_invalid_with_one() {
+fn xmllint_accepts_original_and_rejects_mistakes() {
     let report = linter().lint(&SourceFile::new("cib.xml", VALID));
     assert_eq!(report.findings().count(), 0);
     if !require(
@@ -142,8 +142,8 @@ fn the_configuration_is_valid_without_a_mistake_and_invalid_with_one() {
     }
     let ran = tools::relax_ng(VALID, "pacemaker-3.9").unwrap();
     assert_eq!(ran.code, 0, "{}", ran.stderr);
-    for mistake in table() {
-        let (text, _) = mistake.make();
+    for mistake in load_mistakes() {
+        let (text, _) = mistake.apply();
         let ran = tools::relax_ng(text, "pacemaker-3.9").unwrap();
         assert_ne!(ran.code, 0, "{}: {}", mistake.kind, mistake.to);
     }

@@ -1,4 +1,4 @@
-//! One mistake about what resources need, in a cluster from a guide, is found; without it, nothing is.
+//! A dependency mistake added to a cluster from a guide is found, and the original has no such finding.
 
 #![expect(
     clippy::panic,
@@ -33,14 +33,14 @@ struct Mistake {
 }
 
 impl Mistake {
-    fn make(&self, text: &str) -> String {
+    fn apply(&self, text: &str) -> String {
         let mut mistaken = text.to_owned();
         for id in &self.remove {
-            let place = constraint(&mistaken, id);
+            let place = constraint_range(&mistaken, id);
             mistaken.replace_range(place, "");
         }
         if let Some([first, then]) = &self.swap {
-            let [first, then] = [first, then].map(|id| member(text, id));
+            let [first, then] = [first, then].map(|id| resource_range(text, id));
             let between = &text[first.end..then.start];
             let swapped = [&text[then.clone()], between, &text[first.clone()]].concat();
             mistaken.replace_range(first.start..then.end, &swapped);
@@ -52,8 +52,8 @@ impl Mistake {
     }
 }
 
-/// The place of a constraint.
-fn constraint(text: &str, id: &str) -> Range<usize> {
+/// Returns the byte range of a constraint.
+fn constraint_range(text: &str, id: &str) -> Range<usize> {
     let source = SourceFile::new("cib.xml", text);
     let parsed = parse(&source).unwrap();
     let orders = parsed.cib.orders().map(|it| (&it.id, it.place));
@@ -67,16 +67,16 @@ fn constraint(text: &str, id: &str) -> Range<usize> {
         .range()
 }
 
-/// The place of a resource.
-fn member(text: &str, id: &str) -> Range<usize> {
+/// Returns the byte range of a resource.
+fn resource_range(text: &str, id: &str) -> Range<usize> {
     let source = SourceFile::new("cib.xml", text);
     let parsed = parse(&source).unwrap();
     let cluster = Cluster::new(&parsed, None);
     cluster.resource(id).unwrap().place().whole.range()
 }
 
-/// How often a rule warns.
-fn warnings(rule: &str, text: String) -> usize {
+/// Counts the warnings and errors of one rule.
+fn count_warnings(rule: &str, text: String) -> usize {
     let mut config = Config::default();
     config.rules = vec![find(rule).unwrap()];
     let report = Linter::new(config).lint(&SourceFile::new("cib.xml", text));
@@ -87,7 +87,7 @@ fn warnings(rule: &str, text: String) -> usize {
 }
 
 #[test]
-fn mistakes_about_needs_are_found() {
+fn finds_dependency_mistakes() {
     let here = Path::new(env!("CARGO_MANIFEST_DIR"));
     let table = fs::read_to_string(here.join("tests/catalogue/needs/mistakes.toml")).unwrap();
     let table = toml::from_str::<Mistakes>(&table).unwrap().mistake;
@@ -96,10 +96,10 @@ fn mistakes_about_needs_are_found() {
     for mistake in table {
         let path = here.join(format!("fixtures/healthy/{}.xml", mistake.file));
         let text = fs::read_to_string(path).unwrap();
-        let mistaken = mistake.make(&text);
+        let mistaken = mistake.apply(&text);
         assert_ne!(mistaken, text, "{mistake:?}");
-        let [before, after] = [text, mistaken].map(|text| warnings(&mistake.rule, text));
-        // Without its constraint, a set of resources may lack more than one.
+        let [before, after] = [text, mistaken].map(|text| count_warnings(&mistake.rule, text));
+        // Removing a set constraint can cause more than one finding.
         if before != 0 || after == 0 {
             wrong.push(format!("{before} before, {after} after: {mistake:?}"));
         }

@@ -1,4 +1,4 @@
-//! What saves time in large configurations gives the same answers as the long way.
+//! Checks that the optimizations for large configurations give the same results as the straightforward computation.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -16,7 +16,7 @@ use cib_rules::{ALL, Context, Rule, Subject};
 use cib_tests::cases;
 use cib_tests::repeated::{self, Nodes};
 
-/// Does something with the view of each case of each rule.
+/// Calls `check` with the `Cluster` of every case of every rule.
 fn with_each_case(mut check: impl FnMut(&Cluster<'_>, &str)) {
     for example in ALL.iter().flat_map(|rule| cases::all(rule)) {
         let source = SourceFile::new("cib.xml", cases::unmark(example.xml).0);
@@ -26,7 +26,7 @@ fn with_each_case(mut check: impl FnMut(&Cluster<'_>, &str)) {
     }
 }
 
-/// Does something with what each rule finds in each of its cases, with a switch of the context off and then on.
+/// Calls `check` with each rule's findings for each of its cases, once with a context flag off and once with it on.
 fn with_both_settings(
     set: fn(&mut Context<'_>, bool),
     mut check: impl FnMut(&Cluster<'_>, [Vec<Finding>; 2], &str),
@@ -37,9 +37,9 @@ fn with_both_settings(
             let source = SourceFile::new("cib.xml", cases::unmark(example.xml).0);
             let Ok(parsed) = parse(&source) else { continue };
             let cluster = Cluster::new(&parsed, example.pacemaker);
-            let judgement = ValidationReport::new(&parsed, None, example.pacemaker);
+            let validation = ValidationReport::new(&parsed, None, example.pacemaker);
             let found = [false, true].map(|is_on| {
-                let mut context = Context::new(&cluster, &judgement, &companions);
+                let mut context = Context::new(&cluster, &validation, &companions);
                 set(&mut context, is_on);
                 (rule.check)(&mut context);
                 context.take_findings()
@@ -50,7 +50,7 @@ fn with_both_settings(
 }
 
 #[test]
-fn the_only_board_of_a_node_is_that_of_its_weakness() {
+fn only_board_of_matches_onboard_weakness() {
     let mut boards = 0;
     with_each_case(|cluster, title| {
         for fencing in cluster.fencing().into_iter().flatten() {
@@ -69,7 +69,7 @@ fn the_only_board_of_a_node_is_that_of_its_weakness() {
 }
 
 #[test]
-fn a_node_has_a_device_if_the_list_of_its_devices_has_one() {
+fn has_device_for_matches_devices_for() {
     let mut answers = BTreeSet::new();
     with_each_case(|cluster, title| {
         for node in ["node1", "node2"] {
@@ -82,7 +82,7 @@ fn a_node_has_a_device_if_the_list_of_its_devices_has_one() {
 }
 
 #[test]
-fn the_devices_for_a_node_are_those_that_can_fence_it_each_once() {
+fn devices_for_lists_each_matching_device_once() {
     let lists = ["n1 N1 n2 n1", "n3", "", "N2 other n1"];
     let devices = lists.iter().enumerate().map(|(at, hosts)| {
         format!(
@@ -102,7 +102,7 @@ fn the_devices_for_a_node_are_those_that_can_fence_it_each_once() {
 }
 
 #[test]
-fn operations_that_differ_in_anything_are_asked_apart() {
+fn operations_where_evaluates_each_distinct_operation() {
     let attributes = [
         "name",
         "interval",
@@ -148,7 +148,7 @@ fn operations_that_differ_in_anything_are_asked_apart() {
 }
 
 #[test]
-fn without_commands_rules_leave_out_only_changes_that_xml_does_not_show() {
+fn disabling_commands_does_not_change_xml_help() {
     let mut left_out = 0;
     let set = |context: &mut Context<'_>, is_on| context.shows_commands = is_on;
     with_both_settings(set, |cluster, [fewer, all], title| {
@@ -165,7 +165,7 @@ fn without_commands_rules_leave_out_only_changes_that_xml_does_not_show() {
 }
 
 #[test]
-fn own_boards_are_the_only_boards_that_no_other_node_has() {
+fn own_boards_are_the_unshared_only_boards() {
     let (mut own, mut shared) = (0, 0);
     with_each_case(|cluster, title| {
         let nodes = cluster.nodes().unwrap_or_default().iter();
@@ -187,7 +187,7 @@ fn own_boards_are_the_only_boards_that_no_other_node_has() {
 }
 
 #[test]
-fn a_node_has_its_own_board_behind_a_stopped_one_that_others_share() {
+fn own_boards_ignores_stopped_shared_device() {
     let node = |at| format!(r#"<node id="{at}" uname="n{at}"/>"#);
     let device = |id: &str, ip: u8, hosts: &str, role: &str| {
         format!(
@@ -215,14 +215,14 @@ fn a_node_has_its_own_board_behind_a_stopped_one_that_others_share() {
 }
 
 #[test]
-fn idle_rules_find_nothing_in_any_case_of_any_rule() {
+fn idle_rules_never_find_anything() {
     let (companions, mut idle) = (Companions::default(), 0);
     for example in ALL.iter().flat_map(|rule| cases::bad(rule)) {
         let source = SourceFile::new("cib.xml", cases::unmark(example.xml).0);
         let Ok(parsed) = parse(&source) else { continue };
         let cluster = Cluster::new(&parsed, example.pacemaker);
-        let judgement = ValidationReport::new(&parsed, None, example.pacemaker);
-        let mut context = Context::new(&cluster, &judgement, &companions);
+        let validation = ValidationReport::new(&parsed, None, example.pacemaker);
+        let mut context = Context::new(&cluster, &validation, &companions);
         context.now = example.now;
         context.upgrade = example.target.map(|target| Upgrade::new(&parsed, target));
         for rule in ALL {
@@ -238,15 +238,15 @@ fn idle_rules_find_nothing_in_any_case_of_any_rule() {
 }
 
 #[test]
-fn without_advice_rules_find_and_say_the_same() {
+fn disabling_advice_does_not_change_findings() {
     let mut left_out = 0;
     let set = |context: &mut Context<'_>, is_on| context.advises = is_on;
     with_both_settings(set, |_, [brief, whole], title| {
         left_out += brief.iter().filter(|it| it.help.is_none()).count();
         let [brief, whole] = [brief, whole].map(|found| {
             let found = found.into_iter();
-            let said = found.map(|it| (it.primary.span, it.severity, it.subject, it.message));
-            said.collect::<Vec<_>>()
+            let reported = found.map(|it| (it.primary.span, it.severity, it.subject, it.message));
+            reported.collect::<Vec<_>>()
         });
         assert_eq!(brief, whole, "{title}");
     });
@@ -254,7 +254,7 @@ fn without_advice_rules_find_and_say_the_same() {
 }
 
 #[test]
-fn a_level_fails_where_a_device_of_its_step_cannot_be_used() {
+fn has_failing_level_matches_fencing_steps() {
     let mut failing = 0;
     with_each_case(|cluster, title| {
         for node in cluster.nodes().unwrap_or_default() {
@@ -273,7 +273,7 @@ fn a_level_fails_where_a_device_of_its_step_cannot_be_used() {
 }
 
 #[test]
-fn each_agent_and_each_name_of_its_parameters_is_asked_once() {
+fn each_agent_and_parameter_is_evaluated_once() {
     let mut repeated = 0;
     with_each_case(|cluster, title| {
         let (agents, names) = (RefCell::new(Vec::new()), RefCell::new(Vec::new()));
@@ -304,7 +304,7 @@ fn each_agent_and_each_name_of_its_parameters_is_asked_once() {
 }
 
 #[test]
-fn a_rule_of_another_program_runs_whatever_its_examples_are() {
+fn third_party_rule_is_never_skipped() {
     static OWN: Rule = Rule {
         id: "master-element",
         bad: &[],
@@ -325,7 +325,7 @@ fn a_rule_of_another_program_runs_whatever_its_examples_are() {
 }
 
 #[test]
-fn parameters_that_are_chosen_for_one_primitive_have_all_their_primitives() {
+fn filtered_parameters_keep_all_their_primitives() {
     let mut shared = 0;
     with_each_case(|cluster, title| {
         let Some(last) = cluster.primitives().last() else {
@@ -345,7 +345,7 @@ fn parameters_that_are_chosen_for_one_primitive_have_all_their_primitives() {
 }
 
 #[test]
-fn each_of_many_constraints_on_a_resource_counts_for_its_node() {
+fn placement_counts_each_of_many_constraints() {
     let each = |text: fn(usize) -> String| (0..40).map(text).collect::<String>();
     let nodes = each(|at| format!(r#"<node id="{at}" uname="n{at}"/>"#));
     let preferences =
@@ -365,7 +365,7 @@ fn each_of_many_constraints_on_a_resource_counts_for_its_node() {
 }
 
 #[test]
-fn many_bans_leave_a_resource_no_node_only_if_each_node_has_one() {
+fn resource_has_no_node_only_if_all_banned() {
     let node = |at| format!(r#"<node id="{at}" uname="n{at}"/>"#);
     let ban = |at| format!(r#"<rsc_location id="l{at}" rsc="r" node="N{at}" score="-INFINITY"/>"#);
     for (banned, without_node) in [(40, 1), (39, 0)] {
@@ -382,7 +382,7 @@ fn many_bans_leave_a_resource_no_node_only_if_each_node_has_one() {
 }
 
 #[test]
-fn all_unknown_targets_are_found_and_the_first_hundred_get_a_suggestion() {
+fn only_first_hundred_unknown_targets_get_suggestions() {
     let rule = cib_rules::find("fence-target-unknown").unwrap();
     let text = r#"<configuration><nodes><node id="1" uname="node"/></nodes><resources>
         <primitive id="f" class="stonith" type="fence_xvm"><instance_attributes id="p">

@@ -1,6 +1,6 @@
-//! What we say of a corosync.conf against corosync itself: its parser, and what it does when it starts.
+//! Compares the findings about `corosync.conf` with corosync's parser and its startup behavior.
 //!
-//! Tried with corosync 3.1.7 of Debian 12.
+//! Tested with corosync 3.1.7 from Debian 12.
 
 #![expect(
     clippy::unwrap_used,
@@ -22,8 +22,8 @@ use cib_tests::skip::{announce, require};
 use cib_tests::tools::{self, Tool};
 use tempfile::NamedTempFile;
 
-/// The rules that say that corosync refuses the file as it reads it, where they find an error.
-const REFUSED: [&str; 14] = [
+/// The rules whose errors claim that corosync rejects the file while parsing it.
+const REJECTION_RULES: [&str; 14] = [
     "corosync-address-families-mixed",
     "corosync-address-family-refused",
     "corosync-crypto-refused",
@@ -40,10 +40,10 @@ const REFUSED: [&str; 14] = [
     "corosync-value-refused",
 ];
 
-/// Does corosync refuse it, by what we say?
-fn is_refused(text: &str) -> bool {
+/// Returns whether cib-lint predicts that corosync rejects the file.
+fn predicts_rejection(text: &str) -> bool {
     let mut config = Config::default();
-    config.rules = REFUSED.iter().map(|id| find(id).unwrap()).collect();
+    config.rules = REJECTION_RULES.iter().map(|id| find(id).unwrap()).collect();
     let report = Linter::new(config).lint_cluster(&[SourceFile::new("corosync.conf", text)]);
     let says_so = |message: &str| message.contains("corosync 3 refuses to start");
     let mut findings = report.findings();
@@ -54,8 +54,8 @@ fn unmarked(text: &str) -> String {
     text.replace(['«', '»'], "")
 }
 
-/// The text with what corosync looks for on this machine: addresses of it, and a key.
-fn local(text: &str, key: &str) -> String {
+/// Adapts a file to this machine, with local addresses and a key file.
+fn localize(text: &str, key: &str) -> String {
     let text = text
         .replace("10.0.", "127.0.")
         .replace("2001:db8::1", "::1")
@@ -63,22 +63,22 @@ fn local(text: &str, key: &str) -> String {
     format!("totem {{\n  version: 2\n  keyfile: {key}\n}}\n{text}")
 }
 
-const ONE: &str =
+const ONE_NODE_LIST: &str =
     "nodelist {\n  node {\n    name: node1\n    nodeid: 1\n    ring0_addr: 10.0.0.1\n  }\n}\n";
 
-/// An example may be a part of a file: the list of nodes is added where it has none and does not speak of that.
-fn whole(rule: &Rule, text: &str) -> String {
+/// Completes a partial example with a node list, unless it has one or is about the missing list.
+fn complete_example(rule: &Rule, text: &str) -> String {
     let has_list = text.contains("nodelist") || rule.id == "corosync-nodelist-missing";
-    let list = if has_list { "" } else { ONE };
+    let list = if has_list { "" } else { ONE_NODE_LIST };
     format!("{list}{}", unmarked(text))
 }
 
-/// `corosync -t` against us, on one text.
+/// Compares `corosync -t` with cib-lint on one text, and appends any disagreement to `wrong`.
 fn compare(name: &str, text: &str, wrong: &mut String) {
     let key = key_file();
-    let text = local(text, key.path().to_str().unwrap());
+    let text = localize(text, key.path().to_str().unwrap());
     let ran = tools::corosync_test(text.as_bytes()).unwrap();
-    let (theirs, ours) = (ran.code != 0, is_refused(&text));
+    let (theirs, ours) = (ran.code != 0, predicts_rejection(&text));
     if theirs != ours {
         let _ = writeln!(
             wrong,
@@ -94,14 +94,14 @@ fn key_file() -> NamedTempFile {
     file
 }
 
-/// Files that are written for corosync 3; what older ones take is not for this one to say.
-fn is_current(text: &str) -> bool {
+/// Returns whether a file is written for corosync 3. The installed release cannot check files for older ones.
+fn is_for_corosync_3(text: &str) -> bool {
     let source = SourceFile::new("corosync.conf", text);
     CorosyncConf::parse(&source).generation() != Generation::Older
 }
 
 #[test]
-fn corosync_refuses_the_examples_that_we_say_it_refuses() {
+fn corosync_rejects_same_examples_as_cib_lint() {
     if !require(
         "corosync.conf in the examples with corosync -t",
         &[Tool::Corosync],
@@ -112,10 +112,10 @@ fn corosync_refuses_the_examples_that_we_say_it_refuses() {
     for rule in ALL {
         for example in cases::all(rule) {
             for (file, marked) in example.files {
-                let text = whole(rule, marked);
+                let text = complete_example(rule, marked);
                 let is_corosync = FileKind::of(&SourceFile::new(*file, text.as_str()))
                     == Some(FileKind::Corosync);
-                if !is_corosync || !is_current(&text) {
+                if !is_corosync || !is_for_corosync_3(&text) {
                     continue;
                 }
                 count += 1;
@@ -131,8 +131,8 @@ fn corosync_refuses_the_examples_that_we_say_it_refuses() {
     assert!(count > 150, "only {count}");
 }
 
-/// Lines of `totem`, and what stands behind it.
-const IN_TOTEM: &[&str] = &[
+/// Lines to test inside `totem`. [`TRAILING_TEXTS`] are tested at the end of the file.
+const TOTEM_LINES: &[&str] = &[
     "token: 1000",
     "token: abc",
     "token:",
@@ -209,7 +209,7 @@ const IN_TOTEM: &[&str] = &[
     "} }",
 ];
 
-const BEHIND: &[&str] = &[
+const TRAILING_TEXTS: &[&str] = &[
     "",
     "foo {\n}\n",
     "foo{\n  bar:baz\n}\n",
@@ -241,8 +241,8 @@ const BEHIND: &[&str] = &[
     "totem {\n  token: 5000\n}\n",
 ];
 
-/// What a list of nodes can be.
-const LISTS: &[&str] = &[
+/// Node lists to test.
+const NODE_LISTS: &[&str] = &[
     "",
     "nodelist {\n}\n",
     "nodelist {\nnode {\nring0_addr: 127.0.0.1\n}\n}\n",
@@ -259,35 +259,39 @@ const LISTS: &[&str] = &[
 ];
 
 #[test]
-fn corosync_refuses_the_lines_that_we_say_it_refuses() {
+fn corosync_rejects_same_lines_as_cib_lint() {
     if !require("lines of corosync.conf with corosync -t", &[Tool::Corosync]) {
         return;
     }
     let mut wrong = String::new();
-    for line in IN_TOTEM {
-        compare(line, &format!("totem {{\n  {line}\n}}\n{ONE}"), &mut wrong);
+    for line in TOTEM_LINES {
+        compare(
+            line,
+            &format!("totem {{\n  {line}\n}}\n{ONE_NODE_LIST}"),
+            &mut wrong,
+        );
     }
-    for text in BEHIND {
-        compare(text, &format!("{ONE}{text}"), &mut wrong);
+    for text in TRAILING_TEXTS {
+        compare(text, &format!("{ONE_NODE_LIST}{text}"), &mut wrong);
     }
-    for list in LISTS {
+    for list in NODE_LISTS {
         compare(list, list, &mut wrong);
     }
-    let line = |length: usize| format!("#{}\n{ONE}", "x".repeat(length - 1));
+    let line = |length: usize| format!("#{}\n{ONE_NODE_LIST}", "x".repeat(length - 1));
     compare("a line of 510 bytes", &line(510), &mut wrong);
     compare("a line of 511 bytes", &line(511), &mut wrong);
-    let name = |length: usize| format!("{ONE}{}: 1\n", "x".repeat(length));
+    let name = |length: usize| format!("{ONE_NODE_LIST}{}: 1\n", "x".repeat(length));
     compare("a name of 253 bytes", &name(253), &mut wrong);
     compare("a name of 254 bytes", &name(254), &mut wrong);
     compare(
         "ends of lines from Windows",
-        &ONE.replace('\n', "\r\n"),
+        &ONE_NODE_LIST.replace('\n', "\r\n"),
         &mut wrong,
     );
     assert!(wrong.is_empty(), "{wrong}");
 }
 
-/// Starts corosync with every file of the working directory, in a place of its own, and says what came of it.
+/// A script that starts corosync in isolation with each file in the working directory, and prints the result.
 const START: &str = r#"
 mount -t tmpfs none /run && mount -t tmpfs none /dev/shm && mount -t tmpfs none /var/lib/corosync && ip link set lo up || exit 77
 for conf in *.conf; do
@@ -302,8 +306,8 @@ for conf in *.conf; do
 done
 "#;
 
-/// What corosync does that starts alone with each of these sections `quorum`, for a cluster of so many nodes.
-fn started(cases: &[(String, usize)]) -> Option<Vec<String>> {
+/// Starts a lone corosync for each `quorum` section and cluster size, and returns the results.
+fn start_results(cases: &[(String, usize)]) -> Option<Vec<String>> {
     let folder = tempfile::tempdir().unwrap();
     for (at, (quorum, nodes)) in cases.iter().enumerate() {
         let mut text = "totem {\n  version: 2\n  cluster_name: web\n}\nnodelist {\n".to_owned();
@@ -352,11 +356,11 @@ fn quorum(lines: &str) -> String {
     format!("quorum {{\nprovider: corosync_votequorum\n{lines}\n}}\n")
 }
 
-/// `ended 20`: the quorum provider failed to initialize.
+/// The result if the quorum provider fails to initialize: exit code 20.
 const FAILED: &str = "ended 20";
 
 #[test]
-fn corosync_starts_and_counts_as_the_quorum_rules_say() {
+fn corosync_quorum_matches_quorum_rules() {
     if !require(
         "the quorum rules with a corosync that starts",
         &[Tool::Corosync, Tool::Ip],
@@ -367,10 +371,10 @@ fn corosync_starts_and_counts_as_the_quorum_rules_say() {
     let cases = [
         (quorum(""), 1, "Yes"),
         ("quorum {\nprovider: votequorum\n}\n".to_owned(), 1, FAILED),
-        // Nobody counts: corosync runs, and has nothing to say of a quorum.
+        // Without a provider, corosync runs but reports no quorum state.
         (String::new(), 1, "none"),
         (quorum(""), 2, "No"),
-        // `two-node-in-other-cluster`: one of three has quorum.
+        // `two-node-in-other-cluster`: one of three nodes has quorum.
         (quorum("two_node: 1\nwait_for_all: 0"), 3, "Yes"),
         (quorum("wait_for_all: 0"), 3, "No"),
         // `wait-for-all-off`
@@ -392,7 +396,7 @@ fn corosync_starts_and_counts_as_the_quorum_rules_say() {
             3,
             FAILED,
         ),
-        // `quorum-setting-ignored`: it starts, without the one or the other.
+        // `quorum-setting-ignored`: corosync starts, but ignores one of the settings.
         (quorum("auto_tie_breaker: 1"), 3, "No"),
         (
             quorum("two_node: 1\nwait_for_all: 0\nauto_tie_breaker: 1"),
@@ -410,17 +414,19 @@ fn corosync_starts_and_counts_as_the_quorum_rules_say() {
         .iter()
         .map(|(text, nodes, _)| (text.clone(), *nodes))
         .collect();
-    let Some(found) = started(&asked) else { return };
+    let Some(found) = start_results(&asked) else {
+        return;
+    };
     let expected: Vec<_> = cases.iter().map(|(_, _, end)| *end).collect();
     assert_eq!(found, expected);
     for (text, nodes, end) in &cases {
-        let finds_refusal = is_found("quorum-settings-refused", text, *nodes)
-            || is_found("quorum-provider-missing", text, *nodes) && !text.is_empty();
+        let finds_refusal = has_finding("quorum-settings-refused", text, *nodes)
+            || has_finding("quorum-provider-missing", text, *nodes) && !text.is_empty();
         assert_eq!(finds_refusal, *end == FAILED, "{text}");
     }
 }
 
-fn is_found(rule: &str, quorum: &str, nodes: usize) -> bool {
+fn has_finding(rule: &str, quorum: &str, nodes: usize) -> bool {
     let mut text = "totem {\n  version: 2\n  cluster_name: web\n}\nnodelist {\n".to_owned();
     text += &"node {\nring0_addr: x\n}\n".repeat(nodes);
     let _ = write!(text, "}}\n{quorum}");

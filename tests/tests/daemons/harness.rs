@@ -1,4 +1,4 @@
-//! What this crate promises about live clusters and the corpus.
+//! Tests of the harness itself: live clusters and the corpus.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -13,11 +13,11 @@ use cib_tests::tools::Tool;
 const SOME_PROPERTY: &str = r#"<crm_config><cluster_property_set id="some">
   <nvpair id="some-property" name="some-property" value="x"/></cluster_property_set></crm_config>"#;
 
-/// The processes, by PID, that are in one of these namespaces, named as in `/proc/PID/ns`.
+/// Returns the PIDs of the processes in any of these namespaces, named as in `/proc/PID/ns`.
 fn processes_in(namespaces: &[&str]) -> Vec<String> {
     let is_inside = |pid: &String| {
         ["mnt", "net", "pid"].iter().any(|kind| {
-            // A process may be gone by now: then it is in no namespace.
+            // A process that has exited in the meantime is in no namespace.
             fs::read_link(format!("/proc/{pid}/ns/{kind}"))
                 .is_ok_and(|link| namespaces.iter().any(|it| link.as_os_str() == *it))
         })
@@ -32,7 +32,7 @@ fn processes_in(namespaces: &[&str]) -> Vec<String> {
 }
 
 #[test]
-fn a_cluster_sees_only_itself() {
+fn cluster_is_isolated() {
     let Some(cluster) = OneNodeCluster::require("the isolation of live clusters", None) else {
         return;
     };
@@ -50,7 +50,7 @@ fn a_cluster_sees_only_itself() {
 }
 
 #[test]
-fn two_clusters_live_side_by_side() {
+fn two_clusters_are_independent() {
     let what = "two live clusters at once";
     let Some(one) = OneNodeCluster::require(what, None) else {
         return;
@@ -68,7 +68,7 @@ fn two_clusters_live_side_by_side() {
 }
 
 #[test]
-fn a_cluster_ends_with_its_test_even_if_that_panics() {
+fn cluster_is_cleaned_up_after_panic() {
     let what = "the end of live clusters";
     let Some(cluster) = OneNodeCluster::require(what, None) else {
         return;
@@ -89,7 +89,7 @@ fn a_cluster_ends_with_its_test_even_if_that_panics() {
     assert_eq!(processes_in(&namespaces), [""; 0]);
 }
 
-/// The folders in all cgroup hierarchies that belong to a cluster of containers.
+/// Returns the folders of container clusters in all cgroup hierarchies.
 fn cgroups() -> BTreeSet<PathBuf> {
     let below = |folder: &Path| -> Vec<PathBuf> {
         let entries = fs::read_dir(folder).into_iter().flatten().flatten();
@@ -102,7 +102,7 @@ fn cgroups() -> BTreeSet<PathBuf> {
 }
 
 #[test]
-fn containers_end_with_their_test_even_if_that_panics() {
+fn containers_are_cleaned_up_after_panic() {
     let before = cgroups();
     let Some(cluster) = Containers::require("the end of clusters of containers") else {
         return;
@@ -122,7 +122,7 @@ fn containers_end_with_their_test_even_if_that_panics() {
     let namespaces: Vec<&str> = namespaces.iter().map(String::as_str).collect();
     assert_eq!(namespaces.len(), 5, "{namespaces:?}");
     assert!(processes_in(&namespaces).len() > 15);
-    // Other tests may start and end clusters of their own meanwhile.
+    // Other tests may start and stop their own clusters in the meantime.
     let ours = &cgroups() - &before;
     assert!(!ours.is_empty());
     let panicked = panic::catch_unwind(move || {
@@ -135,7 +135,7 @@ fn containers_end_with_their_test_even_if_that_panics() {
 }
 
 #[test]
-fn a_seed_that_does_not_validate_is_refused_at_once() {
+fn invalid_seed_is_rejected_immediately() {
     let what = "the refusal of a bad seed";
     if !require(what, &[Tool::Cibadmin]) {
         return;
@@ -152,7 +152,7 @@ fn a_seed_that_does_not_validate_is_refused_at_once() {
 }
 
 #[test]
-fn the_corpus_is_sorted_and_not_empty() {
+fn corpus_is_sorted_and_not_empty() {
     let Some(files) = corpus::files("the corpus of real CIBs").unwrap() else {
         return;
     };

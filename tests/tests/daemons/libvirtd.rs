@@ -1,4 +1,4 @@
-//! What we say of the files of libvirt's daemons and domains, against libvirt.
+//! Compares the findings about libvirt's daemon settings and domains with libvirt itself.
 
 use std::time::Duration;
 
@@ -10,7 +10,7 @@ use cib_tests::run::RunError;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
-/// Files that the daemon takes.
+/// Files that the daemon accepts.
 const GOOD: &[&str] = &[
     "",
     "# c\n\n\t\n",
@@ -101,8 +101,8 @@ const BAD: &[&str] = &[
     "listen_tcp = \"x\"\nlisten_tcp = 1\n",
 ];
 
-/// Whether we say that the daemon takes the file: no problem of form, and every setting that counts is of its kind.
-fn we_accept(text: &str) -> bool {
+/// Returns whether the model accepts the file: no syntax problems, and a valid value for every effective setting.
+fn model_accepts(text: &str) -> bool {
     let source = SourceFile::new("libvirtd.conf", text);
     let conf = LibvirtdConf::parse(&source);
     let is_read = |setting: &facts::DaemonSetting| {
@@ -115,12 +115,12 @@ fn we_accept(text: &str) -> bool {
 }
 
 #[test]
-fn we_take_what_the_daemon_takes_and_refuse_what_it_refuses() {
+fn model_and_libvirtd_accept_same_files() {
     for text in GOOD {
-        assert!(we_accept(text), "{text:?}");
+        assert!(model_accepts(text), "{text:?}");
     }
     for text in BAD {
-        assert!(!we_accept(text), "{text:?}");
+        assert!(!model_accepts(text), "{text:?}");
     }
     if !require("files of libvirtd with libvirtd", &[Tool::Libvirtd]) {
         return;
@@ -136,9 +136,9 @@ fn we_take_what_the_daemon_takes_and_refuse_what_it_refuses() {
     }
 }
 
-/// Every setting that we know is refused with a value of another kind, so the daemon knows it and its kind.
+/// If the daemon rejects a value of the wrong type, it must know the setting and its type.
 #[test]
-fn the_daemon_knows_the_settings_that_we_know() {
+fn libvirtd_knows_every_setting_in_facts() {
     if !require("settings of libvirtd with libvirtd", &[Tool::Libvirtd]) {
         return;
     }
@@ -149,7 +149,7 @@ fn the_daemon_knows_the_settings_that_we_know() {
             facts::DaemonSettingKind::Text => "[]",
             facts::DaemonSettingKind::Integer | facts::DaemonSettingKind::List => "\"a\"",
         };
-        // Our own line for the folder of the sockets comes first, and so counts.
+        // The harness sets the socket folder in the first line, and the first value wins.
         if setting.name == "unix_sock_dir" {
             continue;
         }
@@ -159,7 +159,7 @@ fn the_daemon_knows_the_settings_that_we_know() {
     }
 }
 
-/// What stands in a domain, and whether libvirt defines it.
+/// The attributes and children of a domain, and whether libvirt accepts it.
 const DOMAINS: &[(&str, &str, bool)] = &[
     ("type='lxc'", "<name>node1</name>", true),
     ("type=\"test\" id='7'", "<name>two words</name>", true),
@@ -209,7 +209,7 @@ const DOMAINS: &[(&str, &str, bool)] = &[
 ];
 
 #[test]
-fn we_take_the_domains_that_libvirt_takes() {
+fn cib_lint_and_libvirt_accept_same_domains() {
     let is_here = require("domains with virsh", &[Tool::Virsh]);
     for (attributes, children, taken) in DOMAINS {
         let text = format!(
@@ -228,8 +228,8 @@ fn we_take_the_domains_that_libvirt_takes() {
     }
 }
 
-/// What the file of a daemon says, the URI of a device, and whether the daemon lets it in when it is started with
-/// `--listen`. The host is 192.0.2.1.
+/// The daemon's settings, a device's URI, and whether the daemon admits the device when started with `--listen`. The
+/// host is 192.0.2.1.
 const CONNECTIONS: &[(&str, &str, bool)] = &[
     (
         "listen_tcp = 1\nauth_tcp = \"none\"\n",
@@ -295,7 +295,7 @@ const CONNECTIONS: &[(&str, &str, bool)] = &[
     ),
 ];
 
-/// The rules that say why a device would not be let in.
+/// The rules that explain why a device cannot connect.
 const REFUSALS: [&str; 4] = [
     "libvirtd-asks-for-credentials",
     "libvirtd-listens-elsewhere",
@@ -303,8 +303,8 @@ const REFUSALS: [&str; 4] = [
     "libvirtd-port-mismatch",
 ];
 
-/// Whether one of the rules finds something in a device with this URI and the file of the daemon.
-fn is_found(rules: &[&str], uri: &str, conf: &str) -> bool {
+/// Returns whether any of these rules reports a finding for a device with this URI and these daemon settings.
+fn has_finding(rules: &[&str], uri: &str, conf: &str) -> bool {
     let cib = format!(
         r#"<resources><primitive id="f" class="stonith" type="external/libvirt"><instance_attributes id="p">
              <nvpair id="h" name="hostlist" value="node1"/>
@@ -322,16 +322,16 @@ fn is_found(rules: &[&str], uri: &str, conf: &str) -> bool {
 }
 
 #[test]
-fn a_device_is_refused_where_we_say_so_and_let_in_elsewhere() {
+fn connection_findings_match_libvirtd() {
     let is_here = libvirt_host::require("who is let in by libvirtd");
     for (conf, uri, is_let_in) in CONNECTIONS {
         let title = format!("{conf:?} {uri}");
-        let refused = is_found(&REFUSALS, &format!("lxc+{uri}"), conf);
+        let refused = has_finding(&REFUSALS, &format!("lxc+{uri}"), conf);
         assert_eq!(refused, !is_let_in, "{title}");
         if is_here {
-            // Our own settings come first. TLS would need certificates, or the daemon ends.
+            // Put our own settings first. With TLS enabled, the daemon would exit for lack of certificates.
             let whole = format!("auth_unix_rw = \"none\"\nlisten_tls = 0\n{conf}");
-            // The driver that needs no host of its own, in the daemon all the same.
+            // The test driver needs no hypervisor, but still runs in the daemon.
             let uri = format!("test+{uri}default");
             let ran = libvirt_host::connect(&whole, &["--listen"], &uri).unwrap();
             assert_eq!(ran.code, i32::from(!is_let_in), "{title}: {}", ran.stderr);
@@ -340,9 +340,9 @@ fn a_device_is_refused_where_we_say_so_and_let_in_elsewhere() {
 }
 
 #[test]
-fn without_listen_the_daemon_opens_nothing_whatever_its_file_says() {
+fn libvirtd_opens_no_port_without_listen() {
     let conf = "listen_tcp = 1\nauth_tcp = \"none\"\n";
-    assert!(is_found(
+    assert!(has_finding(
         &["libvirtd-listen-ignored"],
         "lxc+tcp://192.0.2.1/",
         conf
@@ -356,7 +356,7 @@ fn without_listen_the_daemon_opens_nothing_whatever_its_file_says() {
 }
 
 #[test]
-fn a_host_stays_up_for_a_test_and_can_fall_silent() {
+fn libvirt_host_stays_up_and_can_freeze() {
     let Some(host) = LibvirtHost::require("a host of libvirt that stays", &["ct1", "two words"])
     else {
         return;

@@ -1,4 +1,5 @@
-//! What is said of the files of corosync and libvirt, against their daemons; and the harness that starts daemons.
+//! Compares the findings about corosync and libvirt files with the real daemons, and tests the harness that starts
+//! them.
 
 mod corosync;
 mod harness;

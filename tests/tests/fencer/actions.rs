@@ -1,4 +1,4 @@
-//! What an agent is told to do to a node.
+//! The action that the fencer passes to an agent.
 
 use std::collections::BTreeSet;
 
@@ -6,9 +6,9 @@ use cib_lint::{Config, Linter};
 use cib_model::facts::{FenceAction, leaves_node_running};
 use cib_model::{Cluster, SourceFile, parse};
 
-use super::{TOOLS, cib, device, with_agent};
+use super::{INSTALLED_VERSION, cib, device, start_with_mock_agent};
 
-/// Parameters of a device, and what its agent is told when a node is to be rebooted and when it is to be switched off.
+/// A device's parameters, and the actions that its agent receives for a reboot and for a power-off.
 type Case = (&'static [(&'static str, &'static str)], [&'static str; 2]);
 
 const CASES: [Case; 13] = [
@@ -36,10 +36,10 @@ const CASES: [Case; 13] = [
     ),
 ];
 
-/// The agent that the script stands for.
+/// The agent that the mock script replaces.
 const AGENT: &str = "fence_ipmilan";
 
-/// An agent that does nothing and succeeds, and writes down what it is told to do to a node.
+/// A mock agent that records the requested action and succeeds.
 const SCRIPT: &str = r#"#!/bin/sh
 in=$(cat)
 action=$(printf '%s\n' "$in" | sed -n 's/^action=//p')
@@ -54,7 +54,7 @@ fi
 "#;
 
 #[test]
-fn agents_are_told_to_do_what_the_view_and_the_rules_say() {
+fn agent_actions_match_model_and_rules() {
     let devices = CASES.iter().enumerate().map(|(number, (parameters, _))| {
         let target = format!("n{number}");
         let mut all = vec![("pcmk_host_list", target.as_str())];
@@ -63,12 +63,12 @@ fn agents_are_told_to_do_what_the_view_and_the_rules_say() {
     });
     let text = cib(&devices.collect::<String>());
     let what = "what agents are told to do";
-    let Some(live) = with_agent(what, AGENT, SCRIPT, &text, CASES.len()) else {
+    let Some(live) = start_with_mock_agent(what, AGENT, SCRIPT, &text, CASES.len()) else {
         return;
     };
     let source = SourceFile::new("cib.xml", text);
     let parsed = parse(&source).unwrap();
-    let cluster = Cluster::new(&parsed, Some(TOOLS));
+    let cluster = Cluster::new(&parsed, Some(INSTALLED_VERSION));
     let asks = [
         ("--reboot", FenceAction::Reboot),
         ("--fence", FenceAction::Off),
@@ -78,21 +78,21 @@ fn agents_are_told_to_do_what_the_view_and_the_rules_say() {
         let target = device.only_target().unwrap();
         for ((option, asked), expected) in asks.into_iter().zip(expected) {
             let ran = live.run("stonith_admin", &[option, target.name], "");
-            // The fencer takes whatever was done for fencing.
+            // The fencer treats any successful action as fencing.
             assert_eq!(ran.unwrap().code, 0, "{parameters:?}");
-            let told = live.run("tail", &["-n", "1", "/run/told"], "").unwrap();
-            let told = told.stdout.trim();
-            assert_eq!(told, expected, "{option} {parameters:?}");
+            let received = live.run("tail", &["-n", "1", "/run/told"], "").unwrap();
+            let received = received.stdout.trim();
+            assert_eq!(received, expected, "{option} {parameters:?}");
             let replaced = cluster.replaced_action(device, asked);
             let ours = replaced.map_or(asked.name(), |setting| setting.value.as_str());
-            assert_eq!(ours, told, "{option} {parameters:?}");
-            if leaves_node_running(told) {
+            assert_eq!(ours, received, "{option} {parameters:?}");
+            if leaves_node_running(received) {
                 stop_nothing.insert(device.id().to_owned());
             }
         }
     }
     let mut config = Config::default();
-    config.pacemaker = Some(TOOLS);
+    config.pacemaker = Some(INSTALLED_VERSION);
     let report = Linter::new(config).lint(&source);
     let findings = report.findings();
     let found = findings.filter(|finding| finding.rule.id == "fence-action-stops-nothing");

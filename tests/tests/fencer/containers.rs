@@ -1,8 +1,8 @@
-//! What a real cluster did with a configuration is what the files alone let us say about it.
+//! Compares what a real cluster does with a fencing configuration to what cib-lint predicts from the files.
 //!
-//! The nodes are containers that `external/libvirt` stops and starts; a container that was fenced has another life
-//! than before. Each case is one configuration: what the cluster does with it, and which rules find fault with it, in
-//! the CIB alone and with the files beside it.
+//! The nodes are containers that `external/libvirt` stops and starts, and a fenced container gets a new domain id. Each
+//! case has one configuration, the cluster's behavior, and the rules that report it, both for the CIB alone and with
+//! the related files.
 
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -14,56 +14,57 @@ use cib_model::cluster::SplitOutcome;
 use cib_model::{Cluster, SourceFile, Version, parse};
 use cib_tests::cluster::{ClusterError, Containers, NODES, companions};
 
-/// The release that the tools of Debian 12 are of.
-const TOOLS: Version = Version::new(2, 1, 5);
+/// The Pacemaker release in Debian 12.
+const INSTALLED_VERSION: Version = Version::new(2, 1, 5);
 
-/// What is true of every case: the hypervisor is asked over plain TCP and asks for no password, on a network of its own.
+/// The rules that apply to every case, because the test hypervisor uses plain TCP without authentication on a private
+/// network.
 const TRANSPORT: [&str; 2] = [
     "hypervisor-uri-unencrypted",
     "libvirtd-tcp-without-authentication",
 ];
 
-/// How long a transition or a fencing may take; the slowest takes 15 seconds.
+/// The timeout for a transition or a fencing action. The slowest takes 15 seconds.
 const LIMIT: Duration = Duration::from_secs(900);
 
-/// A configuration of two devices, each of which fences one node and is banned from it.
+/// A configuration with two devices. Each fences one node and is banned from it.
 struct Case {
     name: &'static str,
-    /// The options of the cluster besides `stonith-enabled`.
+    /// The cluster options other than `stonith-enabled`.
     options: &'static [(&'static str, &'static str)],
-    /// The parameters of the device that fences `node1`, and of the one that fences `node2`.
+    /// The parameters of the devices that fence `node1` and `node2`.
     devices: [&'static [(&'static str, &'static str)]; 2],
-    trial: Trial,
-    happens: Outcome,
-    /// Every rule but [`TRANSPORT`] that finds an error or a warning in the CIB.
+    trigger: Trigger,
+    expected_outcome: Outcome,
+    /// The rules, other than [`TRANSPORT`], that report an error or a warning for the CIB alone.
     rules: &'static [&'static str],
-    /// Every other rule that does when it sees the files of corosync, libvirtd and the domains, too.
-    rules_across: &'static [&'static str],
+    /// The further rules that report one when the corosync, libvirtd and domain files are included.
+    cross_file_rules: &'static [&'static str],
 }
 
-/// What is done to the cluster.
+/// The event that triggers fencing.
 #[derive(Debug, Clone, Copy)]
-enum Trial {
-    /// `stonith_admin --reboot node2`, asked in `node1`.
-    Ask,
-    /// corosync dies in `node2`.
+enum Trigger {
+    /// `stonith_admin --reboot node2` is run on `node1`.
+    Request,
+    /// corosync is killed on `node2`.
     Crash,
-    /// The nodes lose each other.
+    /// The network between the nodes is partitioned.
     Split,
 }
 
-/// What came of it.
+/// The observed result of fencing.
 #[derive(Debug, Clone, PartialEq, Eq)]
 enum Outcome {
-    /// The containers that are up again with another life; to Pacemaker this is a success.
+    /// These containers were restarted, and Pacemaker reports success.
     Restarted(&'static [&'static str]),
-    /// One container or the other.
+    /// One of the two containers was restarted.
     EitherRestarted,
-    /// `node2` is shut off and stays so.
+    /// `node2` is shut off and stays off.
     ShutOff,
-    /// Pacemaker believes in a success, and the containers live as before.
+    /// Pacemaker reports success, but no container was restarted.
     FalseSuccess,
-    /// Pacemaker knows that it failed.
+    /// Pacemaker reports a failure.
     Failed,
 }
 
@@ -72,38 +73,38 @@ const DELAY: (&str, &str) = ("pcmk_delay_base", "4s");
 const ONE: &[(&str, &str)] = &[("hostlist", "node1:node1"), URI, DELAY];
 const TWO: &[(&str, &str)] = &[("hostlist", "node2:node2"), URI];
 
-/// The good one, from which each other differs in one thing.
+/// The correct configuration. Each other case differs from it in one respect.
 const GOOD: Case = Case {
     name: "a delay on the device that fences node1",
     options: &[],
     devices: [ONE, TWO],
-    trial: Trial::Ask,
-    happens: Outcome::Restarted(&["node2"]),
+    trigger: Trigger::Request,
+    expected_outcome: Outcome::Restarted(&["node2"]),
     rules: &[],
-    rules_across: &[],
+    cross_file_rules: &[],
 };
 
 const CASES: [Case; 14] = [
     GOOD,
     Case {
         name: "a split in which only one side waits",
-        trial: Trial::Split,
+        trigger: Trigger::Split,
         ..GOOD
     },
     Case {
         name: "a split in which nobody waits",
         devices: [&[("hostlist", "node1:node1"), URI], TWO],
-        trial: Trial::Split,
-        happens: Outcome::EitherRestarted,
+        trigger: Trigger::Split,
+        expected_outcome: Outcome::EitherRestarted,
         rules: &["fence-race"],
         ..GOOD
     },
     Case {
         name: "off instead of reboot",
         options: &[("stonith-action", "off")],
-        trial: Trial::Crash,
-        happens: Outcome::ShutOff,
-        // This time it was well, as the domain exists.
+        trigger: Trigger::Crash,
+        expected_outcome: Outcome::ShutOff,
+        // It works in this case, because the domain exists.
         rules: &["libvirt-off-unverified"],
         ..GOOD
     },
@@ -113,22 +114,22 @@ const CASES: [Case; 14] = [
             ONE,
             &[("hostlist", "node2:node2"), URI, ("reset_method", "reboot")],
         ],
-        happens: Outcome::FalseSuccess,
+        expected_outcome: Outcome::FalseSuccess,
         rules: &["reset-method-reboot"],
         ..GOOD
     },
     Case {
-        // The device is started, and its monitor succeeds.
+        // The device starts, and its monitor succeeds.
         name: "a domain that does not exist",
         devices: [ONE, &[("hostlist", "node2:nosuch"), URI]],
-        happens: Outcome::Failed,
-        rules_across: &["fence-domain-unknown"],
+        expected_outcome: Outcome::Failed,
+        cross_file_rules: &["fence-domain-unknown"],
         ..GOOD
     },
     Case {
         name: "an upper-case letter in hostlist",
         devices: [ONE, &[("hostlist", "Node2:node2"), URI]],
-        happens: Outcome::Failed,
+        expected_outcome: Outcome::Failed,
         rules: &["hostlist-upper-case"],
         ..GOOD
     },
@@ -155,7 +156,7 @@ const CASES: [Case; 14] = [
                 ("pcmk_host_map", "node2:vm2"),
             ],
         ],
-        happens: Outcome::Failed,
+        expected_outcome: Outcome::Failed,
         rules: &["fence-target-not-in-hostlist", "host-map-ignored"],
         ..GOOD
     },
@@ -178,7 +179,7 @@ const CASES: [Case; 14] = [
             ONE,
             &[("hostlist", "node2:node2"), ("hypervisor_uri", "lxc:///")],
         ],
-        happens: Outcome::Failed,
+        expected_outcome: Outcome::Failed,
         rules: &["hypervisor-uri-local"],
         ..GOOD
     },
@@ -191,8 +192,8 @@ const CASES: [Case; 14] = [
                 ("hypervisor_uri", "lxc+tcp://10.77.0.1:1/"),
             ],
         ],
-        happens: Outcome::Failed,
-        rules_across: &["libvirtd-port-mismatch"],
+        expected_outcome: Outcome::Failed,
+        cross_file_rules: &["libvirtd-port-mismatch"],
         ..GOOD
     },
     Case {
@@ -204,9 +205,9 @@ const CASES: [Case; 14] = [
                 ("hypervisor_uri", "lxc://10.77.0.1/"),
             ],
         ],
-        happens: Outcome::Failed,
+        expected_outcome: Outcome::Failed,
         rules: &["hypervisor-uri-implicit-tls"],
-        rules_across: &["libvirtd-not-listening"],
+        cross_file_rules: &["libvirtd-not-listening"],
         ..GOOD
     },
     Case {
@@ -218,7 +219,7 @@ const CASES: [Case; 14] = [
                 ("hypervisor_uri", "test:///default"),
             ],
         ],
-        happens: Outcome::FalseSuccess,
+        expected_outcome: Outcome::FalseSuccess,
         rules: &["hypervisor-uri-test-driver"],
         ..GOOD
     },
@@ -260,10 +261,10 @@ fn nvpairs(id: &str, pairs: &[(&str, &str)]) -> String {
 }
 
 #[test]
-fn the_files_alone_say_what_is_wrong_with_each_case() {
+fn findings_match_each_case() {
     for case in &CASES {
         let mut sources = vec![SourceFile::new("cib.xml", case.cib())];
-        let in_cib = found(&sources);
+        let in_cib = reporting_rules(&sources);
         assert_eq!(
             in_cib,
             case.rules.iter().copied().collect(),
@@ -272,16 +273,16 @@ fn the_files_alone_say_what_is_wrong_with_each_case() {
         );
         let beside = companions().into_iter();
         sources.extend(beside.map(|(name, text)| SourceFile::new(name, text)));
-        let across = &found(&sources) - &in_cib;
-        let expected = case.rules_across.iter().copied().collect();
+        let across = &reporting_rules(&sources) - &in_cib;
+        let expected = case.cross_file_rules.iter().copied().collect();
         assert_eq!(across, expected, "{}", case.name);
     }
 }
 
-/// The rules but [`TRANSPORT`] that find an error or a warning.
-fn found(sources: &[SourceFile]) -> BTreeSet<&'static str> {
+/// Returns the rules, other than [`TRANSPORT`], that report an error or a warning.
+fn reporting_rules(sources: &[SourceFile]) -> BTreeSet<&'static str> {
     let mut config = Config::default();
-    config.pacemaker = Some(TOOLS);
+    config.pacemaker = Some(INSTALLED_VERSION);
     Linter::new(config)
         .lint_cluster(sources)
         .findings()
@@ -292,32 +293,32 @@ fn found(sources: &[SourceFile]) -> BTreeSet<&'static str> {
 }
 
 #[test]
-fn the_files_alone_say_who_survives_a_split() {
+fn model_predicts_survivor_of_split() {
     for case in &CASES {
         let source = SourceFile::new("cib.xml", case.cib());
         let parsed = parse(&source).unwrap();
-        let cluster = Cluster::new(&parsed, Some(TOOLS));
+        let cluster = Cluster::new(&parsed, Some(INSTALLED_VERSION));
         let nodes = cluster.nodes().unwrap();
         let split = cluster.split(&[&nodes[0]]).unwrap();
-        let expected = match (case.trial, &case.happens) {
-            (Trial::Split, Outcome::Restarted(["node2"])) => SplitOutcome::FirstWins(0),
-            (Trial::Split, Outcome::EitherRestarted) => SplitOutcome::Either,
+        let expected = match (case.trigger, &case.expected_outcome) {
+            (Trigger::Split, Outcome::Restarted(["node2"])) => SplitOutcome::FirstWins(0),
+            (Trigger::Split, Outcome::EitherRestarted) => SplitOutcome::Either,
             _ => continue,
         };
         assert_eq!(split.outcome, expected, "{}", case.name);
     }
 }
 
-/// Between two cases nothing is there to fence with: a device that differs from its predecessor of the same name in the
-/// case of a letter only would go on as it was, for the fencer compares so.
+/// An empty configuration to load between cases. The fencer compares devices case-insensitively, so it would keep an
+/// old device that differs from the new one only in case.
 const IDLE: &str =
     "<cib><configuration><crm_config/><resources/><constraints/></configuration></cib>";
 
-/// What takes time is waiting, so two clusters share the cases.
+/// The number of clusters that share the cases. Most of the time is spent waiting.
 const CLUSTERS: usize = 2;
 
 #[test]
-fn a_live_cluster_does_what_the_table_says() {
+fn live_cluster_matches_each_case() {
     let next = AtomicUsize::new(0);
     let work = || {
         let what = "configurations of fencing against what a live cluster does with them";
@@ -329,12 +330,13 @@ fn a_live_cluster_does_what_the_table_says() {
             let seen = observe(&cluster, case);
             let lost = match &seen {
                 Ok(Outcome::Restarted(_) | Outcome::EitherRestarted | Outcome::Failed) => &[][..],
-                // A container lives on without its cluster, told that it was fenced.
+                // After a false success the container keeps running, but leaves the cluster because it was told that it
+                // was fenced.
                 Ok(Outcome::FalseSuccess | Outcome::ShutOff) => &NODES[1..],
                 Err(_) => &NODES,
             };
             match seen {
-                Ok(outcome) if case.happens.allows(&outcome) => {}
+                Ok(outcome) if case.expected_outcome.allows(&outcome) => {}
                 Ok(outcome) => wrong.push(format!("{}: {outcome:?}", case.name)),
                 Err(error) => wrong.push(format!("{}: {error}", case.name)),
             }
@@ -354,13 +356,13 @@ fn a_live_cluster_does_what_the_table_says() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// Does to the cluster what the case asks for, and sees what comes of it.
+/// Configures the cluster for a case, triggers fencing, and returns the result.
 fn observe(cluster: &Containers, case: &Case) -> Result<Outcome, ClusterError> {
     cluster.configure(&case.cib())?;
     cluster.settle()?;
-    let before = lives(cluster)?;
-    let is_success = attempt(cluster, case.trial, &before)?;
-    let now = lives(cluster)?;
+    let before = domain_ids(cluster)?;
+    let is_success = trigger_fencing(cluster, case.trigger, &before)?;
+    let now = domain_ids(cluster)?;
     let restarted = [0, 1].map(|at| now[at] != before[at]);
     Ok(match (is_success, now[1], restarted) {
         (true, None, [false, true]) => Outcome::ShutOff,
@@ -375,21 +377,21 @@ fn observe(cluster: &Containers, case: &Case) -> Result<Outcome, ClusterError> {
     })
 }
 
-/// Does what the trial says; whether Pacemaker takes it for a success.
-fn attempt(
+/// Triggers fencing, and returns whether Pacemaker reports success.
+fn trigger_fencing(
     cluster: &Containers,
-    trial: Trial,
+    trigger: Trigger,
     before: &[Option<u32>; 2],
 ) -> Result<bool, ClusterError> {
-    Ok(match trial {
-        Trial::Ask => {
+    Ok(match trigger {
+        Trigger::Request => {
             let ran = cluster
                 .on("node1", "stonith_admin")
                 .args(["--reboot", "node2", "--timeout", "30"])
                 .run()?;
             ran.code == 0
         }
-        Trial::Crash => {
+        Trigger::Crash => {
             cluster
                 .on("node2", "pkill")
                 .args(["-KILL", "--exact", "corosync"])
@@ -399,10 +401,10 @@ fn attempt(
             })?;
             true
         }
-        Trial::Split => {
+        Trigger::Split => {
             cluster.split()?;
             cluster.wait_until("a container has another life", LIMIT, |cluster| {
-                let now = lives(cluster)?;
+                let now = domain_ids(cluster)?;
                 Ok(now != *before && now.iter().all(Option::is_some))
             })?;
             true
@@ -410,8 +412,7 @@ fn attempt(
     })
 }
 
-/// Makes both nodes online, without devices, whatever happened before; `lost` are those that do not come back by
-/// themselves.
+/// Brings both nodes back online and removes all devices. The nodes in `lost` do not come back by themselves.
 fn recover(cluster: &Containers, lost: &[&str]) -> Result<(), ClusterError> {
     cluster.join()?;
     for node in lost {
@@ -432,7 +433,7 @@ fn recover(cluster: &Containers, lost: &[&str]) -> Result<(), ClusterError> {
     cluster.configure(IDLE)
 }
 
-fn lives(cluster: &Containers) -> Result<[Option<u32>; 2], ClusterError> {
+fn domain_ids(cluster: &Containers) -> Result<[Option<u32>; 2], ClusterError> {
     Ok([cluster.life("node1")?, cluster.life("node2")?])
 }
 

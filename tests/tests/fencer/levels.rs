@@ -1,4 +1,4 @@
-//! What a live fencer does with levels, delays and timeouts, and that the rules about them say so.
+//! Compares the rules about levels, delays and timeouts with a live fencer.
 
 #![expect(
     clippy::unwrap_used,
@@ -11,19 +11,19 @@ use cib_lint::{Config, Linter};
 use cib_model::{SourceFile, Version};
 use cib_tests::cluster::{NODE, OneNodeCluster};
 
-/// The release that the tools of Debian 12 are of.
-const TOOLS: Version = Version::new(2, 1, 5);
+/// The Pacemaker release in Debian 12.
+const INSTALLED_VERSION: Version = Version::new(2, 1, 5);
 
-/// A node that is to be fenced, its levels, and what comes of it.
+/// A fencing target, its levels, and the expected result.
 struct Case {
     target: &'static str,
     /// The index of each level, and its devices.
     levels: &'static [(&'static str, &'static str)],
     action: &'static str,
-    /// The devices that the fencer uses to stop the node, in their order.
+    /// The devices that the fencer uses to stop the node, in order.
     used: &'static [&'static str],
     succeeds: bool,
-    /// The rules that find something.
+    /// The rules that report a finding.
     rules: &'static [&'static str],
 }
 
@@ -116,7 +116,7 @@ fn device(id: &str, parameters: &[(&str, &str)]) -> String {
     text + "</instance_attributes></primitive>"
 }
 
-/// A configuration with the devices for these targets and their levels.
+/// Returns a CIB with the devices and levels for these cases.
 fn cib(nodes: &str, cases: &[&Case]) -> String {
     let mut targets = String::new();
     let mut levels = String::new();
@@ -154,8 +154,8 @@ fn cib(nodes: &str, cases: &[&Case]) -> String {
     )
 }
 
-/// The devices that the fencer asked somebody to use against a node, but for switching it on again.
-fn used(logs: &str, target: &str) -> Vec<String> {
+/// Returns the devices that the fencer used against a target according to the logs, ignoring `on` actions.
+fn devices_used(logs: &str, target: &str) -> Vec<String> {
     let asked = logs
         .lines()
         .filter(|line| line.contains("(request_peer_fencing)") && !line.contains("'on' action"));
@@ -165,14 +165,14 @@ fn used(logs: &str, target: &str) -> Vec<String> {
         .collect()
 }
 
-/// The rules about levels that find something, and what is said of nodes without fencing.
-fn found(case: &Case) -> Vec<&'static str> {
+/// Returns the level rules, and `node-without-fencing`, that report a finding for a case.
+fn reporting_rules(case: &Case) -> Vec<&'static str> {
     let nodes = format!(
         r#"<nodes><node id="1" uname="{NODE}"/><node id="2" uname="{}"/></nodes>"#,
         case.target
     );
     let mut config = Config::default();
-    config.pacemaker = Some(TOOLS);
+    config.pacemaker = Some(INSTALLED_VERSION);
     let report = Linter::new(config).lint(&SourceFile::new("cib.xml", cib(&nodes, &[case])));
     let about = |id: &&str| id.starts_with("fencing-level") || *id == "node-without-fencing";
     let ids = report
@@ -185,7 +185,7 @@ fn found(case: &Case) -> Vec<&'static str> {
 }
 
 #[test]
-fn levels_are_tried_as_the_rules_say() {
+fn level_order_matches_rules() {
     let cases: Vec<_> = CASES.iter().collect();
     let seed = cib("<nodes/>", &cases);
     let Some(cluster) = OneNodeCluster::require("levels against a live fencer", Some(&seed)) else {
@@ -196,14 +196,19 @@ fn levels_are_tried_as_the_rules_say() {
         let ran = cluster.run("stonith_admin", &args, "").unwrap();
         let logs = cluster.logs().unwrap();
         assert_eq!(ran.code == 0, case.succeeds, "{}: {ran:?}", case.target);
-        assert_eq!(used(&logs, case.target), case.used, "{}", case.target);
-        assert_eq!(found(&case), case.rules, "{}", case.target);
+        assert_eq!(
+            devices_used(&logs, case.target),
+            case.used,
+            "{}",
+            case.target
+        );
+        assert_eq!(reporting_rules(&case), case.rules, "{}", case.target);
     }
 }
 
 #[test]
-fn time_is_counted_as_the_rules_say() {
-    // The parameters, how long the fencer may take, whether it succeeds, and the rule that says so.
+fn timeouts_and_delays_match_rules() {
+    // The target, the device parameters, the timeout, whether fencing succeeds, and the rule that predicts a failure.
     type Timed<'t> = (
         &'t str,
         &'t [(&'t str, &'t str)],
@@ -270,7 +275,7 @@ fn time_is_counted_as_the_rules_say() {
             r#"<cluster_property_set id="o"><nvpair id="t" name="stonith-timeout" value="{timeout}"/></cluster_property_set>"#
         );
         let mut config = Config::default();
-        config.pacemaker = Some(TOOLS);
+        config.pacemaker = Some(INSTALLED_VERSION);
         let source = SourceFile::new(
             "cib.xml",
             cib(&option, &devices(std::slice::from_ref(case))),
@@ -281,7 +286,7 @@ fn time_is_counted_as_the_rules_say() {
         let ids = report.findings().map(|finding| finding.rule.id);
         let ids: Vec<_> = ids.filter(about).collect();
         match rule {
-            // Two seconds are too short as well.
+            // Other rules may also fire, because two seconds are too short as well.
             Some(rule) => assert!(ids.contains(&rule), "{target}: {ids:?}"),
             None => assert!(ids.is_empty(), "{target}: {ids:?}"),
         }

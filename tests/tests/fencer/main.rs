@@ -1,4 +1,4 @@
-//! What the view says of fencing is what the fencer of a live cluster says and does.
+//! Compares the model's view of fencing with the fencer of a live cluster.
 
 #![expect(
     clippy::unwrap_used,
@@ -23,8 +23,8 @@ use cib_model::Version;
 use cib_tests::cluster::OneNodeCluster;
 use cib_tests::skip;
 
-/// The release that the tools of Debian 12 are of.
-const TOOLS: Version = Version::new(2, 1, 5);
+/// The Pacemaker release in Debian 12.
+const INSTALLED_VERSION: Version = Version::new(2, 1, 5);
 
 fn cib(resources: &str) -> String {
     format!(
@@ -34,7 +34,7 @@ fn cib(resources: &str) -> String {
     )
 }
 
-/// A fence device.
+/// Returns the XML of a fence device.
 fn device(id: &str, agent: &str, meta: &str, parameters: &[(&str, &str)]) -> String {
     let pairs = parameters.iter().enumerate().map(|(at, (name, value))| {
         let value = escaped(value);
@@ -52,15 +52,15 @@ fn meta(id: &str, name: &str, value: &str) -> String {
     )
 }
 
-/// A value such that a parser of XML gives it back as it is.
+/// Escapes a value so that an XML parser returns it unchanged.
 fn escaped(value: &str) -> String {
     let replaced = value.replace('&', "&amp;").replace('"', "&quot;");
     replaced.replace('\n', "&#10;").replace('\t', "&#9;")
 }
 
-/// A cluster with the resources of a document, whose fencer finds a script in the place of an agent and knows so many
-/// devices.
-fn with_agent(
+/// Starts a cluster with the resources of `document` and with `script` in place of the agent. Waits until `devices`
+/// devices are registered.
+fn start_with_mock_agent(
     what: &str,
     agent: &str,
     script: &str,
@@ -69,7 +69,7 @@ fn with_agent(
 ) -> Option<OneNodeCluster> {
     let live = OneNodeCluster::require(what, None)?;
     if !live.is_isolated() {
-        // The script would be laid over the machine's own agent.
+        // The bind mount would hide the host's real agent.
         skip::announce(what, "a node in namespaces of its own");
         return None;
     }
@@ -89,7 +89,7 @@ fn with_agent(
     Some(live)
 }
 
-/// Waits until the fencer knows so many devices.
+/// Waits until the fencer has registered `count` devices.
 fn wait_for_devices(live: &OneNodeCluster, count: usize) {
     let limit = Duration::from_secs(600);
     live.wait_until("all devices are registered", limit, |live| {
@@ -99,13 +99,13 @@ fn wait_for_devices(live: &OneNodeCluster, count: usize) {
     .unwrap();
 }
 
-/// The devices that the fencer would use against a node.
-fn listed(live: &OneNodeCluster, name: &str) -> BTreeSet<String> {
+/// Returns the devices that the fencer would use for a target.
+fn devices_for_target(live: &OneNodeCluster, name: &str) -> BTreeSet<String> {
     let ran = live.run("stonith_admin", &["--list", name], "").unwrap();
     devices_in(&ran.stdout)
 }
 
-/// The devices in what `stonith_admin` prints: all of these tests are called `d` with a number.
+/// Extracts the device ids from `stonith_admin` output. In these tests, each is `d` followed by a number.
 fn devices_in(text: &str) -> BTreeSet<String> {
     let is_device = |line: &&str| {
         let number = line.strip_prefix('d');

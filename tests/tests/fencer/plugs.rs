@@ -1,10 +1,10 @@
-//! What an agent is told to switch.
+//! The plug that the fencer passes to an agent.
 
 use cib_model::{Cluster, SourceFile, parse};
 
-use super::{TOOLS, cib, device, with_agent};
+use super::{INSTALLED_VERSION, cib, device, start_with_mock_agent};
 
-/// Parameters beside a map that gives each node the plug `vm`.
+/// Parameters to combine with a host map that assigns the plug `vm` to each node.
 const CASES: [&[(&str, &str)]; 11] = [
     &[],
     &[("plug", "own")],
@@ -19,10 +19,10 @@ const CASES: [&[(&str, &str)]; 11] = [
     &[("pcmk_host_argument", "uuid"), ("uuid", "own")],
 ];
 
-/// The agent that the stub stands for, as it has both parameters.
+/// The agent that the stub replaces. It has both `plug` and `port`.
 const AGENT: &str = "fence_virsh";
 
-/// An agent that writes down what it is told: one line for each time that it is to stop a node.
+/// A mock agent that logs its parameters, one line for each request to stop a node.
 const STUB: &str = r#"#!/bin/sh
 in=$(cat)
 action=$(printf '%s\n' "$in" | sed -n 's/^action=//p')
@@ -48,8 +48,8 @@ fn document() -> String {
     cib(&devices.collect::<String>())
 }
 
-/// What the agent takes of a line of parameters: of `port` and `plug` the last, else what stands in their place.
-fn taken(line: &str) -> Option<&str> {
+/// Returns the plug that the agent would use: the last of `port` and `plug`, or else `uuid`.
+fn effective_plug(line: &str) -> Option<&str> {
     let value = |name: &str| {
         let mut words = line.split(' ').rev();
         words.find_map(|word| word.strip_prefix(name)?.strip_prefix('='))
@@ -63,21 +63,21 @@ fn taken(line: &str) -> Option<&str> {
 }
 
 #[test]
-fn agents_are_told_the_plugs_that_the_view_says() {
+fn agent_plugs_match_model() {
     let what = "what agents are told to switch";
     let text = document();
-    let Some(live) = with_agent(what, AGENT, STUB, &text, CASES.len()) else {
+    let Some(live) = start_with_mock_agent(what, AGENT, STUB, &text, CASES.len()) else {
         return;
     };
     let source = SourceFile::new("cib", text);
     let parsed = parse(&source).unwrap();
-    let cluster = Cluster::new(&parsed, Some(TOOLS));
+    let cluster = Cluster::new(&parsed, Some(INSTALLED_VERSION));
     for (device, case) in cluster.fence_devices().iter().zip(CASES) {
         let target = device.only_target().unwrap();
         let ran = live.run("stonith_admin", &["--fence", target.name], "");
         assert_eq!(ran.unwrap().code, 0, "{case:?}");
-        let told = live.run("tail", &["-n", "1", "/run/told"], "").unwrap();
-        let theirs = taken(told.stdout.trim());
+        let received = live.run("tail", &["-n", "1", "/run/told"], "").unwrap();
+        let theirs = effective_plug(received.stdout.trim());
         assert_eq!(cluster.plug(device, target.name), theirs, "{case:?}");
     }
 }

@@ -1,4 +1,4 @@
-//! What rules say of fence devices is what a live fencer makes of their examples.
+//! Runs the examples of the fence device rules on a live fencer.
 
 #![expect(
     clippy::unwrap_used,
@@ -12,7 +12,7 @@ use cib_rules::{Example, find};
 use cib_tests::cases;
 use cib_tests::cluster::OneNodeCluster;
 
-const PATIENCE: Duration = Duration::from_secs(600);
+const TIMEOUT: Duration = Duration::from_secs(600);
 
 fn cib(resources: &str) -> String {
     format!(
@@ -22,7 +22,7 @@ fn cib(resources: &str) -> String {
     )
 }
 
-/// The bad examples of a rule that are nothing but resources.
+/// Returns the bad examples of a rule that consist only of resources.
 fn examples(rule: &str) -> impl Iterator<Item = &'static Example> {
     let rule = find(rule).unwrap();
     cases::bad(rule)
@@ -30,10 +30,10 @@ fn examples(rule: &str) -> impl Iterator<Item = &'static Example> {
         .filter(|example| example.xml.starts_with("<resources>"))
 }
 
-/// The primitives of an example, the ids of which begin with `f`, under ids that begin with this.
+/// Returns the primitives of an example, with the id prefix `f` replaced by `id`.
 ///
-/// Whom a device is for the fencer decides alone where Pacemaker's own parameters say so. Then an agent that is not there
-/// fails at once, where `fence_xvm` waits for a host.
+/// If Pacemaker's own parameters define the targets, the fencer does not need the agent. A missing agent then fails
+/// immediately, whereas `fence_xvm` would wait for a host.
 fn device(example: &Example, id: &str) -> String {
     let xml = example.xml.replace(['«', '»'], "");
     let xml = xml.trim().strip_prefix("<resources>").unwrap();
@@ -42,8 +42,8 @@ fn device(example: &Example, id: &str) -> String {
         .replace("fence_xvm", "fence_absent")
 }
 
-/// Which of the devices can fence a node, as the fencer says.
-fn listed(live: &OneNodeCluster, node: &str) -> BTreeSet<String> {
+/// Returns the devices that can fence a node, according to the fencer.
+fn devices_for_target(live: &OneNodeCluster, node: &str) -> BTreeSet<String> {
     let ran = live.run("stonith_admin", &["--list", node], "").unwrap();
     ran.stdout
         .lines()
@@ -52,12 +52,12 @@ fn listed(live: &OneNodeCluster, node: &str) -> BTreeSet<String> {
         .collect()
 }
 
-/// A cluster with these devices, once its fencer knows them all.
-fn with_devices(what: &str, devices: &[String]) -> Option<OneNodeCluster> {
+/// Starts a cluster with these devices, and waits until all are registered.
+fn start_with_devices(what: &str, devices: &[String]) -> Option<OneNodeCluster> {
     let live = OneNodeCluster::require(what, Some(&cib(&devices.concat())))?;
     let plural = if devices.len() == 1 { "" } else { "s" };
     let registered = format!("{} fence device{plural} found", devices.len());
-    live.wait_until("all devices are registered", PATIENCE, |live| {
+    live.wait_until("all devices are registered", TIMEOUT, |live| {
         let ran = live.run("stonith_admin", &["--list-registered"], "")?;
         Ok(ran.stdout.contains(&registered) || ran.stderr.contains(&registered))
     })
@@ -66,7 +66,7 @@ fn with_devices(what: &str, devices: &[String]) -> Option<OneNodeCluster> {
 }
 
 #[test]
-fn a_device_that_is_said_to_fence_nobody_fences_nobody() {
+fn device_reported_as_useless_has_no_targets() {
     let rules = [
         "host-check-invalid",
         "host-check-without-list",
@@ -76,16 +76,16 @@ fn a_device_that_is_said_to_fence_nobody_fences_nobody() {
     let devices: Vec<_> = examples
         .map(|(at, example)| device(example, &format!("dev{at}")))
         .collect();
-    let Some(live) = with_devices("devices that fence nobody", &devices) else {
+    let Some(live) = start_with_devices("devices that fence nobody", &devices) else {
         return;
     };
     for node in ["node1", "node2", "vm1", "stranger"] {
-        assert_eq!(listed(&live, node), BTreeSet::new(), "{node}");
+        assert_eq!(devices_for_target(&live, node), BTreeSet::new(), "{node}");
     }
 }
 
 #[test]
-fn a_list_with_a_flaw_leaves_a_node_out() {
+fn malformed_list_omits_a_node() {
     let rules = ["fence-parameter-quoted", "host-map-malformed"];
     let examples = rules.into_iter().flat_map(examples);
     let named_by_pacemaker = examples
@@ -94,12 +94,15 @@ fn a_list_with_a_flaw_leaves_a_node_out() {
         .enumerate()
         .map(|(at, example)| device(example, &format!("dev{at}")))
         .collect();
-    let Some(live) = with_devices("lists with flaws", &devices) else {
+    let Some(live) = start_with_devices("lists with flaws", &devices) else {
         return;
     };
-    let (first, second) = (listed(&live, "node1"), listed(&live, "node2"));
+    let (first, second) = (
+        devices_for_target(&live, "node1"),
+        devices_for_target(&live, "node2"),
+    );
     let both: Vec<_> = first.intersection(&second).collect();
-    // 2.1.5 takes an entry with nothing behind the colon, and asks the agent for a plug without a name.
+    // Pacemaker 2.1.5 accepts an entry with nothing after the colon, and passes an empty plug to the agent.
     let empty_plug: Vec<_> = devices
         .iter()
         .filter(|device| device.contains(":\"/>"))
@@ -107,38 +110,44 @@ fn a_list_with_a_flaw_leaves_a_node_out() {
     assert_eq!(both.len(), empty_plug.len(), "{both:?}");
 }
 
-/// An agent that has no list and a status whatever it is asked for, as a board has.
+/// Uses an agent without `list` that answers `status` for any target, like a BMC.
 #[test]
-fn a_device_without_targets_takes_strangers_where_its_agent_has_a_status() {
+fn device_without_targets_accepts_any_node_via_status() {
     let device = r#"<primitive id="dev0" class="stonith" type="fence_dummy"/>"#;
-    let Some(live) = with_devices("a device without targets", &[device.to_owned()]) else {
+    let Some(live) = start_with_devices("a device without targets", &[device.to_owned()]) else {
         return;
     };
-    assert_eq!(listed(&live, "stranger"), BTreeSet::from(["dev0".into()]));
+    assert_eq!(
+        devices_for_target(&live, "stranger"),
+        BTreeSet::from(["dev0".into()])
+    );
 }
 
 #[test]
-fn a_check_in_place_of_a_list_takes_strangers() {
+fn host_check_none_accepts_any_node() {
     let rule = examples("host-list-unread");
     let everybody: Vec<_> = rule
         .filter(|example| example.xml.contains("value=\"«none»\""))
         .map(|example| device(example, "dev0"))
         .collect();
-    let Some(live) = with_devices("a list that is not read", &everybody) else {
+    let Some(live) = start_with_devices("a list that is not read", &everybody) else {
         return;
     };
-    assert_eq!(listed(&live, "stranger"), BTreeSet::from(["dev0".into()]));
+    assert_eq!(
+        devices_for_target(&live, "stranger"),
+        BTreeSet::from(["dev0".into()])
+    );
 }
 
-/// A device of `fence_watchdog` with another id is not tried here: it makes the fencer of 2.1.5 abort again and again, so
-/// that no cluster comes to rest.
+/// A `fence_watchdog` device with another id is not tested: it makes the 2.1.5 fencer abort repeatedly, so the cluster
+/// never becomes idle.
 #[test]
-fn the_fencer_takes_no_other_agent_for_the_watchdog() {
+fn fencer_ignores_watchdog_device_with_other_agent() {
     let device = r#"<primitive id="watchdog" class="stonith" type="fence_absent"/>"#;
     let Some(live) = OneNodeCluster::require("watchdog devices", Some(&cib(device))) else {
         return;
     };
-    live.wait_until("the device is refused", PATIENCE, |live| {
+    live.wait_until("the device is refused", TIMEOUT, |live| {
         Ok(live.logs()?.contains("Ignoring watchdog fence device"))
     })
     .unwrap();

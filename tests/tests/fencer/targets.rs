@@ -1,14 +1,14 @@
-//! Whom devices can fence.
+//! The nodes that each device can fence.
 
 use std::collections::BTreeSet;
 
 use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::cluster::OneNodeCluster;
 
-use super::{TOOLS, cib, device, listed, wait_for_devices};
+use super::{INSTALLED_VERSION, cib, device, devices_for_target, wait_for_devices};
 
-/// Devices whose targets the document tells: the agent, and behind each bar a parameter. None of these agents asks a
-/// host that is not there.
+/// Devices whose targets follow from the CIB, written as the agent and its parameters, separated by `|`. None of these
+/// agents contacts a host.
 const CONFIGURATIONS: [&str; 102] = [
     "external/libvirt | hostlist=a:ct1,b:ct2",
     "external/libvirt | hostlist=a:ct1 b c:x:y",
@@ -114,18 +114,18 @@ const CONFIGURATIONS: [&str; 102] = [
     "external/libvirt | hostlist=a | pcmk_host_map=b:1\\",
 ];
 
-/// The agent and the parameters of a device.
-fn taken_apart(configuration: &str) -> (&str, Vec<(&str, &str)>) {
+/// Splits a configuration into its agent and its parameters.
+fn parse_configuration(configuration: &str) -> (&str, Vec<(&str, &str)>) {
     let mut parts = configuration.split(" | ");
     let agent = parts.next().unwrap();
     let parameters = parts.map(|part| part.split_once('=').unwrap());
     (agent, parameters.collect())
 }
 
-/// The devices `d0`, `d1` and so on.
-fn configured() -> String {
+/// Returns the XML of the devices `d0`, `d1` and so on.
+fn devices_xml() -> String {
     let devices = CONFIGURATIONS.iter().enumerate().map(|(number, text)| {
-        let (agent, mut parameters) = taken_apart(text);
+        let (agent, mut parameters) = parse_configuration(text);
         if agent == "external/libvirt" {
             parameters.push(("hypervisor_uri", "test:///default"));
         }
@@ -134,16 +134,18 @@ fn configured() -> String {
     devices.collect()
 }
 
-/// Every name that some value may be taken to have: its words by two ideas of what parts words, in their own letters
-/// and in others, and a stranger.
-fn candidates() -> BTreeSet<String> {
-    let values = CONFIGURATIONS.iter().flat_map(|text| taken_apart(text).1);
+/// Returns every target name that could be read from any value: its words under two ways of splitting, in original,
+/// upper and lower case, plus one unrelated name.
+fn candidate_targets() -> BTreeSet<String> {
+    let values = CONFIGURATIONS
+        .iter()
+        .flat_map(|text| parse_configuration(text).1);
     let mut names = BTreeSet::from(["stranger".to_owned()]);
     for (_, value) in values {
         let parts = |c: char| !c.is_ascii_alphanumeric() && !"_.-".contains(c);
         let words = value.split(parts);
         let rough = value.split(|c: char| c == ';' || c.is_ascii_whitespace());
-        // stonith_admin takes no other letters.
+        // `stonith_admin` accepts only ASCII names.
         let words = words.chain(rough).filter(|word| word.is_ascii());
         for word in words.filter(|word| !word.is_empty()) {
             names.extend([word.to_owned(), word.to_uppercase(), word.to_lowercase()]);
@@ -153,20 +155,20 @@ fn candidates() -> BTreeSet<String> {
 }
 
 #[test]
-fn devices_can_fence_whom_the_fencer_says() {
-    // The fencer knows devices that are not started; to start all of these would take minutes.
+fn device_targets_match_fencer() {
+    // The fencer also registers devices that are not started. Starting all of these would take minutes.
     let options = r#"<crm_config><cluster_property_set id="o"><nvpair id="o-m" name="maintenance-mode" value="true"/></cluster_property_set></crm_config>"#;
-    let text = cib(&configured()).replace("<crm_config/>", options);
+    let text = cib(&devices_xml()).replace("<crm_config/>", options);
     let Some(live) = OneNodeCluster::require("whom devices can fence", Some(&text)) else {
         return;
     };
     wait_for_devices(&live, CONFIGURATIONS.len());
     let source = SourceFile::new("cib", text);
     let parsed = parse(&source).unwrap();
-    let cluster = Cluster::new(&parsed, Some(TOOLS));
+    let cluster = Cluster::new(&parsed, Some(INSTALLED_VERSION));
     let mut wrong = Vec::new();
-    for name in candidates() {
-        let theirs = listed(&live, &name);
+    for name in candidate_targets() {
+        let theirs = devices_for_target(&live, &name);
         for (device, text) in cluster.fence_devices().iter().zip(CONFIGURATIONS) {
             let ours = device.can_fence(&name);
             if ours != Some(theirs.contains(device.id())) {

@@ -1,18 +1,18 @@
-//! Which level is tried first, with which devices, and what they are told.
+//! The level that the fencer tries first, its devices, and the actions that they receive.
 
 use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::cluster::OneNodeCluster;
 
-use super::{TOOLS, cib, device, wait_for_devices};
+use super::{INSTALLED_VERSION, cib, device, wait_for_devices};
 
 const NODES: [&str; 9] = [
     "node-a", "n1", "n2", "n3", "pat1", "PAT2", "att1", "att2", "plain",
 ];
 
-/// Levels: for whom, the index, and the devices. `d1` to `d4` can fence every node, `d5` none.
+/// The target, index and devices of each level. `d1` to `d4` can fence every node, and `d5` cannot fence any.
 const LEVELS: [(&str, u8, &str); 11] = [
     (r#"target="n1""#, 1, "d1"),
-    // The last one of an index counts.
+    // The last level with the same index wins.
     (r#"target="n1""#, 1, "d2"),
     (r#"target="n2""#, 1, "d5"),
     (r#"target="n2""#, 2, "nosuch"),
@@ -20,7 +20,7 @@ const LEVELS: [(&str, u8, &str); 11] = [
     (r#"target="n2""#, 5, "d4,d1"),
     (r#"target="N3""#, 2, "d4"),
     (r#"target="n3""#, 1, "d3"),
-    // Patterns mind case, names do not.
+    // Patterns are case-sensitive, but names are not.
     (r#"target-pattern="^(pat|n3)""#, 1, "d2"),
     (r#"target-attribute="rack" target-value="1""#, 9, "d3"),
     (r#"target-attribute="rack" target-value="x""#, 9, "d1"),
@@ -60,9 +60,9 @@ fn document() -> String {
         .replace("<constraints/>", &topology)
 }
 
-/// What the fencer did to a node: each action that succeeded, with its device. It switches a node on again behind the
-/// two actions of a level with two devices.
-fn done_to(node: &str, logs: &str) -> Vec<(String, String)> {
+/// Returns each successful action on a node with its device, from the logs. Ignores the `on` that follows the two
+/// actions of a level with two devices.
+fn successful_actions(node: &str, logs: &str) -> Vec<(String, String)> {
     let end = format!(" targeting {node} using ");
     let actions = logs.lines().filter_map(|line| {
         let (before, after) = line.split_once(&end)?;
@@ -75,7 +75,7 @@ fn done_to(node: &str, logs: &str) -> Vec<(String, String)> {
 }
 
 #[test]
-fn the_first_level_that_works_is_the_one_that_the_fencer_takes() {
+fn fencer_uses_first_working_level() {
     let text = document();
     let Some(live) = OneNodeCluster::require("levels of fencing", Some(&text)) else {
         return;
@@ -83,11 +83,11 @@ fn the_first_level_that_works_is_the_one_that_the_fencer_takes() {
     wait_for_devices(&live, 5);
     let source = SourceFile::new("cib", text);
     let parsed = parse(&source).unwrap();
-    let cluster = Cluster::new(&parsed, Some(TOOLS));
+    let cluster = Cluster::new(&parsed, Some(INSTALLED_VERSION));
     for node in cluster.nodes().unwrap().iter().skip(1) {
         let ran = live.run("stonith_admin", &["--reboot", &node.name], "");
         assert_eq!(ran.unwrap().code, 0, "{}", node.name);
-        let theirs = done_to(&node.name, &live.logs().unwrap());
+        let theirs = successful_actions(&node.name, &live.logs().unwrap());
         let fencing = cluster.fencing_of(node);
         let mut steps = fencing.steps.iter();
         let step = steps.find(|step| step.works() == Some(true)).unwrap();
@@ -96,7 +96,7 @@ fn the_first_level_that_works_is_the_one_that_the_fencer_takes() {
             .map(|device| (device.action.clone().unwrap(), device.name.to_owned()))
             .collect();
         if step.level.is_some() {
-            // A level that fails has done what it did until then.
+            // The log also has the actions of earlier levels that failed partway.
             assert!(theirs.ends_with(&ours), "{}: {theirs:?}", node.name);
         } else {
             let [theirs] = &theirs[..] else {

@@ -1,14 +1,14 @@
-//! Who may use a device.
+//! The nodes that may run each device.
 
 use std::collections::BTreeSet;
 
 use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::cluster::{NODE, OneNodeCluster};
 
-use super::{TOOLS, cib, devices_in, meta, wait_for_devices};
+use super::{INSTALLED_VERSION, cib, devices_in, meta, wait_for_devices};
 
-/// Devices, each in what it may be in, with their constraints. `@` stands for the name of the device, `%` for what
-/// bans a resource from the node; the node has the attributes `site` and `rack`, and is in standby.
+/// Devices with their parent, meta-attribute or constraint. `@` is a placeholder for the device id, and `%` for the
+/// attributes of a ban on the node. The node has the attributes `site` and `rack`, and is in standby.
 const CASES: [&str; 33] = [
     "@",
     "@ target-role=Stopped",
@@ -42,7 +42,7 @@ const CASES: [&str; 33] = [
     r#"@ <rsc_location id="@-l" rsc="@"><rule id="@-r" score="-INFINITY"><expression id="@-e" attribute="pingd" operation="ne" value="1000"/></rule></rsc_location>"#,
     r#"@ <rsc_location id="@-l" rsc="@"><rule id="@-r" score-attribute="rack"><expression id="@-e" attribute="site" operation="defined"/></rule></rsc_location>"#,
     r#"@ <rsc_location id="@-l" rsc="@"><rule id="@-r" score-attribute="minus"><expression id="@-e" attribute="site" operation="defined"/></rule></rsc_location>"#,
-    // What moves one resource by another is nothing to the fencer.
+    // The fencer ignores colocation constraints.
     r#"@ <rsc_colocation id="@-l" rsc="@" with-rsc="d0" score="-INFINITY"/>"#,
     r#"@ <rsc_colocation id="@-l" rsc="@" with-rsc="d1" score="INFINITY"/>"#,
 ];
@@ -52,7 +52,7 @@ const NODES: &str = r#"<nodes><node id="1" uname="node-a"><instance_attributes i
 <nvpair id="a4" name="minus" value="-5"/>
 </instance_attributes></node><node id="2" uname="x"/></nodes>"#;
 
-/// A document with the devices `d0`, `d1` and so on.
+/// Returns a CIB with the devices `d0`, `d1` and so on.
 fn document() -> String {
     let mut resources = String::new();
     let mut constraints = String::new();
@@ -86,14 +86,14 @@ fn document() -> String {
 }
 
 #[test]
-fn who_may_use_a_device_is_who_the_fencer_says() {
+fn usable_devices_match_fencer() {
     let text = document();
     let Some(live) = OneNodeCluster::require("who may use a device", Some(&text)) else {
         return;
     };
     let source = SourceFile::new("cib", text);
     let parsed = parse(&source).unwrap();
-    let cluster = Cluster::new(&parsed, Some(TOOLS));
+    let cluster = Cluster::new(&parsed, Some(INSTALLED_VERSION));
     let usable = cluster.fence_devices().iter().filter(|device| {
         let mut runners = cluster.runners(device);
         let (_, may) = runners.find(|(node, _)| node.is_named(NODE)).unwrap();
@@ -128,7 +128,7 @@ fn who_may_use_a_device_is_who_the_fencer_says() {
 }
 
 #[test]
-fn a_device_is_stopped_by_the_defaults_of_the_cluster_too() {
+fn resource_defaults_can_stop_a_device() {
     let resources = super::device("d0", "null", "", &[("hostlist", "a")])
         + &super::device(
             "d1",
@@ -145,9 +145,9 @@ fn a_device_is_stopped_by_the_defaults_of_the_cluster_too() {
     wait_for_devices(&live, 1);
     let source = SourceFile::new("cib", text);
     let parsed = parse(&source).unwrap();
-    let cluster = Cluster::new(&parsed, Some(TOOLS));
+    let cluster = Cluster::new(&parsed, Some(INSTALLED_VERSION));
     let ours = cluster.devices_for("a").unwrap();
     let ours: Vec<_> = ours.iter().map(|device| device.id()).collect();
     assert_eq!(ours, ["d1"]);
-    assert!(super::listed(&live, "a").contains("d1"));
+    assert!(super::devices_for_target(&live, "a").contains("d1"));
 }

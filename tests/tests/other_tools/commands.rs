@@ -1,4 +1,4 @@
-//! The commands in the help of findings, run by the real crmsh and pcs on the example that they are for: the finding is gone.
+//! Runs the commands from the help of findings with the real crmsh and pcs, and checks that each removes its finding.
 
 #![expect(
     clippy::unwrap_used,
@@ -18,14 +18,15 @@ use cib_tests::sample_size::usual_or;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
-/// pcs works on the file. Both tools refuse changes of what has other mistakes, as most examples do: then a user has to insist.
-const TOOLS: &str = r#"
+/// Shell wrappers for the tools. pcs is pointed at the file. Both refuse to change a CIB with other mistakes, as most
+/// examples have, so the wrappers force the change as a user would.
+const TOOL_WRAPPERS: &str = r#"
 pcs() { command pcs -f "$CIB_file" "$@" || command pcs --force -f "$CIB_file" "$@"; }
 crm() { command crm "$@" || command crm --force "$@"; }
 "#;
 
-/// A document with what the tools need to change it.
-fn changeable(mut cib: String) -> String {
+/// Adds the feature set and the status section that the tools need to change a CIB.
+fn make_editable(mut cib: String) -> String {
     if !cib.contains(" crm_feature_set=") {
         cib = cib.replacen("<cib ", r#"<cib crm_feature_set="3.16.1" "#, 1);
     }
@@ -35,8 +36,8 @@ fn changeable(mut cib: String) -> String {
     cib
 }
 
-/// How often the rule finds something, and the command for the first.
-fn found(
+/// Returns the number of findings of the rule, and the command suggested for the first.
+fn count_and_command(
     rule: &'static Rule,
     example: &Example,
     cib: &str,
@@ -64,8 +65,9 @@ fn found(
     (report.findings().count(), command)
 }
 
-/// What is wrong with the command for an example. None where there is no command, or it does what it should.
-fn failure(
+/// Runs the suggested command for an example, and describes the failure. Returns `None` if there is no command or it
+/// works.
+fn try_command(
     rule: &'static Rule,
     example: &Example,
     tool: Language,
@@ -76,44 +78,45 @@ fn failure(
         return None;
     }
     let (cib, schema) = whole_document(&text);
-    let cib = changeable(cib);
-    // Some commands ask the agent what it is. One that is installed takes the place of that in most examples, if the rule does not
-    // care.
+    let cib = make_editable(cib);
+    // Some commands read the agent's metadata. Replace the fictional agent of most examples with an installed one, if
+    // that does not affect the rule.
     let installed = cib.replace(
         r#"provider="example" type="database""#,
         r#"provider="pacemaker" type="Stateful""#,
     );
-    let is_the_same = found(rule, example, &installed, tool) == found(rule, example, &cib, tool);
+    let is_the_same = count_and_command(rule, example, &installed, tool)
+        == count_and_command(rule, example, &cib, tool);
     let cib = if is_the_same { installed } else { cib };
-    let (before, command) = found(rule, example, &cib, tool);
+    let (before, command) = count_and_command(rule, example, &cib, tool);
     let command = command.filter(|_| schema != "none")?;
     let file = CibFile::with(cib.as_bytes()).unwrap();
     let home = tempfile::tempdir().unwrap();
     let ran = Invocation::new("sh")
-        .args(["-c", &format!("{TOOLS}\n{command}")])
+        .args(["-c", &format!("{TOOL_WRAPPERS}\n{command}")])
         .env("CIB_file", file.path())
         .env("HOME", home.path())
         .run()
         .unwrap();
     *count += 1;
-    let (after, _) = found(rule, example, &file.text().unwrap(), tool);
-    // A new fence device has placeholders: more steps follow where fencing is disabled.
+    let (after, _) = count_and_command(rule, example, &file.text().unwrap(), tool);
+    // A new fence device has placeholders, so it is only a first step if fencing is disabled.
     let is_a_step = command.contains("ip=ADDRESS") && after == before;
-    let is_mended = ran.code == 0 && (after < before || is_a_step);
-    (!is_mended).then(|| {
-        let said = format!("{}{}", ran.stdout, ran.stderr);
+    let is_fixed = ran.code == 0 && (after < before || is_a_step);
+    (!is_fixed).then(|| {
+        let output = format!("{}{}", ran.stdout, ran.stderr);
         format!(
             "{}: {}\n  {command}\n  exit status {}, {before} findings before, {after} after\n  {}",
             rule.id,
             example.title,
             ran.code,
-            said.trim().replace('\n', "\n  ")
+            output.trim().replace('\n', "\n  ")
         )
     })
 }
 
-/// What the commands of one tool do to the examples: how many there are, and what is wrong.
-fn tried(tool: Language) -> (usize, Vec<String>) {
+/// Runs one tool's commands for the examples. Returns the number of commands and the failures.
+fn try_all_commands(tool: Language) -> (usize, Vec<String>) {
     let mut count = 0;
     let examples = ALL.iter().flat_map(|rule| {
         let examples = usual_or(rule.bad.get(..1).unwrap_or_default(), cases::bad(rule));
@@ -121,21 +124,21 @@ fn tried(tool: Language) -> (usize, Vec<String>) {
     });
     let failures = examples
         .filter(|(_, example)| !example.xml.is_empty())
-        .filter_map(|(rule, example)| failure(rule, example, tool, &mut count));
+        .filter_map(|(rule, example)| try_command(rule, example, tool, &mut count));
     let failures = failures.collect();
     (count, failures)
 }
 
 #[test]
 #[expect(clippy::print_stdout, reason = "the figures, with `--nocapture`")]
-fn the_commands_in_the_help_mend_what_is_found() {
+fn suggested_commands_fix_their_findings() {
     let what = "the commands in the help of findings";
     if !require(what, &[Tool::Cibadmin, Tool::Crm, Tool::Pcs]) {
         return;
     }
     let (by_crm, by_pcs) = thread::scope(|scope| {
-        let by_crm = scope.spawn(|| tried(Language::Crm));
-        let by_pcs = tried(Language::Pcs);
+        let by_crm = scope.spawn(|| try_all_commands(Language::Crm));
+        let by_pcs = try_all_commands(Language::Pcs);
         (by_crm.join().unwrap(), by_pcs)
     });
     println!("tried: {} commands of crm, {} of pcs", by_crm.0, by_pcs.0);

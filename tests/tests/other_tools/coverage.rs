@@ -1,7 +1,7 @@
-//! What each check of the other tools is here: `docs/coverage.md`.
+//! Maps each check of other tools to the cib-lint rules that cover it, and generates `docs/coverage.md`.
 //!
-//! The tables beside this file have one entry a check, by area: the rules that find the same, or why there is none.
-//! `UPDATE=1` writes the page.
+//! The tables in `coverage/` have one entry per check, grouped by area, with the equivalent rules or the reason why
+//! there are none. `UPDATE=1` rewrites the page.
 
 #![expect(
     clippy::unwrap_used,
@@ -16,10 +16,10 @@ use std::{env, fs};
 use cib_rules::{Area, find};
 use serde::Deserialize;
 
-/// How many checks were found in the other tools. One that is lost from the tables would be counted by nobody.
+/// The total number of checks in the other tools, so that an entry cannot be lost from the tables unnoticed.
 const CHECKS: usize = 535;
 
-/// Everybody whose checks were read.
+/// The tools whose checks were reviewed.
 const PEERS: [&str; 8] = [
     "azure",
     "crm_verify",
@@ -42,15 +42,15 @@ struct Table {
 struct Check {
     name: String,
     peers: BTreeSet<String>,
-    /// The rules that find the same.
+    /// The rules that find the same problem.
     #[serde(default)]
     rules: Vec<String>,
-    /// Why there is none.
+    /// The reason why no rule covers the check.
     reason: Option<Reason>,
     note: Option<String>,
 }
 
-/// Why no rule finds what a check finds.
+/// A reason why no rule covers a check.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum Reason {
@@ -68,7 +68,7 @@ impl Reason {
         Self::NotAMistake,
     ];
 
-    const fn words(self) -> &'static str {
+    const fn label(self) -> &'static str {
         match self {
             Self::NotInFiles => "not in files",
             Self::WriteTime => "about a change",
@@ -89,7 +89,7 @@ impl Reason {
     }
 }
 
-/// The checks of an area.
+/// Loads the checks of an area.
 fn checks(area: Area) -> Vec<Check> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/other_tools/coverage");
     let path = folder.join(format!("{area}.toml"));
@@ -105,7 +105,7 @@ fn tables() -> Vec<(Area, Vec<Check>)> {
 }
 
 #[test]
-fn every_check_of_the_others_has_rules_or_a_reason() {
+fn every_check_has_rules_or_a_reason() {
     let mut names = BTreeSet::new();
     for (area, checks) in tables() {
         for check in checks {
@@ -138,7 +138,7 @@ fn page() -> String {
          problem, or the reason why there is no rule. Some of these tools check only a change or a running cluster; `cib-lint` needs\n\
          only the files.\n\n",
     );
-    summary(&tables, &mut page);
+    write_summary(&tables, &mut page);
     for (area, checks) in &tables {
         write!(
             page,
@@ -152,14 +152,14 @@ fn page() -> String {
                 "| {} | {} | {} |",
                 check.name,
                 peers.join(", "),
-                answer(check)
+                coverage_cell(check)
             );
         }
     }
     page
 }
 
-fn summary(tables: &[(Area, Vec<Check>)], page: &mut String) {
+fn write_summary(tables: &[(Area, Vec<Check>)], page: &mut String) {
     let all = || tables.iter().flat_map(|(_, checks)| checks);
     let mut by_reason: BTreeMap<Reason, usize> = BTreeMap::new();
     for reason in all().filter_map(|check| check.reason) {
@@ -180,13 +180,13 @@ fn summary(tables: &[(Area, Vec<Check>)], page: &mut String) {
         let _ = writeln!(
             page,
             "| {} | {count} | {} |",
-            reason.words(),
+            reason.label(),
             reason.meaning()
         );
     }
     page.push_str("\n| area | checks | covered |");
     for reason in Reason::ALL {
-        let _ = write!(page, " {} |", reason.words());
+        let _ = write!(page, " {} |", reason.label());
     }
     page.push_str("\n|---|--:|--:|");
     page.push_str(&"--:|".repeat(Reason::ALL.len()));
@@ -208,11 +208,11 @@ fn summary(tables: &[(Area, Vec<Check>)], page: &mut String) {
     }
 }
 
-/// The rules, or why there is none.
-fn answer(check: &Check) -> String {
+/// Formats the table cell with a check's rules, or the reason why it has none.
+fn coverage_cell(check: &Check) -> String {
     let link = |id: &String| format!("[`{id}`](rules/{id}.md)");
     let rules: Vec<_> = check.rules.iter().map(link).collect();
-    let reason = check.reason.map(|reason| format!("*{}*", reason.words()));
+    let reason = check.reason.map(|reason| format!("*{}*", reason.label()));
     let what = reason.unwrap_or_else(|| rules.join(", "));
     match &check.note {
         Some(note) => format!("{what}: {note}"),
@@ -221,7 +221,7 @@ fn answer(check: &Check) -> String {
 }
 
 #[test]
-fn the_page_says_what_the_tables_say() {
+fn coverage_page_is_up_to_date() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/coverage.md");
     let page = page();
     if env::var_os("UPDATE").is_some() {

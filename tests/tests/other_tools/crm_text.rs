@@ -1,7 +1,7 @@
-//! What is found in a configuration as crm prints it is what is found in its XML.
+//! Checks that crm's output of a configuration gives the same findings as its XML.
 //!
-//! Every difference has its reason in [`REASONS`]. Some real configurations are shown by the installed crmsh each time, and
-//! all of them with `CIB_FULL=1`; texts of five releases are compared in every run.
+//! [`REASONS`] explains every difference. Each run shows a sample of real configurations with the installed crmsh, or
+//! all of them with `CIB_FULL=1`, and compares saved output from five releases.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -13,17 +13,17 @@ use cib_tests::sample_size::{is_full, usual_or};
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
 
-use super::shown::{Found, Shower, found, of_each};
+use super::shown::{CachedPrinter, FindingCounts, count_findings, parallel_filter_map};
 
-/// How many configurations are shown each time, about: each takes crmsh a second.
-const CHOSEN: usize = 40;
+/// The approximate sample size. crmsh takes a second for each configuration.
+const SAMPLE_SIZE: usize = 40;
 
-/// Rules that find more or less in a text, and why that is right.
+/// Rules whose findings may differ in crm output, and why that is correct.
 const REASONS: [(&str, &str); 6] = [
     ("password-in-clear", "crmsh hides passwords"),
-    ("feature-set-too-new", OF_CIB),
-    ("remote-tls-port-anonymous", OF_CIB),
-    ("schema-disabled", OF_CIB),
+    ("feature-set-too-new", NO_CIB_ATTRIBUTES),
+    ("remote-tls-port-anonymous", NO_CIB_ATTRIBUTES),
+    ("schema-disabled", NO_CIB_ATTRIBUTES),
     (
         "invalid-value",
         "a document may turn its check off, and the text does not say so",
@@ -34,10 +34,10 @@ const REASONS: [(&str, &str); 6] = [
     ),
 ];
 
-const OF_CIB: &str = "the text does not have the attributes of `cib`";
+const NO_CIB_ATTRIBUTES: &str = "the text does not have the attributes of `cib`";
 
-/// The rules that do not find the same in both.
-fn differing(one: &Found, other: &Found) -> BTreeSet<&'static str> {
+/// Returns the rules whose findings differ between the two results.
+fn differing_rules(one: &FindingCounts, other: &FindingCounts) -> BTreeSet<&'static str> {
     let all = one.keys().chain(other.keys());
     let differs = |key: &&(&'static str, String)| one.get(*key) != other.get(*key);
     all.filter(differs).map(|(rule, _)| *rule).collect()
@@ -48,7 +48,7 @@ fn has_reason(rule: &str) -> bool {
 }
 
 #[test]
-fn texts_of_five_releases_have_the_findings_of_their_xml() {
+fn output_of_five_releases_matches_xml_findings() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/shown");
     let read = |name: &str| fs::read_to_string(folder.join(name)).unwrap();
     for (cib, releases) in [
@@ -58,11 +58,11 @@ fn texts_of_five_releases_have_the_findings_of_their_xml() {
             &["1.2.6", "2.1.9", "3.0.4", "4.4.1", "5.1.0-rc2"],
         ),
     ] {
-        let expected = found(cib, &read(&format!("{cib}.xml")));
+        let expected = count_findings(cib, &read(&format!("{cib}.xml")));
         assert!(expected.len() > 10, "{expected:?}");
         for release in releases {
             let text = read(&format!("crm-{release}-{cib}.txt"));
-            let mut differing = differing(&expected, &found(cib, &text));
+            let mut differing = differing_rules(&expected, &count_findings(cib, &text));
             differing.retain(|rule| !has_reason(rule));
             assert!(differing.is_empty(), "{cib}, {release}: {differing:?}");
         }
@@ -71,7 +71,7 @@ fn texts_of_five_releases_have_the_findings_of_their_xml() {
 
 #[test]
 #[expect(clippy::print_stdout, reason = "the figures, with `--nocapture`")]
-fn what_the_installed_crmsh_shows_has_the_findings_of_the_xml() {
+fn installed_crmsh_output_matches_xml_findings() {
     let what = "findings in texts of crm";
     if !require(what, &[Tool::Crm]) {
         return;
@@ -79,10 +79,10 @@ fn what_the_installed_crmsh_shows_has_the_findings_of_the_xml() {
     let Some(files) = corpus::files(what).unwrap() else {
         return;
     };
-    let step = usual_or(files.len().div_ceil(CHOSEN), 1);
+    let step = usual_or(files.len().div_ceil(SAMPLE_SIZE), 1);
     let files: Vec<_> = files.iter().step_by(step).collect();
-    let crm = Shower::new(Tool::Crm, show, is_whole);
-    let compared = of_each(&files, |file| compare(&crm, file));
+    let crm = CachedPrinter::new(Tool::Crm, show, is_complete);
+    let compared = parallel_filter_map(&files, |file| compare(&crm, file));
     let same = compared.iter().filter(|(_, rules)| rules.is_empty());
     println!(
         "{} of {} configurations were shown; {} of these have the same findings as their XML",
@@ -111,18 +111,20 @@ fn show(cib: &Path) -> Invocation {
     crm.args(["configure", "show"])
 }
 
-/// crmsh 4.4.1 crashes over some bundles, and refuses schemas that are newer than the installed Pacemaker.
-fn is_whole(ran: &Ran) -> bool {
+/// Returns whether crmsh showed the whole configuration. Release 4.4.1 crashes on some bundles, and rejects schemas
+/// newer than the installed Pacemaker.
+fn is_complete(ran: &Ran) -> bool {
     !ran.stderr.contains("Traceback") && !ran.stdout.trim().is_empty()
 }
 
-/// The name of a configuration, and the rules that find something else in its text. None for one that crmsh cannot show.
-fn compare(crm: &Shower, file: &CorpusFile) -> Option<(String, BTreeSet<&'static str>)> {
+/// Returns a configuration's name and the rules whose findings differ in its crm output, or `None` if crmsh cannot show
+/// it.
+fn compare(crm: &CachedPrinter, file: &CorpusFile) -> Option<(String, BTreeSet<&'static str>)> {
     let name = file.path.file_stem()?.to_string_lossy().into_owned();
     let xml = String::from_utf8(file.bytes.clone()).ok()?;
     let text = crm.show(file)?;
     Some((
         name.clone(),
-        differing(&found(&name, &xml), &found(&name, &text)),
+        differing_rules(&count_findings(&name, &xml), &count_findings(&name, &text)),
     ))
 }

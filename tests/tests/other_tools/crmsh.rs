@@ -1,12 +1,12 @@
-//! What crmsh says of agents, cib-lint says too, and what cib-lint says besides is right.
+//! Checks that cib-lint reports everything that crmsh reports about agents, and that its further findings are correct.
 //!
-//! The primitives are made from what the installed agents say of themselves, right and wrong in one thing each. For
-//! every complaint of crmsh a finding is demanded, of a certain rule, at that primitive and naming the same parameter
-//! or operation. Every further finding has to be of what was done wrong, and of a kind that the tables in `reasons.rs`
-//! have with the reason why it is right. Written against crmsh 4.4.1 of Debian 12.
+//! The primitives are generated from the metadata of the installed agents, each with at most one mistake. Every crmsh
+//! complaint requires a finding of a specific rule, on the same primitive and naming the same parameter or operation.
+//! Every further finding must concern the injected mistake, and be of a kind that `reasons.rs` justifies. Written for
+//! crmsh 4.4.1 from Debian 12.
 //!
-//! Some agents are chosen each time, with some mistakes each. `CIB_FULL=1` makes every mistake with every agent: then
-//! every reason has to be needed.
+//! Each run uses a sample of agents and mistakes. `CIB_FULL=1` applies every mistake to every agent, and then also
+//! requires every reason to be used.
 
 #![expect(
     clippy::unwrap_used,
@@ -35,16 +35,16 @@ use cib_tests::tools::Tool;
 use complaints::Complaint;
 use verdict::Verdict;
 
-/// What Debian's crmsh 4.4.1 calls itself.
+/// The version that Debian's crmsh 4.4.1 prints.
 const CRMSH: &str = "crm 4.4.0";
-/// How many agents are chosen, about, and how many mistakes are made with each.
-const CHOSEN: (usize, usize) = (70, 6);
+/// The approximate number of sampled agents, and the number of mistakes for each.
+const SAMPLE_SIZE: (usize, usize) = (70, 6);
 const ALL: (usize, usize) = (usize::MAX, usize::MAX);
-/// Of each agent crmsh asks `crm_resource`, which runs it.
+/// The timeout for crmsh, which runs every agent through `crm_resource`.
 const LIMIT: Duration = Duration::from_secs(6000);
 
 #[test]
-fn every_rule_of_the_tables_exists() {
+fn every_rule_in_the_tables_exists() {
     for (kind, rules) in reasons::RULES {
         for rule in rules {
             assert!(find(rule).is_some(), "{kind:?}: {rule}");
@@ -53,7 +53,7 @@ fn every_rule_of_the_tables_exists() {
 }
 
 #[test]
-fn what_crmsh_says_of_agents_is_found_and_all_else_is_right() {
+fn agent_findings_agree_with_crmsh() {
     let what = "what crmsh says of agents";
     let tools = [
         Tool::Crm,
@@ -68,21 +68,21 @@ fn what_crmsh_says_of_agents_is_found_and_all_else_is_right() {
     if !version.stdout.contains(CRMSH) {
         return announce(what, CRMSH);
     }
-    let (count, of_each) = usual_or(CHOSEN, ALL);
+    let (count, per_agent) = usual_or(SAMPLE_SIZE, ALL);
     let agents = metadata::agents(count);
     assert!(agents.len() >= 60, "{} agents", agents.len());
     let documents = [
-        Cases::of(&agents, of_each),
+        Cases::with_mistakes(&agents, per_agent),
         Cases::with_short_default(&agents),
     ];
     assert!(documents[0].cases.len() >= 300);
     let mut verdict = Verdict::default();
     for cases in &documents {
-        verdict.of(cases, &asked(cases));
+        verdict.add_document(cases, &crmsh_complaints(cases));
     }
-    verdict.holds();
+    verdict.assert_all_explained();
     if is_full() {
-        verdict.needs_every_reason();
+        verdict.assert_all_reasons_used();
     } else {
         announce(
             "what crmsh says of most agents",
@@ -91,8 +91,8 @@ fn what_crmsh_says_of_agents_is_found_and_all_else_is_right() {
     }
 }
 
-/// What crmsh says of the document.
-fn asked(cases: &Cases) -> BTreeSet<Complaint> {
+/// Runs `crm configure verify` on the document, and returns its complaints.
+fn crmsh_complaints(cases: &Cases) -> BTreeSet<Complaint> {
     let dir = tempfile::tempdir().unwrap();
     let file = dir.path().join("cib.xml");
     fs::write(&file, &cases.text).unwrap();

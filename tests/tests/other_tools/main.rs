@@ -1,4 +1,4 @@
-//! What crmsh, pcs and other tools say of a configuration, against what is found here.
+//! Compares cib-lint with crmsh, pcs and other tools.
 
 mod commands;
 mod coverage;

@@ -1,7 +1,7 @@
-//! What the other tools say to the mistakes that the rules about fencing and quorum find: `docs/other-tools.md`.
+//! Runs other tools on the bad examples of the fencing and quorum rules, and generates `docs/other-tools.md`.
 //!
-//! `UPDATE=1` writes the page. `crm_verify` is asked about every example each time; `crmsh` and `pcs` take a second for
-//! each and are asked about some, about what is new, and about all with `CIB_FULL=1`.
+//! `UPDATE=1` rewrites the page. `crm_verify` checks every example in each run. `crmsh` and `pcs` take a second each,
+//! so they check a sample and any new examples, or all with `CIB_FULL=1`.
 
 #![expect(
     clippy::unwrap_used,
@@ -22,14 +22,14 @@ use cib_tests::sample_size::is_full;
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
 
-/// The releases that the page is about: those of Debian 12, whose crmsh 4.4.1 calls itself so.
+/// The tool releases that the page describes: those of Debian 12, whose crmsh 4.4.1 reports itself as 4.4.0.
 const RELEASES: [(&str, &str); 3] = [("crm_verify", "2.1.5"), ("crm", "4.4.0"), ("pcs", "0.11.5")];
 
-/// One in so many examples is shown to the slow tools each time.
+/// Each run passes one in this many examples to the slow tools.
 const SAMPLE: usize = 40;
 
-/// The rules for whose mistakes `crm_verify` fails, too, and why they are there all the same.
-const KNOWN: [(&str, &str); 7] = [
+/// The rules whose mistakes `crm_verify` also rejects, and why they are still useful.
+const ALSO_REJECTED_BY_CRM_VERIFY: [(&str, &str); 7] = [
     (
         "libvirt-off-unverified",
         "`crm_verify` warns that `poweroff` is an old name, but not of the problem with the agent",
@@ -60,7 +60,7 @@ const KNOWN: [(&str, &str); 7] = [
     ),
 ];
 
-/// A bad example and what is said to it, tool by tool in the order of [`RELEASES`].
+/// A bad example and each tool's result, in the order of [`RELEASES`].
 struct Row {
     rule: &'static Rule,
     example: &'static Example,
@@ -68,7 +68,7 @@ struct Row {
 }
 
 #[test]
-fn the_page_says_what_other_tools_say() {
+fn other_tools_page_is_up_to_date() {
     let what = "what other tools say to our examples";
     let tools = [
         Tool::CrmVerify,
@@ -88,8 +88,8 @@ fn the_page_says_what_other_tools_say() {
     }
     let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/other-tools.md");
     let committed = fs::read_to_string(&page).unwrap_or_default();
-    let (rows, asked) = rows(&cells_of(&committed));
-    let text = page_of(&rows);
+    let (rows, asked) = rows(&parse_result_cells(&committed));
+    let text = render_page(&rows);
     if env::var_os("UPDATE").is_some() {
         fs::write(&page, &text).unwrap();
     } else {
@@ -114,7 +114,10 @@ fn the_page_says_what_other_tools_say() {
         .filter(|row| row.cells[0].starts_with("rejects"))
         .map(|row| row.rule.id)
         .collect();
-    let known: BTreeSet<_> = KNOWN.iter().map(|(rule, _)| *rule).collect();
+    let known: BTreeSet<_> = ALSO_REJECTED_BY_CRM_VERIFY
+        .iter()
+        .map(|(rule, _)| *rule)
+        .collect();
     assert_eq!(rejected, known, "crm_verify rejects what these rules find");
 }
 
@@ -127,7 +130,7 @@ fn examples() -> Vec<(&'static Rule, &'static Example)> {
         .collect()
 }
 
-/// All rows, and how many were shown to the slow tools; what those say to the others is taken from the page.
+/// Returns all rows, and how many were passed to the slow tools. The other results are copied from the existing page.
 fn rows(committed: &BTreeMap<String, [String; 3]>) -> (Vec<Row>, usize) {
     let all = is_full();
     let examples = examples();
@@ -139,9 +142,9 @@ fn rows(committed: &BTreeMap<String, [String; 3]>) -> (Vec<Row>, usize) {
             let Some((rule, example)) = examples.get(at) else {
                 return rows;
             };
-            let shown = Shown::new(rule, example);
+            let shown = ExampleFile::new(rule, example);
             let first = shown.verdict(0);
-            let known = committed.get(&key(rule, example));
+            let known = committed.get(&row_key(rule, example));
             let known = known.filter(|cells| !all && at % SAMPLE != 0 && cells[0] == first);
             let cells = known.cloned().unwrap_or_else(|| {
                 asked.fetch_add(1, Ordering::Relaxed);
@@ -170,22 +173,26 @@ fn rows(committed: &BTreeMap<String, [String; 3]>) -> (Vec<Row>, usize) {
     (rows, asked.into_inner())
 }
 
-/// An example as a file that every tool takes.
-struct Shown {
+/// An example, written to a file that every tool accepts.
+struct ExampleFile {
     dir: tempfile::TempDir,
-    /// The mistake's own words, and the names of what it is in.
+    /// The marked text of the mistake, and the names of the elements around it.
     names: BTreeSet<String>,
 }
 
-impl Shown {
+impl ExampleFile {
     fn new(rule: &Rule, example: &Example) -> Self {
         let (text, mark) = unmark(example.xml);
         let (document, _) = whole_document(&text);
         let dir = tempfile::tempdir().unwrap();
-        fs::write(dir.path().join("cib.xml"), without_noise(rule, &document)).unwrap();
+        fs::write(
+            dir.path().join("cib.xml"),
+            complete_example(rule, &document),
+        )
+        .unwrap();
         Self {
             dir,
-            names: names(&text, mark.unwrap()),
+            names: identifying_strings(&text, mark.unwrap()),
         }
     }
 
@@ -209,9 +216,9 @@ impl Shown {
     }
 }
 
-/// Adds what the example leaves out and the tools would complain about: a partition with quorum, the nodes that the
-/// topology names, and a fence device where the mistake is not that there is none.
-fn without_noise(rule: &Rule, document: &str) -> String {
+/// Adds the parts whose absence the tools would complain about: quorum, the nodes that the topology names, and a fence
+/// device, unless its absence is the mistake.
+fn complete_example(rule: &Rule, document: &str) -> String {
     const DEVICE: &str = concat!(
         r#"<resources><primitive id="other-tools" class="stonith" type="external/libvirt">"#,
         r#"<instance_attributes id="other-tools-p"><nvpair id="other-tools-h" name="hostlist" value="other"/>"#,
@@ -241,8 +248,8 @@ fn without_noise(rule: &Rule, document: &str) -> String {
     document
 }
 
-/// What a message has to contain to be about the mistake.
-fn names(text: &str, mark: Span) -> BTreeSet<String> {
+/// Returns the strings of which a message must contain one to count as being about the mistake.
+fn identifying_strings(text: &str, mark: Span) -> BTreeSet<String> {
     let document = roxmltree::Document::parse(text).unwrap();
     let inside = document
         .descendants()
@@ -253,14 +260,14 @@ fn names(text: &str, mark: Span) -> BTreeSet<String> {
         .map(str::to_owned)
         .collect();
     names.insert(text[mark.range()].to_owned());
-    // A word that is in everything says nothing.
+    // Very short strings would match almost any message.
     names.retain(|name| name.len() > 2);
     names
 }
 
 fn verdict(ran: &Ran, names: &BTreeSet<String>) -> String {
-    let said = without_colours(&format!("{}{}", ran.stdout, ran.stderr));
-    let messages: Vec<_> = said.lines().filter(|line| is_message(line)).collect();
+    let output = without_colours(&format!("{}{}", ran.stdout, ran.stderr));
+    let messages: Vec<_> = output.lines().filter(|line| is_message(line)).collect();
     let about = messages
         .iter()
         .filter(|line| names.iter().any(|name| line.contains(name)));
@@ -276,7 +283,7 @@ fn verdict(ran: &Ran, names: &BTreeSet<String>) -> String {
     verdict
 }
 
-/// Whether a line is more than the frame that a tool puts around its messages.
+/// Returns whether a line is a real message, not a tool's header or footer.
 fn is_message(line: &str) -> bool {
     const FRAMES: [&str; 5] = [
         "crm_verify: ",
@@ -296,7 +303,7 @@ fn without_colours(text: &str) -> String {
     })
 }
 
-fn key(rule: &Rule, example: &Example) -> String {
+fn row_key(rule: &Rule, example: &Example) -> String {
     format!("| {} | {} |", rule.id, title(example))
 }
 
@@ -308,8 +315,8 @@ fn title(example: &Example) -> String {
     }
 }
 
-/// The last three cells of each row, by what stands before them.
-fn cells_of(page: &str) -> BTreeMap<String, [String; 3]> {
+/// Parses the page into the last three cells of each row, keyed by the cells before them.
+fn parse_result_cells(page: &str) -> BTreeMap<String, [String; 3]> {
     let cells = |line: &str| -> Option<(String, [String; 3])> {
         let mut parts = line.strip_suffix(" |")?.rsplitn(4, " | ");
         let [pcs, crmsh, verify, key] = [(); 4].map(|()| parts.next().map(str::to_owned));
@@ -318,7 +325,7 @@ fn cells_of(page: &str) -> BTreeMap<String, [String; 3]> {
     page.lines().filter_map(cells).collect()
 }
 
-fn page_of(rows: &[Row]) -> String {
+fn render_page(rows: &[Row]) -> String {
     let mut page = "# Fencing and quorum mistakes in other tools\n\n".to_owned();
     let [verify, crmsh, pcs] = RELEASES.map(|(_, release)| release);
     let passed_over = |at: usize| {
@@ -349,13 +356,13 @@ fn page_of(rows: &[Row]) -> String {
         writeln!(
             page,
             "{} {} |",
-            key(row.rule, row.example),
+            row_key(row.rule, row.example),
             row.cells.join(" | ")
         )
         .unwrap();
     }
     page.push_str("\n## Mistakes that crm_verify rejects, too\n\n");
-    for (rule, reason) in KNOWN {
+    for (rule, reason) in ALSO_REJECTED_BY_CRM_VERIFY {
         writeln!(page, "- `{rule}`: {reason}.").unwrap();
     }
     page

@@ -1,11 +1,11 @@
-//! What is found in a text of crm or pcs is found in it, too, after it went through tickets, mail and terminals.
+//! Checks that crm and pcs output gives the same findings after being pasted through tickets, mail and terminals.
 
 use std::fs;
 use std::path::Path;
 
-use super::shown::found;
+use super::shown::count_findings;
 
-/// Texts that have everything, of old and new releases.
+/// Comprehensive fixtures from old and new releases.
 const TEXTS: [&str; 6] = [
     "crm-2.1.9-cib-2013.txt",
     "crm-4.4.1-cib.txt",
@@ -15,20 +15,20 @@ const TEXTS: [&str; 6] = [
     "pcs-0.12.3.cmd",
 ];
 
-/// Puts something before each line.
-fn each(before: &str, text: &str) -> String {
+/// Adds a prefix to each line.
+fn prefix_lines(before: &str, text: &str) -> String {
     let lines = text.lines().map(|line| format!("{before}{line}\n"));
     lines.collect()
 }
 
-/// What is copied out of a window that fills its lines with blanks.
-fn of_window(text: &str) -> String {
+/// Simulates copying from a window that pads its lines with spaces.
+fn padded_by_window(text: &str) -> String {
     let lines = text.lines().map(|line| format!("{line:100}\n"));
     lines.collect()
 }
 
-/// What is copied out of a terminal that breaks lines.
-fn of_terminal(text: &str) -> String {
+/// Simulates copying from a terminal that wraps lines.
+fn wrapped_by_terminal(text: &str) -> String {
     const WIDTH: usize = 80;
     let mut copy = String::new();
     for line in text.lines() {
@@ -41,8 +41,8 @@ fn of_terminal(text: &str) -> String {
     copy
 }
 
-/// What `script` writes.
-fn of_script(text: &str) -> String {
+/// Simulates a session recorded with `script`.
+fn recorded_by_script(text: &str) -> String {
     let title = "\u{1b}]0;root@node1:~\u{7}\u{1b}[?2004h[root@node1 ~]# ";
     let text = text.replace('\n', "\r\n");
     format!(
@@ -50,7 +50,7 @@ fn of_script(text: &str) -> String {
     )
 }
 
-/// The colours of crm.
+/// Adds color codes as crm does.
 fn coloured(text: &str) -> String {
     let lines = text.lines().map(|line| match line.split_once(' ') {
         Some((word, rest)) => format!("\u{1b}[32m{word}\u{1b}(B\u{1b}[m {rest}\n"),
@@ -59,14 +59,16 @@ fn coloured(text: &str) -> String {
     lines.collect()
 }
 
-/// How texts arrive, with a name for each way.
-fn ways(text: &str) -> Vec<(&'static str, String)> {
+/// Returns the text as pasted in various ways, each with a name.
+fn pasted_variants(text: &str) -> Vec<(&'static str, String)> {
     let ends = text.trim_end();
     vec![
-        ("a window", of_window(text)),
+        ("a window", padded_by_window(text)),
         (
             "cat -v",
-            of_script(text).replace('\u{1b}', "^[").replace('\r', "^M"),
+            recorded_by_script(text)
+                .replace('\u{1b}', "^[")
+                .replace('\r', "^M"),
         ),
         (
             "a ticket",
@@ -81,41 +83,44 @@ fn ways(text: &str) -> Vec<(&'static str, String)> {
         ("a forum", format!("[code]{ends}[/code]\n")),
         (
             "a reply",
-            format!("Jo wrote:\n{}\nMy question:\n", each("> ", text)),
+            format!("Jo wrote:\n{}\nMy question:\n", prefix_lines("> ", text)),
         ),
-        ("a reply to a reply", each("> > ", text)),
+        ("a reply to a reply", prefix_lines("> > ", text)),
         (
             "a quotation in a list",
-            format!("- This is it:\n\n{}", each("  > ", text)),
+            format!("- This is it:\n\n{}", prefix_lines("  > ", text)),
         ),
         (
             "a list",
-            format!("1. This is it:\n\n   ```\n{}   ```\n", each("   ", text)),
+            format!(
+                "1. This is it:\n\n   ```\n{}   ```\n",
+                prefix_lines("   ", text)
+            ),
         ),
         (
             "a field",
-            format!("description: |\n  My cluster\n{}", each("  ", text)),
+            format!("description: |\n  My cluster\n{}", prefix_lines("  ", text)),
         ),
-        ("a terminal", of_terminal(text)),
-        ("script", of_script(text)),
+        ("a terminal", wrapped_by_terminal(text)),
+        ("script", recorded_by_script(text)),
         ("colours", coloured(text)),
         ("empty lines", text.replace('\n', "\n\n")),
     ]
 }
 
 #[test]
-fn a_copied_text_has_the_findings_of_the_text() {
+fn pasted_text_has_the_same_findings() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/shown");
     for name in TEXTS {
         let text = fs::read_to_string(folder.join(name)).unwrap();
-        let expected = found(name, &text);
+        let expected = count_findings(name, &text);
         assert!(expected.len() > 8, "{name}: {expected:?}");
-        for (way, copy) in ways(&text) {
-            // Any line of a script may be a command: nothing tells the rest of one.
+        for (way, copy) in pasted_variants(&text) {
+            // In a script, a wrapped line cannot be told from a new command.
             if way == "a terminal" && name.ends_with("cmd") {
                 continue;
             }
-            let mut found = found(name, &copy);
+            let mut found = count_findings(name, &copy);
             found.retain(|(rule, _), _| *rule != "text-damaged");
             assert_eq!(found, expected, "{name} from {way}");
         }

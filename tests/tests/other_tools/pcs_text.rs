@@ -1,7 +1,8 @@
-//! What is found in a configuration as pcs prints it is found in its XML, too.
+//! Checks that every finding in the pcs output of a configuration is also found in its XML.
 //!
-//! `pcs config` loses much of a configuration, so that less may be found in it, but never more. Some real configurations are
-//! shown by the installed pcs each time, and all of them with `CIB_FULL=1`; texts of many releases are compared in every run.
+//! `pcs config` omits much of a configuration, so its output may have fewer findings, but never more. Each run shows a
+//! sample of real configurations with the installed pcs, or all of them with `CIB_FULL=1`, and compares saved output
+//! from many releases.
 
 #![expect(
     clippy::print_stdout,
@@ -18,12 +19,12 @@ use cib_tests::sample_size::{is_full, usual_or};
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
 
-use super::shown::{Found, Shower, found, of_each};
+use super::shown::{CachedPrinter, FindingCounts, count_findings, parallel_filter_map};
 
-/// How many configurations are shown each time, about: each takes pcs a second.
-const CHOSEN: usize = 40;
+/// The approximate sample size. pcs takes a second for each configuration.
+const SAMPLE_SIZE: usize = 40;
 
-/// Rules that find something in the text alone, and why that is right.
+/// Rules that may report a finding only in the pcs output, and why that is correct.
 const REASONS: [(&str, &str); 2] = [
     (
         "invalid-value",
@@ -35,7 +36,7 @@ const REASONS: [(&str, &str); 2] = [
     ),
 ];
 
-/// Rules that find less in a text of pcs 0.11.5, and what it does not show.
+/// Rules that find less in the output of pcs 0.11.5, and the information that it omits.
 const LOST: [(&str, &str); 14] = [
     ("feature-set-too-new", OF_CIB),
     ("remote-tls-port-anonymous", OF_CIB),
@@ -60,8 +61,8 @@ const OF_CIB: &str = "the attributes of `cib`";
 const OF_NODES: &str = "the attributes and the utilization of nodes";
 const OTHER_SETS: &str = "all but the first set of parameters or meta-attributes";
 
-/// How often each rule finds something in one that it does not find in the other.
-fn beyond(one: &Found, other: &Found) -> BTreeMap<&'static str, usize> {
+/// Counts, for each rule, the findings in `one` that are not in `other`.
+fn extra_findings(one: &FindingCounts, other: &FindingCounts) -> BTreeMap<&'static str, usize> {
     let mut more = BTreeMap::new();
     for (key, count) in one {
         let known = other.get(key).copied().unwrap_or_default();
@@ -72,8 +73,8 @@ fn beyond(one: &Found, other: &Found) -> BTreeMap<&'static str, usize> {
     more
 }
 
-fn by_rule(found: &Found) -> Found {
-    let mut counts = Found::new();
+fn by_rule(found: &FindingCounts) -> FindingCounts {
+    let mut counts = FindingCounts::new();
     for ((rule, _), count) in found {
         *counts.entry((*rule, String::new())).or_default() += count;
     }
@@ -85,23 +86,23 @@ fn has_reason(rule: &str) -> bool {
 }
 
 #[test]
-fn texts_of_many_releases_have_no_finding_that_their_xml_lacks() {
+fn output_of_many_releases_adds_no_findings() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/shown");
     let read = |name: &str| fs::read_to_string(folder.join(name)).unwrap();
-    let expected = found("cib", &read("cib.xml"));
+    let expected = count_findings("cib", &read("cib.xml"));
     let texts = fs::read_dir(&folder).unwrap();
     let texts = texts.map(|file| file.unwrap().file_name().into_string().unwrap());
     let texts: Vec<_> = texts.filter(|name| name.starts_with("pcs-")).collect();
     assert!(texts.len() >= 12, "{texts:?}");
     for name in texts {
-        let found = found(&name, &read(&name));
-        // Some releases of pcs 0.9 show no ids of constraints.
+        let found = count_findings(&name, &read(&name));
+        // Some pcs 0.9 releases do not show constraint ids.
         let (found, expected) = if name.contains("0.9.162") {
             (by_rule(&found), by_rule(&expected))
         } else {
             (found, expected.clone())
         };
-        let mut more = beyond(&found, &expected);
+        let mut more = extra_findings(&found, &expected);
         more.retain(|rule, _| !has_reason(rule));
         // cib-lint does not apply `pcs node attribute`, and reports that.
         let ignored = read(&name).matches("pcs -- node attribute").count();
@@ -111,7 +112,7 @@ fn texts_of_many_releases_have_no_finding_that_their_xml_lacks() {
             "{name}"
         );
         assert!(more.is_empty(), "{name}: {more:?}");
-        let less = beyond(&expected, &found);
+        let less = extra_findings(&expected, &found);
         let kept = found.values().sum::<usize>();
         let is_part = name.contains("json") || name.contains("cmd");
         let enough = if is_part { 2 } else { 12 };
@@ -120,7 +121,7 @@ fn texts_of_many_releases_have_no_finding_that_their_xml_lacks() {
 }
 
 #[test]
-fn what_the_installed_pcs_shows_has_no_finding_that_its_xml_lacks() {
+fn installed_pcs_output_adds_no_findings() {
     let what = "findings in texts of pcs";
     if !require(what, &[Tool::Pcs]) {
         return;
@@ -128,10 +129,10 @@ fn what_the_installed_pcs_shows_has_no_finding_that_its_xml_lacks() {
     let Some(files) = corpus::files(what).unwrap() else {
         return;
     };
-    let step = usual_or(files.len().div_ceil(CHOSEN), 1);
+    let step = usual_or(files.len().div_ceil(SAMPLE_SIZE), 1);
     let files: Vec<_> = files.iter().step_by(step).collect();
-    let pcs = Shower::new(Tool::Pcs, show, is_whole);
-    let compared = of_each(&files, |file| compare(&pcs, file));
+    let pcs = CachedPrinter::new(Tool::Pcs, show, is_complete);
+    let compared = parallel_filter_map(&files, |file| compare(&pcs, file));
     let all: usize = compared.iter().map(|it| it.in_xml).sum();
     let less: usize = compared.iter().flat_map(|it| it.less.values()).sum();
     println!(
@@ -162,7 +163,7 @@ fn what_the_installed_pcs_shows_has_no_finding_that_its_xml_lacks() {
     }
 }
 
-struct Compared {
+struct Comparison {
     name: String,
     in_xml: usize,
     more: BTreeMap<&'static str, usize>,
@@ -173,21 +174,22 @@ fn show(cib: &Path) -> Invocation {
     Invocation::new("pcs").arg("-f").arg(cib).arg("config")
 }
 
-/// pcs 0.11.5 crashes over templates, and refuses schemas that are newer than the installed Pacemaker.
-fn is_whole(ran: &Ran) -> bool {
+/// Returns whether pcs showed the whole configuration. Release 0.11.5 crashes on templates, and rejects schemas newer
+/// than the installed Pacemaker.
+fn is_complete(ran: &Ran) -> bool {
     ran.code == 0 && ran.stdout.contains("\nCluster Properties:")
 }
 
-/// None for a configuration that pcs cannot show.
-fn compare(pcs: &Shower, file: &CorpusFile) -> Option<Compared> {
+/// Compares the findings in a configuration and its pcs output. Returns `None` if pcs cannot show it.
+fn compare(pcs: &CachedPrinter, file: &CorpusFile) -> Option<Comparison> {
     let name = file.path.file_stem()?.to_string_lossy().into_owned();
     let text = pcs.show(file)?;
-    let in_xml = found(&name, &String::from_utf8(file.bytes.clone()).ok()?);
-    let in_text = found(&name, &text);
-    Some(Compared {
+    let in_xml = count_findings(&name, &String::from_utf8(file.bytes.clone()).ok()?);
+    let in_text = count_findings(&name, &text);
+    Some(Comparison {
         in_xml: in_xml.values().sum(),
-        more: beyond(&in_text, &in_xml),
-        less: beyond(&in_xml, &in_text),
+        more: extra_findings(&in_text, &in_xml),
+        less: extra_findings(&in_xml, &in_text),
         name,
     })
 }

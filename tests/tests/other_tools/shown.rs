@@ -1,4 +1,4 @@
-//! What tests of texts that other tools print have in common.
+//! Shared helpers for tests of crm and pcs output.
 
 #![expect(
     clippy::unwrap_used,
@@ -19,14 +19,14 @@ use cib_tests::run::{Invocation, Ran};
 use cib_tests::tools::Tool;
 use tempfile::NamedTempFile;
 
-/// The release that a text and its XML are judged for, since a text does not say which schema it is of.
+/// The release to lint both a text and its XML for, because the text does not specify a schema.
 const RELEASE: Version = Version::new(2, 1, 5);
 
-/// How often a rule finds something about an object.
-pub(super) type Found = BTreeMap<(&'static str, String), usize>;
+/// The number of findings for each rule and object.
+pub(super) type FindingCounts = BTreeMap<(&'static str, String), usize>;
 
-/// What is found in a text, by rule and object.
-pub(super) fn found(name: &str, text: &str) -> Found {
+/// Lints a text, and counts its findings by rule and object.
+pub(super) fn count_findings(name: &str, text: &str) -> FindingCounts {
     /// Elements whose ids other tools do not print.
     const NAMELESS: [&str; 7] = [
         "op",
@@ -37,8 +37,8 @@ pub(super) fn found(name: &str, text: &str) -> Found {
         "resource_set",
         "acl_permission",
     ];
-    /// Rules whose one finding names the first of several objects, which crmsh and pcs sort.
-    const OF_FIRST: [&str; 5] = [
+    /// Rules whose single finding names the first of several objects, whose order crmsh and pcs change by sorting.
+    const NAMES_FIRST_OBJECT: [&str; 5] = [
         "failure-timeout-too-short",
         "fenced-by-own-board-only",
         "resource-agent-for-testing",
@@ -49,10 +49,10 @@ pub(super) fn found(name: &str, text: &str) -> Found {
     config.pacemaker = Some(RELEASE);
     let source = SourceFile::new(name, without_status(text));
     let report = Linter::new(config).lint(&source);
-    let mut found = Found::new();
+    let mut found = FindingCounts::new();
     for finding in report.findings() {
         let subject = &finding.subject;
-        let object = if OF_FIRST.contains(&finding.rule.id) {
+        let object = if NAMES_FIRST_OBJECT.contains(&finding.rule.id) {
             String::new()
         } else if NAMELESS.contains(&subject.kind) {
             subject.kind.to_owned()
@@ -64,7 +64,7 @@ pub(super) fn found(name: &str, text: &str) -> Found {
     found
 }
 
-/// A CIB without its status section, which no text of another tool has: some rules only speak when they know the state.
+/// Removes the status section, which crm and pcs output lacks and which some rules need.
 fn without_status(text: &str) -> String {
     let end_tag = "</status>";
     let section = text.find("<status").zip(text.rfind(end_tag));
@@ -74,43 +74,43 @@ fn without_status(text: &str) -> String {
     [&text[..start], &text[end + end_tag.len()..]].concat()
 }
 
-/// An installed tool that shows configurations.
+/// Runs an installed tool that prints configurations, and caches its output.
 ///
-/// It takes a second for each, so its texts are kept in cargo's folder for tests, by the releases of the tool and of
-/// Pacemaker and by what is in the configuration.
-pub(super) struct Shower {
+/// Each call takes a second, so the output is cached in cargo's temporary folder for tests, keyed by the configuration
+/// and the releases of the tool and Pacemaker.
+pub(super) struct CachedPrinter {
     show: fn(&Path) -> Invocation,
-    is_whole: fn(&Ran) -> bool,
+    is_complete: fn(&Ran) -> bool,
     releases: [String; 2],
     texts: PathBuf,
 }
 
-impl Shower {
-    /// `show` makes the command that prints a file, and `is_whole` says whether it did.
+impl CachedPrinter {
+    /// Creates a printer. `show` builds the command that prints a file, and `is_complete` checks its result.
     pub(super) fn new(
         tool: Tool,
         show: fn(&Path) -> Invocation,
-        is_whole: fn(&Ran) -> bool,
+        is_complete: fn(&Ran) -> bool,
     ) -> Self {
         let texts = Path::new(env!("CARGO_TARGET_TMPDIR")).join(tool.program());
         fs::create_dir_all(&texts).unwrap();
         let release = |tool: Tool| Invocation::new(tool.program()).arg("--version").run();
         Self {
             show,
-            is_whole,
+            is_complete,
             releases: [tool, Tool::Cibadmin].map(|tool| release(tool).unwrap().stdout),
             texts,
         }
     }
 
-    /// What the tool prints of a configuration. None for one that it cannot show.
+    /// Returns the tool's output for a configuration, or `None` if it cannot show it.
     pub(super) fn show(&self, file: &CorpusFile) -> Option<String> {
         let mut hasher = DefaultHasher::new();
         (&self.releases, &file.bytes).hash(&mut hasher);
         let kept = self.texts.join(format!("{:016x}.txt", hasher.finish()));
         let text = fs::read_to_string(&kept).unwrap_or_else(|_| {
             let text = self.run(&file.bytes);
-            // Under its name only when it is complete: a test may be stopped at any time.
+            // Write the cache file atomically, because a test may be stopped at any time.
             let mut part = NamedTempFile::new_in(&self.texts).unwrap();
             part.write_all(text.as_bytes()).unwrap();
             part.persist(kept).unwrap();
@@ -124,7 +124,7 @@ impl Shower {
         let copy = folder.path().join("cib.xml");
         fs::write(&copy, cib).unwrap();
         let ran = (self.show)(&copy).env("HOME", folder.path()).run().unwrap();
-        if (self.is_whole)(&ran) {
+        if (self.is_complete)(&ran) {
             ran.stdout
         } else {
             String::new()
@@ -132,8 +132,8 @@ impl Shower {
     }
 }
 
-/// Does something with each configuration, on all processors.
-pub(super) fn of_each<T: Send>(
+/// Applies `work` to each configuration in parallel, and collects the results.
+pub(super) fn parallel_filter_map<T: Send>(
     files: &[&CorpusFile],
     work: impl Fn(&CorpusFile) -> Option<T> + Sync,
 ) -> Vec<T> {

@@ -1,4 +1,4 @@
-//! What the view says of mandatory colocations is what the real scheduler makes of them, on clusters of chance.
+//! Compares the model's view of mandatory colocations with the real scheduler on random clusters.
 
 #![expect(
     clippy::unwrap_used,
@@ -12,15 +12,15 @@ use cib_model::{Cluster, SourceFile, Version, parse};
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
-/// The release that the tools of Debian 12 are of.
-const TOOLS: Version = Version::new(2, 1, 5);
+/// The Pacemaker release in Debian 12.
+const INSTALLED_VERSION: Version = Version::new(2, 1, 5);
 const DOCUMENTS: u64 = 150;
 const NAMES: [&str; 6] = ["a", "b", "c", "d", "m", "n"];
 
-/// Numbers that look like chance (splitmix64), the same for each seed.
-struct Chance(u64);
+/// A seeded `SplitMix64` random number generator.
+struct SplitMix64(u64);
 
-impl Chance {
+impl SplitMix64 {
     fn below(&mut self, limit: usize) -> usize {
         self.0 = self.0.wrapping_add(0x9E37_79B9_7F4A_7C15);
         let mut x = self.0;
@@ -34,32 +34,29 @@ impl Chance {
     }
 }
 
-/// A cluster of two or three nodes, four primitives and a group of two, with bans and mandatory colocations.
-fn document(chance: &mut Chance) -> String {
-    let nodes = 2 + chance.below(2);
+/// Generates a cluster with two or three nodes, four primitives and a group of two, plus random bans and mandatory
+/// colocations.
+fn random_cib(rng: &mut SplitMix64) -> String {
+    let nodes = 2 + rng.below(2);
     let mut constraints = String::new();
-    for number in 0..=chance.below(4) {
-        let (name, node) = (chance.pick(&NAMES), 1 + chance.below(nodes));
+    for number in 0..=rng.below(4) {
+        let (name, node) = (rng.pick(&NAMES), 1 + rng.below(nodes));
         write!(
             constraints,
             r#"<rsc_location id="l{number}" rsc="{name}" node="node{node}" score="-INFINITY"/>"#
         )
         .unwrap();
     }
-    for number in 0..=chance.below(4) {
+    for number in 0..=rng.below(4) {
         let ends = ["a", "b", "c", "d", "m", "n", "g"];
-        let (one, other) = (chance.pick(&ends), chance.pick(&ends));
+        let (one, other) = (rng.pick(&ends), rng.pick(&ends));
         if one != other {
             write!(constraints, r#"<rsc_colocation id="c{number}" rsc="{one}" with-rsc="{other}" score="INFINITY"/>"#).unwrap();
         }
     }
-    if chance.below(2) == 0 {
-        let (one, two, three) = (
-            chance.pick(&NAMES),
-            chance.pick(&NAMES),
-            chance.pick(&NAMES),
-        );
-        let sequential = chance.pick(&["true", "false"]);
+    if rng.below(2) == 0 {
+        let (one, two, three) = (rng.pick(&NAMES), rng.pick(&NAMES), rng.pick(&NAMES));
+        let sequential = rng.pick(&["true", "false"]);
         if one != two && two != three && one != three {
             write!(
                 constraints,
@@ -68,10 +65,10 @@ fn document(chance: &mut Chance) -> String {
             .unwrap();
         }
     }
-    whole(nodes, &constraints)
+    complete_cib(nodes, &constraints)
 }
 
-fn whole(nodes: usize, constraints: &str) -> String {
+fn complete_cib(nodes: usize, constraints: &str) -> String {
     let primitive = |name: &str| {
         format!(r#"<primitive id="{name}" class="ocf" provider="heartbeat" type="Dummy"/>"#)
     };
@@ -90,11 +87,11 @@ fn whole(nodes: usize, constraints: &str) -> String {
     )
 }
 
-/// Whether the view says that something cannot run.
-fn says_stopped(text: &str) -> bool {
+/// Returns whether the model predicts that a resource cannot run.
+fn predicts_stopped(text: &str) -> bool {
     let source = SourceFile::new("cib.xml", text);
     let parsed = parse(&source).unwrap();
-    let cluster = Cluster::new(&parsed, Some(TOOLS));
+    let cluster = Cluster::new(&parsed, Some(INSTALLED_VERSION));
     let conflicts = cluster.colocation_conflicts();
     let cannot = |conflict: &ColocationConflict<'_, '_>| {
         !matches!(conflict, ColocationConflict::Opposite(_))
@@ -103,24 +100,24 @@ fn says_stopped(text: &str) -> bool {
 }
 
 #[test]
-fn what_is_said_to_stay_stopped_does_and_little_else() {
+fn predicted_stopped_resources_match_scheduler() {
     if !require("mandatory colocations of chance", &[Tool::CrmSimulate]) {
         return;
     }
-    let mut chance = Chance(1);
+    let mut rng = SplitMix64(1);
     let (mut found, mut missed, mut fine) = (0, 0, 0);
     for number in 0..DOCUMENTS {
-        let text = document(&mut chance);
+        let text = random_cib(&mut rng);
         let ran = tools::crm_simulate(text.as_str(), &[]).unwrap();
         let (_, after) = ran.stdout.split_once("Revised Cluster Status").unwrap();
-        match (after.contains("Stopped"), says_stopped(&text)) {
+        match (after.contains("Stopped"), predicts_stopped(&text)) {
             (true, true) => found += 1,
             (false, false) => fine += 1,
             (true, false) => missed += 1,
             (false, true) => panic!("{number}: {text}\n{after}"),
         }
     }
-    // The scheduler does not find every placement that there is; both verdicts happen often enough to tell.
+    // The scheduler does not find every possible placement. Both outcomes must occur often enough to be meaningful.
     assert!(
         found > 20 && fine > 20 && missed < found,
         "found {found}, missed {missed}, fine {fine}"

@@ -1,4 +1,4 @@
-//! Dates as the model reads them, against what Pacemaker makes of them.
+//! Compares the model's date parsing and evaluation with Pacemaker's.
 
 #![expect(
     clippy::unwrap_used,
@@ -14,7 +14,7 @@ use cib_tests::run::Invocation;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
-/// Forms of days, right and wrong. Those that mean the current day are left out: the two clocks would differ.
+/// Valid and invalid date formats. Those that mean the current day are omitted, because the two clocks could differ.
 const DAYS: &[&str] = &[
     "2026-07-15",
     "20260715",
@@ -63,7 +63,7 @@ const DAYS: &[&str] = &[
     "2026-07-15W",
 ];
 
-/// What may follow a day.
+/// Times to append to a date.
 const TIMES: &[&str] = &[
     "",
     "T12:34:56",
@@ -90,13 +90,14 @@ const TIMES: &[&str] = &[
     " 12 34",
 ];
 
-/// What may follow a time.
+/// Time zones to append to a time.
 const ZONES: &[&str] = &[
     "", "Z", " Z", "+02:00", " +02:00", "-05:30", "+2", "+0200", " UTC", " CEST", "z", " 02:00",
 ];
 
-/// All of them. A sign behind digits without colons is left out: 2.1.5 reads what follows it for more digits.
-fn texts() -> Vec<String> {
+/// Returns all combinations. A sign after a time without colons is omitted, because 2.1.5 reads the offset as more
+/// digits.
+fn date_strings() -> Vec<String> {
     let days = DAYS.iter().map(|day| (*day).to_owned());
     let times = TIMES.iter().flat_map(|time| {
         let zones = ZONES.iter();
@@ -107,12 +108,12 @@ fn texts() -> Vec<String> {
 }
 
 #[test]
-fn every_date_is_read_as_pacemaker_reads_it() {
+fn date_parsing_matches_pacemaker() {
     if !require("dates as text", &[Tool::Iso8601]) {
         return;
     }
     let mut differences = Vec::new();
-    for text in texts() {
+    for text in date_strings() {
         let hours = 5;
         let ran = tools::iso8601(&text, hours).unwrap();
         let theirs = ran.stdout.trim().strip_prefix("Date: ").map(str::to_owned);
@@ -130,11 +131,11 @@ fn every_date_is_read_as_pacemaker_reads_it() {
     assert!(differences.is_empty(), "{differences:#?}");
 }
 
-/// How far the nodes are ahead of UTC in the test of comparisons.
+/// The nodes' UTC offset in the date expression test, in seconds.
 const ZONE: i64 = 5 * 3600;
 
-/// Moments as the clocks of the nodes show them: starts and ends of days, weeks, months and years, and a second beside
-/// those that the comparisons name.
+/// Local times to test: the boundaries of days, weeks, months and years, and one second around the times that the
+/// expressions name.
 const MOMENTS: &[&str] = &[
     "2023-12-31T23:59:59",
     "2024-01-01T00:00:00",
@@ -155,8 +156,8 @@ const MOMENTS: &[&str] = &[
     "2028-02-29T00:00:59",
 ];
 
-/// Comparisons of every kind, with what cannot be read, too.
-fn comparisons() -> Vec<String> {
+/// Returns date expressions of every kind, including invalid ones.
+fn date_expression_variants() -> Vec<String> {
     let dates = [
         "2026-07-15",
         "2026-07-15T12:00:00",
@@ -228,7 +229,7 @@ fn comparisons() -> Vec<String> {
     all
 }
 
-/// A cluster with a resource for each comparison, which may have a score where the comparison holds.
+/// Returns a CIB with one resource per date expression, which gets a score if the expression is true.
 fn document(comparisons: &[String]) -> String {
     let (mut resources, mut constraints) = (String::new(), String::new());
     for (number, comparison) in comparisons.iter().enumerate() {
@@ -249,8 +250,8 @@ fn document(comparisons: &[String]) -> String {
     )
 }
 
-/// Whether each of so many resources got its score from the real scheduler.
-fn scored(document: &str, moment: &str, count: usize) -> Vec<bool> {
+/// Returns whether the real scheduler gives each of `count` resources its score at this time.
+fn scheduler_results(document: &str, moment: &str, count: usize) -> Vec<bool> {
     let ran = Invocation::new("crm_simulate")
         .env("TZ", format!("LOCAL-{}", ZONE / 3600))
         .args(["-s", "-p", "-t", moment])
@@ -269,11 +270,11 @@ fn scored(document: &str, moment: &str, count: usize) -> Vec<bool> {
 }
 
 #[test]
-fn every_comparison_holds_when_the_scheduler_says_so() {
+fn date_expressions_match_scheduler() {
     if !require("comparisons with the clock", &[Tool::CrmSimulate]) {
         return;
     }
-    let comparisons = comparisons();
+    let comparisons = date_expression_variants();
     let text = document(&comparisons);
     let source = SourceFile::new("cib.xml", text.as_str());
     let parsed = parse(&source).unwrap();
@@ -285,7 +286,7 @@ fn every_comparison_holds_when_the_scheduler_says_so() {
     let mut differences = Vec::new();
     for moment in MOMENTS {
         let now = Date::read(moment).unwrap().in_zone(ZONE);
-        let theirs = scored(&text, moment, comparisons.len());
+        let theirs = scheduler_results(&text, moment, comparisons.len());
         for ((expression, theirs), comparison) in expressions.iter().zip(theirs).zip(&comparisons) {
             let ours = cluster.date_holds(expression, now, ZONE);
             if ours != theirs {

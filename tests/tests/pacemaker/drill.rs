@@ -1,20 +1,23 @@
-//! The fire drill against `crm_simulate`: where everything runs after the start of a cluster, and after whatever fails.
+//! Compares the drill with `crm_simulate`: the placement after a cluster starts, and after each failure.
 //!
-//! Of all events of 512 real clusters, 22 differ. 20 are of `params-6`, which places by utilization: after the failure of a clone's
-//! instance the scheduler asks equal resources in another order. In `promoted-11` two instances are numbered the other way round,
-//! and in `rec-rsc-8` the simulation keeps the failed monitor of a resource that has moved, and takes it to run twice.
+//! Of all events in 512 real clusters, 22 differ. 20 are in `params-6`, which places by utilization: after a clone
+//! instance fails, the scheduler assigns equal resources in a different order. In `promoted-11`, two instances have
+//! swapped numbers. In `rec-rsc-8`, the simulation keeps the failed monitor of a resource that has moved, and considers
+//! it active twice.
 //!
-//! Of all events of 300 clusters of chance, 2 differ. In cluster 191, a probe on a node without an instance makes the scheduler
-//! count a stopped orphan of a clone, for which a finite colocation lowers all scores. In cluster 242, a restart passes through
-//! an interleaved clone that does not restart itself; the drill misses it, and so keeps another instance promoted.
+//! Of all events in 300 random clusters, 2 differ. In cluster 191, a probe on a node without an instance makes the
+//! scheduler count a stopped orphan of a clone, for which a finite colocation lowers all scores. In cluster 242, a
+//! restart propagates through an interleaved clone that does not itself restart. The drill misses that, and so keeps
+//! another instance promoted.
 //!
-//! Of the starts of 5,000 clusters of chance, 2 differ. In cluster 4562 three instances have the same promotion score, and a
-//! negative colocation between two clones makes the scheduler sort them in another order. In cluster 4703 a resource is in a loop
-//! of colocations with a disabled one: the scheduler keeps it stopped, and the drill places it before it learns of that.
+//! Of the starts of 5,000 random clusters, 2 differ. In cluster 4562, three instances have the same promotion score,
+//! and a negative colocation between two clones makes the scheduler sort them differently. In cluster 4703, a resource
+//! is in a colocation loop with a disabled one: the scheduler keeps it stopped, but the drill places it before it
+//! detects that.
 //!
-//! Some clusters of chance in every run, 5,000 with `CIB_FULL=1`, others with `CIB_SEED`; and real ones, where a corpus is
-//! given. A difference names its cluster: `CIB_CLUSTERS=29,100-150` plays only those, so that one can be looked at again, and
-//! the whole be split over several processes.
+//! Each run tests a few random clusters, and real ones if a corpus is given. `CIB_FULL=1` tests 5,000, and `CIB_SEED`
+//! selects different ones. Each difference names its cluster: `CIB_CLUSTERS=29,100-150` runs only those, to reproduce
+//! one or to split the work over several processes.
 
 mod agents;
 mod clusters;
@@ -39,28 +42,29 @@ use prepared::{with_status, without_status};
 use scores::Scores;
 use simulation::{Entry, Simulation};
 
-/// In a hundred events, how many the drill must know, and of those, in how many it must be right.
-const KNOWN: usize = 85;
-const RIGHT: usize = 99;
-/// The score that is more than any other.
+/// The minimum percentage of events whose result the drill must know. [`MIN_CORRECT_PERCENT`] of those must be correct.
+const MIN_KNOWN_PERCENT: usize = 85;
+const MIN_CORRECT_PERCENT: usize = 99;
+/// Pacemaker's highest score.
 const INFINITY: i32 = 1_000_000;
-/// More differences than these are not printed, but in a full run.
-const SHOWN: usize = 20;
+/// The maximum number of differences to print, except in a full run.
+const MAX_PRINTED_DIFFERENCES: usize = 20;
 
-/// What came of many events.
+/// The comparison results for many events.
 #[derive(Default)]
 struct Tally {
     events: usize,
     known: usize,
     right: usize,
-    /// Events that are not known because promotion scores decide, and in how many the assumed scores give the right result.
+    /// The number of events that are unknown because promotion scores decide. `open_right` counts those that the
+    /// assumed scores get right.
     open: usize,
     open_right: usize,
     differences: Vec<String>,
 }
 
 impl Tally {
-    /// Plays a cluster without status on both sides: those events that are wanted. What starts nothing tells nothing.
+    /// Compares the wanted events for a cluster without status. Skips clusters in which nothing starts.
     fn add(&mut self, name: &str, cib: &str, is_wanted: fn(&Event<'_>) -> bool) {
         let Some(simulation) = Simulation::start(cib) else {
             return;
@@ -84,7 +88,7 @@ impl Tally {
         }
     }
 
-    /// Compares what restarts where it runs, after the events of a cluster that the drill knows.
+    /// Compares the resources that restart in place, for each event whose result the drill knows.
     fn add_restarts(&mut self, name: &str, cib: &str) {
         let Some(simulation) = Simulation::start(cib) else {
             return;
@@ -100,7 +104,7 @@ impl Tally {
             };
             let mut found = outcome.restarted;
             let mut expected = simulation.restarted(&after);
-            // The one that fails recovers: that is no restart.
+            // The recovery of the failed resource does not count as a restart.
             if let Event::ResourceFails { resource, .. } = event {
                 found.retain(|it| *it != resource);
                 expected.retain(|it| it != resource);
@@ -116,9 +120,9 @@ impl Tally {
         }
     }
 
-    /// Plays a cluster with its status on both sides: what runs when the scheduler has nothing more to do.
-    fn go_on(&mut self, name: &str, cib: &str) {
-        let Some(simulation) = Simulation::go_on(cib) else {
+    /// Compares the final placement of a cluster that continues from its status section.
+    fn add_from_status(&mut self, name: &str, cib: &str) {
+        let Some(simulation) = Simulation::from_status(cib) else {
             return;
         };
         let source = SourceFile::new(name, cib);
@@ -128,8 +132,8 @@ impl Tally {
         self.compare(name, &drill, &Event::Now, simulation.started());
     }
 
-    /// Asks why each primitive runs where it does after the start.
-    fn explain(&mut self, name: &str, cib: &str, decisions: &[Scores]) {
+    /// Compares the drill's explanation of each primitive's node scores after the start with the scheduler's scores.
+    fn add_scores(&mut self, name: &str, cib: &str, decisions: &[Scores]) {
         let source = SourceFile::new(name, cib);
         let Ok(parsed) = parse(&source) else { return };
         let cluster = Cluster::new(&parsed, None);
@@ -145,12 +149,12 @@ impl Tally {
             };
             self.known += 1;
             let is_same = |scores: &BTreeMap<String, i32>| {
-                // It does not show nodes that no constraint allows.
+                // The scheduler omits nodes that no constraint allows.
                 let score = |node: &str| scores.get(node).copied().unwrap_or(-INFINITY);
                 nodes.iter().all(|it| it.score == score(it.node))
             };
             let mut decisions = decisions.iter().filter_map(|it| it.get(id));
-            if decisions.any(is_same) && nodes.iter().all(is_explained) {
+            if decisions.any(is_same) && nodes.iter().all(parts_add_up) {
                 self.right += 1;
             } else {
                 self.differences.push(format!("{name}: {id}: {nodes:?}"));
@@ -192,13 +196,13 @@ impl Tally {
     }
 
     #[track_caller]
-    fn judge(&self, what: &str) {
-        self.judge_by(what, KNOWN, RIGHT);
+    fn assert_default_thresholds(&self, what: &str) {
+        self.assert_thresholds(what, MIN_KNOWN_PERCENT, MIN_CORRECT_PERCENT);
     }
 
     #[track_caller]
     #[expect(clippy::print_stdout, reason = "the shares are what the tests are for")]
-    fn judge_by(&self, what: &str, known: usize, right: usize) {
+    fn assert_thresholds(&self, what: &str, known: usize, right: usize) {
         let share = |part: usize, of: usize| part * 100 / of.max(1);
         println!(
             "{what}: {} events, {} known ({} %), {} of them right ({} %)",
@@ -214,7 +218,11 @@ impl Tally {
                 self.open, self.open_right
             );
         }
-        let shown = if is_full() { usize::MAX } else { SHOWN };
+        let shown = if is_full() {
+            usize::MAX
+        } else {
+            MAX_PRINTED_DIFFERENCES
+        };
         for difference in self.differences.iter().take(shown) {
             println!("  {difference}");
         }
@@ -231,8 +239,9 @@ impl Tally {
     }
 }
 
-/// Whether the reasons of a score add up to it. Where it does not count, as an order forbids the start, only that is told.
-fn is_explained(of: &NodeScore<'_>) -> bool {
+/// Returns whether the parts of a score add up to it. If an order forbids the start, the score is irrelevant and only
+/// that reason is listed.
+fn parts_add_up(of: &NodeScore<'_>) -> bool {
     let mut parts = of.parts.iter().map(|part| part.score);
     if of.score.abs() == INFINITY {
         return parts.any(|part| part == of.score);
@@ -253,7 +262,7 @@ fn entries(placement: &Placement<'_>) -> Vec<Entry> {
 }
 
 #[test]
-fn clusters_of_chance_start_as_the_scheduler_starts_them() {
+fn random_cluster_starts_match_scheduler() {
     if !require(
         "the start of clusters of chance",
         &[Tool::CrmSimulate, Tool::Cibadmin],
@@ -261,7 +270,7 @@ fn clusters_of_chance_start_as_the_scheduler_starts_them() {
         return;
     }
     let mut tally = Tally::default();
-    for number in numbers(usual_or(40, 5000)) {
+    for number in cluster_numbers(usual_or(40, 5000)) {
         let cib = without_status(&clusters::cluster(
             seed() * 1_000_000 + number,
             &clusters::ALL,
@@ -272,11 +281,11 @@ fn clusters_of_chance_start_as_the_scheduler_starts_them() {
             |event| *event == Event::Start,
         );
     }
-    tally.judge("clusters of chance start");
+    tally.assert_default_thresholds("clusters of chance start");
 }
 
 #[test]
-fn clusters_of_chance_recover_as_the_scheduler_does() {
+fn random_cluster_recoveries_match_scheduler() {
     if !require(
         "what follows failures",
         &[Tool::CrmSimulate, Tool::Cibadmin],
@@ -284,7 +293,7 @@ fn clusters_of_chance_recover_as_the_scheduler_does() {
         return;
     }
     let mut tally = Tally::default();
-    for number in numbers(usual_or(4, 300)) {
+    for number in cluster_numbers(usual_or(4, 300)) {
         let cib = without_status(&clusters::cluster(
             seed() * 1_000_000 + number,
             &clusters::ALL,
@@ -292,27 +301,27 @@ fn clusters_of_chance_recover_as_the_scheduler_does() {
         let name = format!("cluster {number}");
         tally.add(&name, &cib.unwrap_or_default(), |_| true);
     }
-    tally.judge("clusters of chance, all events");
+    tally.assert_default_thresholds("clusters of chance, all events");
 }
 
 #[test]
-fn clusters_of_chance_restart_what_the_scheduler_restarts() {
+fn random_cluster_restarts_match_scheduler() {
     if !require("what restarts", &[Tool::CrmSimulate, Tool::Cibadmin]) {
         return;
     }
     let mut tally = Tally::default();
-    for number in numbers(usual_or(4, 100)) {
+    for number in cluster_numbers(usual_or(4, 100)) {
         let cib = clusters::cluster(seed() * 1_000_000 + number, &clusters::ALL);
         let name = format!("cluster {number}");
         tally.add_restarts(&name, &without_status(&cib).unwrap_or_default());
     }
-    // What waits for a clone without interleaving restarts in ways that are not all understood.
-    tally.judge_by("restarts in clusters of chance", KNOWN, 90);
+    // Resources ordered after a non-interleaved clone restart in ways that are not fully understood.
+    tally.assert_thresholds("restarts in clusters of chance", MIN_KNOWN_PERCENT, 90);
 }
 
 #[test]
-fn clusters_of_chance_recover_as_their_operations_say() {
-    const ANSWERS: [&str; 7] = [
+fn on_fail_handling_matches_scheduler() {
+    const ON_FAIL_VALUES: [&str; 7] = [
         "ignore", "stop", "standby", "fence", "block", "restart", "demote",
     ];
     if !require(
@@ -322,33 +331,34 @@ fn clusters_of_chance_recover_as_their_operations_say() {
         return;
     }
     let mut tally = Tally::default();
-    for number in numbers(usual_or(7, 70)) {
+    for number in cluster_numbers(usual_or(7, 70)) {
         let cib = clusters::cluster(seed() * 1_000_000 + number, &clusters::ALL);
-        let answer = ANSWERS[usize::try_from(number).unwrap_or_default() % ANSWERS.len()];
+        let answer =
+            ON_FAIL_VALUES[usize::try_from(number).unwrap_or_default() % ON_FAIL_VALUES.len()];
         let cib = clusters::with_on_fail(&cib, answer);
         let name = format!("cluster {number} with {answer}");
         tally.add(&name, &without_status(&cib).unwrap_or_default(), |event| {
             matches!(event, Event::ResourceFails { .. })
         });
     }
-    // Who takes over after a node was fenced or put into standby is known less often.
-    tally.judge_by("clusters of chance with `on-fail`", 75, RIGHT);
+    // After a node is fenced or put into standby, the drill knows the result less often.
+    tally.assert_thresholds("clusters of chance with `on-fail`", 75, MIN_CORRECT_PERCENT);
 }
 
 #[test]
-fn real_clusters_start_as_the_scheduler_starts_them() {
+fn real_cluster_starts_match_scheduler() {
     let is_start = |event: &Event<'_>| *event == Event::Start;
-    let tally = play_corpus("the start of real clusters", usual_or(16, 1), is_start);
+    let tally = compare_corpus("the start of real clusters", usual_or(16, 1), is_start);
     assert!(!is_full() || tally.is_none_or(|it| it.events > 100));
 }
 
 #[test]
-fn real_clusters_recover_as_the_scheduler_does() {
-    play_corpus("real clusters, all events", usual_or(140, 1), |_| true);
+fn real_cluster_recoveries_match_scheduler() {
+    compare_corpus("real clusters, all events", usual_or(140, 1), |_| true);
 }
 
 #[test]
-fn real_clusters_go_on_as_the_scheduler_goes_on() {
+fn real_clusters_with_status_match_scheduler() {
     let what = "what follows the status of real clusters";
     if !require(what, &[Tool::CrmSimulate, Tool::Cibadmin]) {
         return;
@@ -361,17 +371,17 @@ fn real_clusters_go_on_as_the_scheduler_goes_on() {
         let name = file.path.file_name().unwrap_or_default().to_string_lossy();
         let cib = String::from_utf8_lossy(&file.bytes);
         if let Some(cib) = with_status(&cib).filter(|it| it.contains("<lrm_rsc_op")) {
-            tally.go_on(&name, &cib);
+            tally.add_from_status(&name, &cib);
         }
     }
-    // The corpus is of accidents: half-done actions, lost nodes, resources that run twice. What is not at rest, the drill does
-    // not know, nor bundles and guest nodes. What it does know must be right.
-    tally.judge_by(what, usual_or(50, 65), RIGHT);
+    // The corpus consists of incidents: unfinished actions, lost nodes, and resources that are active twice. The drill
+    // does not model unsettled clusters, bundles or guest nodes, but the results that it does give must be correct.
+    tally.assert_thresholds(what, usual_or(50, 65), MIN_CORRECT_PERCENT);
 }
 
-/// The reasons of a score add up to it, and it is that of one of the scheduler's decisions.
+/// The parts of each score must add up to it, and it must match one of the scheduler's decisions.
 #[test]
-fn the_scores_behind_a_start_are_those_of_the_scheduler() {
+fn start_scores_match_scheduler() {
     if !require(
         "the scores behind a start",
         &[Tool::CrmSimulate, Tool::Cibadmin],
@@ -379,20 +389,20 @@ fn the_scores_behind_a_start_are_those_of_the_scheduler() {
         return;
     }
     let mut tally = Tally::default();
-    for number in numbers(usual_or(20, 150)) {
+    for number in cluster_numbers(usual_or(20, 150)) {
         let features = clusters::WITHOUT_AGENTS;
         let cib = clusters::cluster(seed() * 1_000_000 + number, &features);
         let cib = without_status(&cib).unwrap_or_default();
-        if let Some(decisions) = scores::of_start(&cib) {
-            tally.explain(&format!("cluster {number}"), &cib, &decisions);
+        if let Some(decisions) = scores::cold_start_scores(&cib) {
+            tally.add_scores(&format!("cluster {number}"), &cib, &decisions);
         }
     }
-    tally.judge("the scores behind a start");
+    tally.assert_default_thresholds("the scores behind a start");
 }
 
-/// The clusters of chance to play: so many, or those that somebody asks for.
+/// Returns the numbers of the random clusters to test: `0..usual`, or those in `CIB_CLUSTERS`.
 #[expect(clippy::panic, reason = "this is how a test fails")]
-fn numbers(usual: u64) -> Vec<u64> {
+fn cluster_numbers(usual: u64) -> Vec<u64> {
     let Ok(wanted) = env::var("CIB_CLUSTERS") else {
         return (0..usual).collect();
     };
@@ -406,9 +416,9 @@ fn numbers(usual: u64) -> Vec<u64> {
     ranges.flatten().collect()
 }
 
-/// Every so many clusters of the corpus.
+/// Compares every `step`th cluster of the corpus.
 #[expect(clippy::unwrap_used, reason = "an unreadable corpus fails the test")]
-fn play_corpus(what: &str, step: usize, is_wanted: fn(&Event<'_>) -> bool) -> Option<Tally> {
+fn compare_corpus(what: &str, step: usize, is_wanted: fn(&Event<'_>) -> bool) -> Option<Tally> {
     if !require(what, &[Tool::CrmSimulate, Tool::Cibadmin]) {
         return None;
     }
@@ -420,8 +430,8 @@ fn play_corpus(what: &str, step: usize, is_wanted: fn(&Event<'_>) -> bool) -> Op
             tally.add(&name, &cib, is_wanted);
         }
     }
-    // What a few files are about differs: some samples have more bundles than the whole.
-    tally.judge_by(what, usual_or(80, KNOWN), RIGHT);
+    // A small sample needs a lower threshold, because it may have more bundles than the whole corpus.
+    tally.assert_thresholds(what, usual_or(80, MIN_KNOWN_PERCENT), MIN_CORRECT_PERCENT);
     Some(tally)
 }
 

@@ -1,4 +1,5 @@
-//! What a fix is for others: nothing, if it is safe, for the agent that reads it; and a patch for the running cluster.
+//! Checks that agents and the scheduler cannot notice a safe fix, and that a fix works as a patch for a running
+//! cluster.
 
 #![expect(
     clippy::unwrap_used,
@@ -21,8 +22,8 @@ use tempfile::TempDir;
 
 const AGENT: &str = "/usr/lib/stonith/plugins/external/libvirt";
 
-/// A folder with a `virsh` that only notes what it was told.
-fn recorder() -> TempDir {
+/// Creates a folder with a mock `virsh` that only records its arguments.
+fn mock_virsh_folder() -> TempDir {
     let folder = TempDir::new().unwrap();
     for (name, script) in [
         ("virsh", "#!/bin/sh\necho \"$@\" >> \"$RECORD\"\n"),
@@ -37,11 +38,11 @@ fn recorder() -> TempDir {
     folder
 }
 
-/// What `virsh` is told when the agent is to fence these nodes with the parameters of every device of a text.
-fn told(text: &SourceFile, folder: &Path) -> Vec<String> {
+/// Returns the `virsh` commands that the agent runs to fence each test node with each device in a text.
+fn virsh_commands(text: &SourceFile, folder: &Path) -> Vec<String> {
     let parsed = parse(text).unwrap();
     let cluster = Cluster::new(&parsed, None);
-    let mut told = Vec::new();
+    let mut commands_run = Vec::new();
     for device in cluster.fence_devices() {
         for node in ["node1", "node2", "x"] {
             let record = folder.join("record");
@@ -62,14 +63,14 @@ fn told(text: &SourceFile, folder: &Path) -> Vec<String> {
             }
             let ran = agent.run().unwrap();
             let commands = fs::read_to_string(&record).unwrap();
-            told.push(format!("{} {node}: {} {commands}", device.id(), ran.code));
+            commands_run.push(format!("{} {node}: {} {commands}", device.id(), ran.code));
         }
     }
-    told
+    commands_run
 }
 
 #[test]
-fn after_a_safe_fix_the_agent_does_what_it_did_before() {
+fn safe_fix_does_not_change_agent_behavior() {
     if !are_tools_asked() {
         return;
     }
@@ -79,7 +80,7 @@ fn after_a_safe_fix_the_agent_does_what_it_did_before() {
             "cluster-glue",
         );
     }
-    let folder = recorder();
+    let folder = mock_virsh_folder();
     let mut count = 0;
     for rule in ALL {
         for example in cases::bad(rule) {
@@ -93,13 +94,13 @@ fn after_a_safe_fix_the_agent_does_what_it_did_before() {
                 continue;
             }
             count += 1;
-            let before = told(&source, folder.path());
+            let before = virsh_commands(&source, folder.path());
             assert!(
                 before.iter().any(|line| line.contains("destroy")),
                 "{before:?}"
             );
             assert_eq!(
-                told(&fixed.source, folder.path()),
+                virsh_commands(&fixed.source, folder.path()),
                 before,
                 "{}: {}",
                 rule.id,
@@ -110,9 +111,9 @@ fn after_a_safe_fix_the_agent_does_what_it_did_before() {
     assert!(count >= 3, "{count}");
 }
 
-/// As `docs/fixes.md` says it.
+/// Follows the procedure in `docs/fixes.md`.
 #[test]
-fn a_fix_is_a_patch_for_a_cluster_that_has_moved_on() {
+fn fix_applies_as_patch_to_changed_cluster() {
     if !require("fixes as patches", &[Tool::CrmDiff, Tool::Cibadmin]) {
         return;
     }
@@ -158,8 +159,8 @@ fn a_fix_is_a_patch_for_a_cluster_that_has_moved_on() {
     );
 }
 
-/// Two nodes with these resources and constraints.
-fn scheduled(resources: &str, constraints: &str) -> String {
+/// Returns a two-node CIB with these resources and constraints.
+fn two_node_cib(resources: &str, constraints: &str) -> String {
     format!(
         r#"<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.9" have-quorum="1" admin_epoch="0" epoch="7" num_updates="0">
   <configuration>
@@ -180,8 +181,8 @@ fn scheduled(resources: &str, constraints: &str) -> String {
     )
 }
 
-/// What the scheduler would do, with all that it tells the agents.
-fn decided(text: &str) -> (String, String) {
+/// Returns the scheduler's output and its transition graph, which includes all agent parameters.
+fn scheduler_decision(text: &str) -> (String, String) {
     let folder = TempDir::new().unwrap();
     let graph = folder.path().join("graph");
     let ran = tools::crm_simulate(text, &["-G", graph.to_str().unwrap()]).unwrap();
@@ -189,9 +190,9 @@ fn decided(text: &str) -> (String, String) {
     (ran.stdout, fs::read_to_string(graph).unwrap())
 }
 
-/// Each of these was once told apart by the scheduler.
+/// For each of these documents, a safe fix once changed the scheduler's decision.
 #[test]
-fn after_a_safe_fix_the_scheduler_decides_as_before() {
+fn safe_fix_does_not_change_scheduler_decision() {
     if !require("safe fixes against the scheduler", &[Tool::CrmSimulate]) {
         return;
     }
@@ -215,7 +216,7 @@ fn after_a_safe_fix_the_scheduler_decides_as_before() {
     let documents = [
         (
             "two values in an operation",
-            scheduled(
+            two_node_cib(
                 &start(
                     r#"<nvpair id="t1" name="timeout" value="11s"/><nvpair id="t2" name="timeout" value="22s"/>"#,
                 ),
@@ -224,7 +225,7 @@ fn after_a_safe_fix_the_scheduler_decides_as_before() {
         ),
         (
             "the word for no value, behind",
-            scheduled(
+            two_node_cib(
                 &meta(
                     r##"<nvpair id="t1" name="target-role" value="Stopped"/><nvpair id="t2" name="target-role" value="#DEFAULT"/>"##,
                 ),
@@ -233,7 +234,7 @@ fn after_a_safe_fix_the_scheduler_decides_as_before() {
         ),
         (
             "the word for no value, before",
-            scheduled(
+            two_node_cib(
                 &meta(
                     r##"<nvpair id="t1" name="target-role" value="#DEFAULT"/><nvpair id="t2" name="target-role" value="Stopped"/>"##,
                 ),
@@ -242,7 +243,7 @@ fn after_a_safe_fix_the_scheduler_decides_as_before() {
         ),
         (
             "a lifetime of two rules",
-            scheduled(
+            two_node_cib(
                 &dummy(""),
                 &format!(
                     r#"<rsc_location id="l" rsc="a">{rules}<lifetime><rule id="lr" score="0"><date_expression id="d" operation="lt" end="2000-01-01"/></rule></lifetime></rsc_location>"#
@@ -251,14 +252,14 @@ fn after_a_safe_fix_the_scheduler_decides_as_before() {
         ),
         (
             "two rules",
-            scheduled(
+            two_node_cib(
                 &dummy(""),
                 &format!(r#"<rsc_location id="l" rsc="a">{rules}</rsc_location>"#),
             ),
         ),
         (
             "a set that two clones use",
-            scheduled(
+            two_node_cib(
                 &format!(
                     r#"<master id="m"><meta_attributes id="both"><nvpair id="n" name="notify" value="false"/></meta_attributes>{stateful}</master><clone id="c"><meta_attributes id-ref="both"/>{}</clone>"#,
                     stateful.replace("\"s\"", "\"t\"")
@@ -268,7 +269,7 @@ fn after_a_safe_fix_the_scheduler_decides_as_before() {
         ),
         (
             "the old name in the stronger set, the new one in the weaker",
-            scheduled(
+            two_node_cib(
                 &format!(
                     r#"<clone id="c"><meta_attributes id="m1" score="2"><nvpair id="n1" name="promotable" value="true"/><nvpair id="n2" name="master-max" value="2"/></meta_attributes><meta_attributes id="m2" score="1"><nvpair id="n3" name="promoted-max" value="1"/></meta_attributes>{stateful}</clone>"#
                 ),
@@ -282,16 +283,16 @@ fn after_a_safe_fix_the_scheduler_decides_as_before() {
         let source = SourceFile::new("cib.xml", &*text);
         let fixed = Linter::new(config).fix(&source, Safety::Safe);
         assert_eq!(
-            decided(fixed.source.text()),
-            decided(&text),
+            scheduler_decision(fixed.source.text()),
+            scheduler_decision(&text),
             "{what}: {:?}",
             fixed.applied
         );
     }
 }
 
-/// A clone without meta-attributes, and these on its primitive.
-fn misplaced(agent: &str, metas: &[(&str, &str)]) -> SourceFile {
+/// Returns a clone without meta-attributes, whose primitive has these.
+fn clone_with_misplaced_meta(agent: &str, metas: &[(&str, &str)]) -> SourceFile {
     let pairs = metas
         .iter()
         .map(|(name, value)| format!(r#"<nvpair id="p-{name}" name="{name}" value="{value}"/>"#));
@@ -303,7 +304,7 @@ fn misplaced(agent: &str, metas: &[(&str, &str)]) -> SourceFile {
 }
 
 #[test]
-fn a_meta_attribute_that_cannot_be_moved_does_not_keep_the_others() {
+fn unmovable_meta_attribute_does_not_block_others() {
     let ping = r#"provider="pacemaker" type="ping""#;
     let drbd = r#"provider="linbit" type="drbd""#;
     let unknown = r#"provider="example" type="database""#;
@@ -345,7 +346,7 @@ fn a_meta_attribute_that_cannot_be_moved_does_not_keep_the_others() {
             &[],
         ),
     ] {
-        let source = misplaced(agent, metas);
+        let source = clone_with_misplaced_meta(agent, metas);
         let fixed = Linter::new(Config::default()).fix(&source, Safety::Unsafe);
         let parsed = parse(&fixed.source).unwrap();
         let on = |id: &str| {

@@ -1,4 +1,4 @@
-//! Whole clusters from vendors' guides, against `crm_verify`.
+//! Checks the complete clusters from vendor guides with `crm_verify`.
 
 #![expect(
     clippy::unwrap_used,
@@ -13,11 +13,11 @@ use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
-/// The guide that Pacemaker itself warns of: its orders have a score instead of a kind.
+/// The guide that Pacemaker itself warns about, because its orders have a score instead of a kind.
 const WARNED_OF: &str = "postgresql-pgsql.xml";
 
-/// The configuration while all its members are online and have quorum.
-fn running(text: &str) -> String {
+/// Adds a status in which all members are online and have quorum.
+fn with_online_status(text: &str) -> String {
     let text = text.replacen("<status/>", "", 1);
     let source = SourceFile::new("cib.xml", text.as_str());
     let parsed = parse(&source).unwrap();
@@ -36,7 +36,7 @@ fn running(text: &str) -> String {
 }
 
 #[test]
-fn clusters_from_guides_are_accepted() {
+fn crm_verify_accepts_guide_clusters() {
     if !require(
         "clusters from guides, against crm_verify",
         &[Tool::CrmVerify],
@@ -48,7 +48,7 @@ fn clusters_from_guides_are_accepted() {
     for file in fs::read_dir(folder).unwrap() {
         let path = file.unwrap().path();
         if path.extension().is_some_and(|it| it == "xml") {
-            let text = running(&fs::read_to_string(&path).unwrap());
+            let text = with_online_status(&fs::read_to_string(&path).unwrap());
             if tools::crm_verify(text).unwrap().code != 0 {
                 refused.push(path.file_name().unwrap().to_str().unwrap().to_owned());
             }

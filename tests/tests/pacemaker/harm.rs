@@ -1,5 +1,4 @@
-//! What the real Pacemaker does with the configurations that rules find fault with, and does not do with those they
-//! let pass.
+//! Shows that the real Pacemaker misbehaves on the rules' bad examples, and not on their good ones.
 
 #![expect(
     clippy::unwrap_used,
@@ -27,32 +26,31 @@ use cib_rules::{Example, find};
 use cib_tests::run::Ran;
 use cib_tests::{cases, tools};
 
-/// The bad examples of a rule as documents of a cluster that runs, each with its title.
-fn bad(rule: &str) -> Vec<(&'static str, String)> {
+/// Returns the title and a running-cluster CIB for each bad example of a rule.
+fn bad_examples(rule: &str) -> Vec<(&'static str, String)> {
     cases::bad(find(rule).unwrap())
         .iter()
-        .map(running)
+        .map(as_running_cluster)
         .collect()
 }
 
-/// Its good examples.
-fn good(rule: &str) -> Vec<(&'static str, String)> {
+/// Returns the title and a running-cluster CIB for each good example of a rule.
+fn good_examples(rule: &str) -> Vec<(&'static str, String)> {
     cases::good(find(rule).unwrap())
         .iter()
-        .map(running)
+        .map(as_running_cluster)
         .collect()
 }
 
-/// Its good examples in which nothing else is wrong either.
-fn healthy(rule: &str) -> Vec<(&'static str, String)> {
-    let mut examples = good(rule);
+/// Returns the good examples of a rule that have no other mistake either.
+fn healthy_examples(rule: &str) -> Vec<(&'static str, String)> {
+    let mut examples = good_examples(rule);
     examples.retain(|(title, _)| !title.ends_with("is another problem"));
     examples
 }
 
-/// An example as a whole document, all of whose members are online and have quorum; `node1` and `node2` where it names
-/// none.
-fn running(example: &Example) -> (&'static str, String) {
+/// Completes an example to a CIB whose members are online and have quorum. Adds `node1` and `node2` if it has no nodes.
+fn as_running_cluster(example: &Example) -> (&'static str, String) {
     let (text, _) = cases::unmark(example.xml);
     let (text, _) = cases::whole_document(&text);
     let source = SourceFile::new("example.xml", text.as_str());
@@ -90,7 +88,8 @@ fn running(example: &Example) -> (&'static str, String) {
     (example.title, text)
 }
 
-/// What the scheduler makes of it, its errors and warnings on stderr: 0, unless not all actions can be done, or it dies.
+/// Runs the scheduler, with its errors and warnings on stderr. The exit code is 0 unless the transition cannot finish
+/// or the scheduler crashes.
 fn simulate(text: &str) -> Ran {
     tools::crm_simulate(text, &["-VV"]).unwrap()
 }

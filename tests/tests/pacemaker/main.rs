@@ -1,4 +1,4 @@
-//! What is said of configurations, against the offline tools of Pacemaker.
+//! Compares cib-lint and the model with Pacemaker's offline tools.
 
 mod colocation;
 mod dates;

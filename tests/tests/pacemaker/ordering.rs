@@ -1,6 +1,6 @@
-//! The loops that the view finds are those with which the real scheduler comes to no end.
+//! Checks that the model finds exactly the ordering loops that make the real scheduler's transition stall.
 //!
-//! On more documents with `CIB_FULL=1`, and on others with `CIB_SEED`.
+//! `CIB_FULL=1` tests more documents, and `CIB_SEED` selects different ones.
 
 #![expect(
     clippy::unwrap_used,
@@ -18,11 +18,11 @@ use cib_tests::tools::{self, Tool};
 
 use crate::random::Random;
 
-/// The release that the tools of Debian 12 are of.
-const TOOLS: Version = Version::new(2, 1, 5);
+/// The Pacemaker release in Debian 12.
+const INSTALLED_VERSION: Version = Version::new(2, 1, 5);
 
-/// Ordinary resources, a group whose members start one after the other, one whose members do not, clones of which two
-/// promote one instance, a bundle, a template and a tag.
+/// Primitives, an ordered and an unordered group, clones (two of them with one promoted instance), a bundle, a template
+/// and a tag.
 const RESOURCES: &str = r#"
 <template id="T" class="ocf" provider="pacemaker" type="Dummy"/>
 <primitive id="A" class="ocf" provider="pacemaker" type="Dummy"/>
@@ -57,7 +57,7 @@ const RESOURCES: &str = r#"
 
 const TAGS: &str = r#"<tags><tag id="X"><obj_ref id="A"/><obj_ref id="G2"/></tag></tags>"#;
 
-/// Somewhere to be promoted.
+/// Constraints that give the promotable clones a node to be promoted on.
 const PROMOTED: &str = r#"
 <rsc_location id="on-m" rsc="M" node="node1" role="Promoted" score="100"/>
 <rsc_location id="on-n" rsc="N" node="node1" role="Promoted" score="100"/>
@@ -68,17 +68,17 @@ const NAMES: [&str; 16] = [
     "A", "B", "A", "B", "P", "T", "G", "G1", "G2", "G3", "U", "U1", "C", "D", "M", "X",
 ];
 
-/// Names whose actions may be promotions.
+/// The resources whose actions may include promotion.
 const PROMOTABLE: [&str; 2] = ["M", "N"];
 
-/// What the cluster is asked to do.
+/// The transition that the cluster is asked to perform.
 #[derive(Debug, Clone, Copy)]
 enum Task {
-    /// To start everything.
+    /// Start all resources.
     Start,
-    /// To stop everything.
+    /// Stop all resources.
     Stop,
-    /// To move everything from the one node to the other.
+    /// Move all resources from one node to the other.
     Move,
 }
 
@@ -102,7 +102,7 @@ fn document(constraints: &str, status: &str, task: Task) -> String {
     )
 }
 
-fn online(names: &[&str]) -> String {
+fn online_status(names: &[&str]) -> String {
     let mut status = String::from("<status>");
     for (at, name) in ["node1", "node2"].into_iter().enumerate() {
         if names.contains(&name) {
@@ -113,10 +113,10 @@ fn online(names: &[&str]) -> String {
     status + "</status>"
 }
 
-/// The status of a cluster that has started everything without any order, on these nodes.
-fn started(nodes: &[&str]) -> String {
+/// Returns the status of a cluster that has started everything on these nodes without any order.
+fn started_status(nodes: &[&str]) -> String {
     let file = tempfile::NamedTempFile::new().unwrap();
-    let text = document("", &online(nodes), Task::Start);
+    let text = document("", &online_status(nodes), Task::Start);
     let ran = Invocation::new("crm_simulate")
         .args(["-S", "-p", "-O"])
         .arg(file.path())
@@ -129,19 +129,18 @@ fn started(nodes: &[&str]) -> String {
     let end = text.find("</cib>").unwrap();
     let mut status = text[start..end].to_owned();
     if nodes == ["node1"] {
-        let other = online(&["node2"]);
+        let other = online_status(&["node2"]);
         let other = &other["<status>".len()..];
         status = status.replace("</status>", other);
     }
     status
 }
 
-/// What the real scheduler does with the constraints: the tasks that it does not end, or dies of, and for each whether
-/// that is because actions wait for each other. With `kind="Serialize"` they may also wait for what is not to be done at
-/// all (2.1.5), which is no loop.
-fn stuck(constraints: &str, everywhere: &str, on_one: &str) -> Vec<(Task, bool)> {
+/// Returns the tasks on which the real scheduler stalls or aborts, each with whether the cause is a loop. With
+/// `kind="Serialize"`, 2.1.5 may also wait for an action that is not scheduled, which is not a loop.
+fn stalled_tasks(constraints: &str, everywhere: &str, on_one: &str) -> Vec<(Task, bool)> {
     let tasks = [
-        (Task::Start, online(&["node1", "node2"])),
+        (Task::Start, online_status(&["node1", "node2"])),
         (Task::Stop, everywhere.to_owned()),
         (Task::Move, on_one.to_owned()),
     ];
@@ -156,19 +155,19 @@ fn stuck(constraints: &str, everywhere: &str, on_one: &str) -> Vec<(Task, bool)>
     stuck
 }
 
-/// What we say: whether there is a loop, and whether an action is put before itself.
-fn found(constraints: &str) -> (bool, bool) {
+/// Returns whether the model finds a loop, and whether it finds an action ordered before itself.
+fn detected_loops(constraints: &str) -> (bool, bool) {
     let text = document(constraints, "", Task::Start);
     let source = SourceFile::new("cib", text);
     let parsed = parse(&source).unwrap();
-    let cluster = Cluster::new(&parsed, Some(TOOLS));
+    let cluster = Cluster::new(&parsed, Some(INSTALLED_VERSION));
     let orderings = cluster.orderings();
     let with_itself = orderings.iter().any(|it| it.with_itself().is_some());
     (!cluster.ordering_loops().is_empty(), with_itself)
 }
 
-/// A few orders, each plain or of sets.
-fn orders(random: &mut Random) -> String {
+/// Generates a few order constraints, with or without sets.
+fn random_orders(random: &mut Random) -> String {
     let mut text = String::new();
     for number in 0..=random.below(4) {
         let kind = *random.pick(&["", "", "", " kind=\"Optional\"", " kind=\"Serialize\""]);
@@ -184,9 +183,9 @@ fn orders(random: &mut Random) -> String {
             }
             text.push_str("</rsc_order>");
         } else {
-            let (first, first_action) = name(random);
-            let (then, then_action) = name(random);
-            // What waits for a start to stop may wait for ever, loop or not.
+            let (first, first_action) = random_action(random);
+            let (then, then_action) = random_action(random);
+            // A stop that waits for a start may wait forever even without a loop, so avoid that.
             let is_up = |action: &str| matches!(action, "start" | "promote");
             let turns = is_up(first_action) && !is_up(then_action);
             let then_action = if turns || is_serial {
@@ -200,7 +199,7 @@ fn orders(random: &mut Random) -> String {
     text
 }
 
-fn name(random: &mut Random) -> (&'static str, &'static str) {
+fn random_action(random: &mut Random) -> (&'static str, &'static str) {
     if random.once_in(5) {
         let action = random.pick(&["start", "promote", "promote", "demote", "stop"]);
         (*random.pick(&PROMOTABLE), *action)
@@ -236,20 +235,20 @@ fn resource_set(text: &mut String, id: &str, action: &str, random: &mut Random) 
     clippy::print_stdout,
     reason = "what was compared is told to whoever asks with --nocapture"
 )]
-fn the_scheduler_comes_to_no_end_where_we_find_a_loop() {
+fn scheduler_stalls_exactly_on_detected_loops() {
     if !require("loops of orders", &[Tool::CrmSimulate]) {
         return;
     }
     let documents = usual_or(100, 5_000);
     let seed = seed();
-    let everywhere = started(&["node1", "node2"]);
-    let on_one = started(&["node1"]);
+    let everywhere = started_status(&["node1", "node2"]);
+    let on_one = started_status(&["node1"]);
     let check = |at: u64| {
-        let constraints = orders(&mut Random::new(
+        let constraints = random_orders(&mut Random::new(
             seed.wrapping_mul(1_000_003).wrapping_add(at),
         ));
-        let (has_loop, with_itself) = found(&constraints);
-        let stuck = stuck(&constraints, &everywhere, &on_one);
+        let (has_loop, with_itself) = detected_loops(&constraints);
+        let stuck = stalled_tasks(&constraints, &everywhere, &on_one);
         let wrong = if has_loop || with_itself {
             stuck.is_empty()
         } else {

@@ -1,8 +1,8 @@
-//! What `crm_verify` says of real configurations, cib-lint says too, and of the same object.
+//! Checks that cib-lint reports everything that `crm_verify` reports for real configurations, on the same object.
 //!
-//! Every line that `crm_verify -V -V -V` prints as an error or a warning is known by the function that it is from: one
-//! about the configuration, for which a finding of certain rules is demanded at what the line names, or one about what
-//! the scheduler would do now.
+//! Every error and warning of `crm_verify -V -V -V` is classified by the function that logs it. A message about the
+//! configuration requires a finding of certain rules on the object that it names. A message about the scheduler's
+//! current decisions requires none.
 
 #![expect(
     clippy::unwrap_used,
@@ -29,8 +29,8 @@ use cib_tests::tools::Tool;
 use document::Document;
 use messages::{MESSAGES, Message, RUN_TIME};
 
-/// The release that is asked, and for which cib-lint judges: as `--pacemaker` and as `--target`, since `crm_verify` warns
-/// of what is deprecated in its own release.
+/// The installed release. cib-lint uses it as both `--pacemaker` and `--target`, because `crm_verify` warns about
+/// deprecations in its own release.
 const RELEASE: Version = Version::new(2, 1, 5);
 
 const TIMES: &str = "2.1.5 cannot read the times that releases from 2.1.7 on write";
@@ -43,8 +43,9 @@ const WHOLE: &str = "`1.0` is read as the 1 that it is";
 const COMPARED: &str =
     "the fault is said of the expression that takes the attribute for a whole number";
 
-/// What cib-lint does not say, by function and file, and why. An empty name stands for every file.
-const KNOWN: &[(&str, &str, &str)] = &[
+/// The messages that cib-lint does not report, by function and file, with the reason. An empty file name matches every
+/// file.
+const KNOWN_GAPS: &[(&str, &str, &str)] = &[
     (
         "get_ordering_type",
         "order-wrong-kind",
@@ -109,15 +110,15 @@ const KNOWN: &[(&str, &str, &str)] = &[
     ),
 ];
 
-/// An error or a warning, once for each text in a file.
+/// An error or a warning from `crm_verify`. Repeats within a file count once.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-struct Line {
+struct LogLine {
     function: String,
     text: String,
 }
 
 #[test]
-fn every_message_has_rules_that_exist() {
+fn every_message_names_existing_rules() {
     for message in MESSAGES {
         for rule in message.rules {
             assert!(find(rule).is_some(), "{rule}");
@@ -130,7 +131,7 @@ fn every_message_has_rules_that_exist() {
     clippy::print_stdout,
     reason = "the list is for whoever reads the test"
 )]
-fn what_crm_verify_says_of_an_object_is_found() {
+fn every_crm_verify_message_has_a_finding() {
     let what = "what crm_verify says of real configurations";
     if !require(what, &[Tool::CrmVerify]) {
         return;
@@ -144,14 +145,14 @@ fn what_crm_verify_says_of_an_object_is_found() {
     }
     let files = corpus::files(what).unwrap().unwrap_or_default();
     let (mut found, mut not_found) = (BTreeMap::new(), BTreeSet::new());
-    for (file, lines) in all_lines(&files) {
+    for (file, lines) in crm_verify_all(&files) {
         let name = file
             .path
             .file_stem()
             .unwrap()
             .to_string_lossy()
             .into_owned();
-        let missing = missing_in(file, &lines);
+        let missing = unmatched_messages(file, &lines);
         for line in lines {
             let count = found.entry(line.function.clone()).or_insert((0, 0));
             count.0 += 1;
@@ -176,7 +177,7 @@ fn what_crm_verify_says_of_an_object_is_found() {
     let mut needed: BTreeSet<&(&str, &str, &str)> = BTreeSet::new();
     let mut unexplained = 0;
     for (function, file, text) in not_found {
-        let reason = KNOWN
+        let reason = KNOWN_GAPS
             .iter()
             .find(|known| known.0 == function && (known.1.is_empty() || known.1 == file));
         let words = reason.map_or("NO REASON", |known| known.2);
@@ -189,7 +190,7 @@ fn what_crm_verify_says_of_an_object_is_found() {
         "messages without a finding and without a reason; see above"
     );
     if !files.is_empty() {
-        let unneeded: Vec<_> = KNOWN
+        let unneeded: Vec<_> = KNOWN_GAPS
             .iter()
             .filter(|known| !needed.contains(known))
             .collect();
@@ -200,13 +201,13 @@ fn what_crm_verify_says_of_an_object_is_found() {
     }
 }
 
-/// What `crm_verify` says of each file; of what it says again and again, once.
-fn all_lines(files: &[CorpusFile]) -> Vec<(&CorpusFile, BTreeSet<Line>)> {
+/// Returns the distinct `crm_verify` messages for each file.
+fn crm_verify_all(files: &[CorpusFile]) -> Vec<(&CorpusFile, BTreeSet<LogLine>)> {
     let next = AtomicUsize::new(0);
     let work = || {
         let mut all = Vec::new();
         while let Some(file) = files.get(next.fetch_add(1, Ordering::Relaxed)) {
-            all.push((file, lines(&file.path)));
+            all.push((file, crm_verify_messages(&file.path)));
         }
         all
     };
@@ -222,16 +223,16 @@ fn all_lines(files: &[CorpusFile]) -> Vec<(&CorpusFile, BTreeSet<Line>)> {
     all
 }
 
-fn lines(path: &Path) -> BTreeSet<Line> {
+fn crm_verify_messages(path: &Path) -> BTreeSet<LogLine> {
     let verify = Invocation::new("crm_verify")
         .args(["-V", "-V", "-V", "-x"])
         .arg(path);
     let ran = verify.run().unwrap();
-    ran.stderr.lines().filter_map(Line::read).collect()
+    ran.stderr.lines().filter_map(LogLine::read).collect()
 }
 
-impl Line {
-    /// `(function) \terror: text`, where it is an error or a warning.
+impl LogLine {
+    /// Parses `(function) \terror: text`. Returns `None` unless the line is an error or a warning.
     fn read(line: &str) -> Option<Self> {
         let (function, rest) = line.strip_prefix('(')?.split_once(')')?;
         let rest = rest.trim_start();
@@ -245,11 +246,11 @@ impl Line {
     }
 }
 
-/// The lines about the configuration for which there is no finding.
-fn missing_in(file: &CorpusFile, lines: &BTreeSet<Line>) -> BTreeSet<Line> {
+/// Returns the messages about the configuration that have no matching finding.
+fn unmatched_messages(file: &CorpusFile, lines: &BTreeSet<LogLine>) -> BTreeSet<LogLine> {
     let about: Vec<_> = lines
         .iter()
-        .filter_map(|line| Some((line, demand(line)?)))
+        .filter_map(|line| Some((line, required_finding(line)?)))
         .collect();
     if about.is_empty() {
         return BTreeSet::new();
@@ -284,7 +285,7 @@ fn missing_in(file: &CorpusFile, lines: &BTreeSet<Line>) -> BTreeSet<Line> {
     missing.map(|(line, _)| line.clone()).collect()
 }
 
-/// What the clock says, which `crm_verify` asks, too: it forgets failures after `failure-timeout`.
+/// Returns the current time, which `crm_verify` also uses to expire failures after `failure-timeout`.
 fn now() -> DateTime {
     let since = SystemTime::now()
         .duration_since(SystemTime::UNIX_EPOCH)
@@ -292,8 +293,9 @@ fn now() -> DateTime {
     DateTime::from_epoch_seconds(since.as_secs().try_into().unwrap())
 }
 
-/// What has to be found for a line: nothing where it is about what the scheduler would do now.
-fn demand(line: &Line) -> Option<(&'static Message, Vec<messages::Object<'_>>)> {
+/// Returns the known message and the objects for which a line requires a finding, or `None` if it is about the
+/// scheduler's current decisions.
+fn required_finding(line: &LogLine) -> Option<(&'static Message, Vec<messages::Object<'_>>)> {
     let known = MESSAGES.iter().find_map(|message| {
         let objects = message.objects(&line.function, &line.text)?;
         Some((message, objects))

@@ -1,4 +1,4 @@
-//! Numbers that look random and are the same for the same seed, on every machine.
+//! A seeded random number generator that gives the same numbers on every machine.
 
 #![expect(
     clippy::unwrap_used,
@@ -21,12 +21,12 @@ impl Random {
         mixed ^ (mixed >> 31)
     }
 
-    /// One of `0..end`.
+    /// Returns a random number in `0..end`.
     pub(crate) fn below(&mut self, end: usize) -> usize {
         usize::try_from(self.number() >> 32).unwrap() % end
     }
 
-    /// Whether it is this one time in `times`.
+    /// Returns true with a probability of one in `times`.
     pub(crate) fn once_in(&mut self, times: usize) -> bool {
         self.below(times) == 0
     }
@@ -35,7 +35,7 @@ impl Random {
         &from[self.below(from.len())]
     }
 
-    /// `None` where there is nothing to pick from.
+    /// Picks a random element, or returns `None` if the slice is empty.
     pub(crate) fn pick_any<T: Clone>(&mut self, from: &[T]) -> Option<T> {
         (!from.is_empty()).then(|| self.pick(from).clone())
     }

@@ -1,8 +1,7 @@
-//! Who the view says may use a fence device is whom the scheduler's scores let use it.
+//! Checks that the nodes that may run a fence device in the model match the scheduler's scores.
 //!
-//! The fencer of a node goes by the scores of that node (`who_may_use_a_device_is_who_the_fencer_says` in
-//! `fencer/who.rs`), worked out from the location constraints alone; so what moves one resource by another is no part of
-//! this.
+//! Each node's fencer uses that node's scores (`usable_devices_match_fencer` in `fencer/who.rs`), computed from
+//! location constraints alone. Colocations are therefore not tested here.
 
 #![expect(
     clippy::unwrap_used,
@@ -17,8 +16,8 @@ use cib_tests::corpus;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
-/// The release that the tools of Debian 12 are of.
-const TOOLS: Version = Version::new(2, 1, 5);
+/// The Pacemaker release in Debian 12.
+const INSTALLED_VERSION: Version = Version::new(2, 1, 5);
 
 const NODES: &str = r#"
 <node id="1" uname="A"><instance_attributes id="a">
@@ -36,7 +35,7 @@ const RESOURCES: &str = r#"
 <group id="G"><primitive id="H" class="stonith" type="external/libvirt"/></group>
 <clone id="C"><primitive id="K" class="stonith" type="external/libvirt"/></clone>"#;
 
-/// Constraints in a cluster whose resources may run everywhere.
+/// Constraints for a symmetric cluster, in which resources may run anywhere by default.
 const SYMMETRIC: [&str; 55] = [
     "",
     r#"<rsc_location id="l" rsc="F" node="A" score="-INFINITY"/>"#,
@@ -95,7 +94,7 @@ const SYMMETRIC: [&str; 55] = [
     r#"<rsc_location id="l" node="A" score="-INFINITY"><resource_set id="s"><resource_ref id="F"/><resource_ref id="H"/></resource_set><resource_set id="s2"><resource_ref id="K"/></resource_set></rsc_location>"#,
 ];
 
-/// Constraints in a cluster whose resources may run only where a constraint lets them.
+/// Constraints for an opt-in cluster, in which resources may run only where a constraint allows it.
 const ASYMMETRIC: [&str; 13] = [
     "",
     r#"<rsc_location id="l" rsc="F" node="A" score="0"/>"#,
@@ -112,7 +111,7 @@ const ASYMMETRIC: [&str; 13] = [
     r#"<rsc_location id="l" rsc-pattern="." node="B" score="0"/>"#,
 ];
 
-/// Constraints of `F` that hang on what the document does not have.
+/// Constraints on `F` that depend on information that is not in the CIB.
 const UNDECIDED: [&str; 4] = [
     r#"<rsc_location id="l" rsc="F"><rule id="r" score="-INFINITY"><date_expression id="e" operation="gt" start="2001-01-01"/></rule></rsc_location>"#,
     r##"<rsc_location id="l" rsc="F"><rule id="r" score="-INFINITY"><expression id="e" attribute="#cluster-name" operation="eq" value="x"/></rule></rsc_location>"##,
@@ -130,7 +129,7 @@ fn cib(constraints: &str, symmetric: bool) -> String {
     )
 }
 
-/// Whether each resource may run on each node, as it is before one resource moves another.
+/// Whether each resource may run on each node, before colocations are applied.
 type Scores = BTreeMap<(String, String), bool>;
 
 fn scores(text: &str) -> Scores {
@@ -151,25 +150,25 @@ fn scores(text: &str) -> Scores {
     allowed
 }
 
-/// The document without what happened to the cluster: the fencer does not look at that.
+/// Removes the status section, which the fencer ignores.
 fn without_status(text: &str) -> String {
     let start = text.find("<status").unwrap_or(text.len());
     let end = text.rfind("</cib>").unwrap();
     format!("{}<status/>{}", &text[..start.min(end)], &text[end..])
 }
 
-/// Whether the scheduler lets a device use a node; the instances of a clone are numbered.
-fn theirs(scores: &Scores, device: &FenceDevice<'_>, node: &str) -> bool {
+/// Returns whether the scheduler allows a device on a node. Clone instances have a numbered id.
+fn scheduler_allows(scores: &Scores, device: &FenceDevice<'_>, node: &str) -> bool {
     let names = [device.id().to_owned(), format!("{}:0", device.id())];
     let any = names
         .iter()
         .find_map(|name| scores.get(&(name.clone(), node.to_owned())));
-    // A node without a line of its own is none that the resource could ever use.
+    // The scheduler prints no score for nodes that the resource can never use.
     any.copied().unwrap_or(false)
 }
 
 #[test]
-fn devices_may_be_used_where_the_scheduler_lets_them() {
+fn allowed_device_nodes_match_scheduler() {
     if !require("where devices may run", &[Tool::CrmSimulate]) {
         return;
     }
@@ -182,7 +181,7 @@ fn devices_may_be_used_where_the_scheduler_lets_them() {
         let scores = scores(&without_status(&text));
         let source = SourceFile::new("cib", text);
         let parsed = parse(&source).unwrap();
-        let cluster = Cluster::new(&parsed, Some(TOOLS));
+        let cluster = Cluster::new(&parsed, Some(INSTALLED_VERSION));
         for device in cluster.fence_devices() {
             let ours: Vec<_> = cluster.runners(device).collect();
             assert_eq!(ours.len(), 2);
@@ -192,7 +191,7 @@ fn devices_may_be_used_where_the_scheduler_lets_them() {
                     device.id(),
                     node.name
                 );
-                let theirs = theirs(&scores, device, &node.name);
+                let theirs = scheduler_allows(&scores, device, &node.name);
                 assert_eq!(may, Some(theirs), "{case}");
             }
         }
@@ -200,11 +199,11 @@ fn devices_may_be_used_where_the_scheduler_lets_them() {
 }
 
 #[test]
-fn what_the_document_does_not_have_decides_nothing() {
+fn missing_information_leaves_placement_undecided() {
     for constraints in UNDECIDED {
         let source = SourceFile::new("cib", cib(constraints, true));
         let parsed = parse(&source).unwrap();
-        let cluster = Cluster::new(&parsed, Some(TOOLS));
+        let cluster = Cluster::new(&parsed, Some(INSTALLED_VERSION));
         let device = cluster.fence_devices().first().unwrap();
         let (node, may) = cluster.runners(device).next().unwrap();
         assert_eq!(may, None, "{constraints}: {} on {}", device.id(), node.name);
@@ -216,7 +215,7 @@ fn what_the_document_does_not_have_decides_nothing() {
     clippy::print_stdout,
     reason = "--nocapture shows how much was decided"
 )]
-fn devices_of_real_configurations_may_be_used_where_the_scheduler_lets_them() {
+fn allowed_device_nodes_match_scheduler_on_corpus() {
     let what = "where devices of real configurations may run";
     if !require(what, &[Tool::CrmSimulate]) {
         return;
@@ -238,7 +237,7 @@ fn devices_of_real_configurations_may_be_used_where_the_scheduler_lets_them() {
             .into_owned();
         let source = SourceFile::new("cib", text.clone());
         let Ok(parsed) = parse(&source) else { continue };
-        let cluster = Cluster::new(&parsed, Some(TOOLS));
+        let cluster = Cluster::new(&parsed, Some(INSTALLED_VERSION));
         let members = cluster.members().unwrap_or_default();
         if cluster.fence_devices().is_empty() || members.is_empty() {
             continue;
@@ -250,7 +249,7 @@ fn devices_of_real_configurations_may_be_used_where_the_scheduler_lets_them() {
                 continue;
             }
             for (node, may) in cluster.runners(device) {
-                match (may, theirs(&scores, device, &node.name)) {
+                match (may, scheduler_allows(&scores, device, &node.name)) {
                     (None, _) => undecided += 1,
                     (Some(ours), theirs) if ours == theirs => same += 1,
                     (Some(ours), theirs) => different.push(format!(

@@ -1,9 +1,9 @@
-//! The validator against libxml2, which judges for Pacemaker: the same verdict on every document.
+//! Differential test of the schema validator against libxml2, which Pacemaker uses. Both must agree on every document.
 //!
-//! The documents are real configurations (where a corpus is given) under every schema, configurations generated from the
-//! grammar, and mutations of both. Some thousands are judged in every run of the tests, and 200 000 with `CIB_FULL=1`;
-//! `CIB_SEED` makes other ones. Where the verdicts differ, the first documents of each kind are shown, as
-//! small as they can be made. The schemas that this machine lacks are judged by nobody, and said to be.
+//! The documents are real configurations under every schema (if a corpus is given), configurations generated from the
+//! grammar, and mutations of both. Each run validates a few thousand, or 200,000 with `CIB_FULL=1`, and `CIB_SEED`
+//! selects different ones. The first disagreement of each kind is minimized and printed. Schemas that are not installed
+//! are reported as not checked.
 
 #![expect(
     clippy::unwrap_used,
@@ -29,12 +29,12 @@ use cib_tests::tools::{Tool, schema_file};
 use documents::Source;
 use run::Plan;
 
-/// The share of documents, in percent, that has to be valid for the comparison to say something.
+/// The minimum percentage of valid documents for the comparison to be meaningful.
 const VALID_SHARE: usize = 25;
 
 #[test]
-fn libxml2_and_we_agree_on_all_documents() {
-    let Some(schemas) = shipped("the validator against libxml2") else {
+fn validator_agrees_with_libxml2() {
+    let Some(schemas) = installed_schemas("the validator against libxml2") else {
         return;
     };
     let source = Source::read();
@@ -69,8 +69,8 @@ fn libxml2_and_we_agree_on_all_documents() {
     );
 }
 
-/// The schemas that Pacemaker's package on this machine has; `None` where there is no such package.
-fn shipped(what: &str) -> Option<Vec<&'static Schema>> {
+/// Returns the schemas in the installed Pacemaker package, or `None` if it is not installed.
+fn installed_schemas(what: &str) -> Option<Vec<&'static Schema>> {
     if !require(what, &[Tool::Xmllint, Tool::Schemas]) {
         return None;
     }

@@ -1,4 +1,4 @@
-//! Which documents Pacemaker accepts by what they name in `validate-with`.
+//! Checks which values of `validate-with` Pacemaker accepts.
 
 use cib_lint::{Config, Linter, Report, Severity};
 use cib_model::{SourceFile, Version, facts};
@@ -6,9 +6,9 @@ use cib_rules::{ALL, Category};
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
-/// The release of the tools.
+/// The installed Pacemaker release.
 const RELEASE: Version = Version::new(2, 1, 5);
-/// What `crm_verify` says of a document by whose schema it cannot judge, or that is not valid.
+/// The exit code of `crm_verify` for an invalid document or an unknown schema.
 const INVALID: i32 = 78;
 
 fn document(named: &str, resources: &str) -> String {
@@ -19,8 +19,8 @@ fn document(named: &str, resources: &str) -> String {
     )
 }
 
-/// Only the schema is asked.
-fn judged(text: &str, release: Version) -> Report {
+/// Lints with only the schema rules.
+fn lint_schema(text: &str, release: Version) -> Report {
     let mut config = Config::default();
     config.pacemaker = Some(release);
     config.rules = ALL
@@ -32,11 +32,11 @@ fn judged(text: &str, release: Version) -> Report {
 }
 
 fn is_refused(text: &str, release: Version) -> bool {
-    judged(text, release).worst() == Some(Severity::Error)
+    lint_schema(text, release).worst() == Some(Severity::Error)
 }
 
-/// What a document may have in its first tag: every schema, everything else that was ever one, and slips.
-fn names() -> Vec<String> {
+/// Returns `validate-with` attributes for every current and former schema and some typos, plus an empty one.
+fn validate_with_attributes() -> Vec<String> {
     let schemas = facts::schemas().iter().map(|schema| schema.validate_with);
     let former = facts::former_schemas()
         .iter()
@@ -58,15 +58,15 @@ fn names() -> Vec<String> {
 }
 
 #[test]
-fn crm_verify_refuses_the_same_documents_whatever_they_name() {
+fn crm_verify_rejects_same_validate_with_values() {
     if !require("what crm_verify says of validate-with", &[Tool::CrmVerify]) {
         return;
     }
     let known = r#"<primitive id="a" class="lsb" type="a"/>"#;
     let unknown = r#"<primitive id="a" class="lsb" type="a" colour="blue"/>"#;
-    for name in names() {
+    for name in validate_with_attributes() {
         for resources in [known, unknown] {
-            // Nothing but that schema knows what it allows.
+            // Only `pacemaker-next` itself defines what it allows.
             if name.contains("pacemaker-next") && resources == unknown {
                 continue;
             }
@@ -78,7 +78,7 @@ fn crm_verify_refuses_the_same_documents_whatever_they_name() {
                 ran.code,
                 ran.stderr
             );
-            let found = judged(&text, RELEASE);
+            let found = lint_schema(&text, RELEASE);
             assert_eq!(
                 is_refused(&text, RELEASE),
                 ran.code == INVALID,
@@ -89,14 +89,14 @@ fn crm_verify_refuses_the_same_documents_whatever_they_name() {
 }
 
 #[test]
-fn what_names_no_schema_is_a_warning_before_3_0_and_an_error_from_then_on() {
+fn unversioned_schema_becomes_an_error_in_3_0() {
     for name in [
         "",
         r#"validate-with="none""#,
         r#"validate-with="pacemaker-next""#,
     ] {
         let text = document(name, "");
-        let before = judged(&text, Version::new(2, 1, 9));
+        let before = lint_schema(&text, Version::new(2, 1, 9));
         assert_eq!(before.worst(), Some(Severity::Warning), "{name}");
         assert!(is_refused(&text, Version::new(3, 0, 0)), "{name}");
     }

@@ -1,6 +1,6 @@
-//! Facts about the real tools that this project is built on.
+//! Assumptions about the real tools that this project relies on.
 //!
-//! Tried with Pacemaker 2.1.5 of Debian 12. A failure here means that the world has changed, not our code.
+//! Tested with Pacemaker 2.1.5 from Debian 12. A failure here means that the tools have changed, not this code.
 
 #![expect(
     clippy::unwrap_used,
@@ -16,8 +16,8 @@ use cib_tests::run::Ran;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
-/// "Update was older than existing configuration"
-const OLD: i32 = 103;
+/// The exit code for "Update was older than existing configuration".
+const UPDATE_TOO_OLD: i32 = 103;
 
 const TWO_TARGETS: &str = r#"
 <cib validate-with="pacemaker-3.0" admin_epoch="0" epoch="1" num_updates="0"><configuration>
@@ -39,7 +39,7 @@ struct Version {
 }
 
 impl Version {
-    fn of(cib: &str) -> Self {
+    fn from_cib(cib: &str) -> Self {
         let number = |name| {
             let (_, rest) = cib.split_once(&format!(" {name}=\"")).unwrap();
             rest.split_once('"').unwrap().0.parse().unwrap()
@@ -60,7 +60,7 @@ impl Version {
     }
 }
 
-/// A whole CIB of this version with an empty status, and one property to be known by.
+/// Returns a complete CIB with this version, an empty status, and one property that identifies it.
 fn document(version: Version, mark: &str) -> String {
     format!(
         r#"<cib validate-with="pacemaker-3.0" admin_epoch="{}" epoch="{}" num_updates="{}"><configuration>
@@ -75,7 +75,7 @@ fn document(version: Version, mark: &str) -> String {
     )
 }
 
-/// What somebody else does to the configuration meanwhile.
+/// Returns a property that simulates a concurrent change by another user.
 fn property(name: &str) -> String {
     format!(
         r#"<crm_config><cluster_property_set id="somebody">
@@ -93,8 +93,8 @@ fn replace_live(cluster: &OneNodeCluster, document: String) -> Ran {
         .unwrap()
 }
 
-/// Waits until the controller has its node in the configuration and in the status again, and nothing left to do.
-fn wait_for_rest(cluster: &OneNodeCluster) {
+/// Waits until the controller has added its node back to the configuration and the status, and is idle.
+fn wait_until_idle(cluster: &OneNodeCluster) {
     let node = format!(r#"<node id="1" uname="{NODE}""#);
     cluster
         .wait_until("at rest, node known", Duration::from_secs(600), |it| {
@@ -104,9 +104,9 @@ fn wait_for_rest(cluster: &OneNodeCluster) {
         .unwrap();
 }
 
-/// Has the cluster write to its status, and to nothing else.
-fn move_status(cluster: &OneNodeCluster, attribute: &str) {
-    let before = Version::of(&cluster.cib().unwrap());
+/// Makes the cluster update only its status section.
+fn update_status(cluster: &OneNodeCluster, attribute: &str) {
+    let before = Version::from_cib(&cluster.cib().unwrap());
     let set = ["--name", attribute, "--update", "1", "--lifetime", "reboot"];
     let ran = cluster
         .run("crm_attribute", &[&set[..], &["--node", NODE]].concat(), "")
@@ -114,10 +114,10 @@ fn move_status(cluster: &OneNodeCluster, attribute: &str) {
     assert_eq!(ran.code, 0, "{ran:?}");
     cluster
         .wait_until("the status has moved", Duration::from_secs(300), |it| {
-            Ok(Version::of(&it.cib()?) != before)
+            Ok(Version::from_cib(&it.cib()?) != before)
         })
         .unwrap();
-    let after = Version::of(&cluster.cib().unwrap());
+    let after = Version::from_cib(&cluster.cib().unwrap());
     assert_eq!(
         (after.admin_epoch, after.epoch),
         (before.admin_epoch, before.epoch)
@@ -126,7 +126,7 @@ fn move_status(cluster: &OneNodeCluster, attribute: &str) {
 }
 
 #[test]
-fn what_cibadmin_calls_empty_is_a_whole_valid_cib_of_version_0_1_0() {
+fn empty_cib_is_valid_with_version_0_1_0() {
     if !require(
         "cibadmin --empty",
         &[
@@ -144,7 +144,7 @@ fn what_cibadmin_calls_empty_is_a_whole_valid_cib_of_version_0_1_0() {
         epoch: 1,
         num_updates: 0,
     };
-    assert_eq!(Version::of(&empty), version);
+    assert_eq!(Version::from_cib(&empty), version);
     for part in [
         "<crm_config/>",
         "<nodes/>",
@@ -156,7 +156,7 @@ fn what_cibadmin_calls_empty_is_a_whole_valid_cib_of_version_0_1_0() {
     }
     let ran = tools::relax_ng(empty.as_str(), "pacemaker-3.9").unwrap();
     assert_eq!(ran.code, 0, "{ran:?}");
-    // Valid is not yet good: fencing is on by default, and there is none.
+    // The CIB is valid but has errors: fencing is enabled by default, and there is no device.
     let ran = tools::crm_verify(empty).unwrap();
     assert_eq!(ran.code, 78, "{ran:?}");
     assert!(ran.stderr.contains("no STONITH resources"), "{ran:?}");
@@ -189,7 +189,7 @@ fn every_offline_tool_reads_the_same_cib() {
 }
 
 #[test]
-fn crm_verify_tells_good_bad_and_unreadable_apart() {
+fn crm_verify_distinguishes_valid_invalid_and_unreadable() {
     if !require("crm_verify", &[Tool::CrmVerify]) {
         return;
     }
@@ -206,7 +206,7 @@ fn crm_verify_tells_good_bad_and_unreadable_apart() {
 }
 
 #[test]
-fn a_schema_knows_valid_from_invalid_and_is_named_like_validate_with() {
+fn xmllint_exit_codes_are_as_documented() {
     if !require("xmllint", &[Tool::Xmllint, Tool::Schemas]) {
         return;
     }
@@ -232,7 +232,7 @@ fn external_libvirt_lists_the_names_in_its_hostlist() {
 }
 
 #[test]
-fn offline_a_document_of_the_same_epoch_and_a_later_update_replaces() {
+fn offline_replace_accepts_same_epoch_with_later_update() {
     if !require("cibadmin --replace on a file", &[Tool::Cibadmin]) {
         return;
     }
@@ -246,67 +246,70 @@ fn offline_a_document_of_the_same_epoch_and_a_later_update_replaces() {
     assert_eq!(file.replace(ours).unwrap().code, 0);
     let text = file.text().unwrap();
     assert!(has_mark(&text, "ours"));
-    // The replacement counts as a change of the configuration.
+    // The replacement counts as a configuration change.
     let next = Version {
         epoch: 8,
         num_updates: 0,
         ..base
     };
-    assert_eq!(Version::of(&text), next);
+    assert_eq!(Version::from_cib(&text), next);
 }
 
 #[test]
-fn offline_a_document_is_refused_after_a_change_by_somebody_else() {
+fn offline_replace_fails_after_concurrent_change() {
     if !require("cibadmin --replace on a changed file", &[Tool::Cibadmin]) {
         return;
     }
     let file = CibFile::empty().unwrap();
-    let base = Version::of(&file.text().unwrap());
+    let base = Version::from_cib(&file.text().unwrap());
     let changed = file
         .cibadmin(&["--modify", "--xml-pipe"], property("theirs"))
         .unwrap();
     assert_eq!(changed.code, 0, "{changed:?}");
-    assert_eq!(Version::of(&file.text().unwrap()).epoch, base.epoch + 1);
+    assert_eq!(
+        Version::from_cib(&file.text().unwrap()).epoch,
+        base.epoch + 1
+    );
     let refused = file.replace(document(base.later(10_000), "ours")).unwrap();
-    assert_eq!(refused.code, OLD, "{refused:?}");
+    assert_eq!(refused.code, UPDATE_TOO_OLD, "{refused:?}");
     let text = file.text().unwrap();
     assert!(text.contains("theirs") && !has_mark(&text, "ours"));
 }
 
 #[test]
-fn a_live_cluster_guards_its_configuration_by_its_version() {
+fn live_replace_checks_the_version() {
     let Some(cluster) = OneNodeCluster::require("cibadmin --replace on a live cluster", None)
     else {
         return;
     };
-    let base = Version::of(&cluster.cib().unwrap());
+    let base = Version::from_cib(&cluster.cib().unwrap());
 
-    // The status moves all the time; the base's exact version is then the past.
-    move_status(&cluster, "first");
+    // The status changes constantly, so the exact version of the base is already outdated.
+    update_status(&cluster, "first");
     let refused = replace_live(&cluster, document(base, "exact"));
-    assert_eq!(refused.code, OLD, "{refused:?}");
+    assert_eq!(refused.code, UPDATE_TOO_OLD, "{refused:?}");
 
-    // With room for updates of the status, the same document is accepted.
+    // With a margin for status updates, the same document is accepted.
     let accepted = replace_live(&cluster, document(base.later(10_000), "ours"));
     assert_eq!(accepted.code, 0, "{accepted:?}");
-    wait_for_rest(&cluster);
+    wait_until_idle(&cluster);
     let text = cluster.cib().unwrap();
     assert!(has_mark(&text, "ours"));
 
-    // But not over somebody's change of the configuration.
-    let base = Version::of(&text);
+    // It is still rejected after a concurrent configuration change.
+    let base = Version::from_cib(&text);
     let changed = cluster
         .run("cibadmin", &["--modify", "--xml-pipe"], property("theirs"))
         .unwrap();
     assert_eq!(changed.code, 0, "{changed:?}");
     let refused = replace_live(&cluster, document(base.later(10_000), "late"));
-    assert_eq!(refused.code, OLD, "{refused:?}");
+    assert_eq!(refused.code, UPDATE_TOO_OLD, "{refused:?}");
     let text = cluster.cib().unwrap();
     assert!(text.contains("theirs") && !has_mark(&text, "late"));
 }
 
 #[test]
-fn a_live_fencer_says_which_device_can_fence_whom() {
+fn live_fencer_lists_devices_for_target() {
     let seed = Some(TWO_TARGETS);
     let Some(cluster) = OneNodeCluster::require("stonith_admin --list on a live node", seed) else {
         return;

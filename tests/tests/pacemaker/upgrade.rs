@@ -1,9 +1,8 @@
-//! What the rules of the category `upgrade` say, against what `cibadmin --upgrade` of Pacemaker 2.1.5 does.
+//! Compares the rules of the category `upgrade` with `cibadmin --upgrade` from Pacemaker 2.1.5.
 //!
-//! Two trees are compared by the ids of their elements, and where those have none by their path. An element is changed
-//! when its name, its attributes or what it is in differ, and dropped when it is gone. Not compared are `<cib>` itself,
-//! whose version numbers every change raises, the order of elements, and elements that are only there afterwards:
-//! the sets that cibadmin makes to put moved pairs in.
+//! Elements are matched by id, or by path if they have none. An element is changed if its name, attributes or parent
+//! differ, and dropped if it is gone. The comparison ignores element order, `<cib>` itself, whose version every change
+//! raises, and new elements, such as the sets that cibadmin creates for moved pairs.
 
 #![expect(
     clippy::unwrap_used,
@@ -23,21 +22,21 @@ use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 use roxmltree::{Document, Node};
 
-/// The release whose tools are at hand, and the newest schema that it knows.
+/// The installed Pacemaker release. [`NEWEST`] is its newest schema.
 const INSTALLED: Version = Version::new(2, 1, 5);
 const NEWEST: &str = "pacemaker-3.9";
 
-/// Elements whose `id` is that of another element.
+/// Elements whose `id` refers to another element.
 const REFERENCES: [&str; 4] = ["resource_ref", "obj_ref", "role", "role_ref"];
 
-/// The document that no upgrade changes.
-const NOTHING_OLD: &str = "3.9-nothing-to-do.xml";
+/// A fixture that no upgrade changes.
+const CURRENT_FIXTURE: &str = "3.9-nothing-to-do.xml";
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/upgrade")
 }
 
-/// The documents, each named after its schema.
+/// Returns the file names of the fixtures, each of which starts with its schema version.
 fn fixtures() -> BTreeSet<String> {
     let files = fs::read_dir(folder()).unwrap();
     let name =
@@ -59,7 +58,7 @@ fn lint(source: &SourceFile, target: Version) -> Report {
     Linter::new(config).lint(source)
 }
 
-/// What is compared of an element.
+/// The parts of an element that are compared.
 #[derive(Debug, PartialEq, Eq)]
 struct Element {
     tag: String,
@@ -67,7 +66,7 @@ struct Element {
     parent: String,
 }
 
-/// The id of an element, else its path: below what, and the how manieth of its name.
+/// Returns an element's id, or else its path: the parent's key, the tag, and its index among siblings with that tag.
 fn key(node: Node<'_, '_>) -> String {
     let tag = node.tag_name().name();
     if let Some(id) = node.attribute("id").filter(|_| !REFERENCES.contains(&tag)) {
@@ -97,14 +96,14 @@ fn elements<'d, 'a>(document: &'d Document<'a>) -> Vec<(Node<'d, 'a>, String, El
     below_root.map(read).collect()
 }
 
-/// An element of a document that an upgrade does not leave as it is.
-struct Loss {
+/// An element that an upgrade changes or drops.
+struct ChangedElement {
     what: String,
-    /// Where the linter has to say so: in the start tag of what is changed, anywhere in what is gone.
+    /// The span in which a finding must be: the start tag of a changed element, or all of a dropped one.
     place: Span,
 }
 
-fn losses(before: &str, after: &str) -> Vec<Loss> {
+fn changed_elements(before: &str, after: &str) -> Vec<ChangedElement> {
     let (before, after) = (
         Document::parse(before).unwrap(),
         Document::parse(after).unwrap(),
@@ -129,7 +128,7 @@ fn losses(before: &str, after: &str) -> Vec<Loss> {
             u32::try_from(all.start).unwrap(),
             u32::try_from(end).unwrap(),
         );
-        losses.push(Loss {
+        losses.push(ChangedElement {
             what: format!("{verb} <{}> {key}", element.tag),
             place,
         });
@@ -141,9 +140,8 @@ fn is_within(inner: Span, outer: Span) -> bool {
     outer.start() <= inner.start() && inner.end() <= outer.end()
 }
 
-/// Everything that the upgrade of a document changes or drops is found, and nothing is said to be rewritten that is
-/// not.
-fn the_linter_names_all_that_cibadmin_changes(name: &str) {
+/// Asserts that every change by the upgrade is reported, and that no reported rewrite is false.
+fn assert_changes_are_reported(name: &str) {
     let source = fixture(name);
     let schema = format!("pacemaker-{}", name.split('-').next().unwrap());
     let valid = tools::relax_ng(source.text(), &schema).unwrap();
@@ -157,7 +155,7 @@ fn the_linter_names_all_that_cibadmin_changes(name: &str) {
         after.contains(&format!("validate-with=\"{NEWEST}\"")),
         "{name}: {after}"
     );
-    let losses = losses(source.text(), &after);
+    let losses = changed_elements(source.text(), &after);
     assert!(
         !losses.is_empty(),
         "{name}: an upgrade that changes nothing shows nothing"
@@ -188,26 +186,26 @@ fn the_linter_names_all_that_cibadmin_changes(name: &str) {
     }
 }
 
-fn is_checked(what: &str) -> bool {
+fn require_tools(what: &str) -> bool {
     require(what, &[Tool::Cibadmin, Tool::Xmllint, Tool::Schemas])
 }
 
 #[test]
-fn everything_that_cibadmin_changes_is_named() {
-    if !is_checked("rules about upgrades against cibadmin --upgrade") {
+fn reports_everything_that_cibadmin_changes() {
+    if !require_tools("rules about upgrades against cibadmin --upgrade") {
         return;
     }
     let names = fixtures();
-    let old = names.iter().filter(|name| **name != NOTHING_OLD);
+    let old = names.iter().filter(|name| **name != CURRENT_FIXTURE);
     assert!(old.clone().count() >= 10, "{names:?}");
     for name in old {
-        the_linter_names_all_that_cibadmin_changes(name);
+        assert_changes_are_reported(name);
     }
 }
 
-/// The rules go through sets by what holds them; one that is not found there would be passed over in silence.
+/// The rules iterate over sets through their owners, so a set that is missed there would be skipped silently.
 #[test]
-fn no_set_is_overlooked() {
+fn model_visits_every_set() {
     const SETS: [&str; 4] = [
         "cluster_property_set",
         "meta_attributes",
@@ -234,15 +232,15 @@ fn no_set_is_overlooked() {
 }
 
 #[test]
-fn nothing_is_said_of_a_document_that_has_nothing_old() {
-    let source = fixture(NOTHING_OLD);
+fn current_document_has_no_upgrade_findings() {
+    let source = fixture(CURRENT_FIXTURE);
     let report = lint(&source, INSTALLED);
-    let said: Vec<_> = report.findings().map(|finding| &finding.message).collect();
-    assert!(said.is_empty(), "{said:#?}");
-    if is_checked("a document with nothing old against cibadmin --upgrade") {
+    let reported: Vec<_> = report.findings().map(|finding| &finding.message).collect();
+    assert!(reported.is_empty(), "{reported:#?}");
+    if require_tools("a document with nothing old against cibadmin --upgrade") {
         let file = CibFile::with(source.text().as_bytes()).unwrap();
         assert_eq!(file.upgrade().unwrap().code, 0);
-        let losses = losses(source.text(), &file.text().unwrap());
+        let losses = changed_elements(source.text(), &file.text().unwrap());
         assert!(
             losses.is_empty(),
             "{:?}",
@@ -252,14 +250,14 @@ fn nothing_is_said_of_a_document_that_has_nothing_old() {
 }
 
 #[test]
-fn rules_about_upgrades_of_pacemaker_are_silent_without_a_target() {
+fn upgrade_rules_are_silent_without_target() {
     for name in &fixtures() {
         let mut config = Config::default();
         config
             .rules
             .retain(|rule| rule.category == Category::Upgrade);
         assert!(config.rules.len() > 20 && config.rules.len() < ALL.len());
-        // An agent's old name for a parameter is old whatever is planned.
+        // A deprecated agent parameter is reported even without an upgrade target.
         let is_of_now = |rule: &Rule| rule.id == "parameter-deprecated";
         let report = Linter::new(config).lint(&fixture(name));
         let mut findings = report.findings();
@@ -267,9 +265,9 @@ fn rules_about_upgrades_of_pacemaker_are_silent_without_a_target() {
     }
 }
 
-/// Fixes stand in the text, in order and without overlap, and no finding is reported twice.
+/// Edits must be in bounds, sorted and non-overlapping, and no finding may be reported twice.
 #[test]
-fn upgrades_of_real_configurations_can_be_judged() {
+fn upgrade_findings_on_corpus_are_well_formed() {
     let files = corpus::files("upgrades of real configurations")
         .unwrap()
         .unwrap_or_default();
@@ -302,16 +300,16 @@ fn upgrades_of_real_configurations_can_be_judged() {
     }
 }
 
-/// A document of a schema with these options, resources and further sections.
+/// Returns a CIB with this schema, options, resources and further sections.
 fn document(schema: &str, options: &str, resources: &str, more: &str) -> String {
     format!(
         r#"<cib validate-with="{schema}" epoch="1" num_updates="0" admin_epoch="0"><configuration><crm_config><cluster_property_set id="s">{options}</cluster_property_set></crm_config><nodes/><resources>{resources}</resources><constraints/>{more}</configuration><status/></cib>"#
     )
 }
 
-/// What `crm_verify` says the cluster will not be able to use is an error.
+/// If `crm_verify` reports that the cluster cannot use the document, cib-lint must report an error.
 #[test]
-fn what_cannot_be_upgraded_is_an_error() {
+fn impossible_upgrade_is_an_error() {
     if !require("refused upgrades against crm_verify", &[Tool::CrmVerify]) {
         return;
     }
@@ -370,15 +368,15 @@ fn what_cannot_be_upgraded_is_an_error() {
         assert_eq!(unusable, is_refused, "{text}: {ran:?}");
         let report = lint(&SourceFile::new("cib.xml", text), INSTALLED);
         let mut refused = report.findings();
-        let said = refused.any(|finding| finding.rule.id == "upgrade-refused");
-        assert_eq!(said, is_refused, "{report:?}");
+        let reported = refused.any(|finding| finding.rule.id == "upgrade-refused");
+        assert_eq!(reported, is_refused, "{report:?}");
     }
 }
 
-/// Where the document is valid by the next schema as it is, or names none, nothing is transformed.
+/// Nothing is transformed if the document is already valid under the next schema, or declares no schema.
 #[test]
-fn no_transformation_is_claimed_where_there_is_none() {
-    if !is_checked("documents that no upgrade transforms") {
+fn claims_no_transformation_that_does_not_happen() {
+    if !require_tools("documents that no upgrade transforms") {
         return;
     }
     let stickiness = r#"<primitive id="a" class="ocf" provider="pacemaker" type="Dummy"><meta_attributes id="m"><nvpair id="n" name="resource-failure-stickiness" value="-INFINITY"/></meta_attributes></primitive>"#;
@@ -389,14 +387,16 @@ fn no_transformation_is_claimed_where_there_is_none() {
     ] {
         let file = CibFile::with(text.as_bytes()).unwrap();
         assert_eq!(file.upgrade().unwrap().code, 0);
-        let losses = losses(&text, &file.text().unwrap());
+        let losses = changed_elements(&text, &file.text().unwrap());
         assert_eq!(losses.len(), 0, "{text}");
         let report = lint(&SourceFile::new("cib.xml", text), INSTALLED);
-        let said: Vec<_> = report.findings().map(|finding| &finding.message).collect();
-        assert!(!said.is_empty());
+        let reported: Vec<_> = report.findings().map(|finding| &finding.message).collect();
+        assert!(!reported.is_empty());
         assert!(
-            !said.iter().any(|said| said.contains("the upgrade")),
-            "{said:?}"
+            !reported
+                .iter()
+                .any(|reported| reported.contains("the upgrade")),
+            "{reported:?}"
         );
     }
 }

@@ -1,12 +1,12 @@
-//! What the view says of a configuration is what real Pacemaker does with it.
+//! Compares the `Cluster` model with the real Pacemaker.
 
 use cib_model::{Cluster, SourceFile, Version, parse};
 use cib_tests::run::Invocation;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
-/// The release that the tools of Debian 12 are of.
-const TOOLS: Version = Version::new(2, 1, 5);
+/// The Pacemaker release in Debian 12.
+const INSTALLED_VERSION: Version = Version::new(2, 1, 5);
 
 fn cib(crm_config: &str, nodes: &str, resources: &str, constraints: &str) -> String {
     format!(
@@ -18,7 +18,7 @@ fn cib(crm_config: &str, nodes: &str, resources: &str, constraints: &str) -> Str
 }
 
 #[test]
-fn parameters_are_resolved_as_pacemaker_resolves_them() {
+fn parameter_resolution_matches_pacemaker() {
     if !require("the values of parameters", &[Tool::CrmSimulate]) {
         return;
     }
@@ -62,7 +62,7 @@ fn parameters_are_resolved_as_pacemaker_resolves_them() {
     std::fs::write(file.path(), &text).unwrap();
     let source = SourceFile::new("cib", text);
     let parsed = parse(&source).unwrap();
-    let cluster = Cluster::new(&parsed, Some(TOOLS));
+    let cluster = Cluster::new(&parsed, Some(INSTALLED_VERSION));
     for primitive in cluster.primitives() {
         for name in ["fake", "state", "op_sleep"] {
             let ran = Invocation::new("crm_resource")
@@ -81,7 +81,7 @@ fn parameters_are_resolved_as_pacemaker_resolves_them() {
 }
 
 #[test]
-fn options_are_resolved_as_pacemaker_resolves_them() {
+fn option_resolution_matches_pacemaker() {
     if !require("the values of cluster options", &[Tool::CrmVerify]) {
         return;
     }
@@ -115,7 +115,7 @@ fn options_are_resolved_as_pacemaker_resolves_them() {
             .contains("no STONITH resources have been defined");
         let source = SourceFile::new("cib", text);
         let parsed = parse(&source).unwrap();
-        let cluster = Cluster::new(&parsed, Some(TOOLS));
+        let cluster = Cluster::new(&parsed, Some(INSTALLED_VERSION));
         assert_eq!(
             cluster.fencing_enabled(),
             Some(enabled),
@@ -125,9 +125,9 @@ fn options_are_resolved_as_pacemaker_resolves_them() {
     }
 }
 
-/// Expressions that POSIX reads otherwise than we do: what Pacemaker does with them is not for us to say.
+/// POSIX interprets these patterns differently from our regex engine, so the model must leave the result undecided.
 #[test]
-fn patterns_that_pacemaker_reads_otherwise_decide_nothing() {
+fn non_posix_patterns_leave_placement_undecided() {
     for pattern in [r"^\d", "(?i)^f", r"[\d]", r"\bF"] {
         let constraint =
             format!(r#"<rsc_location id="l" rsc-pattern="{pattern}" node="A" score="-INFINITY"/>"#);
@@ -135,7 +135,7 @@ fn patterns_that_pacemaker_reads_otherwise_decide_nothing() {
         let resources = r#"<primitive id="F" class="stonith" type="external/libvirt"/>"#;
         let source = SourceFile::new("cib", cib("", nodes, resources, &constraint));
         let parsed = parse(&source).unwrap();
-        let cluster = Cluster::new(&parsed, Some(TOOLS));
+        let cluster = Cluster::new(&parsed, Some(INSTALLED_VERSION));
         let placement = cluster.placement(
             &cluster.fence_devices()[0].resource,
             cluster.node("A").unwrap(),
@@ -144,8 +144,8 @@ fn patterns_that_pacemaker_reads_otherwise_decide_nothing() {
     }
 }
 
-/// A device for disks, and a resource that is to start on them.
-fn disks(device_meta: &str, resource_meta: &str) -> String {
+/// Returns a CIB with a storage fence device and one resource, each with an optional meta-attribute.
+fn storage_fencing_cib(device_meta: &str, resource_meta: &str) -> String {
     let meta = |id: &str, pair: &str| match pair.split_once('=') {
         Some((name, value)) => format!(
             r#"<meta_attributes id="{id}-m"><nvpair id="{id}-n" name="{name}" value="{value}"/></meta_attributes>"#
@@ -165,7 +165,7 @@ fn disks(device_meta: &str, resource_meta: &str) -> String {
 }
 
 #[test]
-fn nodes_are_let_in_where_the_scheduler_lets_them_in() {
+fn unfencing_matches_scheduler() {
     if !require("unfencing with crm_simulate", &[Tool::CrmSimulate]) {
         return;
     }
@@ -179,13 +179,13 @@ fn nodes_are_let_in_where_the_scheduler_lets_them_in() {
         ("", "requires=fencing"),
         ("", "provides=unfencing"),
     ] {
-        let text = disks(device, resource);
+        let text = storage_fencing_cib(device, resource);
         let options = ["-S", "--quorum", "1", "--node-up", "A", "--node-up", "B"];
         let ran = tools::crm_simulate(text.clone(), &options).unwrap();
         let theirs = ran.stdout.contains("Fence (on)");
         let source = SourceFile::new("cib", text);
         let parsed = parse(&source).unwrap();
-        let ours = Cluster::new(&parsed, Some(TOOLS)).unfences_nodes();
+        let ours = Cluster::new(&parsed, Some(INSTALLED_VERSION)).unfences_nodes();
         assert_eq!(ours, theirs, "{device:?} {resource:?}: {}", ran.stdout);
     }
 }

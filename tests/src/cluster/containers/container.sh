@@ -1,16 +1,17 @@
 #!/bin/sh
-# The first process of a container that is a cluster node: starts corosync and pacemakerd, and reaps what is left to it.
+# The init process of a container that is a cluster node. Starts corosync and pacemakerd, and reaps orphans.
 #
 #   container.sh NODE
 #
-# Reads corosync.conf, cib.xml and fence_ipmilan beside itself, and logs there. A node that was fenced begins anew, with nothing kept.
+# Reads corosync.conf, cib.xml and fence_ipmilan from its own folder, and logs there. A fenced node restarts with no
+# state.
 set -eu
 
 dir=${0%/*} node=$1 state=/run/cib-tests
 exec </dev/null >>"$dir/$node.log" 2>&1
 PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 export PATH
-# Libvirt asks kindly first. The first process is spared every signal that it does not catch.
+# libvirt sends SIGTERM first. An init process ignores every signal that it does not trap.
 trap 'exit 0' TERM
 
 hostname "$node"
@@ -22,7 +23,7 @@ install -d -o hacluster -g haclient -m 750 "$state" /run/crm /var/log/pacemaker 
     /var/lib/pacemaker/blackbox /var/lib/pacemaker/cib /var/lib/pacemaker/cores /var/lib/pacemaker/pengine
 install -o hacluster -g haclient -m 600 "$dir/cib.xml" /var/lib/pacemaker/cib/cib.xml
 cp "$dir/corosync.conf" "$state"
-# The board of a hypervisor is switched with the metadata of the real agent.
+# Replace fence_ipmilan with a mock that switches the hypervisors, but keeps the real agent's metadata.
 if [ -e /usr/sbin/fence_ipmilan ]; then
     mkdir "$state/site"
     mount --bind "$dir" "$state/site"
@@ -31,7 +32,7 @@ if [ -e /usr/sbin/fence_ipmilan ]; then
     install -m 755 "$dir/fence_ipmilan" "$state/board"
     mount --bind "$state/board" /usr/sbin/fence_ipmilan
 fi
-# As a machine, which takes longer to come up than its fence agent takes to say that it did.
+# Like a real machine, take longer to boot than the fence agent takes to report success.
 sleep 1
 while :; do
     corosync -f -c "$state/corosync.conf" &
@@ -44,13 +45,13 @@ while :; do
     PCMK_logfacility=none PCMK_logfile=$state/pacemaker.log PCMK_stderr=1 pacemakerd &
     code=0
     wait "$!" || code=$?
-    # On a slow machine the agent is slower all the same. A node that hears of its own fencing stops for good, with this
-    # code, and stops corosync; an administrator would start it again.
+    # On a slow machine the agent can still be slower. A node that learns of its own fencing exits with code 100 and
+    # stops corosync. Restart it, as an administrator would.
     if [ "$code" != 100 ]; then break; fi
     wait
 done
 while :; do
     wait
-    # Not in the foreground: that would hold the signal up.
+    # A foreground sleep would delay the signal handler.
     sleep 1 &
 done

@@ -1,11 +1,12 @@
 #!/bin/sh
-# A hypervisor with containers that are cluster nodes: the first process in its namespaces, and all in them ends with it.
+# A hypervisor whose containers are cluster nodes. It is the init process of its namespaces, so all in them ends with
+# it.
 #
 #   hypervisor.sh PARTITION NAME ADDRESS NODE=ADDRESS...
 #
-# Reads libvirtd.conf, domain.xml and container.sh in the working directory. Makes NAME.pid, with its PID in the
-# namespaces around its own, waits for its network interface, `uplink`, and makes NAME.up when its containers are started.
-# Says "unavailable REASON" where the machine denies what it needs.
+# Reads libvirtd.conf, domain.xml and container.sh from the working directory. Writes its PID in the parent namespace to
+# NAME.pid, waits for the network interface `uplink`, and creates NAME.up once its containers have started. Prints
+# "unavailable REASON" if the machine denies something that it needs.
 set -eu
 
 cgroups=/sys/fs/cgroup
@@ -25,20 +26,20 @@ isolate() {
         mkdir -p "$place"
         mount -t tmpfs cib-tests "$place"
     done
-    # Libvirt looks for the bridge's ports in /sys, which shows the network of whoever mounted it.
+    # libvirt looks for the bridge ports in /sys, which shows the network namespace of the process that mounted it.
     mkdir /run/cgroup /run/lock
     mount --rbind "$cgroups" /run/cgroup
     mount -t sysfs sysfs /sys
     mount --rbind /run/cgroup "$cgroups"
     umount -R /run/cgroup
-    # Libvirt cannot cope with both versions at once.
+    # libvirt cannot handle cgroups v1 and v2 at the same time.
     if [ -e "$cgroups/unified" ]; then umount "$cgroups/unified"; fi
 }
 
 bridge() {
     ip link set lo up
-    # With an address of its own: else it takes one of its ports', which changes when a container restarts, and then the
-    # nodes' knowledge of it is stale.
+    # Set a fixed MAC address. Otherwise the bridge uses that of a port, which changes when a container restarts and
+    # leaves stale ARP entries on the nodes.
     ip link add br0 address "52:54:00:77:00:0${address##*.}" type bridge || unavailable "network bridges"
     ip address add "$address/24" dev br0
     until ip link set uplink master br0 2>/dev/null; do sleep 0.02; done
@@ -47,7 +48,7 @@ bridge() {
 }
 
 begin() {
-    # Only this driver: that of QEMU ends libvirtd where its user does not exist.
+    # Load only the LXC driver: the QEMU driver terminates libvirtd if its user does not exist.
     drivers=/run/drivers
     mkdir "$drivers"
     for driver in /usr/lib*/libvirt/connection-driver/libvirt_driver_lxc.so \
@@ -74,7 +75,7 @@ define() {
     virsh -q -c lxc:/// define "$1.xml" >/dev/null
 }
 
-# Whether a container that does nothing starts: what else could go wrong would be ours.
+# Checks that an idle container starts. If it does, any later failure is a bug in the tests.
 probe() {
     printf '#!/bin/sh\nexec sleep 60\n' >probe.sh
     define "probe-$name" 10.77.0.10 probe.sh
@@ -84,7 +85,7 @@ probe() {
     virsh -q -c lxc:/// undefine "probe-$name" >/dev/null
 }
 
-# Read before /proc is mounted anew: the PID that the outside knows.
+# Read the outer PID before /proc is remounted.
 read -r pid _ </proc/self/stat
 echo "$pid" >"$name.pid.new"
 mv "$name.pid.new" "$name.pid"
@@ -97,7 +98,7 @@ for node; do
     virsh -q -c lxc:/// start "${node%=*}" >/dev/null
 done
 : >"$name.up"
-# For good: it reaps what is left to it.
+# Keep running, and reap orphans.
 while :; do
     wait
     sleep 1 &

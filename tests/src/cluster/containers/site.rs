@@ -1,4 +1,4 @@
-//! Which nodes live on which hypervisors, and the files that say so.
+//! The layout of nodes on hypervisors, and the configuration files for it.
 
 use std::fmt::Write as _;
 use std::{fs, io};
@@ -15,17 +15,17 @@ const COROSYNC_CONF: &str = include_str!("corosync.conf");
 const DOMAIN: &str = include_str!("domain.xml");
 const LIBVIRTD_CONF: &str = include_str!("libvirtd.conf");
 
-/// Which nodes live on which hypervisors.
+/// The layout of a container cluster: which nodes run on which hypervisors.
 ///
-/// All is in one network. The first hypervisor is called `h1` and has the address 10.77.0.1, the next 10.77.0.2 and so on;
-/// the nodes have 10.77.0.11 and so on, in the order in which they are named.
+/// Everything is on one network. The first hypervisor is `h1` at 10.77.0.1, the second is at 10.77.0.2, and so on. The
+/// nodes have addresses from 10.77.0.11 upwards, in the order given.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Site {
     hypervisors: Vec<Vec<String>>,
 }
 
 impl Site {
-    /// A site with the nodes of the first hypervisor, those of the second, and so on. A node's domain is called like it.
+    /// Creates a site from one list of node names per hypervisor. Each domain has the name of its node.
     pub fn new(hypervisors: &[&[&str]]) -> Self {
         let owned = |nodes: &&[&str]| nodes.iter().map(|node| (*node).to_owned()).collect();
         Self {
@@ -33,21 +33,21 @@ impl Site {
         }
     }
 
-    /// [`NODES`] on one hypervisor.
+    /// Returns a site with [`NODES`] on one hypervisor.
     pub fn two_nodes() -> Self {
         Self::new(&[&NODES])
     }
 
-    /// The nodes, in the order of their ids.
+    /// Returns the node names in the order of their ids.
     pub fn nodes(&self) -> impl Iterator<Item = &str> {
         self.hypervisors.iter().flatten().map(String::as_str)
     }
 
-    /// The name of the hypervisor that a node lives on.
+    /// Returns the name of the hypervisor that hosts a node.
     ///
     /// # Panics
     ///
-    /// If there is no such node: the test is wrong.
+    /// If there is no such node, which is a bug in the test.
     #[expect(clippy::expect_used, reason = "a mistake of the test")]
     pub fn hypervisor_of(&self, node: &str) -> String {
         let has = |nodes: &Vec<String>| nodes.iter().any(|own| own == node);
@@ -55,7 +55,7 @@ impl Site {
         hypervisor(at.expect("a node of the site"))
     }
 
-    /// What `site.sh` reads: a line for each hypervisor.
+    /// Returns the input for `site.sh`, with one line per hypervisor.
     fn lines(&self) -> String {
         let mut text = String::new();
         let mut addresses = (1..).map(node_address);
@@ -69,8 +69,8 @@ impl Site {
         text
     }
 
-    /// corosync.conf: the loss of a node is told within 2 seconds. Of two nodes both have quorum after a split; of more,
-    /// the half that has the last node.
+    /// Returns a `corosync.conf` that detects a lost node within 2 seconds. After a split, both nodes of a two-node
+    /// cluster keep quorum; in larger clusters, the half with the last node does.
     fn corosync_conf(&self) -> String {
         let mut nodes = String::new();
         for (node, id) in self.nodes().zip(1..) {
@@ -89,7 +89,7 @@ impl Site {
             .replace("@QUORUM@", quorum)
     }
 
-    /// A folder with all that `site.sh` and what it starts read.
+    /// Creates a folder with all files that `site.sh` and its children read.
     pub(super) fn folder(&self) -> Result<TempDir, ClusterError> {
         let dir = tempfile::Builder::new().prefix("cib-tests-").tempdir()?;
         let write =
@@ -108,7 +108,8 @@ impl Site {
     }
 }
 
-/// What stands beside the CIB of [`Site::two_nodes`], by name: the files of corosync, of libvirtd and of both domains.
+/// Returns the related files of [`Site::two_nodes`] as name and content: both domains, `corosync.conf` and
+/// `libvirtd.conf`.
 pub fn companions() -> Vec<(String, String)> {
     let domain = |node: &&str| (format!("{node}.xml"), DOMAIN.replace("@NODE@", node));
     let mut files: Vec<_> = NODES.iter().map(domain).collect();
@@ -136,7 +137,7 @@ mod tests {
     use super::Site;
 
     #[test]
-    fn a_site_has_a_line_for_each_hypervisor() {
+    fn site_file_has_one_line_per_hypervisor() {
         let site = Site::new(&[&["a1", "a2"], &["b1"]]);
         assert_eq!(
             site.lines(),

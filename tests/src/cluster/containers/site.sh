@@ -1,15 +1,15 @@
 #!/bin/sh
-# Hypervisors with containers that are cluster nodes, and the network between them, up until stdin ends.
+# Runs hypervisors, their containers as cluster nodes, and the network between them, until stdin is closed.
 #
-#   site.sh outside OPTION...       makes the cgroups, runs the rest in the namespaces that unshare's OPTIONs say, and
+#   site.sh outside OPTION...       creates the cgroups, runs the rest through unshare with these OPTIONs, and
 #                                   cleans up
-#   site.sh inside PARTITION        as the first process there; what it leaves goes with them
+#   site.sh inside PARTITION        runs as the init process of those namespaces, which take all its state with them
 #
-# Reads the file `site` in the working directory: a line for each hypervisor, "NAME ADDRESS NODE=ADDRESS...". Says
-# "started PID", with its PID outside of its namespaces, or "unavailable REASON".
+# Reads the file `site` in the working directory, with one line per hypervisor: "NAME ADDRESS NODE=ADDRESS...". Prints
+# "started PID", with its PID outside its namespaces, or "unavailable REASON".
 #
-# Whoever writes "off" or "reboot" into NAME.power, and then reads NAME.done, has switched that machine as its
-# management board would: at once, with everything on it.
+# To switch a hypervisor as its BMC would, immediately and with all its nodes, write "off" or "reboot" to NAME.power and
+# then read NAME.done.
 set -eu
 
 cgroups=/sys/fs/cgroup
@@ -19,7 +19,7 @@ unavailable() {
     exit 1
 }
 
-# The folders of all hierarchies: one for each controller, or the only one.
+# Prints the folders of all cgroup hierarchies: one per controller in v1, or the single one in v2.
 hierarchies() {
     if [ -e "$cgroups/cgroup.controllers" ]; then
         echo "$cgroups"
@@ -28,13 +28,14 @@ hierarchies() {
     fi
 }
 
-# Libvirt would put domains of the same name and PID of two sites into one cgroup, and kills cgroups.
+# Each site gets its own partition. Otherwise libvirt would put domains with the same name and PID into one cgroup, and
+# it kills whole cgroups.
 outside() {
     partition=cib-tests-$$.partition
     trap leave EXIT
     for hierarchy in $(hierarchies); do
         mkdir "$hierarchy/$partition" 2>/dev/null || unavailable "a writable $hierarchy"
-        # Empty in a new cgroup of version 1, and then it takes no process.
+        # These are empty in a new v1 cgroup, which then accepts no process.
         for kind in cpus mems; do
             own=$hierarchy/$partition/cpuset.$kind
             if [ -e "$own" ] && [ -z "$(cat "$own")" ]; then cat "$hierarchy/cpuset.$kind" >"$own"; fi
@@ -51,7 +52,7 @@ leave() {
 
 isolate() {
     mount -t proc proc /proc
-    # A Pacemaker that panics reboots its machine with this.
+    # Pacemaker uses this file to reboot the machine when it panics.
     if [ -e /proc/sysrq-trigger ]; then mount --bind /dev/null /proc/sysrq-trigger; fi
     hostname site
     ip link set lo up
@@ -61,7 +62,7 @@ isolate() {
 
 # switch_on NAME ADDRESS NODE=ADDRESS...
 #
-# Its lines on stdout are ours: a machine that denies what it needs says so there.
+# The hypervisor shares our stdout, where it reports "unavailable".
 switch_on() {
     rm -f "$1.pid" "$1.up"
     unshare --mount --propagation=private --net --uts --ipc --pid --fork --kill-child \
@@ -85,14 +86,14 @@ wait_for() {
     done
 }
 
-# With its first process, all in its namespaces ends.
+# Killing the init process ends everything in its namespaces.
 switch_off() {
     rm -f "$1.up"
     kill -KILL "$(cat "$1.pid")" 2>/dev/null || return 0
     ip link delete "$1" 2>/dev/null || return 0
 }
 
-# The management board of a machine, which outlives it. A machine that is switched on takes a while to come up.
+# Simulates the BMC of a hypervisor, which keeps running while the hypervisor is off. Booting takes a few seconds.
 board() {
     while read -r order; do
         switch_off "$1"
@@ -104,7 +105,7 @@ board() {
     done <>"$1.power"
 }
 
-# Read before /proc is mounted anew: the PID that the outside knows.
+# Read the outer PID before /proc is remounted.
 read -r pid _ </proc/self/stat
 case $1 in
 outside)
@@ -114,7 +115,7 @@ outside)
 inside)
     partition=$2
     isolate
-    # The words of a line are the arguments.
+    # Word splitting is intended: each line is an argument list.
     # shellcheck disable=SC2086
     while read -r line; do
         set -- $line

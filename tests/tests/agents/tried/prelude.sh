@@ -1,11 +1,10 @@
-# What every trial begins with, in namespaces of its own: nothing that it does is seen on the machine, and nothing that it
-# calls reaches anybody.
+# The prelude of every trial. It runs in separate namespaces, so it neither changes the machine nor reaches the network.
 #
 #   ra AGENT ACTION NAME=VALUE...   runs an action of an agent, as the cluster does; `resource` names the resource
-#   is CODE                         what the last action returned (6: not configured, 7: not running)
-#   says TEXT                       what it wrote
-#   stand_in PROGRAM [SCRIPT]       a program that is not there, or must not be called
-#   lan                             an interface with addresses that no machine has (RFC 5737)
+#   is CODE                         asserts the exit code of the last action (6: not configured, 7: not running)
+#   says TEXT                       asserts that its output contains TEXT
+#   stand_in PROGRAM [SCRIPT]       mocks a program that is missing or must not be called
+#   lan                             adds interfaces with documentation addresses (RFC 5737)
 set -u
 mount -t tmpfs none /run
 mkdir -p /run/resource-agents /run/bin /run/w

@@ -1,4 +1,4 @@
-//! Primitives right and wrong, in one document.
+//! Builds one document from correct and faulty primitives.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -7,26 +7,26 @@ use cib_model::facts::{Agent, AgentAction, AgentParameter, ParameterKind};
 
 use crate::crmsh::mistakes::MISTAKES;
 use crate::crmsh::primitive::Primitive;
-use crate::crmsh::said::{Kind, Said};
+use crate::crmsh::said::{Issue, Kind};
 
-/// A primitive, with its clone, template or twin.
+/// A test primitive, with its clone, template or twin.
 #[derive(Debug)]
 pub(crate) struct Case {
     pub(crate) number: usize,
-    /// The agent that is meant, as its metadata has it, and corrected.
+    /// The intended agent, with its original metadata. `corrected` includes the known corrections.
     pub(crate) agent: Agent,
     pub(crate) corrected: Agent,
-    /// The name of the agent that is written.
+    /// The agent name as written in the document.
     written: String,
-    /// What was done wrong.
+    /// The name of the injected mistake.
     pub(crate) mistake: &'static str,
-    /// What has to be said of it.
-    pub(crate) wrong: BTreeSet<Said>,
-    /// Where it stands in the document.
+    /// The issues that must be reported.
+    pub(crate) wrong: BTreeSet<Issue>,
+    /// The byte range of the case in the document.
     pub(crate) place: Range<usize>,
 }
 
-/// A document, and what is in it.
+/// A generated document, and the cases in it.
 #[derive(Debug)]
 pub(crate) struct Cases {
     pub(crate) text: String,
@@ -34,17 +34,17 @@ pub(crate) struct Cases {
 }
 
 impl Case {
-    /// Whether that would be said of what the metadata says, and is not so: `cib-model/facts/agents/corrections/` says
-    /// how that is known.
-    pub(crate) fn is_corrected(&self, said: &Said) -> bool {
-        let name = said.name.as_str();
+    /// Returns whether the issue follows from the metadata, but is known to be false.
+    /// `cib-model/facts/agents/corrections/` has the evidence.
+    pub(crate) fn is_corrected(&self, issue: &Issue) -> bool {
+        let name = issue.name.as_str();
         let differs = |of: fn(&AgentParameter) -> bool| {
             let of = |agent: &Agent| agent.parameter(name).is_some_and(of);
             of(&self.agent) != of(&self.corrected)
         };
         let actions =
             |agent: &Agent, of: fn(&AgentAction) -> bool| agent.actions_called(name).any(of);
-        match said.kind {
+        match issue.kind {
             Kind::ParameterUnknown => differs(|_| true),
             Kind::ParameterMissing => differs(|parameter| parameter.required),
             Kind::ValueInvalid => differs(|parameter| parameter.kind != ParameterKind::String),
@@ -71,16 +71,16 @@ impl Case {
 }
 
 impl Cases {
-    /// The mistakes in turn, so many with each agent, as far as they can be made with it.
-    pub(crate) fn of(agents: &[Agent], of_each: usize) -> Self {
+    /// Applies the mistakes in rotation, up to `per_agent` per agent, skipping those that do not apply to it.
+    pub(crate) fn with_mistakes(agents: &[Agent], per_agent: usize) -> Self {
         let mut cases = Self::begin();
         let mut turn = 0;
         for agent in agents {
-            let mut left = of_each;
-            // The same whichever agents are installed beside it.
+            let mut left = per_agent;
+            // Derive the choice from the name, so that it does not depend on which other agents are installed.
             let pick = agent.name.bytes().map(usize::from).sum();
             for _ in 0..MISTAKES.len() {
-                let mut primitive = Primitive::right(agent, cases.cases.len());
+                let mut primitive = Primitive::correct(agent, cases.cases.len());
                 let (name, mistake) = MISTAKES[turn % MISTAKES.len()];
                 let made = mistake(&mut primitive, pick);
                 turn += 1;
@@ -96,19 +96,19 @@ impl Cases {
         cases.end("")
     }
 
-    /// One primitive of each agent with no timeout of its own, where the default is one second. Every other one has no
-    /// start and stop to write one at.
+    /// Creates one primitive per agent without timeouts, under a default timeout of one second. Every second primitive
+    /// also lacks its start and stop operations.
     pub(crate) fn with_short_default(agents: &[Agent]) -> Self {
         let mut cases = Self::begin();
         for agent in agents {
-            let mut primitive = Primitive::right(agent, cases.cases.len());
+            let mut primitive = Primitive::correct(agent, cases.cases.len());
             let mut wrong = Vec::new();
             for operation in &mut primitive.operations {
                 operation.timeout = None;
                 let mut advised = agent.actions_called(&operation.name);
                 let advised = advised.next().and_then(|action| action.timeout);
                 if advised.is_some_and(|timeout| timeout.milliseconds() > 1000) {
-                    wrong.push(Said::new(Kind::DefaultTimeoutLow, &operation.name));
+                    wrong.push(Issue::new(Kind::DefaultTimeoutLow, &operation.name));
                 }
             }
             if primitive.number % 2 == 1 {
@@ -133,7 +133,7 @@ impl Cases {
         }
     }
 
-    fn add(&mut self, primitive: &Primitive<'_>, mistake: &'static str, wrong: Vec<Said>) {
+    fn add(&mut self, primitive: &Primitive<'_>, mistake: &'static str, wrong: Vec<Issue>) {
         let from = self.text.len();
         self.text += &primitive.text();
         self.cases.push(Case {
@@ -154,7 +154,7 @@ impl Cases {
         self
     }
 
-    /// The case that the element with this id belongs to; for the name of an agent, all that have it.
+    /// Returns the case that contains the element with this id, or all cases that use the agent with this name.
     pub(crate) fn about<'c>(&'c self, name: &'c str) -> impl Iterator<Item = &'c Case> {
         self.cases.iter().filter(move |case| {
             let is_own = ["p", "q", "t", "c"]
@@ -164,7 +164,7 @@ impl Cases {
         })
     }
 
-    /// The case that stands there.
+    /// Returns the case at a byte offset.
     pub(crate) fn at(&self, place: usize) -> Option<&Case> {
         self.cases.iter().find(|case| case.place.contains(&place))
     }

@@ -1,18 +1,19 @@
-//! What crmsh says of agents, by its own words.
+//! Parses crmsh's messages about agents.
 
 use std::collections::BTreeSet;
 
-use crate::crmsh::said::{Kind, Said};
+use crate::crmsh::said::{Issue, Kind};
 
-/// A complaint: about elements by their ids, or about an agent.
+/// A crmsh message about an element, identified by its id, or about an agent.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Complaint {
     pub(crate) about: String,
-    pub(crate) said: Said,
+    pub(crate) issue: Issue,
 }
 
-/// What is said, and between which words the name stands that it is said of (crmsh 4.4.1: `ra.py`, `cibconfig.py`).
-const WORDS: [(Kind, &str, &str); 10] = [
+/// Each kind of message, with the text before and after the name that it reports (crmsh 4.4.1: `ra.py`,
+/// `cibconfig.py`).
+const MESSAGE_PATTERNS: [(Kind, &str, &str); 10] = [
     (
         Kind::ParameterMissing,
         ": required parameter \"",
@@ -53,32 +54,32 @@ const WORDS: [(Kind, &str, &str); 10] = [
     (Kind::AgentUnknown, "", ": no such resource agent"),
 ];
 
-/// What is the same said once more, or said by `crm_verify`, whose messages have a test of their own.
-const FRAMES: [&str; 3] = ["got no meta-data, does this RA exist?", "crm_verify: ", "("];
+/// Messages to skip: duplicates, and those from `crm_verify`, which have their own test.
+const IGNORED_MESSAGES: [&str; 3] = ["got no meta-data, does this RA exist?", "crm_verify: ", "("];
 
-/// Everything that crmsh says, each once.
+/// Parses crmsh's output into distinct complaints.
 ///
 /// # Panics
 ///
-/// At words that are not known.
-pub(crate) fn read(said: &str) -> BTreeSet<Complaint> {
-    said.lines().flat_map(complaints).collect()
+/// If a message is not recognized.
+pub(crate) fn read(output: &str) -> BTreeSet<Complaint> {
+    output.lines().flat_map(parse_line).collect()
 }
 
-fn complaints(line: &str) -> Vec<Complaint> {
+fn parse_line(line: &str) -> Vec<Complaint> {
     let line = without_colours(line);
     let text = ["ERROR: ", "WARNING: "]
         .iter()
         .find_map(|level| line.strip_prefix(level))
         .unwrap_or(&line);
     if text.is_empty()
-        || FRAMES
+        || IGNORED_MESSAGES
             .iter()
             .any(|frame| text.starts_with(frame) || text.ends_with(frame))
     {
         return Vec::new();
     }
-    let known = WORDS.iter().find_map(|(kind, before, after)| {
+    let known = MESSAGE_PATTERNS.iter().find_map(|(kind, before, after)| {
         let (about, rest) = text.split_once(before)?;
         let (name, _) = rest.split_once(after)?;
         Some((*kind, about, name))
@@ -99,7 +100,7 @@ fn complaints(line: &str) -> Vec<Complaint> {
     };
     let complaint = |about: &str| Complaint {
         about: about.to_owned(),
-        said: Said::new(kind, name),
+        issue: Issue::new(kind, name),
     };
     about.split(',').map(complaint).collect()
 }

@@ -1,4 +1,4 @@
-//! The agents of this machine, as they describe themselves: not as our catalogue has them.
+//! Loads the installed agents from their own metadata, not from the catalogue.
 
 use std::thread;
 
@@ -6,10 +6,10 @@ use agents_importer::collect::{Installed, installed, metadata};
 use cib_model::SourceFile;
 use cib_model::facts::Agent;
 
-/// The agent whose metadata crmsh cannot read: it names its encoding.
+/// An agent whose metadata crmsh cannot read, because it declares an encoding.
 const UNREADABLE: &str = "ocf:heartbeat:AoEtarget";
 
-/// About `count` agents, as many of each class and provider as there are.
+/// Returns about `count` agents, sampled evenly across classes and providers.
 pub(crate) fn agents(count: usize) -> Vec<Agent> {
     let mut installed = installed().unwrap();
     installed.retain(|agent| agent.name != UNREADABLE);

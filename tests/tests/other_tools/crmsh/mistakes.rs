@@ -1,16 +1,16 @@
-//! What people do wrong, one thing at a time.
+//! Typical mistakes, injected one at a time.
 //!
-//! Each function does it to a primitive that is right, with the `pick`th thing of the agent that it can be done to, and
-//! says what has to be said of that. `None`: with this agent it cannot be done wrong.
+//! Each function changes a correct primitive, using `pick` to choose among the applicable parameters or operations. It
+//! returns the issues that must be reported, or `None` if the mistake does not apply to this agent.
 
 mod agents;
 mod operations;
 mod parameters;
 
 use crate::crmsh::primitive::Primitive;
-use crate::crmsh::said::Said;
+use crate::crmsh::said::Issue;
 
-pub(crate) type Mistake = fn(&mut Primitive<'_>, usize) -> Option<Vec<Said>>;
+pub(crate) type Mistake = fn(&mut Primitive<'_>, usize) -> Option<Vec<Issue>>;
 
 pub(crate) const MISTAKES: [(&str, Mistake); 32] = [
     ("none", agents::none),
@@ -33,7 +33,7 @@ pub(crate) const MISTAKES: [(&str, Mistake); 32] = [
     ("low_timeout_of_role", operations::low_timeout_of_role),
     (
         "low_timeout_in_other_words",
-        operations::low_timeout_in_other_words,
+        operations::low_timeout_in_other_units,
     ),
     ("no_timeout", operations::no_timeout),
     ("no_operation", operations::no_operation),
@@ -44,11 +44,11 @@ pub(crate) const MISTAKES: [(&str, Mistake); 32] = [
     ("repeated_interval", operations::repeated_interval),
     ("interval_of_start", operations::interval_of_start),
     ("unknown_action", operations::unknown_action),
-    ("lacking_action", operations::lacking_action),
+    ("lacking_action", operations::unsupported_action),
     ("misspelt_agent", agents::misspelt_agent),
-    ("agent_of_own", agents::agent_of_own),
+    ("agent_of_own", agents::custom_agent),
     ("other_provider", agents::other_provider),
-    ("clone_that_cannot", agents::clone_that_cannot),
-    ("move_that_cannot", agents::move_that_cannot),
-    ("known_to_all", parameters::known_to_all),
+    ("clone_that_cannot", agents::unsupported_clone_option),
+    ("move_that_cannot", agents::unsupported_migration),
+    ("known_to_all", parameters::implicit_parameter),
 ];

@@ -1,36 +1,36 @@
-//! A primitive as somebody may have written it, and its text.
+//! A generated primitive and its XML.
 
 use std::fmt::Write as _;
 
 use cib_model::facts::{Agent, AgentAction, AgentParameter, ParameterKind};
 use cib_model::value::Duration;
 
-/// What Pacemaker itself tells an agent of fence-agents.
-const SUPPLIED: [&str; 3] = ["action", "plug", "port"];
+/// Parameters that Pacemaker itself passes to the agents from fence-agents.
+const SUPPLIED_BY_PACEMAKER: [&str; 3] = ["action", "plug", "port"];
 
-/// What a primitive stands in or beside.
+/// The context in which a primitive appears.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Frame {
     Alone,
-    /// In a clone.
+    /// Inside a clone.
     Clone,
-    /// All of it stands in a template, and the primitive is made from that.
+    /// Defined in a template that the primitive refers to.
     Template,
-    /// There are two of it.
+    /// As two identical primitives.
     Twins,
 }
 
 #[derive(Debug)]
 pub(crate) struct Primitive<'a> {
     pub(crate) agent: &'a Agent,
-    /// The same, as far as its metadata is known to err.
+    /// The agent with the known corrections to its metadata.
     pub(crate) corrected: Agent,
     pub(crate) number: usize,
-    /// `class:provider:type`: that of the agent, but for those who got it wrong.
+    /// The agent name as written, `class:provider:type`, which may be deliberately wrong.
     pub(crate) name: String,
     pub(crate) parameters: Vec<(String, String)>,
     pub(crate) operations: Vec<Operation>,
-    /// Of the clone, where it is in one.
+    /// The meta-attributes, which go on the clone if there is one.
     pub(crate) meta: Vec<(&'static str, &'static str)>,
     pub(crate) frame: Frame,
 }
@@ -44,8 +44,8 @@ pub(crate) struct Operation {
 }
 
 impl<'a> Primitive<'a> {
-    /// With all that the agent cannot do without, and the times that it advises.
-    pub(crate) fn right(agent: &'a Agent, number: usize) -> Self {
+    /// Creates a correct primitive, with all required parameters and the recommended times.
+    pub(crate) fn correct(agent: &'a Agent, number: usize) -> Self {
         let mut primitive = Self {
             agent,
             corrected: agent.clone().corrected(),
@@ -62,7 +62,7 @@ impl<'a> Primitive<'a> {
         }
         let corrected = primitive.corrected.clone();
         let required = corrected.parameters.iter().chain(&agent.parameters);
-        for parameter in required.filter(|parameter| is_asked_for(agent, parameter)) {
+        for parameter in required.filter(|parameter| must_be_set(agent, parameter)) {
             primitive.set(parameter);
         }
         for group in &corrected.one_of {
@@ -77,7 +77,7 @@ impl<'a> Primitive<'a> {
         self.parameters.iter().any(|(known, _)| known == name)
     }
 
-    /// Sets a parameter to something that it takes, unless it is set.
+    /// Sets a parameter to a valid value, unless it is already set.
     pub(crate) fn set(&mut self, parameter: &AgentParameter) {
         if !self.has(&parameter.name) {
             let value = self.value(parameter);
@@ -92,7 +92,7 @@ impl<'a> Primitive<'a> {
             .find(|operation| operation.name == name)
     }
 
-    /// What it takes; another one for each primitive where only one can have it.
+    /// Returns a valid value for a parameter. Unique parameters get a different value for each primitive.
     fn value(&self, parameter: &AgentParameter) -> String {
         let unique = self.agent.unique.iter().chain(&self.corrected.unique);
         let is_unique = unique.flatten().any(|name| *name == parameter.name);
@@ -102,7 +102,7 @@ impl<'a> Primitive<'a> {
             (ParameterKind::String, _) => format!("{}-{}", parameter.name, self.number),
             (_, Some(default)) => default.to_owned(),
             (ParameterKind::Values(values), _) => {
-                // Switches of a command line that nobody may set have none.
+                // The list is empty for command-line switches that must not be set.
                 let value = values.iter().cycle().nth(self.number % values.len().max(1));
                 value.map_or("1", AsRef::as_ref).to_owned()
             }
@@ -111,13 +111,13 @@ impl<'a> Primitive<'a> {
         }
     }
 
-    /// Puts it into a clone that has the option.
+    /// Puts the primitive into a clone with this option enabled.
     pub(crate) fn clone_with(&mut self, option: &'static str) {
         self.frame = Frame::Clone;
         self.meta = vec![(option, "true")];
     }
 
-    /// Its text, with the frame around it.
+    /// Returns the XML of the primitive with its clone, template or twin.
     pub(crate) fn text(&self) -> String {
         let number = self.number;
         match self.frame {
@@ -176,13 +176,13 @@ impl Operation {
     }
 }
 
-fn is_asked_for(agent: &Agent, parameter: &AgentParameter) -> bool {
-    let is_supplied =
-        agent.kind().starts_with("fence_") && SUPPLIED.contains(&parameter.name.as_ref());
+fn must_be_set(agent: &Agent, parameter: &AgentParameter) -> bool {
+    let is_supplied = agent.kind().starts_with("fence_")
+        && SUPPLIED_BY_PACEMAKER.contains(&parameter.name.as_ref());
     parameter.required && !parameter.deprecated && !is_supplied
 }
 
-/// With the longest of the times that are advised for it, in whatever role.
+/// Creates an operation with the longest interval and timeout that the agent recommends for any role.
 pub(crate) fn operation(agent: &Agent, name: &str) -> Operation {
     let longest = |time: fn(&AgentAction) -> Option<Duration>| {
         let times = agent.actions_called(name).filter_map(time);

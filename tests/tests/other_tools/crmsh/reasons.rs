@@ -1,8 +1,8 @@
-//! Which rules say what crmsh says, and why we say more.
+//! Maps crmsh's complaints to rules, and justifies each difference between the two tools.
 
 use crate::crmsh::said::Kind;
 
-/// The rules of which one has to find it, by what is wrong.
+/// For each kind of issue, the rules of which at least one must report it.
 pub(crate) const RULES: [(Kind, &[&str]); 17] = [
     (
         Kind::AgentUnknown,
@@ -14,7 +14,7 @@ pub(crate) const RULES: [(Kind, &[&str]); 17] = [
     ),
     (
         Kind::ParameterMissing,
-        // Of a name that is misspelt, it says what is missing for it.
+        // For a misspelt name, `parameter-unknown` also names the missing parameter.
         &["parameter-missing", "parameter-unknown"],
     ),
     (
@@ -51,28 +51,28 @@ pub(crate) const RULES: [(Kind, &[&str]); 17] = [
     (Kind::NotNotifiable, &["notification-not-supported"]),
 ];
 
-/// Those that name the resource or the value instead of the operation.
-pub(crate) const NAMING_OTHERWISE: [&str; 4] = [
+/// The rules whose message names the resource or the value instead of the operation.
+pub(crate) const RULES_NOT_NAMING_OPERATION: [&str; 4] = [
     "operation-interval-below-advised",
     "resource-without-monitor",
     "fence-device-without-monitor",
     "operation-time-invalid",
 ];
 
-/// A reason for a difference.
+/// A justification for a difference between crmsh and cib-lint.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Reason {
     pub(crate) kind: Kind,
-    /// Of which agents: how their names begin.
+    /// The prefix of the agent names that it applies to.
     pub(crate) agents: &'static str,
-    /// Of which mistake; of any where it is empty.
+    /// The mistake that it applies to, or empty for any.
     pub(crate) mistake: &'static str,
-    /// Of which parameter or operation; of any where it is empty.
+    /// The parameter or operation that it applies to, or empty for any.
     pub(crate) name: &'static str,
     pub(crate) why: &'static str,
 }
 
-const fn of(kind: Kind, why: &'static str) -> Reason {
+const fn any_case(kind: Kind, why: &'static str) -> Reason {
     Reason {
         kind,
         agents: "",
@@ -82,72 +82,72 @@ const fn of(kind: Kind, why: &'static str) -> Reason {
     }
 }
 
-/// What was done wrong and crmsh passes over, and why it is right to say it.
-pub(crate) static FURTHER: [Reason; 12] = [
-    of(
+/// Mistakes that only cib-lint reports, and why that is correct.
+pub(crate) static ONLY_CIB_LINT: [Reason; 12] = [
+    any_case(
         Kind::ValueInvalid,
         "crmsh looks at no value; the agent refuses this one, or takes it for another",
     ),
-    of(
+    any_case(
         Kind::ParameterDeprecated,
         "crmsh does not read what is deprecated; the agent itself advises against it",
     ),
-    of(
+    any_case(
         Kind::GivenTwice,
         "crmsh knows no old names; only one of the two counts",
     ),
-    of(
+    any_case(
         Kind::IntervalLow,
         "crmsh compares no intervals; the agent itself advises against it",
     ),
-    of(
+    any_case(
         Kind::DefaultTimeoutLow,
         "crmsh knows a default from op_defaults only; without one, 20 seconds count",
     ),
     Reason {
         mistake: "low_timeout_of_role",
-        ..of(
+        ..any_case(
             Kind::TimeoutLow,
             "crmsh finds no monitor of a role behind one without, and none by the role's other name",
         )
     },
-    of(
+    any_case(
         Kind::ValueShared,
         "crmsh reads `unique` of each parameter alone, and no `unique-group`",
     ),
-    of(
+    any_case(
         Kind::NotPromotable,
         "crmsh does not look at the clone; the agent has no such actions",
     ),
-    of(
+    any_case(
         Kind::NotMigratable,
         "crmsh does not look at the option; the agent has no such actions",
     ),
-    of(
+    any_case(
         Kind::NotNotifiable,
         "crmsh does not look at the clone; the agent has no such action",
     ),
     Reason {
         agents: "stonith:external/",
-        ..of(
+        ..any_case(
             Kind::AgentUnknown,
             "Pacemaker prints metadata of whatever is called `external/`, and crmsh takes that for an agent",
         )
     },
     Reason {
         agents: "stonith:fence_",
-        ..of(
+        ..any_case(
             Kind::ParameterMissing,
             "crmsh takes for optional what has an older name as well; the agent refuses to work without either",
         )
     },
 ];
 
-/// What crmsh says and we do not, and why it is wrong.
-pub(crate) static REFUTED: [Reason; 10] = [
+/// Complaints that only crmsh makes, and why they are wrong.
+pub(crate) static ONLY_CRMSH: [Reason; 10] = [
     Reason {
         mistake: "agent_of_own",
-        ..of(
+        ..any_case(
             Kind::AgentUnknown,
             "somebody's own, or newer than the catalogue; the host alone knows whether it is installed",
         )
@@ -155,25 +155,25 @@ pub(crate) static REFUTED: [Reason; 10] = [
     Reason {
         mistake: "agent_of_own",
         agents: "stonith:external/",
-        ..of(
+        ..any_case(
             Kind::ParameterUnknown,
             "crmsh takes the agent for one without parameters, and it is not known",
         )
     },
     Reason {
         agents: "stonith:",
-        ..of(Kind::ValueShared, TWO_DEVICES)
+        ..any_case(Kind::ValueShared, TWO_DEVICES)
     },
     Reason {
         agents: "stonith:fence_watchdog",
-        ..of(
+        ..any_case(
             Kind::IntervalZero,
             "the fencer itself is the device, and there is nothing to monitor",
         )
     },
     Reason {
         agents: "stonith:fence_mpath",
-        ..of(
+        ..any_case(
             Kind::IntervalZero,
             "its monitor checks nothing, and always reports success",
         )
@@ -181,12 +181,12 @@ pub(crate) static REFUTED: [Reason; 10] = [
     Reason {
         agents: "stonith:fence_sbd",
         name: "devices",
-        ..of(Kind::ParameterMissing, "4.17 works without")
+        ..any_case(Kind::ParameterMissing, "4.17 works without")
     },
     Reason {
         mistake: "misspelt_agent",
         agents: "stonith:external/",
-        ..of(
+        ..any_case(
             Kind::ParameterUnknown,
             "crmsh takes the agent for one without parameters; there is none, and that is said",
         )
@@ -194,52 +194,52 @@ pub(crate) static REFUTED: [Reason; 10] = [
     Reason {
         mistake: "hyphen_in_parameter",
         agents: "stonith:fence_",
-        ..of(Kind::ParameterUnknown, SAME_NAME)
+        ..any_case(Kind::ParameterUnknown, SAME_NAME)
     },
     Reason {
         mistake: "known_to_all",
         agents: "ocf:",
-        ..of(
+        ..any_case(
             Kind::ParameterUnknown,
             "the library of all agents reads it, though no agent says so",
         )
     },
     Reason {
         mistake: "long_unit",
-        ..of(
+        ..any_case(
             Kind::TimeoutLow,
             "crmsh does not know the unit, and Pacemaker reads its first letters only",
         )
     },
 ];
 
-/// What was done wrong and nobody says, and why that is right.
-pub(crate) static UNSAID: [Reason; 10] = [
+/// Injected mistakes that neither tool reports, and why that is correct.
+pub(crate) static REPORTED_BY_NEITHER: [Reason; 10] = [
     Reason {
         agents: "ocf:pacemaker:",
-        ..of(Kind::ValueShared, "that of Debian 11 lets it be shared")
+        ..any_case(Kind::ValueShared, "that of Debian 11 lets it be shared")
     },
     Reason {
         agents: "stonith:",
-        ..of(Kind::ValueShared, TWO_DEVICES)
+        ..any_case(Kind::ValueShared, TWO_DEVICES)
     },
     Reason {
         agents: "ocf:heartbeat:portblock",
-        ..of(Kind::NotPromotable, "that of 4.18 can be promoted")
+        ..any_case(Kind::NotPromotable, "that of 4.18 can be promoted")
     },
     Reason {
         agents: "ocf:pacemaker:HealthIOWait",
         name: "yellow_limit",
-        ..of(Kind::ValueInvalid, "that of Debian 11 takes any text")
+        ..any_case(Kind::ValueInvalid, "that of Debian 11 takes any text")
     },
     Reason {
         agents: "ocf:pacemaker:SysInfo",
         name: "disk_unit",
-        ..of(Kind::ValueInvalid, "that of Debian 11 takes any text")
+        ..any_case(Kind::ValueInvalid, "that of Debian 11 takes any text")
     },
     Reason {
         agents: "ocf:heartbeat:openstack-info",
-        ..of(
+        ..any_case(
             Kind::DefaultTimeoutLow,
             "4.7 asks for no more than the default",
         )
@@ -247,22 +247,22 @@ pub(crate) static UNSAID: [Reason; 10] = [
     Reason {
         name: "port",
         agents: "stonith:fence_virt",
-        ..of(Kind::ParameterDeprecated, OLD_NAME)
+        ..any_case(Kind::ParameterDeprecated, OLD_NAME)
     },
     Reason {
         name: "port",
         agents: "stonith:fence_virt",
-        ..of(Kind::GivenTwice, OLD_NAME)
+        ..any_case(Kind::GivenTwice, OLD_NAME)
     },
     Reason {
         name: "port",
         agents: "stonith:fence_xvm",
-        ..of(Kind::ParameterDeprecated, OLD_NAME)
+        ..any_case(Kind::ParameterDeprecated, OLD_NAME)
     },
     Reason {
         name: "port",
         agents: "stonith:fence_xvm",
-        ..of(Kind::GivenTwice, OLD_NAME)
+        ..any_case(Kind::GivenTwice, OLD_NAME)
     },
 ];
 

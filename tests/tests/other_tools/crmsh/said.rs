@@ -1,52 +1,52 @@
-//! What can be said of a primitive, whoever says it.
+//! The issues that crmsh or cib-lint can report for a primitive.
 
-/// What is wrong.
+/// The kind of an issue.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Kind {
-    /// There is no such agent.
+    /// The agent does not exist.
     AgentUnknown,
-    /// The agent reads no such parameter.
+    /// The agent has no such parameter.
     ParameterUnknown,
-    /// It does not work without the parameter.
+    /// A required parameter is missing.
     ParameterMissing,
-    /// The parameter takes no such value.
+    /// The value is invalid for the parameter.
     ValueInvalid,
     /// The parameter has a newer name.
     ParameterDeprecated,
-    /// By its old name and by its new one.
+    /// A parameter is set under both its old and its new name.
     GivenTwice,
-    /// Only one resource can have the value.
+    /// Two resources share a value that must be unique.
     ValueShared,
-    /// The agent can do no such thing.
+    /// The agent does not support the action.
     ActionUnknown,
-    /// The operation has less time than the agent asks for.
+    /// The timeout is shorter than the agent recommends.
     TimeoutLow,
-    /// The time that counts where the operation has none is less than the agent asks for.
+    /// The operation uses a default timeout that is shorter than the agent recommends.
     DefaultTimeoutLow,
-    /// More often than the agent advises.
+    /// The interval is shorter than the agent recommends.
     IntervalLow,
-    /// A monitor with the interval 0, which is the probe.
+    /// A monitor has the interval 0, which makes it a probe.
     IntervalZero,
-    /// The same operation twice with one interval.
+    /// An operation is defined twice with the same interval.
     IntervalRepeated,
-    /// What happens once cannot recur.
+    /// An operation that cannot recur has an interval.
     IntervalGiven,
     /// A promotable clone of an agent that cannot be promoted.
     NotPromotable,
-    /// To be moved alive, of an agent that cannot be.
+    /// Live migration is enabled for an agent that cannot migrate.
     NotMigratable,
-    /// To be notified, of an agent that does not listen.
+    /// Notifications are enabled for an agent that does not support them.
     NotNotifiable,
 }
 
-/// Something said: what is wrong, and with which parameter, operation or agent.
+/// An issue: its kind, and the parameter, operation or agent that it concerns.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Said {
+pub(crate) struct Issue {
     pub(crate) kind: Kind,
     pub(crate) name: String,
 }
 
-impl Said {
+impl Issue {
     pub(crate) fn new(kind: Kind, name: &str) -> Self {
         Self {
             kind,

@@ -1,4 +1,4 @@
-//! What crmsh says and what we say, held against each other and against what was done wrong.
+//! Compares crmsh's complaints, cib-lint's findings and the injected mistakes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,20 +7,22 @@ use cib_model::{SourceFile, Version};
 
 use crate::crmsh::cases::{Case, Cases};
 use crate::crmsh::complaints::Complaint;
-use crate::crmsh::reasons::{FURTHER, NAMING_OTHERWISE, REFUTED, RULES, Reason, UNSAID};
-use crate::crmsh::said::{Kind, Said};
+use crate::crmsh::reasons::{
+    ONLY_CIB_LINT, ONLY_CRMSH, REPORTED_BY_NEITHER, RULES, RULES_NOT_NAMING_OPERATION, Reason,
+};
+use crate::crmsh::said::{Issue, Kind};
 
-/// The release of the tools of Debian 12.
+/// The Pacemaker release in Debian 12.
 const PACEMAKER: Version = Version::new(2, 1, 5);
 
-/// What a rule says of a case.
-struct Ours<'r> {
+/// A cib-lint finding for a case.
+struct OurFinding<'r> {
     rule: &'static str,
     text: &'r str,
 }
 
-/// What we say of a document, as far as it is about agents, by the number of the case.
-type Findings<'r> = BTreeMap<usize, Vec<Ours<'r>>>;
+/// cib-lint's findings about agents, by case number.
+type Findings<'r> = BTreeMap<usize, Vec<OurFinding<'r>>>;
 
 fn findings<'r>(cases: &Cases, report: &'r Report) -> Findings<'r> {
     let mut findings = Findings::new();
@@ -32,7 +34,7 @@ fn findings<'r>(cases: &Cases, report: &'r Report) -> Findings<'r> {
         let mut add = |case: Option<&Case>, text| {
             if let Some(case) = case {
                 let ours = findings.entry(case.number).or_default();
-                ours.push(Ours { rule, text });
+                ours.push(OurFinding { rule, text });
             }
         };
         add(case_of(cases, finding), &finding.message);
@@ -46,34 +48,34 @@ fn report(cases: &Cases) -> Report {
     Linter::new(config).lint(&SourceFile::new("cib.xml", cases.text.as_str()))
 }
 
-/// The case that a finding is at, or about: a default stands elsewhere.
+/// Returns the case that contains a finding's span, or else its subject, because a default is defined outside the case.
 fn case_of<'c>(cases: &'c Cases, finding: &'c ReportedFinding) -> Option<&'c Case> {
     let place = finding.primary.span.range().start;
     let at = cases.at(place);
     at.or_else(|| cases.about(&finding.subject.id).next())
 }
 
-/// Whether a finding says that, naming what it is said of.
-fn says(finding: &Ours<'_>, said: &Said) -> bool {
-    let (_, rules) = RULES.iter().find(|(kind, _)| *kind == said.kind).unwrap();
+/// Returns whether a finding reports this issue and names its parameter, operation or agent.
+fn reports(finding: &OurFinding<'_>, issue: &Issue) -> bool {
+    let (_, rules) = RULES.iter().find(|(kind, _)| *kind == issue.kind).unwrap();
     let rule = finding.rule;
-    // All that have the default are in one sentence: `... asks for 40s for start, 1min for stop`.
-    let name = match said.kind {
-        Kind::DefaultTimeoutLow => format!(" for {}", said.name),
-        _ => format!("`{}`", said.name),
+    // One message lists all operations that use the default: `... 40s for start, 1min for stop`.
+    let name = match issue.kind {
+        Kind::DefaultTimeoutLow => format!(" for {}", issue.name),
+        _ => format!("`{}`", issue.name),
     };
     let is_named = finding.text.contains(&name);
-    rules.contains(&rule) && (is_named || NAMING_OTHERWISE.contains(&rule))
+    rules.contains(&rule) && (is_named || RULES_NOT_NAMING_OPERATION.contains(&rule))
 }
 
-/// One difference, and how often it was met.
+/// A kind of disagreement between the two tools and the injected mistakes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Difference {
-    /// Of crmsh alone, and wrong.
+    /// Only crmsh reports the issue, wrongly.
     Refuted,
-    /// Ours alone.
+    /// Only cib-lint reports the issue.
     Further,
-    /// Of nobody, though it was done wrong.
+    /// Neither tool reports the injected mistake.
     Unsaid,
 }
 
@@ -82,28 +84,28 @@ impl Difference {
 
     fn reasons(self) -> &'static [Reason] {
         match self {
-            Self::Refuted => &REFUTED,
-            Self::Further => &FURTHER,
-            Self::Unsaid => &UNSAID,
+            Self::Refuted => &ONLY_CRMSH,
+            Self::Further => &ONLY_CIB_LINT,
+            Self::Unsaid => &REPORTED_BY_NEITHER,
         }
     }
 }
 
-/// What was counted, and what has no reason.
+/// The counts of agreements and differences, and the differences without a reason.
 #[derive(Default)]
 pub(crate) struct Verdict {
     primitives: usize,
     agents: BTreeSet<String>,
     agreed: BTreeMap<Kind, usize>,
-    /// What is not so, though the agent's metadata says so.
+    /// Issues that follow from the agent's metadata, but are known to be false.
     corrected: BTreeMap<Kind, usize>,
     differences: BTreeMap<(Difference, &'static Reason), usize>,
     unexplained: Vec<String>,
 }
 
 impl Verdict {
-    /// Holds what crmsh says of a document against what we do.
-    pub(crate) fn of(&mut self, cases: &Cases, complaints: &BTreeSet<Complaint>) {
+    /// Compares crmsh's complaints about a document with cib-lint's findings, and adds the result.
+    pub(crate) fn add_document(&mut self, cases: &Cases, complaints: &BTreeSet<Complaint>) {
         let report = report(cases);
         let findings = findings(cases, &report);
         self.primitives += cases.cases.len();
@@ -115,13 +117,13 @@ impl Verdict {
                 of_case
                     .entry(case.number)
                     .or_default()
-                    .insert(&complaint.said);
+                    .insert(&complaint.issue);
             }
         }
         for case in &cases.cases {
             self.agents.insert(case.agent.name.clone().into_owned());
             let complaints = of_case.remove(&case.number).unwrap_or_default();
-            self.judge(
+            self.compare_case(
                 case,
                 &complaints,
                 findings.get(&case.number).map_or(&[], Vec::as_slice),
@@ -129,67 +131,80 @@ impl Verdict {
         }
     }
 
-    fn judge(&mut self, case: &Case, complaints: &BTreeSet<&Said>, ours: &[Ours<'_>]) {
-        for said in complaints {
-            if ours.iter().any(|finding| says(finding, said)) {
-                *self.agreed.entry(said.kind).or_default() += 1;
+    fn compare_case(
+        &mut self,
+        case: &Case,
+        complaints: &BTreeSet<&Issue>,
+        ours: &[OurFinding<'_>],
+    ) {
+        for issue in complaints {
+            if ours.iter().any(|finding| reports(finding, issue)) {
+                *self.agreed.entry(issue.kind).or_default() += 1;
             } else {
-                self.differ(Difference::Refuted, case, said, "");
+                self.record_difference(Difference::Refuted, case, issue, "");
             }
         }
         for finding in ours {
-            let said = case.wrong.iter().find(|said| says(finding, said));
-            if complaints.iter().any(|said| says(finding, said)) {
+            let issue = case.wrong.iter().find(|issue| reports(finding, issue));
+            if complaints.iter().any(|issue| reports(finding, issue)) {
                 continue;
             }
-            match said {
-                Some(said) => self.differ(Difference::Further, case, said, finding.text),
+            match issue {
+                Some(issue) => {
+                    self.record_difference(Difference::Further, case, issue, finding.text)
+                }
                 None => self.unexplained.push(format!(
                     "not done wrong: p{} {} {}: {}",
                     case.number, case.agent.name, case.mistake, finding.text
                 )),
             }
         }
-        for said in &case.wrong {
-            let is_said = complaints.contains(said);
-            if !is_said && !ours.iter().any(|finding| says(finding, said)) {
-                self.differ(Difference::Unsaid, case, said, "");
+        for issue in &case.wrong {
+            let is_said = complaints.contains(issue);
+            if !is_said && !ours.iter().any(|finding| reports(finding, issue)) {
+                self.record_difference(Difference::Unsaid, case, issue, "");
             }
         }
     }
 
-    fn differ(&mut self, difference: Difference, case: &Case, said: &Said, message: &str) {
+    fn record_difference(
+        &mut self,
+        difference: Difference,
+        case: &Case,
+        issue: &Issue,
+        message: &str,
+    ) {
         let is_silent = matches!(difference, Difference::Refuted | Difference::Unsaid);
-        if is_silent && case.is_corrected(said) {
-            *self.corrected.entry(said.kind).or_default() += 1;
+        if is_silent && case.is_corrected(issue) {
+            *self.corrected.entry(issue.kind).or_default() += 1;
             return;
         }
         let mut reasons = difference.reasons().iter();
         let reason = reasons.find(|reason| {
-            reason.kind == said.kind
+            reason.kind == issue.kind
                 && case.agent.name.starts_with(reason.agents)
                 && ["", case.mistake].contains(&reason.mistake)
-                && ["", &said.name].contains(&reason.name)
+                && ["", &issue.name].contains(&reason.name)
         });
         match reason {
             Some(reason) => *self.differences.entry((difference, reason)).or_default() += 1,
             None => self.unexplained.push(format!(
                 "{difference:?}: p{} {} {}: {:?} `{}` {message}",
-                case.number, case.agent.name, case.mistake, said.kind, said.name
+                case.number, case.agent.name, case.mistake, issue.kind, issue.name
             )),
         }
     }
 
-    /// Prints what was counted.
+    /// Prints the counts, and asserts that every difference has a reason.
     ///
     /// # Panics
     ///
-    /// Where a difference has no reason.
+    /// If a difference has no reason.
     #[expect(
         clippy::print_stdout,
         reason = "the list is for whoever reads the test"
     )]
-    pub(crate) fn holds(&self) {
+    pub(crate) fn assert_all_explained(&self) {
         println!(
             "{} primitives of {} agents",
             self.primitives,
@@ -211,10 +226,12 @@ impl Verdict {
         );
     }
 
+    /// Asserts that every listed reason was needed.
+    ///
     /// # Panics
     ///
-    /// Where a reason has no difference.
-    pub(crate) fn needs_every_reason(&self) {
+    /// If a reason matches no difference.
+    pub(crate) fn assert_all_reasons_used(&self) {
         let all = Difference::ALL.iter();
         let all = all.flat_map(|it| it.reasons().iter().map(|reason| (*it, reason)));
         let unneeded: Vec<_> = all

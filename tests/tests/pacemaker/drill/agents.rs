@@ -1,4 +1,4 @@
-//! What agents write: none runs in a simulation, so somebody has to write it for them.
+//! Simulates the node attributes that agents write, because no agent runs in `crm_simulate`.
 
 use std::collections::BTreeMap;
 
@@ -12,11 +12,11 @@ use super::simulation::Entry;
 pub(super) struct Agents {
     /// The primitives whose agents set a promotion score.
     promotable: Vec<String>,
-    /// What they give to a promoted instance and to others.
+    /// The promotion scores for a promoted instance and for the others.
     pub(super) scores: (i64, i64),
     setters: Vec<Setter>,
-    /// The promotion scores of the status section, by attribute and node, and whether of a promoted instance.
-    said: BTreeMap<(String, String), (Score, bool)>,
+    /// The promotion scores in the status section by attribute and node, each with whether its instance is promoted.
+    status_scores: BTreeMap<(String, String), (Score, bool)>,
 }
 
 /// A resource that sets a node attribute.
@@ -24,18 +24,18 @@ struct Setter {
     resource: String,
     name: String,
     active: String,
-    /// Without one, the attribute goes with the resource.
+    /// The value while the resource is stopped. With `None`, the attribute is deleted.
     inactive: Option<&'static str>,
 }
 
 impl Agents {
-    /// The agents of a cluster in which this runs already.
+    /// Finds the agents of a cluster in which the `running` instances are already active.
     pub(super) fn new(document: &Document<'_>, running: &[Entry]) -> Self {
         let mut agents = Self {
-            promotable: promotable(document),
+            promotable: promotable_primitives(document),
             scores: (10, 5),
-            setters: setters(document),
-            said: BTreeMap::new(),
+            setters: find_setters(document),
+            status_scores: BTreeMap::new(),
         };
         let pairs = document
             .descendants()
@@ -53,16 +53,16 @@ impl Agents {
             };
             let mut promoted = running.iter().filter(|it| it.3 == InstanceRole::Promoted);
             let is_promoted =
-                promoted.any(|it| it.2.as_deref() == Some(node) && attribute_of(it) == name);
+                promoted.any(|it| it.2.as_deref() == Some(node) && score_attribute(it) == name);
             let key = (name.to_owned(), node.to_owned());
-            agents.said.insert(key, (score, is_promoted));
+            agents.status_scores.insert(key, (score, is_promoted));
         }
         agents
     }
 
-    /// What they write while this runs: attributes with the nodes that have them, without a value where they delete one. The
-    /// nodes that are there are `up`.
-    pub(super) fn write(
+    /// Returns the node, name and value of each attribute that the agents write for this placement. `None` deletes the
+    /// attribute. `up` lists the online nodes.
+    pub(super) fn attribute_updates(
         &self,
         running: &[Entry],
         up: &[String],
@@ -70,7 +70,7 @@ impl Agents {
         let mut scores: BTreeMap<(String, String), Score> = BTreeMap::new();
         for entry in running.iter().filter(|it| self.promotable.contains(&it.0)) {
             let Some(node) = &entry.2 else { continue };
-            let key = (attribute_of(entry), node.clone());
+            let key = (score_attribute(entry), node.clone());
             let score = self.score(&key, entry.3 == InstanceRole::Promoted);
             let known = scores.entry(key).or_insert(score);
             *known = score.max(*known);
@@ -93,13 +93,18 @@ impl Agents {
         written
     }
 
-    /// The promotion score of an instance: what the status section says of it in its role, or else of others in that role.
+    /// Returns an instance's promotion score: its own from the status section if the role matches, else that of another
+    /// instance in this role, else the default.
     fn score(&self, key: &(String, String), is_promoted: bool) -> Score {
-        if let Some((score, _)) = self.said.get(key).filter(|(_, was)| *was == is_promoted) {
+        if let Some((score, _)) = self
+            .status_scores
+            .get(key)
+            .filter(|(_, was)| *was == is_promoted)
+        {
             return *score;
         }
         let alike = self
-            .said
+            .status_scores
             .iter()
             .filter(|((name, _), (_, was))| *name == key.0 && *was == is_promoted);
         let known = alike.map(|(_, (score, _))| *score).max();
@@ -113,16 +118,16 @@ impl Agents {
     }
 }
 
-/// The attribute with the promotion score of an instance; instances that differ have their own.
-fn attribute_of((resource, instance, ..): &Entry) -> String {
+/// Returns the name of an instance's promotion score attribute. Each globally unique instance has its own.
+fn score_attribute((resource, instance, ..): &Entry) -> String {
     match instance {
         Some(number) => format!("master-{resource}:{number}"),
         None => format!("master-{resource}"),
     }
 }
 
-/// The resources whose agents only set an attribute; every ping is answered.
-fn setters(document: &Document<'_>) -> Vec<Setter> {
+/// Returns the resources whose agents only set an attribute. Every ping is assumed to succeed.
+fn find_setters(document: &Document<'_>) -> Vec<Setter> {
     let agents = document
         .descendants()
         .filter(|it| it.has_tag_name("primitive") && it.attribute("provider") == Some("pacemaker"));
@@ -166,8 +171,8 @@ fn setters(document: &Document<'_>) -> Vec<Setter> {
     setters.collect()
 }
 
-/// The primitives in promotable clones.
-fn promotable(document: &Document<'_>) -> Vec<String> {
+/// Returns the ids of the primitives in promotable clones.
+fn promotable_primitives(document: &Document<'_>) -> Vec<String> {
     let is_promotable = |clone: &Node<'_, '_>| {
         let mut pairs = clone.descendants().filter(|it| it.has_tag_name("nvpair"));
         let is_on = |it: Node<'_, '_>| {

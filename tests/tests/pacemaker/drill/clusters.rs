@@ -1,10 +1,11 @@
-//! Clusters of chance: two to eight nodes, and resources and constraints of all kinds that the drill knows.
+//! Generates random clusters with two to eight nodes, and every kind of resource and constraint that the drill
+//! supports.
 
 use std::fmt::Write as _;
 
 use crate::random::Random;
 
-/// What a cluster may have besides primitives, nodes and fence-free options.
+/// An optional feature of a generated cluster, beyond primitives, nodes and options without fencing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Feature {
     Locations,
@@ -37,7 +38,7 @@ pub(super) const ALL: [Feature; 12] = [
     Feature::Thresholds,
 ];
 
-/// Those without clones: nobody asks an agent.
+/// The features that need no clones, and so no scores from agents.
 pub(super) const WITHOUT_AGENTS: [Feature; 9] = [
     Feature::Locations,
     Feature::Stickiness,
@@ -50,7 +51,7 @@ pub(super) const WITHOUT_AGENTS: [Feature; 9] = [
     Feature::Thresholds,
 ];
 
-/// How much a constraint says.
+/// Returns a random constraint score.
 fn score(random: &mut Random) -> String {
     match random.below(10) {
         0..=1 => "INFINITY".to_owned(),
@@ -62,35 +63,39 @@ fn score(random: &mut Random) -> String {
     }
 }
 
-/// Whether something happens that happens so often in a hundred.
-fn happens(random: &mut Random, percent: usize) -> bool {
+/// Returns true with a probability of `percent`.
+fn with_probability(random: &mut Random, percent: usize) -> bool {
     random.below(100) < percent
 }
 
-/// What a constraint can name.
+/// A resource that constraints can refer to.
 #[derive(Debug, Clone)]
-struct Named {
+struct ResourceRef {
     id: String,
     is_promotable: bool,
 }
 
-/// A document as it grows.
-struct Draft<'f> {
+/// A builder for a random cluster.
+struct ClusterBuilder<'f> {
     random: Random,
     features: &'f [Feature],
     nodes: usize,
-    named: Vec<Named>,
+    named: Vec<ResourceRef>,
     resources: String,
     constraints: String,
     count: usize,
 }
 
-/// The cluster of a number: always the same for the same number and features.
+/// Generates a cluster. The same seed and features always give the same one.
 pub(super) fn cluster(seed: u64, features: &[Feature]) -> String {
     let mut random = Random::new(seed);
-    let most = if happens(&mut random, 70) { 4 } else { 8 };
+    let most = if with_probability(&mut random, 70) {
+        4
+    } else {
+        8
+    };
     let nodes = 2 + random.below(most - 1);
-    let mut draft = Draft {
+    let mut draft = ClusterBuilder {
         random,
         features,
         nodes,
@@ -106,7 +111,7 @@ pub(super) fn cluster(seed: u64, features: &[Feature]) -> String {
     draft.finish()
 }
 
-/// The cluster with another answer to failures of monitors. Only those of promoted instances can demand a demotion.
+/// Sets `on-fail` on the monitors of a cluster. `demote` is valid only for monitors of promoted instances.
 pub(super) fn with_on_fail(cluster: &str, answer: &str) -> String {
     let monitor = r#"name="monitor" interval="10s""#;
     if answer != "demote" {
@@ -124,12 +129,12 @@ pub(super) fn with_on_fail(cluster: &str, answer: &str) -> String {
     changed
 }
 
-impl Draft<'_> {
-    fn may(&mut self, feature: Feature, often: usize) -> bool {
-        self.features.contains(&feature) && happens(&mut self.random, often)
+impl ClusterBuilder<'_> {
+    fn maybe_use(&mut self, feature: Feature, often: usize) -> bool {
+        self.features.contains(&feature) && with_probability(&mut self.random, often)
     }
 
-    fn next(&mut self, prefix: &str) -> String {
+    fn next_id(&mut self, prefix: &str) -> String {
         self.count += 1;
         format!("{prefix}{}", self.count)
     }
@@ -138,7 +143,7 @@ impl Draft<'_> {
         if pairs.is_empty() {
             return String::new();
         }
-        let id = self.next("m");
+        let id = self.next_id("m");
         let mut text = format!(r#"<meta_attributes id="{id}">"#);
         for (name, value) in pairs {
             let _ = write!(
@@ -149,20 +154,20 @@ impl Draft<'_> {
         text + "</meta_attributes>"
     }
 
-    /// Meta-attributes that any resource may have.
-    fn common(&mut self) -> Vec<(&'static str, String)> {
+    /// Returns random meta-attributes that any resource may have.
+    fn common_meta(&mut self) -> Vec<(&'static str, String)> {
         let mut pairs = Vec::new();
-        if self.may(Feature::Stickiness, 20) {
+        if self.maybe_use(Feature::Stickiness, 20) {
             let value = self.random.pick(&["0", "1", "100", "1000", "INFINITY"]);
             pairs.push(("resource-stickiness", (*value).to_owned()));
         }
-        if self.may(Feature::Priorities, 25) {
+        if self.maybe_use(Feature::Priorities, 25) {
             pairs.push(("priority", self.random.below(20).to_string()));
         }
-        if self.may(Feature::Priorities, 5) {
+        if self.maybe_use(Feature::Priorities, 5) {
             pairs.push(("target-role", "Stopped".to_owned()));
         }
-        if self.may(Feature::Thresholds, 25) {
+        if self.maybe_use(Feature::Thresholds, 25) {
             pairs.push((
                 "migration-threshold",
                 (1 + self.random.below(3)).to_string(),
@@ -172,7 +177,7 @@ impl Draft<'_> {
     }
 
     fn primitive(&mut self, kind: &str, meta: &str) -> (String, String) {
-        let id = self.next("p");
+        let id = self.next_id("p");
         let text = format!(
             r#"<primitive id="{id}" class="ocf" provider="pacemaker" type="{kind}">{meta}<operations><op id="{id}-m" name="monitor" interval="10s"/></operations></primitive>"#
         );
@@ -180,11 +185,11 @@ impl Draft<'_> {
     }
 
     fn group(&mut self, kind: &str, meta: &str) -> (String, String) {
-        let id = self.next("g");
+        let id = self.next_id("g");
         let mut text = format!(r#"<group id="{id}">{meta}"#);
         for _ in 0..=self.random.below(4) {
-            let pairs = if happens(&mut self.random, 30) {
-                self.common()
+            let pairs = if with_probability(&mut self.random, 30) {
+                self.common_meta()
             } else {
                 Vec::new()
             };
@@ -195,30 +200,30 @@ impl Draft<'_> {
     }
 
     fn add_resource(&mut self) {
-        let promotable = self.may(Feature::Promotables, 20);
-        let clone = promotable || self.may(Feature::Clones, 25);
+        let promotable = self.maybe_use(Feature::Promotables, 20);
+        let clone = promotable || self.maybe_use(Feature::Clones, 25);
         let kind = if promotable { "Stateful" } else { "Dummy" };
-        let mut pairs = self.common();
+        let mut pairs = self.common_meta();
         let (id, text) = if clone {
             if promotable {
                 pairs.push(("promotable", "true".to_owned()));
-                if happens(&mut self.random, 20) {
+                if with_probability(&mut self.random, 20) {
                     pairs.push(("promoted-max", (1 + self.random.below(2)).to_string()));
                 }
             }
-            if happens(&mut self.random, 35) {
+            if with_probability(&mut self.random, 35) {
                 pairs.push(("clone-max", (1 + self.random.below(self.nodes)).to_string()));
             }
-            if happens(&mut self.random, 40) {
+            if with_probability(&mut self.random, 40) {
                 pairs.push(("interleave", "true".to_owned()));
             }
-            if !promotable && happens(&mut self.random, 15) {
+            if !promotable && with_probability(&mut self.random, 15) {
                 pairs.push(("globally-unique", "true".to_owned()));
                 pairs.push(("clone-node-max", (1 + self.random.below(2)).to_string()));
             }
             let meta = self.meta(&pairs);
-            let id = self.next("c");
-            let is_group = self.may(Feature::Groups, 25);
+            let id = self.next_id("c");
+            let is_group = self.maybe_use(Feature::Groups, 25);
             let inner = if is_group {
                 self.group(kind, "")
             } else {
@@ -230,34 +235,34 @@ impl Draft<'_> {
             )
         } else {
             let meta = self.meta(&pairs);
-            if self.may(Feature::Groups, 40) {
+            if self.maybe_use(Feature::Groups, 40) {
                 self.group(kind, &meta)
             } else {
                 self.primitive(kind, &meta)
             }
         };
         self.resources += &text;
-        self.named.push(Named {
+        self.named.push(ResourceRef {
             id,
             is_promotable: promotable,
         });
     }
 
-    fn any(&mut self) -> Named {
+    fn pick_one(&mut self) -> ResourceRef {
         let at = self.random.below(self.named.len());
         self.named[at].clone()
     }
 
-    /// Two that differ, if there are any.
-    fn two(&mut self) -> Option<(Named, Named)> {
-        let (one, other) = (self.any(), self.any());
+    /// Picks two resources, or returns `None` if it picks the same one twice.
+    fn pick_two(&mut self) -> Option<(ResourceRef, ResourceRef)> {
+        let (one, other) = (self.pick_one(), self.pick_one());
         (one.id != other.id).then_some((one, other))
     }
 
-    /// An attribute with a role, for what can be promoted.
-    fn role(&mut self, name: &str, of: &Named) -> String {
-        if of.is_promotable && self.may(Feature::Roles, 50) {
-            let role = if happens(&mut self.random, 85) {
+    /// Returns a random role attribute if the resource is promotable, and otherwise an empty string.
+    fn role(&mut self, name: &str, of: &ResourceRef) -> String {
+        if of.is_promotable && self.maybe_use(Feature::Roles, 50) {
+            let role = if with_probability(&mut self.random, 85) {
                 "Promoted"
             } else {
                 "Started"
@@ -280,7 +285,7 @@ impl Draft<'_> {
                 self.add_colocation();
             }
         }
-        if self.may(Feature::Sets, 30) {
+        if self.maybe_use(Feature::Sets, 30) {
             self.add_set();
         }
         if self.features.contains(&Feature::Orders) {
@@ -291,10 +296,10 @@ impl Draft<'_> {
     }
 
     fn add_location(&mut self) {
-        let (id, of, score) = (self.next("l"), self.any(), score(&mut self.random));
+        let (id, of, score) = (self.next_id("l"), self.pick_one(), score(&mut self.random));
         let (role, of) = (self.role("role", &of), of.id);
         let node = 1 + self.random.below(self.nodes);
-        let text = if self.may(Feature::Rules, 35) {
+        let text = if self.maybe_use(Feature::Rules, 35) {
             let role = role.replace("Started", "Unpromoted").to_lowercase();
             let expression = match self.random.below(5) {
                 0 => format!(r##"attribute="#uname" operation="ne" value="n{node}""##),
@@ -313,17 +318,17 @@ impl Draft<'_> {
     }
 
     fn add_colocation(&mut self) {
-        let Some((one, other)) = self.two() else {
+        let Some((one, other)) = self.pick_two() else {
             return;
         };
-        let (id, score) = (self.next("k"), score(&mut self.random));
+        let (id, score) = (self.next_id("k"), score(&mut self.random));
         let roles = self.role("rsc-role", &one) + &self.role("with-rsc-role", &other);
-        let influence = if happens(&mut self.random, 10) {
+        let influence = if with_probability(&mut self.random, 10) {
             r#" influence="false""#
         } else {
             ""
         };
-        let attribute = if self.may(Feature::Rules, 10) {
+        let attribute = if self.maybe_use(Feature::Rules, 10) {
             r#" node-attribute="rack""#
         } else {
             ""
@@ -337,10 +342,10 @@ impl Draft<'_> {
 
     fn add_set(&mut self) {
         let mut left = self.named.clone();
-        let (id, score) = (self.next("s"), score(&mut self.random));
+        let (id, score) = (self.next_id("s"), score(&mut self.random));
         let mut text = format!(r#"<rsc_colocation id="{id}" score="{score}">"#);
         for number in 0..=self.random.below(2) {
-            let sequential = if happens(&mut self.random, 40) {
+            let sequential = if with_probability(&mut self.random, 40) {
                 r#" sequential="false""#
             } else {
                 ""
@@ -358,7 +363,7 @@ impl Draft<'_> {
         self.constraints += &(text + "</rsc_colocation>");
     }
 
-    /// Always forwards, as the scheduler does not survive loops.
+    /// Adds an order from an earlier to a later resource, because the scheduler cannot handle loops.
     fn add_order(&mut self) {
         let (at, other) = (
             self.random.below(self.named.len()),
@@ -369,13 +374,13 @@ impl Draft<'_> {
         }
         let first = self.named[at.min(other)].clone();
         let then = self.named[at.max(other)].clone();
-        let id = self.next("o");
-        let action = if first.is_promotable && self.may(Feature::Roles, 50) {
+        let id = self.next_id("o");
+        let action = if first.is_promotable && self.maybe_use(Feature::Roles, 50) {
             r#" first-action="promote" then-action="start""#
         } else {
             ""
         };
-        let kind = if happens(&mut self.random, 25) {
+        let kind = if with_probability(&mut self.random, 25) {
             r#" kind="Optional""#
         } else {
             ""
@@ -391,7 +396,7 @@ impl Draft<'_> {
         let mut nodes = String::new();
         for number in 1..=self.nodes {
             let mut attributes = String::new();
-            if self.may(Feature::Rules, 80) {
+            if self.maybe_use(Feature::Rules, 80) {
                 let rack = 1 + self.random.below(2);
                 let size = 1 + self.random.below(5);
                 let _ = write!(
@@ -405,13 +410,13 @@ impl Draft<'_> {
             );
         }
         let mut defaults = String::new();
-        if self.may(Feature::Stickiness, 50) {
+        if self.maybe_use(Feature::Stickiness, 50) {
             let value = self.random.pick(&["1", "100", "1000"]);
             defaults = format!(
                 r#"<rsc_defaults><meta_attributes id="d"><nvpair id="d-s" name="resource-stickiness" value="{value}"/></meta_attributes></rsc_defaults>"#
             );
         }
-        let asymmetric = if self.may(Feature::Rules, 4) {
+        let asymmetric = if self.maybe_use(Feature::Rules, 4) {
             r#"<nvpair id="o2" name="symmetric-cluster" value="false"/>"#
         } else {
             ""

@@ -1,4 +1,4 @@
-//! What the drill calls known has to be right with the promotion scores of real agents too.
+//! Results that the drill reports as known must also be correct with the promotion scores of real agents.
 
 use cib_model::drill::{Drill, InstanceRole};
 use cib_model::{Cluster, SourceFile, parse};
@@ -8,21 +8,22 @@ use cib_tests::tools::Tool;
 
 use super::prepared::without_status;
 use super::simulation::Simulation;
-use super::{RIGHT, Tally, clusters, now, numbers};
+use super::{MIN_CORRECT_PERCENT, Tally, cluster_numbers, clusters, now};
 
-/// For the promoted instance and for others: of `SAPHana`, `drbd`, `pgsql` and `pgsqlms`.
-const REAL: [(i64, i64); 4] = [(150, 100), (10_000, 10_000), (1_000, 100), (1_001, 1_000)];
+/// The scores for the promoted and the other instances from `SAPHana`, `drbd`, `pgsql` and `pgsqlms`.
+const REAL_AGENT_SCORES: [(i64, i64); 4] =
+    [(150, 100), (10_000, 10_000), (1_000, 100), (1_001, 1_000)];
 
 #[test]
-fn what_is_known_does_not_depend_on_promotion_scores() {
+fn known_results_do_not_depend_on_promotion_scores() {
     let what = "the promotion scores of real agents";
     if !require(what, &[Tool::CrmSimulate, Tool::Cibadmin]) {
         return;
     }
     let mut tally = Tally::default();
-    for (number, scores) in numbers(usual_or(12, 80))
+    for (number, scores) in cluster_numbers(usual_or(12, 80))
         .into_iter()
-        .zip(REAL.iter().cycle())
+        .zip(REAL_AGENT_SCORES.iter().cycle())
     {
         let cib = clusters::cluster(seed() * 1_000_000 + number, &clusters::ALL);
         let cib = without_status(&cib).unwrap();
@@ -45,5 +46,5 @@ fn what_is_known_does_not_depend_on_promotion_scores() {
         }
     }
     // Each of these clusters has a promoted instance, and most have several that could replace it.
-    tally.judge_by(what, 60, RIGHT);
+    tally.assert_thresholds(what, 60, MIN_CORRECT_PERCENT);
 }

@@ -1,6 +1,7 @@
-//! Configurations as both sides can play them: with quorum, and with the feature set of the tools, as a newer one makes `crm_simulate` abort
-//! and an older one makes it overlook fail counts, and with the option for fencing by the name that it knows. Where nothing
-//! can fence, fencing is off.
+//! Adapts a CIB so that both the drill and `crm_simulate` can run it.
+//!
+//! It gets quorum, the fencing option under the name that the tools know, and the tools' feature set: a newer one makes
+//! `crm_simulate` abort, and an older one makes it ignore fail counts. Fencing is disabled if there is no fence device.
 
 use std::ops::Range;
 use std::sync::OnceLock;
@@ -10,7 +11,7 @@ use roxmltree::{Document, Node};
 
 type Edit = (Range<usize>, String);
 
-/// A CIB in which everything is still to come.
+/// Prepares a CIB with an empty status section.
 pub(super) fn without_status(cib: &str) -> Option<String> {
     let document = Document::parse(cib).ok()?;
     let root = document.root_element();
@@ -21,7 +22,7 @@ pub(super) fn without_status(cib: &str) -> Option<String> {
     prepare(cib, &document, edits)
 }
 
-/// A CIB with what runs in it.
+/// Prepares a CIB and keeps its status section.
 pub(super) fn with_status(cib: &str) -> Option<String> {
     prepare(cib, &Document::parse(cib).ok()?, Vec::new())
 }
@@ -41,7 +42,7 @@ fn prepare(cib: &str, document: &Document<'_>, mut edits: Vec<Edit>) -> Option<S
         start..start,
         format!(r#" have-quorum="1" crm_feature_set="{}""#, feature_set()?),
     ));
-    edits.extend(fencing(document)?);
+    edits.extend(fencing_edits(document)?);
     edits.sort_by_key(|(range, _)| std::cmp::Reverse((range.start, range.end)));
     let mut text = cib.to_owned();
     for (range, new) in edits {
@@ -50,8 +51,8 @@ fn prepare(cib: &str, document: &Document<'_>, mut edits: Vec<Edit>) -> Option<S
     Some(text)
 }
 
-/// The edits of the option that switches fencing on and off.
-fn fencing(document: &Document<'_>) -> Option<Vec<Edit>> {
+/// Returns the edits to the option that enables fencing.
+fn fencing_edits(document: &Document<'_>) -> Option<Vec<Edit>> {
     let mut elements = document.descendants();
     let has_device = elements.any(|it| it.attribute("class") == Some("stonith"));
     let is_option = |it: &Node<'_, '_>| {
@@ -78,7 +79,7 @@ fn fencing(document: &Document<'_>) -> Option<Vec<Edit>> {
     Some(vec![(start..start, option.to_owned())])
 }
 
-/// The feature set of the tools. They are asked once.
+/// Returns the feature set of the installed tools, which is queried only once.
 fn feature_set() -> Option<&'static str> {
     static KNOWN: OnceLock<Option<String>> = OnceLock::new();
     let ask = || {

@@ -1,4 +1,4 @@
-//! The scores behind a decision, as `crm_simulate --show-scores` has them.
+//! Reads the scheduler's node scores from `crm_simulate --show-scores`.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -6,21 +6,25 @@ use std::fs;
 use cib_tests::run::Invocation;
 use roxmltree::Document;
 
-use super::simulation::states_of_members;
+use super::simulation::status_with_members_online;
 
-/// Transitions until a cluster without agents is at rest, with room.
-const MOST_TRANSITIONS: usize = 10;
+/// A generous limit on the transitions until a cluster without agents is idle.
+const MAX_TRANSITIONS: usize = 10;
 
 /// The score of each resource for each node.
 pub(super) type Scores = BTreeMap<String, BTreeMap<String, i32>>;
 
-/// The scores of each transition, from a cluster without status until nothing is left to do.
-pub(super) fn of_start(cib: &str) -> Option<Vec<Scores>> {
+/// Returns the scores of each transition, from a cold start until the cluster is idle.
+pub(super) fn cold_start_scores(cib: &str) -> Option<Vec<Scores>> {
     let folder = tempfile::tempdir().ok()?;
     let file = folder.path().join("now.xml");
-    fs::write(&file, cib.replace("<status/>", &states_of_members(cib)?)).ok()?;
+    fs::write(
+        &file,
+        cib.replace("<status/>", &status_with_members_online(cib)?),
+    )
+    .ok()?;
     let mut all = Vec::new();
-    for _ in 0..MOST_TRANSITIONS {
+    for _ in 0..MAX_TRANSITIONS {
         let ran = Invocation::new("crm_simulate")
             .args(["-S", "--show-scores", "--output-as=xml", "-x"])
             .arg(&file)
@@ -33,7 +37,7 @@ pub(super) fn of_start(cib: &str) -> Option<Vec<Scores>> {
             .filter(|_| ran.code == 0)?;
         let mut scores = Scores::new();
         let shown = result.descendants().filter(|it| {
-            // Those of clones and groups are others.
+            // Skip the scores of clones and groups.
             it.attribute("function") == Some("pcmk__primitive_assign")
         });
         for shown in shown {

@@ -1,8 +1,8 @@
-//! What the real scheduler does to a cluster, event after event: `crm_simulate` until nothing is left to do.
+//! Simulates events with the real scheduler, by running `crm_simulate` until the cluster is idle.
 //!
-//! No agent runs in a simulation. So this writes the attributes that agents would: promotion scores, 10 where an instance is
-//! promoted and 5 where it runs, and those that resources set of which that is the purpose. It also says of remote nodes
-//! what the controller does, as `crm_simulate` takes them for members.
+//! No agent runs in a simulation, so this module writes their attributes: promotion scores of 10 for a promoted and 5
+//! for a running instance, and the attributes of resources that exist to set one. It also writes the states of remote
+//! nodes as the controller would, because `crm_simulate` treats them as members.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,49 +16,49 @@ use tempfile::TempDir;
 
 use super::agents::Agents;
 
-/// Transitions that the slowest cluster needs, with room.
-const MOST_TRANSITIONS: usize = 25;
+/// A generous limit on the transitions that the slowest cluster needs.
+const MAX_TRANSITIONS: usize = 25;
 
-/// A primitive, which instance of it, where it runs, and in which role.
+/// A placed instance: the primitive, the instance number, the node and the role.
 pub(super) type Entry = (String, Option<u32>, Option<String>, InstanceRole);
 
-/// A cluster and files of its states.
+/// A simulated cluster, with its states in temporary files.
 pub(super) struct Simulation {
     folder: TempDir,
     members: Vec<String>,
     /// All nodes that the configuration lists.
     listed: Vec<String>,
     agents: Agents,
-    /// Whether operations say what follows their failure.
-    asks_for_recovery: bool,
-    /// The primitives whose instances have no identity although their clone asks for one: only agents of OCF know instances.
+    /// Whether any operation sets `on-fail`.
+    has_on_fail: bool,
+    /// The primitives whose instances are anonymous even in a globally unique clone, because only OCF agents support
+    /// unique instances.
     anonymous: Vec<String>,
-    /// The milliseconds between two monitors of a primitive, where it has one that says so in seconds; with the role that
-    /// the monitor is for.
+    /// The monitor intervals in milliseconds, by primitive and role. Only intervals written in seconds are included.
     intervals: BTreeMap<(String, Option<String>), u64>,
     started: Vec<Entry>,
-    /// What was stopped since somebody asked, and on which node.
+    /// The resources that were stopped since the last reset, with their nodes.
     stops: RefCell<BTreeSet<(String, String)>>,
 }
 
 impl Simulation {
-    /// A cluster without status, in which everything is stopped and all nodes come up.
+    /// Simulates a cold start: everything is stopped, and all nodes come up.
     pub(super) fn start(cib: &str) -> Option<Self> {
         let mut simulation = Self::new(cib, &[])?;
-        let with_nodes = cib.replace("<status/>", &states_of_members(cib)?);
+        let with_nodes = cib.replace("<status/>", &status_with_members_online(cib)?);
         fs::write(simulation.file("bare"), with_nodes).ok()?;
         simulation.started = simulation.settle("bare", "started", &[])?;
         Some(simulation)
     }
 
-    /// The same cluster after its agents have given other promotion scores. None if that alone moves something.
+    /// Switches to other promotion scores. Returns `None` if that alone changes the placement.
     pub(super) fn with_scores(mut self, scores: (i64, i64)) -> Option<Self> {
         self.agents.scores = scores;
         (self.settle("started", "started", &[])? == self.started).then_some(self)
     }
 
-    /// A cluster that goes on from its status section.
-    pub(super) fn go_on(cib: &str) -> Option<Self> {
+    /// Simulates a cluster that continues from its status section.
+    pub(super) fn from_status(cib: &str) -> Option<Self> {
         let folder = tempfile::tempdir().ok()?;
         let file = folder.path().join("now.xml");
         fs::write(&file, cib).ok()?;
@@ -73,7 +73,7 @@ impl Simulation {
         let status = result
             .descendants()
             .find(|it| it.has_tag_name("cluster_status"))?;
-        let mut simulation = Self::new(cib, &placement(status))?;
+        let mut simulation = Self::new(cib, &parse_placement(status))?;
         fs::write(simulation.file("bare"), cib).ok()?;
         simulation.started = simulation.settle("bare", "started", &[])?;
         Some(simulation)
@@ -93,20 +93,20 @@ impl Simulation {
             members: names(&members),
             listed: names(&nodes),
             agents: Agents::new(&document, running),
-            asks_for_recovery: cib.contains("on-fail="),
-            anonymous: anonymous(&document),
-            intervals: intervals(&document),
+            has_on_fail: cib.contains("on-fail="),
+            anonymous: anonymous_primitives(&document),
+            intervals: monitor_intervals(&document),
             started: Vec::new(),
             stops: RefCell::default(),
         })
     }
 
-    /// What runs before anything fails.
+    /// Returns the placement before any failure.
     pub(super) fn started(&self) -> &[Entry] {
         &self.started
     }
 
-    /// What was stopped by the last event, and runs there again.
+    /// Returns the resources that the last event stopped and that run on the same node again.
     pub(super) fn restarted(&self, now: &[Entry]) -> Vec<String> {
         let stops = self.stops.borrow();
         let runs = |name: &str, node: &str| {
@@ -119,7 +119,7 @@ impl Simulation {
         names
     }
 
-    /// What runs after an event.
+    /// Returns the placement after an event.
     pub(super) fn after(&self, event: &Event<'_>) -> Option<Vec<Entry>> {
         self.stops.take();
         match event {
@@ -128,14 +128,14 @@ impl Simulation {
             }
             Event::NodeReturns(node) => {
                 self.settle("started", "now", &[format!("--node-fail={node}")])?;
-                // Where nobody fences, the node would come back with all that it ran.
+                // Without fencing, the node would otherwise return with all its resources still active.
                 self.settle("now", "now", &[format!("--node-down={node}")])?;
                 self.stops.take();
                 self.settle("now", "now", &[format!("--node-up={node}")])
             }
             Event::NodeStandby(node) => {
                 let standby = [("standby".to_owned(), "on".to_owned())];
-                self.change(node, &standby)?;
+                self.set_node_attributes(node, &standby)?;
                 self.settle("now", "now", &[])
             }
             Event::ResourceFails {
@@ -147,8 +147,8 @@ impl Simulation {
                     Some(number) => format!("{resource}:{number}"),
                     None => (*resource).to_owned(),
                 };
-                if self.asks_for_recovery {
-                    return self.fail_twice(resource, &name, node);
+                if self.has_on_fail {
+                    return self.fail_monitor_and_starts(resource, &name, node);
                 }
                 let failure = [
                     (format!("fail-count-{name}#start_0"), "INFINITY".to_owned()),
@@ -157,34 +157,43 @@ impl Simulation {
                         "1700000000".to_owned(),
                     ),
                 ];
-                self.change(node, &failure)?;
-                self.settle("now", "now", &[self.monitor_fails(resource, &name, node)])
+                self.set_node_attributes(node, &failure)?;
+                self.settle(
+                    "now",
+                    "now",
+                    &[self.monitor_failure_option(resource, &name, node)],
+                )
             }
             _ => None,
         }
     }
 
-    fn monitor_fails(&self, resource: &str, name: &str, node: &str) -> String {
+    fn monitor_failure_option(&self, resource: &str, name: &str, node: &str) -> String {
         let mut running = self.started.iter();
         let fails = running.find(|it| it.0 == resource && it.2.as_deref() == Some(node));
         let role = fails.map(|it| format!("{:?}", it.3));
         let mut names = [role, None].into_iter();
         let interval = names.find_map(|role| self.intervals.get(&(resource.to_owned(), role)));
-        // That of no monitor, where none is known.
+        // If no monitor is known, use an interval that none has.
         let interval = interval.unwrap_or(&9_999);
         format!("--op-inject={name}_monitor_{interval}@{node}=1")
     }
 
-    /// What runs after the monitor of a resource fails, and after it each start on that node. As the controller does, this
-    /// counts a failed start as all that there may be.
-    fn fail_twice(&self, resource: &str, name: &str, node: &str) -> Option<Vec<Entry>> {
+    /// Returns the placement after a resource's monitor fails, and then every start on that node. Like the controller,
+    /// sets the fail count of a failed start to `INFINITY`.
+    fn fail_monitor_and_starts(
+        &self,
+        resource: &str,
+        name: &str,
+        node: &str,
+    ) -> Option<Vec<Entry>> {
         let failing = format!("--op-fail={name}_start_0@{node}=1");
-        let monitor = self.monitor_fails(resource, name, node);
+        let monitor = self.monitor_failure_option(resource, name, node);
         let mut arguments = vec![monitor, failing.clone()];
         let (mut source, mut last) = ("started", None);
-        for _ in 0..MOST_TRANSITIONS {
+        for _ in 0..MAX_TRANSITIONS {
             let (placement, has_acted) = self.transition(source, "now", &arguments)?;
-            let has_changed = self.act_as_agents("now", &placement)?;
+            let has_changed = self.write_agent_attributes("now", &placement)?;
             let text = fs::read_to_string(self.file("now")).ok()?;
             let has_failed =
                 text.contains(&format!(r#"name="fail-count-{name}#start_0" value="1""#));
@@ -196,7 +205,7 @@ impl Simulation {
                 )
                 .ok()?;
             }
-            // A failure that is ignored is found again by each monitor.
+            // An ignored failure is detected again by every monitor.
             let is_at_rest = !has_acted || last.as_ref() == Some(&placement);
             if is_at_rest && !has_changed && !has_failed {
                 return Some(placement);
@@ -211,8 +220,8 @@ impl Simulation {
         self.folder.path().join(name).with_extension("xml")
     }
 
-    /// The cluster after its start, with other attributes of a node.
-    fn change(&self, node: &str, pairs: &[(String, String)]) -> Option<()> {
+    /// Creates the current state from the started one, with these attributes set on a node.
+    fn set_node_attributes(&self, node: &str, pairs: &[(String, String)]) -> Option<()> {
         let text = fs::read_to_string(self.file("started")).ok()?;
         let changed = pairs.iter().fold(text, |text, (name, value)| {
             with_attribute(&text, node, name, value).unwrap_or(text)
@@ -220,12 +229,12 @@ impl Simulation {
         fs::write(self.file("now"), changed).ok()
     }
 
-    /// Transitions until none is left to do. The arguments are said to the first.
+    /// Runs transitions until the cluster is idle. Only the first gets `arguments`.
     fn settle(&self, source: &str, target: &str, arguments: &[String]) -> Option<Vec<Entry>> {
         let (mut source, mut arguments) = (source, arguments);
-        for _ in 0..MOST_TRANSITIONS {
+        for _ in 0..MAX_TRANSITIONS {
             let (placement, has_acted) = self.transition(source, target, arguments)?;
-            let has_changed = self.act_as_agents(target, &placement)?;
+            let has_changed = self.write_agent_attributes(target, &placement)?;
             if !has_acted && !has_changed {
                 return Some(placement);
             }
@@ -234,7 +243,8 @@ impl Simulation {
         None
     }
 
-    /// One transition: what runs after it, and whether it did more than set marks in its graph.
+    /// Runs one transition. Returns the resulting placement, and whether it had any real actions rather than only
+    /// pseudo-actions.
     fn transition(
         &self,
         source: &str,
@@ -262,18 +272,20 @@ impl Simulation {
             Some((name.to_owned(), it.attribute("node")?.to_owned()))
         });
         self.stops.borrow_mut().extend(stops);
-        let mut placement = placement(part("revised_cluster_status")?);
+        let mut placement = parse_placement(part("revised_cluster_status")?);
         for (name, number, ..) in &mut placement {
             number.take_if(|_| self.anonymous.contains(name));
         }
         Some((placement, actions.any(|it| it.has_attribute("op"))))
     }
 
-    /// Writes the attributes that agents would. Whether that changed anything.
-    fn act_as_agents(&self, target: &str, placement: &[Entry]) -> Option<bool> {
+    /// Writes the attributes that agents would, and returns whether anything changed.
+    fn write_agent_attributes(&self, target: &str, placement: &[Entry]) -> Option<bool> {
         let before = fs::read_to_string(self.file(target)).ok()?;
         let mut after = self.with_remote_nodes(&before, placement)?;
-        let written = self.agents.write(placement, &up(&after)?);
+        let written = self
+            .agents
+            .attribute_updates(placement, &online_nodes(&after)?);
         for (node, name, value) in written {
             let changed = match value {
                 Some(value) => with_attribute(&after, &node, &name, &value),
@@ -288,7 +300,7 @@ impl Simulation {
         Some(has_changed)
     }
 
-    /// The states of nodes that are no members, as the controller writes them: without those on which nothing runs.
+    /// Rewrites the states of non-member nodes as the controller would, and drops those that run nothing.
     fn with_remote_nodes(&self, text: &str, placement: &[Entry]) -> Option<String> {
         let document = Document::parse(text).ok()?;
         let mut changed = text.to_owned();
@@ -323,7 +335,7 @@ impl Simulation {
         self.without_new_nodes(changed)
     }
 
-    /// A simulation lists remote nodes as members, and then they are none.
+    /// Removes the remote nodes that the simulation added as members, which would stop them from being remote.
     fn without_new_nodes(&self, mut text: String) -> Option<String> {
         let document = Document::parse(&text).ok()?;
         let nodes = document.descendants().filter(|it| {
@@ -338,8 +350,8 @@ impl Simulation {
     }
 }
 
-/// A status section in which all members are there.
-pub(super) fn states_of_members(cib: &str) -> Option<String> {
+/// Returns a status section in which all members are online.
+pub(super) fn status_with_members_online(cib: &str) -> Option<String> {
     let document = Document::parse(cib).ok()?;
     let members = document.descendants().filter(is_node).filter(is_member);
     let states = members.filter_map(|it| {
@@ -360,8 +372,8 @@ fn is_member(it: &Node<'_, '_>) -> bool {
     matches!(it.attribute("type"), None | Some("member" | "normal"))
 }
 
-/// The nodes that are there.
-fn up(text: &str) -> Option<Vec<String>> {
+/// Returns the names of the online nodes.
+fn online_nodes(text: &str) -> Option<Vec<String>> {
     let document = Document::parse(text).ok()?;
     let states = document
         .descendants()
@@ -373,9 +385,9 @@ fn up(text: &str) -> Option<Vec<String>> {
     Some(names.map(str::to_owned).collect())
 }
 
-fn intervals(document: &Document<'_>) -> BTreeMap<(String, Option<String>), u64> {
+fn monitor_intervals(document: &Document<'_>) -> BTreeMap<(String, Option<String>), u64> {
     let monitors = document.descendants().filter(|it| {
-        // One that is switched off cannot fail.
+        // A disabled monitor cannot fail.
         let is_on = it.attribute("enabled") != Some("false");
         it.has_tag_name("op") && it.attribute("name") == Some("monitor") && is_on
     });
@@ -394,7 +406,7 @@ fn intervals(document: &Document<'_>) -> BTreeMap<(String, Option<String>), u64>
     intervals.collect()
 }
 
-fn anonymous(document: &Document<'_>) -> Vec<String> {
+fn anonymous_primitives(document: &Document<'_>) -> Vec<String> {
     let clones = document.descendants().filter(|it| it.has_tag_name("clone"));
     let primitives = clones.map(|it| {
         let all = it.descendants().filter(|it| it.has_tag_name("primitive"));
@@ -406,8 +418,8 @@ fn anonymous(document: &Document<'_>) -> Vec<String> {
     names.map(str::to_owned).collect()
 }
 
-/// What runs, and what does not, sorted.
-fn placement(status: Node<'_, '_>) -> Vec<Entry> {
+/// Parses the sorted placement, including stopped resources, from the status that `crm_simulate` prints.
+fn parse_placement(status: Node<'_, '_>) -> Vec<Entry> {
     let mut entries: BTreeMap<&str, Vec<Entry>> = BTreeMap::new();
     for resource in status
         .descendants()
@@ -437,7 +449,7 @@ fn placement(status: Node<'_, '_>) -> Vec<Entry> {
     placement
 }
 
-/// A CIB without a transient attribute of a node. None where it does not have it.
+/// Removes a transient attribute from a node. Returns `None` if it is not set.
 fn without_attribute(text: &str, node: &str, name: &str) -> Option<String> {
     let document = Document::parse(text).ok()?;
     let mut pairs = document.descendants().filter(|it| {
@@ -452,7 +464,7 @@ fn without_attribute(text: &str, node: &str, name: &str) -> Option<String> {
     Some(changed)
 }
 
-/// A CIB in which a node has a transient attribute with that value. None where it does not have the node's state.
+/// Sets a transient attribute on a node. Returns `None` if the CIB has no state for the node.
 fn with_attribute(text: &str, node: &str, name: &str, value: &str) -> Option<String> {
     let document = Document::parse(text).ok()?;
     let mut states = document

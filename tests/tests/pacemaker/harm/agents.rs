@@ -1,4 +1,4 @@
-//! What a live cluster does with agents that are asked for what they cannot do, or have too little time for what they do.
+//! The behavior of a live cluster if agents get unsupported actions or too little time.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -7,10 +7,10 @@ use cib_lint::{Config, Linter};
 use cib_model::{SourceFile, Version};
 use cib_tests::cluster::{Containers, NODES, OneNodeCluster};
 
-/// The release that the tools of Debian 12 are of.
-const TOOLS: Version = Version::new(2, 1, 5);
+/// The Pacemaker release in Debian 12.
+const INSTALLED_VERSION: Version = Version::new(2, 1, 5);
 
-/// What is slowest waits for a timeout of 20 seconds.
+/// The timeout for each wait. The slowest step waits for an operation timeout of 20 seconds.
 const LIMIT: Duration = Duration::from_secs(900);
 
 fn document(resources: &str, constraints: &str) -> String {
@@ -23,7 +23,7 @@ fn document(resources: &str, constraints: &str) -> String {
     )
 }
 
-/// A primitive; `meta`, `parameters` and `operations` are what stands in their elements.
+/// Returns the XML of a primitive. `meta`, `parameters` and `operations` are lists separated by spaces.
 fn primitive(id: &str, agent: &str, meta: &str, parameters: &str, operations: &str) -> String {
     let (provider, kind) = agent.split_once(':').unwrap();
     let set = |name: &str, pairs: &str| {
@@ -57,26 +57,26 @@ fn clone(id: &str, option: &str, inner: &str) -> String {
     )
 }
 
-/// The resources that a rule finds fault with.
-fn found(rule: &str, text: &str) -> BTreeSet<String> {
+/// Returns the messages of a rule's findings.
+fn finding_messages(rule: &str, text: &str) -> BTreeSet<String> {
     let mut config = Config::default();
-    config.pacemaker = Some(TOOLS);
+    config.pacemaker = Some(INSTALLED_VERSION);
     let report = Linter::new(config).lint_cluster(&[SourceFile::new("cib.xml", text)]);
     let findings = report.findings().filter(|finding| finding.rule.id == rule);
     findings.map(|finding| finding.message.clone()).collect()
 }
 
-/// That a rule finds fault with just these resources.
+/// Asserts that a rule reports exactly these resources.
 fn assert_found(rule: &str, text: &str, resources: &[&str]) {
-    let found = found(rule, text);
+    let found = finding_messages(rule, text);
     assert_eq!(found.len(), resources.len(), "{rule}: {found:#?}");
     for (message, resource) in found.iter().zip(resources) {
         assert!(message.contains(&format!("`{resource}`")), "{message}");
     }
 }
 
-/// An attribute of what `crm_mon` prints of a primitive.
-fn state(live: &OneNodeCluster, id: &str, attribute: &str) -> String {
+/// Returns an attribute of a primitive from the XML output of `crm_mon`.
+fn crm_mon_attribute(live: &OneNodeCluster, id: &str, attribute: &str) -> String {
     let ran = live
         .run("crm_mon", &["-1r", "--output-as=xml"], "")
         .unwrap();
@@ -87,18 +87,18 @@ fn state(live: &OneNodeCluster, id: &str, attribute: &str) -> String {
 }
 
 fn role(live: &OneNodeCluster, id: &str) -> String {
-    state(live, id, "role")
+    crm_mon_attribute(live, id, "role")
 }
 
-/// How often an operation has failed, as it is counted for what the cluster takes for the resource.
-fn failures(live: &OneNodeCluster, counted: &str) -> u32 {
+/// Returns a fail count. `counted` is the `RESOURCE#OPERATION_INTERVAL` part of its attribute name.
+fn fail_count(live: &OneNodeCluster, counted: &str) -> u32 {
     let cib = live.cib().unwrap();
     let name = format!(r#" name="fail-count-{counted}" value=""#);
     let Some((_, value)) = cib.split_once(&name) else {
         return 0;
     };
     let (value, _) = value.split_once('"').unwrap();
-    // `INFINITY` is one, too.
+    // The value may also be `INFINITY`.
     value.parse().unwrap_or(u32::MAX)
 }
 
@@ -109,8 +109,8 @@ fn set_role(live: &OneNodeCluster, id: &str, role: &str) {
 }
 
 #[test]
-fn a_check_that_the_agent_lacks_restarts_the_resource_over_and_over() {
-    // Long intervals: it is not the repetition that fails.
+fn unsupported_recurring_operation_causes_restart_loop() {
+    // Long intervals show that the failures do not come from repeating the operation.
     let resource = |id, operation: &str, meta: &str| {
         let meta = format!("target-role=Stopped {meta}");
         let operations = format!("monitor,10s {operation}");
@@ -131,24 +131,24 @@ fn a_check_that_the_agent_lacks_restarts_the_resource_over_and_over() {
         set_role(&live, id, "Started");
     }
     let often = |live: &OneNodeCluster| {
-        let counted = failures(live, "counted#checkroute_3600000");
-        // Of a resource `miscounted_check` that there is not.
-        let miscounted = failures(live, "miscounted_check#route_3600000");
+        let counted = fail_count(live, "counted#checkroute_3600000");
+        // Pacemaker counts these for a resource `miscounted_check`, which does not exist.
+        let miscounted = fail_count(live, "miscounted_check#route_3600000");
         Ok(counted > 10 && miscounted > 10)
     };
     live.wait_until("both were restarted ten times", LIMIT, often)
         .unwrap();
-    assert_eq!(failures(&live, "limited#checkroute_3600000"), 3);
+    assert_eq!(fail_count(&live, "limited#checkroute_3600000"), 3);
     assert_eq!(role(&live, "limited"), "Stopped");
     for id in ["once", "right"] {
         let is_started = |live: &OneNodeCluster| Ok(role(live, id) == "Started");
         live.wait_until("it runs", LIMIT, is_started).unwrap();
-        assert_eq!(failures(&live, &format!("{id}#checkroute_0")), 0);
+        assert_eq!(fail_count(&live, &format!("{id}#checkroute_0")), 0);
     }
 }
 
-/// What was seen of promotions, notifications and uniqueness, and of Pacemaker's default timeout.
-fn resources_that_come_to_rest() -> (String, String) {
+/// Returns resources and constraints that test promotion, notification, unique parameters and the default timeout.
+fn resources_that_settle() -> (String, String) {
     let promotable = |id: &str, agent: &str| {
         let inner = format!("{id}-1");
         clone(
@@ -190,8 +190,8 @@ fn resources_that_come_to_rest() -> (String, String) {
 }
 
 #[test]
-fn what_agents_cannot_do_or_have_no_time_for_fails_or_never_happens() {
-    let (resources, constraints) = resources_that_come_to_rest();
+fn unsupported_or_slow_actions_fail_or_never_run() {
+    let (resources, constraints) = resources_that_settle();
     let text = document(&resources, &constraints);
     assert_found("promotion-not-supported", &text, &["asked", "unasked"]);
     assert_found("notification-not-supported", &text, &["told"]);
@@ -200,35 +200,36 @@ fn what_agents_cannot_do_or_have_no_time_for_fails_or_never_happens() {
         return;
     };
     assert_eq!(role(&live, "able-1"), "Promoted");
-    // Neither the promotion nor the demotion after it is there; then it may not run on the node at all.
-    assert_eq!(failures(&live, "asked-1#promote_0"), 1);
-    assert_eq!(failures(&live, "asked-1#demote_0"), 1);
+    // The agent implements neither the promotion nor the following demotion, so the resource is banned from the node.
+    assert_eq!(fail_count(&live, "asked-1#promote_0"), 1);
+    assert_eq!(fail_count(&live, "asked-1#demote_0"), 1);
     assert_eq!(role(&live, "asked-1"), "Stopped");
     assert_eq!(role(&live, "unasked-1"), "Unpromoted");
     assert_eq!(role(&live, "follower"), "Stopped");
-    // It was asked and has said no, which counts for nothing.
+    // The agent is called and rejects the notification, which Pacemaker ignores.
     assert!(live.logs().unwrap().contains("told-1 notify (call"));
-    assert_eq!(failures(&live, "told-1#notify_0"), 0);
+    assert_eq!(fail_count(&live, "told-1#notify_0"), 0);
     assert_eq!(role(&live, "told-1"), "Started");
-    // Twenty seconds, unless it is told.
-    assert_eq!(failures(&live, "slow-start#start_0"), u32::MAX);
+    // The timeout is 20 seconds unless one is set.
+    assert_eq!(fail_count(&live, "slow-start#start_0"), u32::MAX);
     assert_eq!(role(&live, "slow-start"), "Stopped");
     assert_eq!(role(&live, "with-time"), "Started");
 
     set_role(&live, "slow-stop", "Stopped");
     set_role(&live, "one", "Stopped");
-    let is_blocked = |live: &OneNodeCluster| Ok(state(live, "slow-stop", "blocked") == "true");
+    let is_blocked =
+        |live: &OneNodeCluster| Ok(crm_mon_attribute(live, "slow-stop", "blocked") == "true");
     live.wait_until("its stop took too long", LIMIT, is_blocked)
         .unwrap();
-    // Stopping the one took it away from the other.
-    let is_missed = |live: &OneNodeCluster| Ok(failures(live, "other#monitor_1000") == 1);
+    // Stopping one resource removed the state file that the other shares.
+    let is_missed = |live: &OneNodeCluster| Ok(fail_count(live, "other#monitor_1000") == 1);
     live.wait_until("the other has failed", LIMIT, is_missed)
         .unwrap();
     assert_eq!(role(&live, "one"), "Stopped");
 }
 
 #[test]
-fn a_node_that_was_left_by_a_migration_that_is_none_may_not_run_the_resource() {
+fn failed_migration_bans_resource_from_source_node() {
     let resource = |id, migrates| {
         let meta = format!("allow-migrate={migrates}");
         primitive(id, "pacemaker:SysInfo", &meta, "", "monitor,30s")

@@ -1,38 +1,43 @@
-//! What becomes of clones, bundles and remote nodes that cannot be what they say.
+//! The effects of invalid clones, bundles and remote nodes.
 
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
-use super::plan::{fenceless, plan};
-use super::{bad, good, healthy};
+use super::plan::{disable_fencing, plan};
+use super::{bad_examples, good_examples, healthy_examples};
 
-/// What `crm_verify` and `crm_simulate` say.
-fn verdict(text: &str) -> String {
-    tools::crm_verify(fenceless(text)).unwrap().stderr + &plan(text).stderr
+/// Returns the combined stderr of `crm_verify` and `crm_simulate`.
+fn pacemaker_messages(text: &str) -> String {
+    tools::crm_verify(disable_fencing(text)).unwrap().stderr + &plan(text).stderr
 }
 
-fn ready(what: &str) -> bool {
+fn require_tools(what: &str) -> bool {
     require(what, &[Tool::CrmSimulate, Tool::CrmVerify])
 }
 
-/// `crm_verify` says this of every bad example but those of these titles, and of no good one but those.
-fn said(rule: &str, words: &str, silent: &[&str]) {
-    for (title, text) in bad(rule) {
-        let verdict = verdict(&text);
-        let says = verdict.contains(words);
-        assert_eq!(says, !silent.contains(&title), "{rule}: {title}: {verdict}");
+/// Asserts that Pacemaker prints `words` for each bad example of a rule and for no good one. The titles in `silent` are
+/// the exceptions.
+fn assert_message_only_for_bad(rule: &str, words: &str, silent: &[&str]) {
+    for (title, text) in bad_examples(rule) {
+        let verdict = pacemaker_messages(&text);
+        let is_reported = verdict.contains(words);
+        assert_eq!(
+            is_reported,
+            !silent.contains(&title),
+            "{rule}: {title}: {verdict}"
+        );
     }
-    for (title, text) in good(rule) {
-        let says = verdict(&text).contains(words);
-        assert_eq!(says, silent.contains(&title), "{rule}: {title}");
+    for (title, text) in good_examples(rule) {
+        let is_reported = pacemaker_messages(&text).contains(words);
+        assert_eq!(is_reported, silent.contains(&title), "{rule}: {title}");
     }
 }
 
-/// Without it nothing is ever promoted.
+/// A promotion preference, without which the simulation promotes nothing.
 const PREFERENCE: &str =
     r#"<rsc_location id="prefer" rsc="dbs" role="Promoted" node="node1" score="100"/>"#;
 
-/// The example with more constraints.
+/// Adds constraints to an example.
 fn with_constraints(text: &str, constraints: &str) -> String {
     let section = format!("<constraints>{constraints}</constraints>");
     let with = text.replacen("<constraints/>", &section, 1);
@@ -41,45 +46,45 @@ fn with_constraints(text: &str, constraints: &str) -> String {
 }
 
 #[test]
-fn crm_verify_refuses_clones_that_cannot_be() {
-    if !ready("clones that cannot be") {
+fn crm_verify_rejects_invalid_clones() {
+    if !require_tools("clones that cannot be") {
         return;
     }
     let alike = "anonymous clones support only one instance per node";
-    // The installed release is older than the example.
+    // The example is for a newer release than the installed one.
     let silent = ["Since Pacemaker 3.0"];
-    said("clone-node-max-ignored", alike, &silent);
+    assert_message_only_for_bad("clone-node-max-ignored", alike, &silent);
     let anonymous = "can be used only as anonymous clones";
-    said("globally-unique-ignored", anonymous, &[]);
+    assert_message_only_for_bad("globally-unique-ignored", anonymous, &[]);
     let unpromotable = "cannot be used as a promotable clone resource";
-    said("promotable-refused", unpromotable, &[]);
+    assert_message_only_for_bad("promotable-refused", unpromotable, &[]);
     let apart = "Cannot promote non-colocated child";
-    for (title, text) in bad("promotable-group-apart") {
-        let verdict = verdict(&with_constraints(&text, PREFERENCE));
+    for (title, text) in bad_examples("promotable-group-apart") {
+        let verdict = pacemaker_messages(&with_constraints(&text, PREFERENCE));
         assert!(verdict.contains(apart), "{title}: {verdict}");
     }
-    for (title, text) in good("promotable-group-apart") {
-        assert!(!verdict(&text).contains(apart), "{title}");
+    for (title, text) in good_examples("promotable-group-apart") {
+        assert!(!pacemaker_messages(&text).contains(apart), "{title}");
     }
-    said("clone-interleave-mismatch", "Cannot interleave", &[]);
+    assert_message_only_for_bad("clone-interleave-mismatch", "Cannot interleave", &[]);
 }
 
 #[test]
-fn a_clone_without_instances_never_runs() {
-    if !ready("clones without instances") {
+fn clone_without_instances_never_runs() {
+    if !require_tools("clones without instances") {
         return;
     }
-    for (title, text) in bad("clone-without-instances") {
+    for (title, text) in bad_examples("clone-without-instances") {
         assert!(!plan(&text).starts("db"), "{title}");
     }
-    for (title, text) in good("clone-without-instances") {
+    for (title, text) in good_examples("clone-without-instances") {
         assert!(plan(&text).starts("db"), "{title}");
     }
 }
 
 #[test]
-fn a_promoted_instance_is_monitored_by_its_own_monitor_alone() {
-    if !ready("monitors of promoted instances") {
+fn promoted_instance_needs_its_own_monitor() {
+    if !require_tools("monitors of promoted instances") {
         return;
     }
     let is_promoted_and_monitored = |text: &str| {
@@ -90,10 +95,10 @@ fn a_promoted_instance_is_monitored_by_its_own_monitor_alone() {
         let is_monitored = promoted.iter().any(|node| monitored.contains(node));
         (!promoted.is_empty(), is_monitored)
     };
-    for (title, text) in bad("promoted-instance-unmonitored") {
+    for (title, text) in bad_examples("promoted-instance-unmonitored") {
         assert_eq!(is_promoted_and_monitored(&text), (true, false), "{title}");
     }
-    for (title, text) in healthy("promoted-instance-unmonitored") {
+    for (title, text) in healthy_examples("promoted-instance-unmonitored") {
         let (is_promoted, is_monitored) = is_promoted_and_monitored(&text);
         let is_other = title == "Without any monitor";
         assert!(!is_promoted || is_monitored || is_other, "{title}");
@@ -102,21 +107,21 @@ fn a_promoted_instance_is_monitored_by_its_own_monitor_alone() {
 
 #[test]
 fn nothing_is_promoted_without_promotable() {
-    if !ready("limits of promoted instances") {
+    if !require_tools("limits of promoted instances") {
         return;
     }
     let promotes = |text: &str| plan(&with_constraints(text, PREFERENCE)).has("db:0_promote_0");
-    for (title, text) in bad("promoted-limit-without-promotable") {
+    for (title, text) in bad_examples("promoted-limit-without-promotable") {
         assert!(!promotes(&text), "{title}");
     }
-    for (title, text) in good("promoted-limit-without-promotable") {
+    for (title, text) in good_examples("promoted-limit-without-promotable") {
         assert!(promotes(&text), "{title}");
     }
 }
 
 #[test]
-fn what_waits_for_more_instances_than_there_are_never_starts() {
-    if !ready("clones that others wait for") {
+fn unreachable_clone_min_blocks_dependent() {
+    if !require_tools("clones that others wait for") {
         return;
     }
     let after = |text: &str| {
@@ -127,9 +132,9 @@ fn what_waits_for_more_instances_than_there_are_never_starts() {
         plan(&with_constraints(&text, order)).starts("follower")
     };
     let titled = |wanted: &'static str| move |(title, _): &(&str, String)| *title == wanted;
-    let mut bad = bad("clone-limits-contradictory");
+    let mut bad = bad_examples("clone-limits-contradictory");
     bad.retain(titled("More instances required than possible"));
-    let mut good = good("clone-limits-contradictory");
+    let mut good = good_examples("clone-limits-contradictory");
     good.retain(titled("All instances required"));
     assert_eq!((bad.len(), good.len()), (1, 1));
     assert!(bad.iter().all(|(_, text)| !after(text)));
@@ -137,23 +142,23 @@ fn what_waits_for_more_instances_than_there_are_never_starts() {
 }
 
 #[test]
-fn bundles_are_ignored_or_cut_down() {
-    if !ready("bundles") {
+fn invalid_bundles_are_ignored_or_reduced() {
+    if !require_tools("bundles") {
         return;
     }
-    // What the container engine makes of its network is seen when it starts.
+    // The container engine's network problem appears only when the container starts.
     let silent = ["A container without a network"];
-    said(
+    assert_message_only_for_bad(
         "bundle-unreachable",
         "without either ip-range-start or control-port",
         &silent,
     );
-    said(
+    assert_message_only_for_bad(
         "bundle-replicas-per-host-reset",
         "requires 'replicas-per-host=1'",
         &[],
     );
-    for (title, text) in bad("bundle-number-clipped") {
+    for (title, text) in bad_examples("bundle-number-clipped") {
         let plan = plan(&text);
         let second = plan.has("dbs-podman-1_start_0");
         assert!(plan.has("dbs-podman-0_start_0"), "{title}");
@@ -163,7 +168,7 @@ fn bundles_are_ignored_or_cut_down() {
         ];
         assert_eq!(second, !one.contains(&title), "{title}");
     }
-    for (title, text) in bad("bundle-address-invalid") {
+    for (title, text) in bad_examples("bundle-address-invalid") {
         let plan = plan(&text);
         let second = match title {
             "No netmask" => "dbs-ip-192.0.2.11_monitor_0",
@@ -172,24 +177,24 @@ fn bundles_are_ignored_or_cut_down() {
         };
         assert!(plan.has(second), "{title}");
     }
-    for (title, text) in good("bundle-address-invalid") {
+    for (title, text) in good_examples("bundle-address-invalid") {
         assert!(plan(&text).has("dbs-ip-192.0.2.254_monitor_0"), "{title}");
     }
 }
 
 #[test]
-fn a_remote_node_in_a_collective_is_none() {
-    if !ready("remote nodes in collectives") {
+fn remote_node_in_group_or_clone_fails() {
+    if !require_tools("remote nodes in collectives") {
         return;
     }
-    for (title, text) in bad("remote-node-in-collective") {
+    for (title, text) in bad_examples("remote-node-in-collective") {
         let plan = plan(&text);
         let failed = plan.stderr.contains("Triggered fatal assertion");
         assert_eq!(failed, !title.contains("guest"), "{title}");
         assert!(!plan.has("guest1_start_0"), "{title}");
         assert!(failed || !plan.has("far_start_0"), "{title}");
     }
-    for (title, text) in good("remote-node-in-collective") {
+    for (title, text) in good_examples("remote-node-in-collective") {
         let plan = plan(&text);
         assert!(
             !plan.stderr.contains("Triggered fatal assertion"),
@@ -200,11 +205,11 @@ fn a_remote_node_in_a_collective_is_none() {
 }
 
 #[test]
-fn a_name_that_is_taken_makes_one_of_two() {
-    if !ready("names of remote nodes") {
+fn duplicate_remote_name_confuses_scheduler() {
+    if !require_tools("names of remote nodes") {
         return;
     }
-    for (title, text) in bad("remote-name-taken") {
+    for (title, text) in bad_examples("remote-name-taken") {
         let plan = plan(&text);
         match title {
             "The name of a cluster node" => {
@@ -229,7 +234,7 @@ fn a_name_that_is_taken_makes_one_of_two() {
             _ => assert!(!plan.has("far_start_0"), "{title}"),
         }
     }
-    for (title, text) in good("remote-name-taken") {
+    for (title, text) in good_examples("remote-name-taken") {
         let plan = plan(&text);
         assert!(plan.nodes("far_start_0").len() <= 1, "{title}");
         assert!(plan.starts("far"), "{title}");
@@ -237,31 +242,34 @@ fn a_name_that_is_taken_makes_one_of_two() {
 }
 
 #[test]
-fn an_order_with_what_runs_in_a_guest_is_dropped_or_never_done() {
-    if !ready("orders with guests") {
+fn order_with_guest_contents_is_dropped_or_stuck() {
+    if !require_tools("orders with guests") {
         return;
     }
     let dropped = "Invalid ordering constraint between";
     let stuck = "Transition failed";
-    for (title, text) in bad("guest-ordered-with-contents") {
-        let said = plan(&text).stderr;
+    for (title, text) in bad_examples("guest-ordered-with-contents") {
+        let output = plan(&text).stderr;
         match title {
-            "A clone that also runs in the guest" => assert!(said.contains(stuck), "{title}"),
-            // It is said of the stop, when that is due.
-            "Said twice" => assert!(!said.contains(stuck), "{title}"),
-            _ => assert!(said.contains(dropped), "{title}"),
+            "A clone that also runs in the guest" => assert!(output.contains(stuck), "{title}"),
+            // The scheduler reports this order only when the stop is due.
+            "Said twice" => assert!(!output.contains(stuck), "{title}"),
+            _ => assert!(output.contains(dropped), "{title}"),
         }
     }
-    for (title, text) in good("guest-ordered-with-contents") {
-        let said = plan(&text).stderr;
-        assert!(!said.contains(dropped) && !said.contains(stuck), "{title}");
+    for (title, text) in good_examples("guest-ordered-with-contents") {
+        let output = plan(&text).stderr;
+        assert!(
+            !output.contains(dropped) && !output.contains(stuck),
+            "{title}"
+        );
     }
 }
 
 #[test]
-fn a_container_that_there_is_not_is_an_error() {
-    if !ready("containers") {
+fn unknown_container_is_an_error() {
+    if !require_tools("containers") {
         return;
     }
-    said("container-unknown", "Unknown resource container", &[]);
+    assert_message_only_for_bad("container-unknown", "Unknown resource container", &[]);
 }

@@ -1,18 +1,18 @@
-//! What the scheduler does with resources that need each other, and does not know it.
+//! The scheduler's behavior if dependencies between resources are not configured.
 
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 use super::plan::{Plan, plan};
-use super::{bad, good};
+use super::{bad_examples, good_examples};
 
-/// The first example of a rule, in which the scheduler is free to start things as it likes.
-fn first(examples: Vec<(&'static str, String)>) -> String {
+/// Returns the first example, in which the scheduler may start resources in any order.
+fn first_example(examples: Vec<(&'static str, String)>) -> String {
     examples.into_iter().next().unwrap().1
 }
 
-/// Whether one operation of a plan waits for another.
-fn waits(plan: &Plan, key: &str, before: &str) -> bool {
+/// Returns whether one operation in a plan waits for another.
+fn waits_for(plan: &Plan, key: &str, before: &str) -> bool {
     let named = |part: &str, key: &str| part.contains(&format!(r#" operation_key="{key}""#));
     let mut synapses = plan.synapses();
     synapses.any(|synapse| {
@@ -22,20 +22,21 @@ fn waits(plan: &Plan, key: &str, before: &str) -> bool {
 }
 
 #[test]
-fn a_resource_that_is_not_ordered_does_not_wait_for_what_it_needs() {
+fn unordered_resource_does_not_wait_for_dependency() {
     if !require("orders that are missing", &[Tool::CrmSimulate]) {
         return;
     }
     let rule = "start-before-needed-resource";
     let keys = ["db_start_0", "files_start_0"];
-    let [missing, there] = [bad(rule), good(rule)].map(|it| plan(&first(it)));
+    let [missing, there] =
+        [bad_examples(rule), good_examples(rule)].map(|it| plan(&first_example(it)));
     assert!(missing.has(keys[0]) && missing.has(keys[1]));
-    assert!(!waits(&missing, keys[0], keys[1]));
-    assert!(waits(&there, keys[0], keys[1]));
+    assert!(!waits_for(&missing, keys[0], keys[1]));
+    assert!(waits_for(&there, keys[0], keys[1]));
 }
 
 #[test]
-fn a_resource_that_is_not_colocated_runs_elsewhere() {
+fn uncolocated_resource_runs_apart_from_dependency() {
     if !require("colocations that are missing", &[Tool::CrmSimulate]) {
         return;
     }
@@ -48,23 +49,23 @@ fn a_resource_that_is_not_colocated_runs_elsewhere() {
         let promoted = (0..2).flat_map(|number| plan.nodes(&format!("drbd:{number}_promote_0")));
         (promoted.collect::<Vec<_>>(), plan.nodes("files_start_0"))
     };
-    let (promoted, files) = place(first(bad(rule)));
+    let (promoted, files) = place(first_example(bad_examples(rule)));
     assert_eq!((promoted.len(), files.len()), (1, 1));
     assert_ne!(promoted, files);
-    let (promoted, files) = place(first(good(rule)));
+    let (promoted, files) = place(first_example(good_examples(rule)));
     assert_eq!(promoted.len(), 1);
     assert_eq!(promoted, files);
 }
 
 #[test]
-fn an_attribute_that_no_node_has_keeps_a_resource_off_all_nodes() {
+fn missing_attribute_keeps_resource_off_all_nodes() {
     if !require("attributes that are missing", &[Tool::CrmSimulate]) {
         return;
     }
     let set = r#"crmd="online" in_ccm="true" join="member"><transient_attributes id="1"><instance_attributes id="test">
 <nvpair id="test-1" name="pingd" value="1"/><nvpair id="test-2" name="rack" value="yes"/><nvpair id="test-3" name="disk" value="yes"/>
 </instance_attributes></transient_attributes></node_state>"#;
-    for (title, text) in bad("node-attribute-missing") {
+    for (title, text) in bad_examples("node-attribute-missing") {
         let quorate = text.replacen("<cib", r#"<cib have-quorum="1""#, 1);
         let online = quorate.replacen(
             r#"crmd="online""#,

@@ -1,18 +1,21 @@
-//! What becomes of operations that Pacemaker drops or reads otherwise than they seem.
+//! The effects of operations that Pacemaker drops or misreads.
 
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
-use super::plan::{Plan, fenceless, plan, running_resource};
-use super::{bad, good, healthy};
+use super::plan::{Plan, disable_fencing, plan, with_db_to_stop};
+use super::{bad_examples, good_examples, healthy_examples};
 
-/// What `crm_verify` says of an example, fencing off.
-fn verdict(text: &str) -> String {
-    tools::crm_verify(fenceless(text)).unwrap().stderr
+/// Returns the stderr of `crm_verify` for an example with fencing disabled.
+fn crm_verify_messages(text: &str) -> String {
+    tools::crm_verify(disable_fencing(text)).unwrap().stderr
 }
 
-/// The examples of these titles.
-fn only(titles: &[&str], examples: Vec<(&'static str, String)>) -> Vec<(&'static str, String)> {
+/// Returns the examples with these titles.
+fn with_titles(
+    titles: &[&str],
+    examples: Vec<(&'static str, String)>,
+) -> Vec<(&'static str, String)> {
     let wanted = examples
         .into_iter()
         .filter(|(title, _)| titles.contains(title));
@@ -21,36 +24,42 @@ fn only(titles: &[&str], examples: Vec<(&'static str, String)>) -> Vec<(&'static
     wanted
 }
 
-fn ready(what: &str) -> bool {
+fn require_tools(what: &str) -> bool {
     require(what, &[Tool::CrmSimulate, Tool::CrmVerify])
 }
 
 #[test]
-fn repeated_operations_vanish_all_together() {
-    if !ready("operations with the same name and interval") {
+fn duplicate_operations_are_all_dropped() {
+    if !require_tools("operations with the same name and interval") {
         return;
     }
-    for (title, text) in bad("operation-repeated") {
+    for (title, text) in bad_examples("operation-repeated") {
         if title == "Two of which one counts" {
             assert_eq!(plan(&text).timeout("db_start_0"), Some(60_000), "{title}");
             continue;
         }
-        assert!(verdict(&text).contains("is duplicate of"), "{title}");
+        assert!(
+            crm_verify_messages(&text).contains("is duplicate of"),
+            "{title}"
+        );
         assert_eq!(plan(&text).recurring(), Vec::<String>::new(), "{title}");
     }
-    for (title, text) in good("operation-repeated") {
-        assert!(!verdict(&text).contains("is duplicate of"), "{title}");
+    for (title, text) in good_examples("operation-repeated") {
+        assert!(
+            !crm_verify_messages(&text).contains("is duplicate of"),
+            "{title}"
+        );
         let repeats = text.contains(r#"name="monitor""#);
         assert_eq!(!plan(&text).recurring().is_empty(), repeats, "{title}");
     }
 }
 
 #[test]
-fn a_time_that_is_none_is_the_default() {
-    if !ready("times of operations") {
+fn invalid_time_falls_back_to_default() {
+    if !require_tools("times of operations") {
         return;
     }
-    for (title, text) in bad("operation-time-invalid") {
+    for (title, text) in bad_examples("operation-time-invalid") {
         let plan = plan(&text);
         if title.contains("no monitor") {
             assert_eq!(plan.recurring(), Vec::<String>::new(), "{title}");
@@ -64,50 +73,53 @@ fn a_time_that_is_none_is_the_default() {
         "Bare numbers count seconds",
         "An interval in the form of ISO 8601",
     ];
-    for (title, text) in only(&titles, good("operation-time-invalid")) {
+    for (title, text) in with_titles(&titles, good_examples("operation-time-invalid")) {
         assert_eq!(plan(&text).recurring().len(), 1, "{title}");
     }
 }
 
 #[test]
-fn an_operation_that_cannot_recur_is_ignored() {
-    if !ready("operations that cannot recur") {
+fn non_recurring_action_with_interval_is_ignored() {
+    if !require_tools("operations that cannot recur") {
         return;
     }
     let refused = "action cannot be recurring";
-    for (title, text) in only(&["A start every minute"], bad("operation-cannot-recur")) {
-        assert!(verdict(&text).contains(refused), "{title}");
+    for (title, text) in with_titles(
+        &["A start every minute"],
+        bad_examples("operation-cannot-recur"),
+    ) {
+        assert!(crm_verify_messages(&text).contains(refused), "{title}");
         assert_eq!(plan(&text).timeout("db_start_0"), Some(20_000), "{title}");
     }
-    for (title, text) in only(&["No interval"], good("operation-cannot-recur")) {
-        assert!(!verdict(&text).contains(refused), "{title}");
+    for (title, text) in with_titles(&["No interval"], good_examples("operation-cannot-recur")) {
+        assert!(!crm_verify_messages(&text).contains(refused), "{title}");
         assert_eq!(plan(&text).timeout("db_start_0"), Some(300_000), "{title}");
     }
 }
 
 #[test]
-fn a_misspelt_operation_is_another_one() {
-    if !ready("misspelt operations") {
+fn misspelt_operation_is_a_different_action() {
+    if !require_tools("misspelt operations") {
         return;
     }
-    for (title, text) in only(&["A missing letter"], bad("operation-misspelt")) {
+    for (title, text) in with_titles(&["A missing letter"], bad_examples("operation-misspelt")) {
         assert_eq!(plan(&text).recurring(), ["db_monitr_10000"], "{title}");
     }
-    for (title, text) in only(&["Two swapped letters"], bad("operation-misspelt")) {
+    for (title, text) in with_titles(&["Two swapped letters"], bad_examples("operation-misspelt")) {
         assert_eq!(plan(&text).timeout("db_start_0"), Some(20_000), "{title}");
     }
-    for (title, text) in only(&["Valid names"], good("operation-misspelt")) {
+    for (title, text) in with_titles(&["Valid names"], good_examples("operation-misspelt")) {
         assert_eq!(plan(&text).recurring(), ["db_monitor_10000"], "{title}");
     }
 }
 
 #[test]
-fn a_meta_attribute_that_is_none_has_no_effect() {
-    if !ready("meta-attributes of operations") {
+fn unknown_operation_option_has_no_effect() {
+    if !require_tools("meta-attributes of operations") {
         return;
     }
     let timeout = |text: &str| plan(text).timeout("db_start_0");
-    for (title, text) in bad("operation-option-unread") {
+    for (title, text) in bad_examples("operation-option-unread") {
         if title.contains("defaults") {
             assert_eq!(timeout(&text), Some(20_000), "{title}");
         }
@@ -118,54 +130,60 @@ fn a_meta_attribute_that_is_none_has_no_effect() {
 }
 
 #[test]
-fn an_answer_that_is_refused_is_the_default() {
-    if !ready("answers to failures") {
+fn invalid_on_fail_is_reset_to_default() {
+    if !require_tools("answers to failures") {
         return;
     }
     let reset = "Resetting 'on-fail' for";
-    for (title, text) in bad("on-fail-refused") {
-        // Said to nobody at all.
+    for (title, text) in bad_examples("on-fail-refused") {
+        // Pacemaker does not report this case at all.
         let is_silent = title == "No container to restart";
-        // What is said of a stop is said when it is due.
-        let said = verdict(&text) + &verdict(&running_resource(&text));
-        assert_eq!(said.contains(reset), !is_silent, "{title}");
+        // Problems with a stop operation are reported only when it is due.
+        let output = crm_verify_messages(&text) + &crm_verify_messages(&with_db_to_stop(&text));
+        assert_eq!(output.contains(reset), !is_silent, "{title}");
     }
-    for (title, text) in good("on-fail-refused") {
+    for (title, text) in good_examples("on-fail-refused") {
         assert!(
-            !verdict(&running_resource(&text)).contains(reset),
+            !crm_verify_messages(&with_db_to_stop(&text)).contains(reset),
             "{title}"
         );
     }
-    for (title, text) in bad("on-fail-invalid") {
-        let said = verdict(&running_resource(&text));
-        assert!(said.contains("Unknown failure type"), "{title}: {said}");
+    for (title, text) in bad_examples("on-fail-invalid") {
+        let output = crm_verify_messages(&with_db_to_stop(&text));
+        assert!(output.contains("Unknown failure type"), "{title}: {output}");
     }
-    for (title, text) in good("on-fail-invalid") {
-        assert!(!verdict(&text).contains("Unknown failure type"), "{title}");
+    for (title, text) in good_examples("on-fail-invalid") {
+        assert!(
+            !crm_verify_messages(&text).contains("Unknown failure type"),
+            "{title}"
+        );
     }
 }
 
 #[test]
-fn fencing_after_a_failure_is_a_stop_while_fencing_is_off() {
-    if !ready("fencing after a failure") {
+fn on_fail_fence_becomes_stop_without_fencing() {
+    if !require_tools("fencing after a failure") {
         return;
     }
     let reset = "is not valid when fencing is disabled";
-    for (title, text) in bad("on-fail-fences-without-fencing") {
-        let text = running_resource(&text);
-        assert!(verdict(&text).contains(reset), "{title}");
+    for (title, text) in bad_examples("on-fail-fences-without-fencing") {
+        let text = with_db_to_stop(&text);
+        assert!(crm_verify_messages(&text).contains(reset), "{title}");
     }
-    for (title, text) in only(&["Another answer"], good("on-fail-fences-without-fencing")) {
+    for (title, text) in with_titles(
+        &["Another answer"],
+        good_examples("on-fail-fences-without-fencing"),
+    ) {
         assert!(
-            !verdict(&running_resource(&text)).contains(reset),
+            !crm_verify_messages(&with_db_to_stop(&text)).contains(reset),
             "{title}"
         );
     }
 }
 
 #[test]
-fn a_monitor_for_another_role_never_runs() {
-    if !ready("roles of monitors") {
+fn monitor_for_impossible_role_never_runs() {
+    if !require_tools("roles of monitors") {
         return;
     }
     let wrong = |plan: &Plan| {
@@ -173,11 +191,11 @@ fn a_monitor_for_another_role_never_runs() {
             .iter()
             .any(|key| key.ends_with("_monitor_10000"))
     };
-    for (title, text) in bad("monitor-role-never-held") {
+    for (title, text) in bad_examples("monitor-role-never-held") {
         let plan = plan(&text);
         assert!(!wrong(&plan) && plan.starts("db"), "{title}");
     }
-    for (title, text) in healthy("monitor-role-never-held") {
+    for (title, text) in healthy_examples("monitor-role-never-held") {
         let plan = plan(&text);
         let is_template = title == "A template for both";
         assert!(wrong(&plan) || is_template, "{title}");
@@ -187,37 +205,40 @@ fn a_monitor_for_another_role_never_runs() {
             .iter()
             .any(|key| key.ends_with("_monitor_11000"))
     };
-    for (title, text) in bad("stopped-monitor-on-clone") {
+    for (title, text) in bad_examples("stopped-monitor-on-clone") {
         assert!(!stray(&plan(&text)), "{title}");
     }
-    for (title, text) in only(
+    for (title, text) in with_titles(
         &["A resource without a clone"],
-        good("stopped-monitor-on-clone"),
+        good_examples("stopped-monitor-on-clone"),
     ) {
         assert!(stray(&plan(&text)), "{title}");
     }
 }
 
 #[test]
-fn a_role_of_a_start_counts_for_nothing() {
-    if !ready("roles of other operations") {
+fn role_on_start_is_ignored() {
+    if !require_tools("roles of other operations") {
         return;
     }
-    for (title, text) in bad("operation-role-ignored") {
+    for (title, text) in bad_examples("operation-role-ignored") {
         assert_eq!(plan(&text).timeout("db_start_0"), Some(60_000), "{title}");
     }
 }
 
 #[test]
-fn an_origin_that_is_no_date_is_ignored() {
-    if !ready("origins of intervals") {
+fn invalid_interval_origin_is_ignored() {
+    if !require_tools("origins of intervals") {
         return;
     }
     let ignored = "Ignoring 'interval-origin'";
-    for (title, text) in only(&["An invalid date"], bad("interval-origin-ignored")) {
-        assert!(verdict(&text).contains(ignored), "{title}");
+    for (title, text) in with_titles(
+        &["An invalid date"],
+        bad_examples("interval-origin-ignored"),
+    ) {
+        assert!(crm_verify_messages(&text).contains(ignored), "{title}");
     }
-    for (title, text) in good("interval-origin-ignored") {
-        assert!(!verdict(&text).contains(ignored), "{title}");
+    for (title, text) in good_examples("interval-origin-ignored") {
+        assert!(!crm_verify_messages(&text).contains(ignored), "{title}");
     }
 }

@@ -1,17 +1,20 @@
-//! What cluster options do that are not what they seem to be.
+//! The effects of mistakes in cluster options.
 
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
-use super::{bad, good, simulate};
+use super::{bad_examples, good_examples, simulate};
 
-/// What the scheduler says that it makes of the options.
-fn reading(text: &str) -> String {
+/// Returns the scheduler's trace log, which shows the option values that it uses.
+fn scheduler_log(text: &str) -> String {
     tools::crm_simulate(text, &["-VVVVV"]).unwrap().stderr
 }
 
-/// The examples that 2.1.5 can show: of the others it does not read the option, or another program does.
-fn without(titles: &[&str], examples: Vec<(&'static str, String)>) -> Vec<(&'static str, String)> {
+/// Removes the examples with these titles, whose option 2.1.5 does not read, or reads in another daemon.
+fn except_titles(
+    titles: &[&str],
+    examples: Vec<(&'static str, String)>,
+) -> Vec<(&'static str, String)> {
     let count = examples.len();
     let rest: Vec<_> = examples
         .into_iter()
@@ -21,7 +24,7 @@ fn without(titles: &[&str], examples: Vec<(&'static str, String)>) -> Vec<(&'sta
     rest
 }
 
-/// An example with a resource that can run anywhere, fencing off.
+/// Adds a resource that can run anywhere to an example, and disables fencing.
 fn with_resource(text: &str) -> String {
     let resources = r#"<resources><primitive id="db" class="ocf" provider="pacemaker" type="Dummy"/></resources>"#;
     let text = text.replacen("<resources/>", resources, 1);
@@ -33,7 +36,7 @@ fn with_resource(text: &str) -> String {
 }
 
 #[test]
-fn the_default_counts_instead_of_a_value_that_is_not_taken() {
+fn invalid_value_falls_back_to_default() {
     if !require(
         "invalid values of options",
         &[Tool::CrmVerify, Tool::CrmSimulate],
@@ -46,102 +49,108 @@ fn the_default_counts_instead_of_a_value_that_is_not_taken() {
         "Less than one attempt",
         "Nothing checks this one but the controller, when it is too late",
     ];
-    for (title, text) in without(&controller_s, bad("option-value-invalid")) {
+    for (title, text) in except_titles(&controller_s, bad_examples("option-value-invalid")) {
         let ran = tools::crm_verify(text).unwrap();
         assert!(ran.stderr.contains(refused), "{title}: {ran:?}");
     }
-    for (title, text) in without(&["A value that is not shown"], good("option-value-invalid")) {
+    for (title, text) in except_titles(
+        &["A value that is not shown"],
+        good_examples("option-value-invalid"),
+    ) {
         let ran = tools::crm_verify(text).unwrap();
         assert!(!ran.stderr.contains(refused), "{title}: {ran:?}");
     }
-    let (_, text) = bad("option-value-invalid")
+    let (_, text) = bad_examples("option-value-invalid")
         .into_iter()
         .find(|(title, _)| *title == "Days are no unit")
         .unwrap();
-    assert!(reading(&text).contains("STONITH timeout: 60000"));
+    assert!(scheduler_log(&text).contains("STONITH timeout: 60000"));
 }
 
 #[test]
-fn only_the_start_of_a_value_is_read() {
+fn only_prefix_of_value_is_parsed() {
     if !require(
         "values of options with something behind them",
         &[Tool::CrmSimulate],
     ) {
         return;
     }
-    let (_, text) = bad("option-value-misread")
+    let (_, text) = bad_examples("option-value-misread")
         .into_iter()
         .find(|(_, text)| text.contains("1.5min"))
         .unwrap();
-    assert!(reading(&text).contains("STONITH timeout: 60000"));
+    assert!(scheduler_log(&text).contains("STONITH timeout: 60000"));
     let text = text.replace("1.5min", "90s");
-    assert!(reading(&text).contains("STONITH timeout: 90000"));
+    assert!(scheduler_log(&text).contains("STONITH timeout: 90000"));
 }
 
 #[test]
-fn the_set_of_the_cluster_wins_over_scores_and_rules() {
+fn bootstrap_set_overrides_scores_and_rules() {
     if !require("options that others hide", &[Tool::CrmSimulate]) {
         return;
     }
-    for (title, text) in without(&["Under two names"], bad("option-value-hidden")) {
-        let said = reading(&text);
-        assert!(said.contains("On loss of quorum: Stop"), "{title}: {said}");
+    for (title, text) in except_titles(&["Under two names"], bad_examples("option-value-hidden")) {
+        let output = scheduler_log(&text);
+        assert!(
+            output.contains("On loss of quorum: Stop"),
+            "{title}: {output}"
+        );
     }
-    let (_, text) = good("option-value-hidden")
+    let (_, text) = good_examples("option-value-hidden")
         .into_iter()
         .find(|(title, _)| *title == "A rule with a higher score")
         .unwrap();
-    assert!(reading(&text).contains("On loss of quorum: Freeze"));
+    assert!(scheduler_log(&text).contains("On loss of quorum: Freeze"));
 }
 
 #[test]
-fn names_that_are_not_known_do_nothing() {
+fn unknown_option_has_no_effect() {
     if !require("misspelt options", &[Tool::CrmSimulate, Tool::CrmVerify]) {
         return;
     }
-    let (_, text) = bad("option-misspelt")
+    let (_, text) = bad_examples("option-misspelt")
         .into_iter()
         .find(|(title, _)| *title == "An underscore instead of a hyphen")
         .unwrap();
-    assert!(reading(&text).contains("On loss of quorum: Stop"));
+    assert!(scheduler_log(&text).contains("On loss of quorum: Stop"));
     let text = text.replace("no_quorum-policy", "no-quorum-policy");
-    assert!(reading(&text).contains("On loss of quorum: Freeze"));
+    assert!(scheduler_log(&text).contains("On loss of quorum: Freeze"));
 
-    let (_, text) = bad("option-too-new").swap_remove(0);
+    let (_, text) = bad_examples("option-too-new").swap_remove(0);
     assert!(text.contains("fencing-timeout"), "{text}");
-    assert!(reading(&text).contains("STONITH timeout: 60000"));
+    assert!(scheduler_log(&text).contains("STONITH timeout: 60000"));
     assert!(
-        reading(&text.replace("fencing-timeout", "stonith-timeout"))
+        scheduler_log(&text.replace("fencing-timeout", "stonith-timeout"))
             .contains("STONITH timeout: 150000")
     );
 }
 
 #[test]
-fn scores_of_health_count_only_where_the_strategy_asks_for_them() {
+fn health_scores_need_matching_strategy() {
     if !require("scores of node health", &[Tool::CrmSimulate]) {
         return;
     }
-    let (_, text) = bad("option-without-effect")
+    let (_, text) = bad_examples("option-without-effect")
         .into_iter()
         .find(|(title, _)| *title == "A strategy that ignores `node-health-yellow`")
         .unwrap();
     let set = "yellow=-500";
-    assert!(!reading(&text).contains(set));
-    assert!(reading(&text.replace("migrate-on-red", "custom")).contains(set));
+    assert!(!scheduler_log(&text).contains(set));
+    assert!(scheduler_log(&text.replace("migrate-on-red", "custom")).contains(set));
 }
 
 #[test]
-fn nothing_starts_in_maintenance_mode_or_while_all_is_stopped() {
+fn nothing_starts_in_maintenance_or_stop_all() {
     if !require("options that were left on", &[Tool::CrmSimulate]) {
         return;
     }
     let start = "Start      db";
     for rule in ["maintenance-mode-left-on", "all-resources-stopped"] {
-        for (title, text) in bad(rule) {
+        for (title, text) in bad_examples(rule) {
             let ran = simulate(&with_resource(&text));
             assert!(!ran.stdout.contains(start), "{rule}: {title}: {ran:?}");
         }
-        for (title, text) in without(&["A rule decides"], good(rule)) {
+        for (title, text) in except_titles(&["A rule decides"], good_examples(rule)) {
             let ran = simulate(&with_resource(&text));
             assert!(ran.stdout.contains(start), "{rule}: {title}: {ran:?}");
         }
@@ -149,23 +158,23 @@ fn nothing_starts_in_maintenance_mode_or_while_all_is_stopped() {
 }
 
 #[test]
-fn nobody_looks_what_runs_without_probes() {
+fn disabled_startup_probes_are_not_scheduled() {
     if !require("probes", &[Tool::CrmSimulate]) {
         return;
     }
     let probe = "Resource action: db              monitor on node1";
-    for (title, text) in bad("startup-probes-disabled") {
+    for (title, text) in bad_examples("startup-probes-disabled") {
         let ran = simulate(&with_resource(&text));
         assert!(!ran.stdout.contains(probe), "{title}: {ran:?}");
     }
-    for (title, text) in good("startup-probes-disabled") {
+    for (title, text) in good_examples("startup-probes-disabled") {
         let ran = simulate(&with_resource(&text));
         assert!(ran.stdout.contains(probe), "{title}: {ran:?}");
     }
 }
 
 #[test]
-fn a_resource_that_cannot_start_stays_where_it_is_without_a_threshold() {
+fn failed_start_retries_on_same_node_without_threshold() {
     if !require("failed starts", &[Tool::CrmSimulate]) {
         return;
     }
@@ -188,17 +197,20 @@ fn a_resource_that_cannot_start_stays_where_it_is_without_a_threshold() {
         let text = before.replacen("<constraints/>", likes, 1);
         let option = r#"<nvpair id="stonith-off" name="stonith-enabled" value="false"/></cluster_property_set>"#;
         assert!(text.contains(likes), "{text}");
-        // Before feature set 3.0.13 failures were counted under another name.
+        // Before feature set 3.0.13, fail counts had a different attribute name.
         let text = text.replacen("<cib ", r#"<cib crm_feature_set="3.16.1" "#, 1);
         text.replacen("</cluster_property_set>", option, 1) + &first
     };
     let again = "db              start on node1";
-    for (title, text) in bad("start-retried-forever") {
+    for (title, text) in bad_examples("start-retried-forever") {
         let ran = simulate(&failed(&text));
         assert!(ran.stdout.contains(again), "{title}: {ran:?}");
     }
-    for (title, text) in without(&["Only fence devices"], good("start-retried-forever")) {
-        // What the controller counts for a failed start that is fatal.
+    for (title, text) in except_titles(
+        &["Only fence devices"],
+        good_examples("start-retried-forever"),
+    ) {
+        // The controller records `INFINITY` for a failed start if those are fatal.
         let count = if title == "Failed starts are fatal" {
             r#"value="INFINITY""#
         } else {
@@ -214,7 +226,7 @@ fn a_resource_that_cannot_start_stays_where_it_is_without_a_threshold() {
 }
 
 #[test]
-fn a_default_among_the_options_is_not_read() {
+fn resource_default_in_cluster_options_is_ignored() {
     if !require("defaults among the options", &[Tool::CrmSimulate]) {
         return;
     }
@@ -236,10 +248,10 @@ fn a_default_among_the_options_is_not_read() {
         let text = text.replacen("<crm_config/>", "<crm_config></crm_config>", 1);
         text.replacen("<crm_config>", off, 1)
     };
-    let (_, text) = bad("default-among-options").swap_remove(0);
+    let (_, text) = bad_examples("default-among-options").swap_remove(0);
     let ran = simulate(&running(&text));
     assert!(ran.stdout.contains("Move       db"), "{ran:?}");
-    let (_, text) = good("default-among-options")
+    let (_, text) = good_examples("default-among-options")
         .into_iter()
         .find(|(title, _)| *title == "Where it belongs")
         .unwrap();
@@ -248,13 +260,13 @@ fn a_default_among_the_options_is_not_read() {
 }
 
 #[test]
-fn pacemaker_warns_of_what_it_calls_deprecated() {
+fn pacemaker_warns_about_deprecated_options() {
     if !require("deprecated options", &[Tool::CrmSimulate]) {
         return;
     }
     let warned = "deprecated and will be removed";
     for rule in ["option-deprecated", "option-value-renamed"] {
-        let examples = bad(rule).into_iter();
+        let examples = bad_examples(rule).into_iter();
         let of_today: Vec<_> = examples
             .filter(|(title, _)| {
                 [

@@ -1,4 +1,4 @@
-//! What orders, nodes, their attributes and utilization do that is not what they seem to.
+//! The effects of mistakes in orders, nodes, node attributes and utilization.
 
 use std::fs;
 
@@ -6,10 +6,10 @@ use cib_tests::run::{Invocation, Ran};
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
-use super::{bad, good, healthy, simulate};
+use super::{bad_examples, good_examples, healthy_examples, simulate};
 
-/// The document with fencing off, so that resources start, and somewhere to promote what can be promoted.
-fn calm(text: &str) -> String {
+/// Disables fencing so that resources start, and adds a node on which promotable clones are promoted.
+fn make_startable(text: &str) -> String {
     const OFF: &str = r#"<cluster_property_set id="harm"><nvpair id="harm-fencing" name="stonith-enabled" value="false"/></cluster_property_set>"#;
     let mut text = text.replace(
         r#"name="stonith-enabled" value="true""#,
@@ -24,8 +24,8 @@ fn calm(text: &str) -> String {
     text
 }
 
-/// The document with everything running that it starts when nothing is in order, and everything to be stopped.
-fn stopping(text: &str) -> String {
+/// Returns a CIB in which everything has started without constraints, and is now to be stopped.
+fn started_then_stopping(text: &str) -> String {
     let start = text.find("<constraints>").unwrap();
     let end = text.find("</constraints>").unwrap();
     let free = format!("{}<constraints>{}", &text[..start], &text[end..]);
@@ -46,14 +46,18 @@ fn stopping(text: &str) -> String {
     text.replacen(fencing, &format!("{stop}{fencing}"), 1)
 }
 
-/// What the scheduler does to start and to stop everything: 0, or 1 where it comes to no end.
-fn codes(text: &str) -> (i32, i32) {
-    let text = calm(text);
-    (simulate(&text).code, simulate(&stopping(&text)).code)
+/// Returns the scheduler's exit codes for starting and for stopping everything. 1 means that the transition cannot
+/// finish.
+fn start_and_stop_codes(text: &str) -> (i32, i32) {
+    let text = make_startable(text);
+    (
+        simulate(&text).code,
+        simulate(&started_then_stopping(&text)).code,
+    )
 }
 
-/// The actions of the transition, each with what it waits for.
-fn graph(text: &str) -> String {
+/// Returns the transition graph: each action with its dependencies.
+fn transition_graph(text: &str) -> String {
     let file = tempfile::NamedTempFile::new().unwrap();
     let ran = Invocation::new("crm_simulate")
         .args(["-S", "-p", "-G"])
@@ -73,7 +77,7 @@ fn verify(text: &str) -> Ran {
         .unwrap()
 }
 
-/// The status of the cluster in the end, as lines.
+/// Returns the final cluster status from the output of `crm_simulate`.
 fn outcome(ran: &Ran) -> &str {
     let (_, outcome) = ran.stdout.split_once("Revised Cluster Status").unwrap();
     outcome
@@ -85,54 +89,64 @@ fn is_started(ran: &Ran, resource: &str) -> bool {
 }
 
 #[test]
-fn a_transition_with_a_loop_never_ends() {
+fn transition_with_loop_never_ends() {
     if !require("loops of orders", &[Tool::CrmSimulate]) {
         return;
     }
-    for (title, text) in bad("ordering-loop") {
-        assert!(matches!(codes(&text), (1, _) | (_, 1)), "{title}");
+    for (title, text) in bad_examples("ordering-loop") {
+        assert!(
+            matches!(start_and_stop_codes(&text), (1, _) | (_, 1)),
+            "{title}"
+        );
     }
-    for (title, text) in good("ordering-loop") {
-        assert_eq!(codes(&text), (0, 0), "{title}");
+    for (title, text) in good_examples("ordering-loop") {
+        assert_eq!(start_and_stop_codes(&text), (0, 0), "{title}");
     }
 }
 
 #[test]
-fn the_scheduler_dies_of_an_order_with_itself() {
+fn scheduler_aborts_on_order_with_itself() {
     if !require("orders with themselves", &[Tool::CrmSimulate]) {
         return;
     }
-    for (title, text) in bad("order-with-itself") {
-        assert_eq!(simulate(&calm(&text)).code, 134, "{title}");
+    for (title, text) in bad_examples("order-with-itself") {
+        assert_eq!(simulate(&make_startable(&text)).code, 134, "{title}");
     }
-    for (title, text) in good("order-with-itself") {
-        assert_eq!(codes(&text), (0, 0), "{title}");
+    for (title, text) in good_examples("order-with-itself") {
+        assert_eq!(start_and_stop_codes(&text), (0, 0), "{title}");
     }
 }
 
 #[test]
-fn what_waits_for_an_impossible_promotion_never_starts() {
+fn impossible_promotion_blocks_dependent() {
     if !require("impossible promotions", &[Tool::CrmSimulate]) {
         return;
     }
     let mut waiting = 0;
-    for (title, text) in bad("order-action-impossible") {
-        let text = calm(&text);
+    for (title, text) in bad_examples("order-action-impossible") {
+        let text = make_startable(&text);
         if title.contains("never promoted") || title.contains("demotion") {
             let without = without_orders(&text);
-            assert_eq!(graph(&text), graph(&without), "{title}");
+            assert_eq!(
+                transition_graph(&text),
+                transition_graph(&without),
+                "{title}"
+            );
         } else {
             assert!(!is_started(&simulate(&text), "web"), "{title}");
             waiting += 1;
         }
     }
     assert_eq!(waiting, 2);
-    for (title, text) in healthy("order-action-impossible") {
-        assert!(is_started(&simulate(&calm(&text)), "web"), "{title}");
+    for (title, text) in healthy_examples("order-action-impossible") {
+        assert!(
+            is_started(&simulate(&make_startable(&text)), "web"),
+            "{title}"
+        );
     }
 }
 
-/// The document without its orders.
+/// Removes all order constraints.
 fn without_orders(text: &str) -> String {
     let mut text = text.to_owned();
     while let Some(start) = text.find("<rsc_order") {
@@ -149,25 +163,33 @@ fn without_orders(text: &str) -> String {
 }
 
 #[test]
-fn some_orders_change_nothing() {
+fn redundant_orders_do_not_change_transition() {
     if !require("orders that change nothing", &[Tool::CrmSimulate]) {
         return;
     }
     for rule in ["order-without-effect", "order-redundant"] {
-        for (title, text) in bad(rule) {
-            let text = calm(&text);
+        for (title, text) in bad_examples(rule) {
+            let text = make_startable(&text);
             let without = without_orders(&text);
             if title.contains("promotion") {
-                // What waits for the end of the starts is also told to wait for their beginning.
+                // The graphs differ: actions that wait for the end of the starts also wait for their beginning.
                 assert_eq!(simulate(&text), simulate(&without), "{title}");
             } else {
-                assert_eq!(graph(&text), graph(&without), "{title}");
+                assert_eq!(
+                    transition_graph(&text),
+                    transition_graph(&without),
+                    "{title}"
+                );
             }
         }
-        for (title, text) in good(rule) {
-            let text = calm(&text);
-            // A group that is not ordered, and members of a tag, are one after the other only because of the order.
-            assert_ne!(graph(&text), graph(&without_orders(&text)), "{title}");
+        for (title, text) in good_examples(rule) {
+            let text = make_startable(&text);
+            // The members of an unordered group or a tag start in sequence only because of the order.
+            assert_ne!(
+                transition_graph(&text),
+                transition_graph(&without_orders(&text)),
+                "{title}"
+            );
         }
     }
     let first = |text: &str| {
@@ -175,44 +197,48 @@ fn some_orders_change_nothing() {
         let end = start + text[start..].find("/>").unwrap() + 2;
         (start, end)
     };
-    for (title, text) in bad("order-duplicate") {
-        let text = calm(&text);
+    for (title, text) in bad_examples("order-duplicate") {
+        let text = make_startable(&text);
         if title.contains("optional") {
-            // The first is the optional one.
+            // The first order is the optional one.
             let (start, end) = first(&text);
             let mandatory = format!("{}{}", &text[..start], &text[end..]);
-            assert_eq!(graph(&text), graph(&mandatory), "{title}");
+            assert_eq!(
+                transition_graph(&text),
+                transition_graph(&mandatory),
+                "{title}"
+            );
         } else {
             let (_, end) = first(&text);
             let rest = without_orders(&text[end..]);
             let once = format!("{}{rest}", &text[..end]);
-            assert_eq!(graph(&text), graph(&once), "{title}");
+            assert_eq!(transition_graph(&text), transition_graph(&once), "{title}");
         }
     }
-    for (title, text) in bad("order-require-all-ignored") {
-        let text = calm(&text);
+    for (title, text) in bad_examples("order-require-all-ignored") {
+        let text = make_startable(&text);
         let without = text.replace(r#" require-all="false""#, "");
-        let is_same = graph(&text) == graph(&without);
-        // On a set whose members start one after the other it does something, which is not what the set says.
+        let is_same = transition_graph(&text) == transition_graph(&without);
+        // On a sequential set, `require-all` has an effect, but not the intended one.
         assert_eq!(is_same, !title.contains("one after the other"), "{title}");
     }
 }
 
 #[test]
-fn a_stop_waits_for_a_start_that_never_comes() {
+fn stop_waits_forever_for_start() {
     if !require("stops that wait for starts", &[Tool::CrmSimulate]) {
         return;
     }
-    for (title, text) in bad("stop-waits-for-start") {
-        assert_eq!(codes(&text).1, 1, "{title}");
+    for (title, text) in bad_examples("stop-waits-for-start") {
+        assert_eq!(start_and_stop_codes(&text).1, 1, "{title}");
     }
-    for (title, text) in good("stop-waits-for-start") {
-        assert_eq!(codes(&text), (0, 0), "{title}");
+    for (title, text) in good_examples("stop-waits-for-start") {
+        assert_eq!(start_and_stop_codes(&text), (0, 0), "{title}");
     }
 }
 
 #[test]
-fn crm_verify_complains_of_the_same() {
+fn crm_verify_reports_the_same_mistakes() {
     if !require("orders and nodes", &[Tool::CrmVerify]) {
         return;
     }
@@ -224,14 +250,14 @@ fn crm_verify_complains_of_the_same() {
             "Ignoring resource-discovery-enabled attribute",
         ),
     ] {
-        let mut bad = bad(rule);
-        // That needs a remote node that was once connected.
+        let mut bad = bad_examples(rule);
+        // These examples need a remote node that was once connected.
         bad.retain(|(title, _)| !title.contains("remote"));
         for (title, text) in bad {
             let ran = verify(&text);
             assert!(ran.stderr.contains(complaint), "{title}: {ran:?}");
         }
-        for (title, text) in good(rule) {
+        for (title, text) in good_examples(rule) {
             let ran = verify(&text);
             assert!(!ran.stderr.contains(complaint), "{title}: {ran:?}");
         }
@@ -239,12 +265,12 @@ fn crm_verify_complains_of_the_same() {
 }
 
 #[test]
-fn what_one_of_two_nodes_of_a_number_reports_is_believed_of_the_other() {
+fn duplicate_node_id_mixes_up_node_states() {
     if !require("nodes of one number", &[Tool::CrmSimulate]) {
         return;
     }
     let report = |id: u8| {
-        let (_, text) = bad("node-id-repeated").remove(0);
+        let (_, text) = bad_examples("node-id-repeated").remove(0);
         let start = text.find("<status>").unwrap();
         let status = format!(
             r#"<status><node_state id="{id}" uname="node2" in_ccm="true" crmd="online" join="member" expected="member"/></status></cib>"#
@@ -261,23 +287,24 @@ fn what_one_of_two_nodes_of_a_number_reports_is_believed_of_the_other() {
 }
 
 #[test]
-fn a_node_without_a_name_ends_the_scheduler() {
+fn scheduler_aborts_on_node_without_name() {
     if !require("nodes without a name", &[Tool::CrmVerify]) {
         return;
     }
-    let mut bad = bad("node-name-unusable");
+    let mut bad = bad_examples("node-name-unusable");
     bad.retain(|(title, _)| *title == "Nothing");
     assert_eq!(bad.len(), 1);
     let resource = r#"<resources><primitive id="db" class="ocf" provider="pacemaker" type="Dummy"/></resources>"#;
-    let code = |text: &str| verify(&calm(text).replacen("<resources/>", resource, 1)).code;
+    let code =
+        |text: &str| verify(&make_startable(text).replacen("<resources/>", resource, 1)).code;
     assert_eq!(code(&bad[0].1), 134);
-    for (title, text) in good("node-name-unusable") {
+    for (title, text) in good_examples("node-name-unusable") {
         assert_eq!(code(&text), 0, "{title}");
     }
 }
 
 #[test]
-fn attributes_of_the_cluster_do_what_they_say() {
+fn reserved_attributes_trigger_shutdown_or_fencing() {
     if !require("reserved node attributes", &[Tool::CrmSimulate]) {
         return;
     }
@@ -285,58 +312,58 @@ fn attributes_of_the_cluster_do_what_they_say() {
     let signs = ["do_shutdown on node1", "termination was requested"];
     let seen = |text: &str| {
         let text = text.replacen("<resources/>", &format!("{device}</resources>"), 1);
-        // Two nodes: somebody has to fence the other.
+        // Add a second node that can fence the first.
         let text = text.replacen("</nodes>", r#"<node id="9" uname="node9"/></nodes>"#, 1);
         let state = r#"<node_state id="9" uname="node9" in_ccm="true" crmd="online" join="member" expected="member"/></status>"#;
         let ran = simulate(&text.replacen("</status>", state, 1));
         assert_eq!(ran.code, 0, "{ran:?}");
         signs.map(|sign| ran.stdout.contains(sign))
     };
-    let bad: Vec<_> = bad("node-attribute-reserved")
+    let bad: Vec<_> = bad_examples("node-attribute-reserved")
         .iter()
         .map(|(_, text)| seen(text))
         .collect();
     assert_eq!(bad, [[true, false], [false, true], [false, false]]);
-    for (title, text) in good("node-attribute-reserved") {
+    for (title, text) in good_examples("node-attribute-reserved") {
         assert_eq!(seen(&text), [false, false], "{title}");
     }
 }
 
 #[test]
-fn a_switch_that_is_no_boolean_is_off() {
+fn non_boolean_node_attribute_is_false() {
     if !require("booleans of nodes", &[Tool::CrmSimulate]) {
         return;
     }
     let is_off = |text: &str| {
-        let ran = simulate(&calm(text));
+        let ran = simulate(&make_startable(text));
         !ran.stdout.contains(": standby") && !ran.stdout.contains(": maintenance")
     };
-    for (title, text) in bad("node-attribute-not-boolean") {
+    for (title, text) in bad_examples("node-attribute-not-boolean") {
         assert!(is_off(&text), "{title}");
     }
-    let (title, text) = good("node-attribute-not-boolean").remove(0);
+    let (title, text) = good_examples("node-attribute-not-boolean").remove(0);
     assert!(!is_off(&text), "{title}");
 }
 
 #[test]
-fn health_counts_only_with_a_strategy_and_a_color() {
+fn node_health_needs_strategy_and_valid_score() {
     if !require("the health of nodes", &[Tool::CrmSimulate]) {
         return;
     }
     let red = r##"<node id="1" uname="node1"><instance_attributes id="harm-health"><nvpair id="harm-red" name="#health-cpu" value="red"/></instance_attributes></node>"##;
     let node = r#"<node id="1" uname="node1"/>"#;
     let leaves = |text: &str| {
-        let text = calm(text);
+        let text = make_startable(text);
         assert!(text.contains(node), "{text}");
         let ran = simulate(&text.replacen(node, red, 1));
         outcome(&ran).contains("Stopped: [ node1 ]")
     };
-    for (title, text) in bad("health-agent-leaves-node") {
+    for (title, text) in bad_examples("health-agent-leaves-node") {
         assert!(leaves(&text), "{title}");
     }
-    let mut stays = good("health-agent-leaves-node");
+    let mut stays = good_examples("health-agent-leaves-node");
     stays.retain(|(title, _)| !title.contains("release"));
-    let mut ignored = bad("node-health-ignored");
+    let mut ignored = bad_examples("node-health-ignored");
     ignored.retain(|(title, _)| *title == "An agent that measures");
     assert_eq!(ignored.len(), 1);
     stays.extend(ignored);
@@ -349,20 +376,20 @@ fn health_counts_only_with_a_strategy_and_a_color() {
         let text = text.replacen("<crm_config/>", &format!("{strategy}</crm_config>"), 1);
         simulate(&text).stderr.contains(unread)
     };
-    for (title, text) in bad("node-health-not-a-score") {
+    for (title, text) in bad_examples("node-health-not-a-score") {
         assert!(judged(&text), "{title}");
     }
-    for (title, text) in good("node-health-not-a-score") {
+    for (title, text) in good_examples("node-health-not-a-score") {
         assert!(!judged(&text), "{title}");
     }
 }
 
 #[test]
-fn the_scheduler_crashes_at_an_amount_that_is_no_number() {
+fn scheduler_crashes_on_non_numeric_utilization() {
     if !require("utilization", &[Tool::CrmSimulate]) {
         return;
     }
-    for (title, text) in bad("utilization-value-misread") {
+    for (title, text) in bad_examples("utilization-value-misread") {
         let counted = text.replacen(
             "<crm_config/>",
             r#"<crm_config><cluster_property_set id="harm-options"><nvpair id="harm-strategy" name="placement-strategy" value="balanced"/></cluster_property_set></crm_config>"#,
@@ -373,7 +400,7 @@ fn the_scheduler_crashes_at_an_amount_that_is_no_number() {
             r#"<resources><primitive id="db" class="ocf" provider="pacemaker" type="Dummy"><utilization id="harm-need"><nvpair id="harm-cpu" name="cpu" value="1"/><nvpair id="harm-memory" name="memory" value="1"/></utilization></primitive></resources>"#,
             1,
         );
-        let ran = simulate(&calm(&counted));
+        let ran = simulate(&make_startable(&counted));
         if title.contains("number") {
             assert_eq!(ran.code, 139, "{title}");
         } else if !title.contains("negative") {
@@ -384,7 +411,7 @@ fn the_scheduler_crashes_at_an_amount_that_is_no_number() {
             );
         }
     }
-    let (title, text) = good("utilization-value-misread").remove(0);
+    let (title, text) = good_examples("utilization-value-misread").remove(0);
     let ran = simulate(&text);
     assert!(
         ran.code == 0 && !ran.stderr.contains("left over"),
@@ -393,23 +420,29 @@ fn the_scheduler_crashes_at_an_amount_that_is_no_number() {
 }
 
 #[test]
-fn what_needs_more_than_any_node_has_never_runs() {
+fn resource_exceeding_every_capacity_never_runs() {
     if !require("utilization", &[Tool::CrmSimulate]) {
         return;
     }
-    for (title, text) in bad("demand-above-capacity") {
+    for (title, text) in bad_examples("demand-above-capacity") {
         let last = if title.contains("group") { "web" } else { "db" };
-        assert!(!is_started(&simulate(&calm(&text)), last), "{title}");
+        assert!(
+            !is_started(&simulate(&make_startable(&text)), last),
+            "{title}"
+        );
     }
-    let mut fits = good("demand-above-capacity");
+    let mut fits = good_examples("demand-above-capacity");
     fits.retain(|(title, _)| !title.contains("not known") && !title.contains("two"));
-    // Nobody counts with the default strategy, and nobody has what is needed.
-    fits.extend(bad("utilization-ignored"));
+    // The default strategy ignores utilization, so these resources start although no node has the capacity.
+    fits.extend(bad_examples("utilization-ignored"));
     for (title, text) in fits {
-        assert!(is_started(&simulate(&calm(&text)), "db"), "{title}");
+        assert!(
+            is_started(&simulate(&make_startable(&text)), "db"),
+            "{title}"
+        );
     }
-    for (title, text) in bad("utilization-ignored") {
-        let mut text = calm(&text);
+    for (title, text) in bad_examples("utilization-ignored") {
+        let mut text = make_startable(&text);
         let strategy = r#"<nvpair id="harm-strategy" name="placement-strategy" value="balanced"/>"#;
         let fencing = r#"<nvpair id="harm-fencing""#;
         text = text.replace(

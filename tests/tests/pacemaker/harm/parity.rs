@@ -1,15 +1,15 @@
-//! What was left on, and what the status tells: the scheduler sees in bad examples what the rules say, and not in good
-//! ones.
+//! Checks the rules about cluster state: the scheduler reports the same condition for their bad examples, and not for
+//! their good ones.
 
 use cib_rules::{Example, find};
 use cib_tests::cases;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
-use super::{running, simulate};
+use super::{as_running_cluster, simulate};
 
-/// Rules, each with what the scheduler says: one of these, whatever the example.
-const SIGNS: &[(&str, &[&str])] = &[
+/// Each rule with the scheduler messages of which every bad example must trigger one.
+const SCHEDULER_MESSAGES: &[(&str, &[&str])] = &[
     ("node-in-maintenance", &["Node node1: maintenance"]),
     ("node-in-standby", &["Node node1: standby"]),
     ("node-unclean", &["is unclean", "for fencing"]),
@@ -27,8 +27,8 @@ const SIGNS: &[(&str, &[&str])] = &[
     ("status-of-unknown-node", &["Ignoring recorded node state"]),
 ];
 
-/// Good examples of which the same is true for another reason.
-const OTHERWISE: &[(&str, &str)] = &[
+/// Good examples that trigger the same message for another reason.
+const EXCEPTIONS: &[(&str, &str)] = &[
     ("quorum-lost", "Nothing is known of any node"),
     ("status-of-unknown-node", "No node is known"),
     ("resource-failed", "Blocked, which is said by another rule"),
@@ -37,40 +37,40 @@ const OTHERWISE: &[(&str, &str)] = &[
         "resource-stopped",
         "A fence device, of which another rule speaks",
     ),
-    // At this time of the night, it is unmanaged.
+    // The resource is unmanaged at certain times of the night.
     ("resource-unmanaged", "Only when a rule holds"),
 ];
 
 #[test]
-fn the_scheduler_sees_what_the_rules_say_of_the_state() {
+fn scheduler_confirms_state_rules() {
     if !require("what the scheduler makes of a state", &[Tool::CrmSimulate]) {
         return;
     }
-    for (id, signs) in SIGNS {
+    for (id, signs) in SCHEDULER_MESSAGES {
         let rule = find(id).unwrap();
         let is_seen = |example: &Example| {
-            let (_, text) = running(example);
+            let (_, text) = as_running_cluster(example);
             let ran = simulate(&text);
-            let said = ran.stdout + &ran.stderr;
-            (signs.iter().any(|sign| said.contains(sign)), said)
+            let output = ran.stdout + &ran.stderr;
+            (signs.iter().any(|sign| output.contains(sign)), output)
         };
-        // The scheduler has a clock of its own.
+        // Skip examples with a fixed time, because the scheduler uses the real clock.
         for example in cases::bad(rule)
             .iter()
             .filter(|example| example.now.is_none())
         {
-            let (is_seen, said) = is_seen(example);
-            assert!(is_seen, "{id}: {}: {said}", example.title);
+            let (is_seen, output) = is_seen(example);
+            assert!(is_seen, "{id}: {}: {output}", example.title);
         }
         for example in cases::good(rule)
             .iter()
             .filter(|example| example.now.is_none())
         {
-            if OTHERWISE.contains(&(id, example.title)) {
+            if EXCEPTIONS.contains(&(id, example.title)) {
                 continue;
             }
-            let (is_seen, said) = is_seen(example);
-            assert!(!is_seen, "{id}: {}: {said}", example.title);
+            let (is_seen, output) = is_seen(example);
+            assert!(!is_seen, "{id}: {}: {output}", example.title);
         }
     }
 }

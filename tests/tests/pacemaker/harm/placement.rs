@@ -1,4 +1,4 @@
-//! What constraints do that say too much, too little, or the contrary of each other.
+//! The effects of redundant, incomplete and contradictory constraints.
 
 use std::collections::BTreeMap;
 
@@ -8,10 +8,10 @@ use cib_tests::cases;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
-use super::{bad, good, running, simulate};
+use super::{as_running_cluster, bad_examples, good_examples, simulate};
 
-/// Nodes are not fenced, so that resources start without a device.
-fn unfenced(text: &str) -> String {
+/// Disables fencing, so that resources start without a fence device.
+fn disable_fencing(text: &str) -> String {
     let off = r#"<nvpair id="no-fencing" name="stonith-enabled" value="false"/>"#;
     let set =
         format!(r#"<cluster_property_set id="more">{off}</cluster_property_set></crm_config>"#);
@@ -28,21 +28,23 @@ fn unfenced(text: &str) -> String {
     }
 }
 
-/// The resources as they stand after all actions, one a line.
-fn outcome(text: &str) -> String {
-    let ran = simulate(&unfenced(text));
+/// Returns the final status of the resources, one per line.
+fn simulated_outcome(text: &str) -> String {
+    let ran = simulate(&disable_fencing(text));
     assert!(ran.stdout.contains("Revised Cluster Status:"), "{ran:?}");
     let (_, after) = ran.stdout.split_once("Revised Cluster Status:").unwrap();
     let (_, resources) = after.split_once("Full List of Resources:").unwrap();
     resources.to_owned()
 }
 
-/// The scores of resources on nodes.
+/// Returns the scheduler's output with the node scores of all resources.
 fn scores(text: &str) -> String {
-    tools::crm_simulate(unfenced(text), &["-s"]).unwrap().stdout
+    tools::crm_simulate(disable_fencing(text), &["-s"])
+        .unwrap()
+        .stdout
 }
 
-/// The node that a primitive runs on.
+/// Returns the node that a primitive runs on.
 fn node_of(outcome: &str, id: &str) -> Option<String> {
     let line = outcome
         .lines()
@@ -59,8 +61,11 @@ fn without_constraints(text: &str) -> String {
     cib.to_xml("cib")
 }
 
-/// The examples of these titles, all of which there must be.
-fn titled(examples: Vec<(&'static str, String)>, titles: &[&str]) -> Vec<(&'static str, String)> {
+/// Returns the examples with these titles, all of which must exist.
+fn with_titles(
+    examples: Vec<(&'static str, String)>,
+    titles: &[&str],
+) -> Vec<(&'static str, String)> {
     let mut examples = examples;
     examples.retain(|(title, _)| titles.contains(title));
     assert_eq!(examples.len(), titles.len(), "{titles:?}");
@@ -68,11 +73,11 @@ fn titled(examples: Vec<(&'static str, String)>, titles: &[&str]) -> Vec<(&'stat
 }
 
 #[test]
-fn constraints_that_are_said_to_have_no_effect_have_none() {
+fn ineffective_constraints_do_not_change_placement() {
     if !require("constraints without effect", &[Tool::CrmSimulate]) {
         return;
     }
-    // A rule that compares with a name that no node has says no of all, or yes of all.
+    // A rule that compares with an unknown node name is false for all nodes, or true for all.
     let except = ["A rule"];
     let rules: &[(&str, &[&str])] = &[
         (
@@ -118,21 +123,21 @@ fn constraints_that_are_said_to_have_no_effect_have_none() {
         ),
     ];
     for (rule, effective) in rules {
-        for (title, text) in bad(rule) {
+        for (title, text) in bad_examples(rule) {
             let has_effect = *rule == "location-node-unknown" && except.contains(&title)
                 || title.starts_with("What is between");
             if !has_effect {
                 assert_eq!(
-                    outcome(&text),
-                    outcome(&without_constraints(&text)),
+                    simulated_outcome(&text),
+                    simulated_outcome(&without_constraints(&text)),
                     "{rule}: {title}"
                 );
             }
         }
-        for (title, text) in titled(good(rule), effective) {
+        for (title, text) in with_titles(good_examples(rule), effective) {
             assert_ne!(
-                outcome(&text),
-                outcome(&without_constraints(&text)),
+                simulated_outcome(&text),
+                simulated_outcome(&without_constraints(&text)),
                 "{rule}: {title}"
             );
         }
@@ -140,7 +145,7 @@ fn constraints_that_are_said_to_have_no_effect_have_none() {
 }
 
 #[test]
-fn a_resource_without_a_node_stays_stopped() {
+fn resource_without_node_stays_stopped() {
     if !require("resources that no node may run", &[Tool::CrmSimulate]) {
         return;
     }
@@ -149,8 +154,8 @@ fn a_resource_without_a_node_stays_stopped() {
         "colocation-impossible",
         "resources-apart-outnumber-nodes",
     ] {
-        for (title, text) in bad(rule) {
-            let outcome = outcome(&text);
+        for (title, text) in bad_examples(rule) {
+            let outcome = simulated_outcome(&text);
             assert!(outcome.contains("Stopped"), "{rule}: {title}: {outcome}");
         }
     }
@@ -179,8 +184,8 @@ fn a_resource_without_a_node_stays_stopped() {
         ),
     ];
     for (rule, titles) in runs {
-        for (title, text) in titled(good(rule), titles) {
-            let outcome = outcome(&text);
+        for (title, text) in with_titles(good_examples(rule), titles) {
+            let outcome = simulated_outcome(&text);
             let stopped = outcome
                 .lines()
                 .find(|line| line.contains("Stopped") && !line.contains("Stopped: ["));
@@ -190,82 +195,82 @@ fn a_resource_without_a_node_stays_stopped() {
 }
 
 #[test]
-fn of_opposite_colocations_one_is_lost() {
+fn one_of_two_opposite_colocations_loses() {
     if !require("opposite colocations", &[Tool::CrmSimulate]) {
         return;
     }
-    // There all resources run, and one of the constraints does not hold.
+    // In these examples all resources run, and one of the constraints is violated.
     let ignored = ["The other way round"];
-    for (title, text) in bad("colocations-opposite") {
-        let outcome = outcome(&text);
+    for (title, text) in bad_examples("colocations-opposite") {
+        let outcome = simulated_outcome(&text);
         let stops = outcome.contains("Stopped");
         assert_eq!(stops, !ignored.contains(&title), "{title}: {outcome}");
     }
-    for (title, text) in titled(
-        good("colocations-opposite"),
+    for (title, text) in with_titles(
+        good_examples("colocations-opposite"),
         &["Apart from another resource", "Different roles"],
     ) {
-        let outcome = outcome(&text);
+        let outcome = simulated_outcome(&text);
         assert!(!outcome.contains("Stopped"), "{title}: {outcome}");
     }
 }
 
 #[test]
-fn two_roles_of_one_clone_apart_kill_the_scheduler() {
+fn scheduler_crashes_on_anti_colocated_clone_roles() {
     if !require("a clone apart from itself", &[Tool::CrmSimulate]) {
         return;
     }
-    for (title, text) in bad("colocation-with-itself") {
-        let ran = simulate(&unfenced(&text));
+    for (title, text) in bad_examples("colocation-with-itself") {
+        let ran = simulate(&disable_fencing(&text));
         assert_eq!(
             ran.code != 0,
             title == "Two roles of one clone",
             "{title}: {ran:?}"
         );
-        // Of the three members of that set two are others.
+        // The set in that example has three members, and the two others are still affected.
         if ran.code == 0 && title != "Twice in a set" {
             assert_eq!(
-                outcome(&text),
-                outcome(&without_constraints(&text)),
+                simulated_outcome(&text),
+                simulated_outcome(&without_constraints(&text)),
                 "{title}"
             );
         }
     }
-    for (title, text) in good("colocation-with-itself") {
-        assert_eq!(simulate(&unfenced(&text)).code, 0, "{title}");
+    for (title, text) in good_examples("colocation-with-itself") {
+        assert_eq!(simulate(&disable_fencing(&text)).code, 0, "{title}");
     }
 }
 
 #[test]
-fn only_neighbours_are_kept_apart() {
+fn only_adjacent_sets_are_kept_apart() {
     if !require("sets that are kept apart", &[Tool::CrmSimulate]) {
         return;
     }
-    // Three resources of which each must be apart from the others need three nodes; there are two.
-    for (title, text) in bad("colocation-apart-in-part") {
-        let outcome = outcome(&text);
+    // Three resources that must all be apart need three nodes, but there are only two.
+    for (title, text) in bad_examples("colocation-apart-in-part") {
+        let outcome = simulated_outcome(&text);
         assert!(!outcome.contains("Stopped"), "{title}: {outcome}");
     }
-    for (title, text) in titled(
-        good("colocation-apart-in-part"),
+    for (title, text) in with_titles(
+        good_examples("colocation-apart-in-part"),
         &["One set with all resources"],
     ) {
-        let outcome = outcome(&text);
+        let outcome = simulated_outcome(&text);
         assert!(outcome.contains("Stopped"), "{title}: {outcome}");
     }
 }
 
 #[test]
-fn attributes_of_sets_are_ignored_where_they_are_said_to_be() {
+fn ignored_set_attributes_do_not_change_placement() {
     if !require("attributes of resource sets", &[Tool::CrmSimulate]) {
         return;
     }
     for example in cases::bad(find("set-attribute-ignored").unwrap()) {
         let (unmarked, span) = cases::unmark(example.xml);
         let name = &unmarked[span.unwrap().range()];
-        let (title, text) = running(example);
+        let (title, text) = as_running_cluster(example);
         let start = text.find(&format!(" {name}=\"")).unwrap();
-        // A location and a score stand in front of the set with the same names.
+        // Search inside the set, because the constraint before it has attributes with the same names.
         let start = text.find("<resource_set").map_or(start, |set| {
             set + text[set..].find(&format!(" {name}=\"")).unwrap()
         });
@@ -273,21 +278,25 @@ fn attributes_of_sets_are_ignored_where_they_are_said_to_be() {
         let end = value + text[value..].find('"').unwrap() + 1;
         let mut without = text.clone();
         without.replace_range(start..end, "");
-        assert_eq!(outcome(&text), outcome(&without), "{title}");
+        assert_eq!(
+            simulated_outcome(&text),
+            simulated_outcome(&without),
+            "{title}"
+        );
     }
 }
 
 #[test]
-fn a_role_beside_a_rule_does_not_limit_it() {
+fn constraint_role_does_not_limit_its_rule() {
     if !require("a role beside a rule", &[Tool::CrmSimulate]) {
         return;
     }
     let on_node1 = |text: &str| scores(text).contains("db:0 allocation score on node1: -INFINITY");
-    for (title, text) in bad("location-role-ignored") {
+    for (title, text) in bad_examples("location-role-ignored") {
         assert!(on_node1(&text), "{title}");
     }
-    for (title, text) in titled(
-        good("location-role-ignored"),
+    for (title, text) in with_titles(
+        good_examples("location-role-ignored"),
         &["In the rule", "A role without a rule"],
     ) {
         assert!(!on_node1(&text), "{title}");
@@ -295,30 +304,30 @@ fn a_role_beside_a_rule_does_not_limit_it() {
 }
 
 #[test]
-fn a_resource_starts_where_nobody_looked_for_it() {
+fn resource_starts_without_probe() {
     if !require("resources that are not looked for", &[Tool::CrmSimulate]) {
         return;
     }
     let unseen = |text: &str| {
-        let done = simulate(&unfenced(text)).stdout;
+        let done = simulate(&disable_fencing(text)).stdout;
         let on = |action: &str| {
             let is = |line: &str| line.contains("action: db ") && line.trim_end().ends_with(action);
             done.lines().any(is)
         };
         on("start on node1") && !on("monitor on node1")
     };
-    let (title, text) = &titled(
-        bad("probes-off-where-allowed"),
+    let (title, text) = &with_titles(
+        bad_examples("probes-off-where-allowed"),
         &["A node that may run the resource"],
     )[0];
     assert!(unseen(text), "{title}");
-    for (title, text) in good("probes-off-where-allowed") {
+    for (title, text) in good_examples("probes-off-where-allowed") {
         assert!(!unseen(&text), "{title}");
     }
 }
 
 #[test]
-fn scores_are_cut_and_added_and_bans_win() {
+fn scores_are_clamped_and_summed_and_bans_win() {
     if !require("the scores of locations", &[Tool::CrmSimulate]) {
         return;
     }
@@ -344,7 +353,7 @@ fn scores_are_cut_and_added_and_bans_win() {
         ),
     ];
     for (rule, title, score) in expected {
-        let (_, text) = &titled(bad(rule), &[title])[0];
+        let (_, text) = &with_titles(bad_examples(rule), &[title])[0];
         let scores = scores(text);
         let line = format!("db allocation score on node1: {score}");
         assert!(
@@ -352,8 +361,8 @@ fn scores_are_cut_and_added_and_bans_win() {
             "{rule}: {title}: {scores}"
         );
     }
-    let (title, text) = &titled(
-        bad("score-attribute-without-score"),
+    let (title, text) = &with_titles(
+        bad_examples("score-attribute-without-score"),
         &["Missing on one node"],
     )[0];
     assert!(
@@ -363,67 +372,81 @@ fn scores_are_cut_and_added_and_bans_win() {
 }
 
 #[test]
-fn an_attribute_that_no_node_has_keeps_nothing_together_and_stops_what_is_apart() {
+fn undefined_colocation_attribute_is_ignored_or_stops_resource() {
     if !require("colocations by an attribute", &[Tool::CrmSimulate]) {
         return;
     }
-    let bad: BTreeMap<_, _> = bad("colocation-attribute-undefined").into_iter().collect();
+    let bad: BTreeMap<_, _> = bad_examples("colocation-attribute-undefined")
+        .into_iter()
+        .collect();
     let slip = &bad["A slip"];
-    assert_eq!(outcome(slip), outcome(&without_constraints(slip)));
     assert_eq!(
-        node_of(&outcome(&bad["No node has the attribute `rack`"]), "web"),
+        simulated_outcome(slip),
+        simulated_outcome(&without_constraints(slip))
+    );
+    assert_eq!(
+        node_of(
+            &simulated_outcome(&bad["No node has the attribute `rack`"]),
+            "web"
+        ),
         None
     );
-    let (title, text) = &titled(
-        good("colocation-attribute-undefined"),
+    let (title, text) = &with_titles(
+        good_examples("colocation-attribute-undefined"),
         &["An attribute of the nodes"],
     )[0];
     assert_ne!(
-        outcome(text),
-        outcome(&without_constraints(text)),
+        simulated_outcome(text),
+        simulated_outcome(&without_constraints(text)),
         "{title}"
     );
 }
 
 #[test]
-fn a_lost_ticket_stops_what_was_to_be_demoted() {
+fn lost_ticket_stops_instead_of_demoting() {
     if !require("tickets", &[Tool::CrmSimulate, Tool::CrmVerify]) {
         return;
     }
-    for (title, text) in bad("ticket-demotes-any-role") {
-        assert!(!outcome(&text).contains("Unpromoted"), "{title}");
+    for (title, text) in bad_examples("ticket-demotes-any-role") {
+        assert!(!simulated_outcome(&text).contains("Unpromoted"), "{title}");
     }
-    for (title, text) in titled(
-        good("ticket-demotes-any-role"),
+    for (title, text) in with_titles(
+        good_examples("ticket-demotes-any-role"),
         &["A ticket for the promoted role", "A set with the role"],
     ) {
-        assert!(outcome(&text).contains("Unpromoted: ["), "{title}");
+        assert!(
+            simulated_outcome(&text).contains("Unpromoted: ["),
+            "{title}"
+        );
     }
     let reset = "Resetting 'loss-policy' for ticket 'site' to 'stop'";
-    for (title, text) in bad("ticket-fence-without-fencing") {
+    for (title, text) in bad_examples("ticket-fence-without-fencing") {
         let ran = tools::crm_verify(text).unwrap();
         assert!(ran.stderr.contains(reset), "{title}: {ran:?}");
     }
 }
 
 #[test]
-fn a_ticket_for_a_role_that_is_never_held_holds_nothing_back() {
+fn ticket_for_impossible_role_blocks_nothing() {
     if !require("tickets", &[Tool::CrmSimulate]) {
         return;
     }
     let rule = "constraint-role-never-held";
     let titles = ["A ticket", "A set of a ticket"];
-    for (title, text) in titled(bad(rule), &titles) {
-        assert!(node_of(&outcome(&text), "db").is_some(), "{title}");
+    for (title, text) in with_titles(bad_examples(rule), &titles) {
+        assert!(
+            node_of(&simulated_outcome(&text), "db").is_some(),
+            "{title}"
+        );
     }
     let titles = ["`loss-policy=\"stop\"` applies to every role"];
-    for (title, text) in titled(good(rule), &titles) {
-        assert_eq!(node_of(&outcome(&text), "db"), None, "{title}");
+    for (title, text) in with_titles(good_examples(rule), &titles) {
+        assert_eq!(node_of(&simulated_outcome(&text), "db"), None, "{title}");
     }
 }
 
 #[test]
-fn crm_verify_ignores_what_is_said_to_be_ignored() {
+fn crm_verify_reports_ignored_constraints() {
     if !require("constraints that Pacemaker ignores", &[Tool::CrmVerify]) {
         return;
     }
@@ -447,16 +470,16 @@ fn crm_verify_ignores_what_is_said_to_be_ignored() {
     ];
     for (rule, complaints) in rules {
         let complains = |text: &str| {
-            let ran = tools::crm_verify(unfenced(text)).unwrap();
+            let ran = tools::crm_verify(disable_fencing(text)).unwrap();
             complaints
                 .split('|')
                 .any(|complaint| ran.stderr.contains(complaint))
         };
-        for (title, text) in bad(rule) {
+        for (title, text) in bad_examples(rule) {
             assert!(complains(&text), "{rule}: {title}");
         }
-        for (title, text) in good(rule) {
-            // One example shows another mistake.
+        for (title, text) in good_examples(rule) {
+            // One good example shows a different mistake.
             assert!(
                 !complains(&text)
                     || title.contains("another mistake")

@@ -1,23 +1,23 @@
-//! What the scheduler plans to do with an example.
+//! Reads the scheduler's transition graph for an example.
 
 use std::fs;
 
 use cib_tests::tools;
 use tempfile::NamedTempFile;
 
-/// The actions that the scheduler plans, as the graph of a transition names them.
+/// The actions that the scheduler plans, as a transition graph.
 #[derive(Debug)]
 pub(super) struct Plan {
     graph: String,
-    /// What it said besides.
+    /// The scheduler's errors and warnings.
     pub(super) stderr: String,
 }
 
-/// Plans the start of everything, fencing off.
+/// Plans the start of all resources, with fencing disabled.
 pub(super) fn plan(text: &str) -> Plan {
     let graph = NamedTempFile::new().unwrap();
     let path = graph.path().to_str().unwrap();
-    let ran = tools::crm_simulate(fenceless(text), &["-VV", "-G", path]).unwrap();
+    let ran = tools::crm_simulate(disable_fencing(text), &["-VV", "-G", path]).unwrap();
     Plan {
         graph: fs::read_to_string(graph.path()).unwrap(),
         stderr: ran.stderr,
@@ -25,24 +25,24 @@ pub(super) fn plan(text: &str) -> Plan {
 }
 
 impl Plan {
-    /// Whether that operation is planned (`db_start_0`).
+    /// Returns whether an operation such as `db_start_0` is planned.
     pub(super) fn has(&self, key: &str) -> bool {
         self.graph.contains(&format!(r#" operation_key="{key}""#))
     }
 
-    /// Each action with what it waits for.
+    /// Returns the XML of each action with its dependencies.
     pub(super) fn synapses(&self) -> impl Iterator<Item = &str> {
         self.graph.split("<synapse ").skip(1)
     }
 
-    /// Whether the resource, or an instance of it, is started.
+    /// Returns whether the resource, or an instance of it, is started.
     pub(super) fn starts(&self, id: &str) -> bool {
         let instances = (0..4).map(|number| format!("{id}:{number}_start_0"));
         let mut keys = instances.chain([format!("{id}_start_0")]);
         keys.any(|key| self.has(&key))
     }
 
-    /// The operations that are repeated.
+    /// Returns the sorted keys of the recurring operations.
     pub(super) fn recurring(&self) -> Vec<String> {
         let mut keys: Vec<_> = self
             .graph
@@ -57,10 +57,10 @@ impl Plan {
         keys
     }
 
-    /// The nodes that an operation is planned on; its key may leave out the number of an instance.
+    /// Returns the nodes on which an operation is planned. The key may omit the instance number.
     pub(super) fn nodes(&self, key: &str) -> Vec<String> {
         let actions = self.graph.split("<rsc_op id=\"").filter(|action| {
-            // What only waits for it names it as well.
+            // Actions that only wait for the operation also mention its key.
             action.contains("<primitive ") && action.contains(&format!(r#" operation_key="{key}""#))
         });
         let nodes = actions.filter_map(|action| {
@@ -70,7 +70,7 @@ impl Plan {
         nodes.collect()
     }
 
-    /// The timeout of an operation in milliseconds.
+    /// Returns the timeout of an operation in milliseconds.
     pub(super) fn timeout(&self, key: &str) -> Option<u64> {
         let mut actions = self.graph.split("<rsc_op id=\"").filter(|action| {
             action.contains("<primitive ") && action.contains(&format!(r#" operation_key="{key}""#))
@@ -80,13 +80,13 @@ impl Plan {
     }
 }
 
-/// The example with fencing off, so that everything may start.
-pub(super) fn fenceless(text: &str) -> String {
+/// Disables fencing in an example, so that everything can start.
+pub(super) fn disable_fencing(text: &str) -> String {
     with_option(text, "stonith-enabled", "false")
 }
 
-/// The example with `db` running on the first node, and everything to be stopped.
-pub(super) fn running_resource(text: &str) -> String {
+/// Makes `db` active on the first node, and requests that all resources stop.
+pub(super) fn with_db_to_stop(text: &str) -> String {
     let text = with_option(text, "stop-all-resources", "true");
     let key = "1:1:0:aaaaaaaa-aaaa-aaaa-aaaa-aaaaaaaaaaaa";
     let history = format!(
@@ -103,7 +103,7 @@ pub(super) fn running_resource(text: &str) -> String {
     format!("{before}<node_state {behind}")
 }
 
-/// The example with a cluster option, unless it sets that itself.
+/// Adds a cluster option to an example, unless it already sets it.
 pub(super) fn with_option(text: &str, name: &str, value: &str) -> String {
     if text.contains(&format!(r#"name="{name}""#)) {
         return text.to_owned();

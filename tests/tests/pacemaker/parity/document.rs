@@ -1,10 +1,10 @@
-//! Whether a place in a document belongs to an object that a message names.
+//! Decides whether a position in a document belongs to an object that a message names.
 
 use roxmltree::Node;
 
 use crate::parity::messages::Object;
 
-/// The elements that a message can be about, with all that is in them.
+/// The elements that a message can be about, including their content.
 const OBJECTS: [&str; 16] = [
     "primitive",
     "group",
@@ -24,7 +24,7 @@ const OBJECTS: [&str; 16] = [
     "lrm_rsc_op",
 ];
 
-/// The attributes and elements by which a constraint names resources.
+/// The attributes with which a constraint refers to resources.
 const REFERENCES: [&str; 4] = ["rsc", "with-rsc", "first", "then"];
 
 /// The objects of a document.
@@ -41,8 +41,8 @@ impl<'d> Document<'d> {
         }
     }
 
-    /// Whether one of the places, or what has the name, is in the object, in what it is in or made from, or in a
-    /// constraint for it.
+    /// Returns whether one of the positions, or the subject, is in the object, its parent, its template, or a
+    /// constraint on it.
     pub(crate) fn is_about(&self, object: &Object<'_>, places: &[usize], subject: &str) -> bool {
         match object {
             Object::Named(name) => {
@@ -55,7 +55,7 @@ impl<'d> Document<'d> {
                         .rfind(|object| object.range().contains(place));
                     owner.copied()
                 }));
-                owners.any(|owner| named.iter().any(|object| belongs(owner, *object)))
+                owners.any(|owner| named.iter().any(|object| belongs_to(owner, *object)))
             }
             Object::Value(value) => places.iter().any(|place| {
                 let nodes = self.objects.iter().flat_map(Node::descendants);
@@ -70,7 +70,7 @@ impl<'d> Document<'d> {
         }
     }
 
-    /// What has the name as its id or as the name of a node; of an instance of a clone or bundle, what it is one of.
+    /// Returns the elements with this id or node name. An instance name resolves to its clone or bundle.
     fn named(&self, name: &str) -> Vec<Node<'d, 'd>> {
         let is_named = |name: &str| {
             let has = |node: &Node<'_, '_>| {
@@ -79,7 +79,7 @@ impl<'d> Document<'d> {
             self.objects.iter().copied().filter(has).collect::<Vec<_>>()
         };
         let mut named = is_named(name);
-        // Histories may have instances by their numbers, and the configuration has the clone.
+        // The history may use numbered instances, whereas the configuration has only the clone.
         if let Some((of, _)) = name.rsplit_once(':') {
             named.extend(is_named(of));
         }
@@ -90,16 +90,17 @@ impl<'d> Document<'d> {
     }
 }
 
-fn belongs(owner: Node<'_, '_>, object: Node<'_, '_>) -> bool {
+fn belongs_to(owner: Node<'_, '_>, object: Node<'_, '_>) -> bool {
     let family: Vec<_> = object.ancestors().chain(object.descendants()).collect();
     let made_from = object.attribute("template");
     family.contains(&owner)
         || (owner.has_tag_name("template") && owner.attribute("id") == made_from)
-        || names(owner).any(|name| family.iter().any(|node| node.attribute("id") == Some(name)))
+        || referenced_resources(owner)
+            .any(|name| family.iter().any(|node| node.attribute("id") == Some(name)))
 }
 
-/// The resources that a constraint names.
-fn names<'d>(constraint: Node<'d, 'd>) -> impl Iterator<Item = &'d str> {
+/// Returns the resources that a constraint refers to.
+fn referenced_resources<'d>(constraint: Node<'d, 'd>) -> impl Iterator<Item = &'d str> {
     let own = REFERENCES
         .into_iter()
         .filter_map(move |name| constraint.attribute(name));

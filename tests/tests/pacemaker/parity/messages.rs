@@ -1,20 +1,20 @@
-//! The errors and warnings of `crm_verify`, by the function that they are from.
+//! The errors and warnings of `crm_verify`, by the function that logs them.
 
-/// A message about the configuration, or about the state that the document has.
+/// A message about the configuration or the recorded state.
 pub(crate) struct Message {
     function: &'static str,
-    /// The text; `{}` stands for the name of an object, `{=}` for a value, `*` for anything. More may follow.
+    /// The start of the text. `{}` matches an object name, `{=}` a value, and `*` anything.
     text: &'static str,
-    /// The rules one of which has to find it.
+    /// The rules of which at least one must report it.
     pub(crate) rules: &'static [&'static str],
 }
 
-/// What a message is about.
+/// The object that a message is about.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Object<'t> {
     /// An element by its id, or a node by its name.
     Named(&'t str),
-    /// Whatever has this value.
+    /// Any element with this attribute value.
     Value(&'t str),
 }
 
@@ -30,7 +30,7 @@ const fn message(
     }
 }
 
-/// The messages about what the document says. One without an object is about an option, or printed once.
+/// The messages about the document's content. One without an object is about an option, or is printed only once.
 pub(crate) const MESSAGES: &[Message] = &[
     message(
         "clone_unpack",
@@ -200,7 +200,7 @@ pub(crate) const MESSAGES: &[Message] = &[
     ),
 ];
 
-/// The functions whose messages are about what the scheduler does now, and not about what is written.
+/// The functions whose messages are about the scheduler's current decisions, not about the document.
 pub(crate) const RUN_TIME: &[(&str, &str)] = &[
     (
         "action_for_ordering",
@@ -231,7 +231,7 @@ pub(crate) const RUN_TIME: &[(&str, &str)] = &[
 ];
 
 impl Message {
-    /// What a line of this function is about, if this is its message.
+    /// Returns the objects that a log line names, if it matches this message.
     pub(crate) fn objects<'t>(&self, function: &str, text: &'t str) -> Option<Vec<Object<'t>>> {
         if function != self.function {
             return None;

@@ -1,4 +1,4 @@
-//! Which children an element has: the content models of the grammar's tables.
+//! The content models in the grammar, which define the children of an element.
 
 use serde::Deserialize;
 
@@ -20,7 +20,7 @@ pub(crate) enum Model {
 }
 
 impl Model {
-    /// Tags of children that match; no more than have to be there where the `budget` of elements is used up.
+    /// Generates the tags of matching children. Once the element `budget` is used up, generates only the required ones.
     pub(crate) fn children(&self, random: &mut Random, budget: usize) -> Vec<&str> {
         match self {
             Self::Empty => Vec::new(),
@@ -32,7 +32,7 @@ impl Model {
             Self::Interleave(parts) => {
                 let parts = parts.iter().map(|part| part.children(random, budget));
                 let parts = parts.collect();
-                interleaved(parts, random)
+                interleave(parts, random)
             }
             Self::Choice(parts) => random.pick(parts).children(random, budget),
             Self::Repeated {
@@ -53,8 +53,8 @@ impl Model {
     }
 }
 
-/// All of the parts, each in its own order.
-fn interleaved<'a>(parts: Vec<Vec<&'a str>>, random: &mut Random) -> Vec<&'a str> {
+/// Randomly interleaves the parts, keeping the order within each.
+fn interleave<'a>(parts: Vec<Vec<&'a str>>, random: &mut Random) -> Vec<&'a str> {
     let mut parts: Vec<_> = parts.into_iter().map(Vec::into_iter).collect();
     let mut all = Vec::new();
     loop {
@@ -70,19 +70,19 @@ fn interleaved<'a>(parts: Vec<Vec<&'a str>>, random: &mut Random) -> Vec<&'a str
 impl From<String> for Model {
     fn from(text: String) -> Self {
         let mut rest = text.as_str();
-        let model = part(&mut rest);
+        let model = parse_part(&mut rest);
         assert!(rest.is_empty(), "{text}");
         model
     }
 }
 
-fn part(rest: &mut &str) -> Model {
+fn parse_part(rest: &mut &str) -> Model {
     let what = match rest.strip_prefix('(') {
         Some(inside) => {
             *rest = inside;
-            parts(rest)
+            parse_group(rest)
         }
-        None => name(rest),
+        None => parse_name(rest),
     };
     let (least, unbounded) = match rest.chars().next() {
         Some('?') => (0, false),
@@ -98,9 +98,9 @@ fn part(rest: &mut &str) -> Model {
     }
 }
 
-/// The parts up to the closing parenthesis, all with the same sign between them.
-fn parts(rest: &mut &str) -> Model {
-    let mut parts = vec![part(rest)];
+/// Parses the parts up to the closing parenthesis, which all use the same operator.
+fn parse_group(rest: &mut &str) -> Model {
+    let mut parts = vec![parse_part(rest)];
     let mut signs = String::new();
     loop {
         *rest = rest.trim_start();
@@ -110,7 +110,7 @@ fn parts(rest: &mut &str) -> Model {
             break;
         }
         signs.push(sign);
-        parts.push(part(rest));
+        parts.push(parse_part(rest));
     }
     signs.truncate(1);
     match signs.as_str() {
@@ -120,7 +120,7 @@ fn parts(rest: &mut &str) -> Model {
     }
 }
 
-fn name(rest: &mut &str) -> Model {
+fn parse_name(rest: &mut &str) -> Model {
     let is_sign = |c: char| !(c.is_ascii_alphanumeric() || c == '-' || c == '_');
     let end = rest.find(is_sign).unwrap_or(rest.len());
     let (name, behind) = rest.split_at(end);

@@ -1,13 +1,13 @@
-//! A document that can be taken apart and put together again, with values and text as they are written.
+//! A mutable XML tree that keeps values and text exactly as written.
 
-/// The tree of a document; an element is named by its number, and the root is 0.
+/// An XML tree whose elements are identified by index. The root is 0.
 #[derive(Debug, Clone)]
 pub(crate) struct Document(Vec<Element>);
 
 #[derive(Debug, Clone)]
 pub(crate) struct Element {
     pub(crate) tag: String,
-    /// Names, and values with their escapes.
+    /// The names and the escaped values.
     pub(crate) attributes: Vec<(String, String)>,
     pub(crate) content: Vec<Content>,
 }
@@ -15,16 +15,16 @@ pub(crate) struct Element {
 #[derive(Debug, Clone)]
 pub(crate) enum Content {
     Child(usize),
-    /// Text, a comment, a processing instruction: whatever is no element, as written.
+    /// Text, a comment or a processing instruction, as written.
     Raw(String),
 }
 
-/// Something in a document that could be left out.
+/// A part of a document that minimization can remove.
 pub(crate) enum Part {
     Element(usize),
-    /// An element, and the place among its attributes.
+    /// An element, and the index of one of its attributes.
     Attribute(usize, usize),
-    /// An element, and the place in its content.
+    /// An element, and an index into its content.
     Raw(usize, usize),
 }
 
@@ -36,7 +36,7 @@ impl Element {
         found.map(|(_, value)| value.as_str())
     }
 
-    /// Sets an attribute; no element has one twice.
+    /// Sets an attribute, replacing any existing value.
     pub(crate) fn set(&mut self, name: &str, value: impl Into<String>) {
         match self.attributes.iter_mut().find(|(known, _)| known == name) {
             Some((_, old)) => *old = value.into(),
@@ -52,7 +52,7 @@ impl Document {
         document
     }
 
-    /// Comments are left out.
+    /// Parses a document, dropping its comments.
     pub(crate) fn read(text: &str) -> Self {
         let xml = roxmltree::Document::parse(text).unwrap();
         let mut document = Self::new(xml.root_element().tag_name().name());
@@ -77,7 +77,7 @@ impl Document {
         document
     }
 
-    /// A new element that is nowhere yet.
+    /// Creates a detached element, and returns its index.
     pub(crate) fn add(&mut self, tag: &str) -> usize {
         self.0.push(Element {
             tag: tag.to_owned(),
@@ -104,13 +104,13 @@ impl Document {
         child.collect()
     }
 
-    /// An element and all below it, in document order.
-    pub(crate) fn below(&self, element: usize) -> Vec<usize> {
-        self.below_except(element, "")
+    /// Returns an element and its descendants in document order.
+    pub(crate) fn subtree(&self, element: usize) -> Vec<usize> {
+        self.subtree_except(element, "")
     }
 
-    /// The same, without what is below elements of this tag.
-    pub(crate) fn below_except(&self, element: usize, tag: &str) -> Vec<usize> {
+    /// Works like [`subtree`](Self::subtree), but does not descend into elements with this tag.
+    pub(crate) fn subtree_except(&self, element: usize, tag: &str) -> Vec<usize> {
         let mut found = Vec::new();
         let mut open = vec![element];
         while let Some(element) = open.pop() {
@@ -122,9 +122,9 @@ impl Document {
         found
     }
 
-    /// The parent of an element and the place in its content.
-    pub(crate) fn place(&self, element: usize) -> Option<(usize, usize)> {
-        self.below(ROOT).into_iter().find_map(|parent| {
+    /// Returns an element's parent, and its index in the parent's content.
+    pub(crate) fn position_in_parent(&self, element: usize) -> Option<(usize, usize)> {
+        self.subtree(ROOT).into_iter().find_map(|parent| {
             let content = &self.0[parent].content;
             let is_here =
                 |content: &Content| matches!(content, Content::Child(it) if *it == element);
@@ -133,12 +133,12 @@ impl Document {
     }
 
     pub(crate) fn detach(&mut self, element: usize) {
-        if let Some((parent, at)) = self.place(element) {
+        if let Some((parent, at)) = self.position_in_parent(element) {
             self.0[parent].content.remove(at);
         }
     }
 
-    /// A copy of an element and all below it, that is nowhere yet.
+    /// Creates a detached deep copy of an element.
     pub(crate) fn copy(&mut self, element: usize) -> usize {
         let mut copy = self.0[element].clone();
         for content in &mut copy.content {
@@ -150,7 +150,7 @@ impl Document {
         self.0.len() - 1
     }
 
-    /// The values of these attributes on these elements.
+    /// Returns the values of the matching attributes on these elements.
     pub(crate) fn values<'a>(
         &'a self,
         elements: &'a [usize],
@@ -194,12 +194,12 @@ impl Document {
         text.extend(["</", tag, ">"]);
     }
 
-    /// What could be left out, the largest first. Declarations of prefixes stay: they may be needed.
+    /// Returns the removable parts, largest first. Namespace prefix declarations are kept, because they may be needed.
     pub(crate) fn parts(&self) -> Vec<Part> {
         let mut parts = Vec::new();
-        for element in self.below(ROOT) {
+        for element in self.subtree(ROOT) {
             if element != ROOT {
-                parts.push((self.below(element).len(), Part::Element(element)));
+                parts.push((self.subtree(element).len(), Part::Element(element)));
             }
             let Element {
                 attributes,

@@ -1,4 +1,4 @@
-//! Where the documents come from.
+//! Chooses and builds the test documents.
 
 use cib_model::facts::Schema;
 use cib_tests::corpus;
@@ -7,9 +7,9 @@ use crate::random::Random;
 use crate::schema_differential::document::{Document, ROOT};
 use crate::schema_differential::generate;
 use crate::schema_differential::grammar::{Grammar, Vocabulary};
-use crate::schema_differential::mutate::{Workshop, mutate};
+use crate::schema_differential::mutate::{Mutator, mutate};
 
-/// Real configurations above this size are taken now and then only: they cost as much as fifty others.
+/// Real configurations above this size are used only occasionally, because each costs as much as fifty others.
 const LARGE: usize = 48 * 1024;
 
 pub(crate) struct Source {
@@ -19,11 +19,12 @@ pub(crate) struct Source {
     large: Vec<Document>,
 }
 
-/// A document, and how it was made.
-pub(crate) struct Made {
+/// A test document, and a description of how it was built.
+pub(crate) struct TestDocument {
     pub(crate) document: Document,
     pub(crate) how: String,
-    /// Generated for the schema that judges it: then libxml2 has to accept it, or the generator is wrong.
+    /// Whether it was generated unchanged for the schema under test. If so, libxml2 must accept it, or the generator is
+    /// wrong.
     pub(crate) is_as_generated: bool,
 }
 
@@ -43,8 +44,8 @@ impl Source {
         }
     }
 
-    /// The document that this seed stands for, to be judged by this schema.
-    pub(crate) fn make(&self, seed: u64, schema: &Schema, schemas: &[&Schema]) -> Made {
+    /// Builds the document for a seed, to be validated against `schema`.
+    pub(crate) fn make(&self, seed: u64, schema: &Schema, schemas: &[&Schema]) -> TestDocument {
         let random = &mut Random::new(seed);
         let recipe = random.below(8);
         let (mut document, mut how, is_as_generated) = match recipe {
@@ -65,7 +66,7 @@ impl Source {
         if recipe >= 4 {
             for _ in 0..*random.pick(&[1, 1, 1, 2, 3]) {
                 how.push(' ');
-                how.push_str(mutate(&mut Workshop {
+                how.push_str(mutate(&mut Mutator {
                     document: &mut document,
                     words: &self.words,
                     random,
@@ -73,7 +74,7 @@ impl Source {
                 how.push(',');
             }
         }
-        Made {
+        TestDocument {
             document,
             how,
             is_as_generated,
@@ -84,7 +85,7 @@ impl Source {
         generate::document(&self.grammar, &self.words, schema.version, random)
     }
 
-    /// A real configuration that names this schema now; a generated one where there is no corpus.
+    /// Returns a real configuration relabeled with this schema, or a generated one if there is no corpus.
     fn real(&self, schema: &Schema, random: &mut Random) -> Document {
         let from = if random.once_in(40) {
             &self.large

@@ -1,4 +1,4 @@
-//! Documents that a schema accepts, with elements, attributes, forms and values at random.
+//! Generates valid documents with random elements, attributes, forms and values.
 
 use cib_model::{SourceFile, Version, parse};
 
@@ -6,11 +6,11 @@ use crate::random::Random;
 use crate::schema_differential::document::{Content, Document, ROOT};
 use crate::schema_differential::grammar::{Grammar, Kind, Vocabulary};
 
-/// The value of an IDREF until all IDs are known; no value that is generated looks like it.
-const OPEN: &str = "(open)";
+/// A placeholder for an IDREF until all IDs are known. No generated value looks like it.
+const UNRESOLVED_REFERENCE: &str = "(open)";
 
-/// How many elements there are before only those are added that have to be there.
-const LARGEST: usize = 120;
+/// The maximum number of elements, after which only required ones are added.
+const MAX_ELEMENTS: usize = 120;
 
 pub(crate) struct Generator<'a> {
     grammar: &'a Grammar,
@@ -22,7 +22,7 @@ pub(crate) struct Generator<'a> {
     budget: usize,
 }
 
-/// A document that is valid in the schema.
+/// Generates a document that is valid under the schema.
 pub(crate) fn document(
     grammar: &Grammar,
     words: &Vocabulary,
@@ -30,7 +30,7 @@ pub(crate) fn document(
     random: &mut Random,
 ) -> Document {
     loop {
-        let budget = random.below(LARGEST);
+        let budget = random.below(MAX_ELEMENTS);
         let mut generator = Generator {
             grammar,
             words,
@@ -78,7 +78,7 @@ impl Generator<'_> {
         above.pop();
     }
 
-    /// Anything is allowed there, IDs of the configuration once more among it.
+    /// Fills the status section, which allows anything, including IDs repeated from the configuration.
     fn fill_status(&mut self, status: usize) {
         for _ in 0..self.random.below(4) {
             let tag = self.random.pick(&self.words.tags).clone();
@@ -94,8 +94,8 @@ impl Generator<'_> {
     fn attribute(&mut self, element: usize, name: &str, kind: &Kind) {
         let value = match kind.name.as_str() {
             "ID" => self.new_id(),
-            "IDREF" => OPEN.to_owned(),
-            _ => value(kind, self.words, self.random),
+            "IDREF" => UNRESOLVED_REFERENCE.to_owned(),
+            _ => random_value(kind, self.words, self.random),
         };
         self.document.at(element).set(name, value);
     }
@@ -107,11 +107,11 @@ impl Generator<'_> {
         id
     }
 
-    /// `None` where something has to be referred to and nothing has an ID.
+    /// Resolves the IDREF placeholders. Returns `None` if a reference is needed but no element has an ID.
     fn with_references(mut self) -> Option<Document> {
-        for element in self.document.below(ROOT) {
+        for element in self.document.subtree(ROOT) {
             for (_, value) in &mut self.document.at(element).attributes {
-                if value == OPEN {
+                if value == UNRESOLVED_REFERENCE {
                     *value = self.random.pick_any(&self.ids)?;
                 }
             }
@@ -160,12 +160,12 @@ const LISTS: &[(&str, &[&str])] = &[
     ),
 ];
 
-/// A value that fits, as it is written.
-fn value(kind: &Kind, words: &Vocabulary, random: &mut Random) -> String {
+/// Generates a valid, escaped value of this type.
+fn random_value(kind: &Kind, words: &Vocabulary, random: &mut Random) -> String {
     let from: &[&str] = match kind.name.as_str() {
         "text" | "string" => match &kind.pattern {
             Some(pattern) => LISTS.iter().find(|(known, _)| known == pattern).unwrap().1,
-            None => return text(kind, words, random),
+            None => return random_text(kind, words, random),
         },
         "literal" => return random.pick(&kind.values).clone(),
         "enum" => {
@@ -184,7 +184,7 @@ fn value(kind: &Kind, words: &Vocabulary, random: &mut Random) -> String {
     (*random.pick(from)).to_owned()
 }
 
-fn text(kind: &Kind, words: &Vocabulary, random: &mut Random) -> String {
+fn random_text(kind: &Kind, words: &Vocabulary, random: &mut Random) -> String {
     loop {
         let text = match random.below(2) {
             0 => random.pick(&words.values).as_str(),
@@ -196,11 +196,11 @@ fn text(kind: &Kind, words: &Vocabulary, random: &mut Random) -> String {
     }
 }
 
-/// How many documents may be needed until every attribute has been there.
-const ENOUGH: usize = 1_000;
+/// The maximum number of documents needed until every attribute has occurred.
+const MAX_DOCUMENTS: usize = 1_000;
 
-/// What the model keeps of a document without knowing what it is.
-fn unknown(text: &str) -> Option<String> {
+/// Returns the first part of a document that the model keeps only as raw XML, if any.
+fn first_unmodeled_part(text: &str) -> Option<String> {
     let source = SourceFile::new("cib.xml", text);
     let configuration = format!("{:?}", parse(&source).ok()?.cib.configuration);
     let marks = ["RawAttribute {", "RawNode {"];
@@ -209,25 +209,30 @@ fn unknown(text: &str) -> Option<String> {
 }
 
 #[test]
-fn every_attribute_of_every_schema_is_generated_and_known_to_the_model() {
+fn model_knows_every_schema_attribute() {
     let grammar = Grammar::read();
     let words = grammar.vocabulary();
     for schema in cib_model::facts::schemas() {
         let mut missing = grammar.attributes(schema.version);
         let random = &mut Random::new(1);
-        for _ in 0..ENOUGH {
+        for _ in 0..MAX_DOCUMENTS {
             if missing.is_empty() {
                 break;
             }
             let document = document(&grammar, &words, schema.version, random);
-            for element in document.below(ROOT) {
+            for element in document.subtree(ROOT) {
                 let element = document.element(element);
                 for (name, _) in &element.attributes {
                     missing.retain(|missing| *missing != (element.tag.as_str(), name.as_str()));
                 }
             }
             let text = document.text();
-            assert_eq!(unknown(&text), None, "{}: {text}", schema.validate_with);
+            assert_eq!(
+                first_unmodeled_part(&text),
+                None,
+                "{}: {text}",
+                schema.validate_with
+            );
         }
         assert!(missing.is_empty(), "{}: {missing:?}", schema.validate_with);
     }

@@ -1,4 +1,4 @@
-//! The tables of `cib-model/facts/elements.toml`, read independently of the validator: its header explains them.
+//! Loads `cib-model/facts/elements.toml` independently of the validator. The file's header explains the tables.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +12,7 @@ pub(crate) struct Grammar {
     element: Vec<Table>,
 }
 
-/// An element, in the places that `contexts` name.
+/// The definition of an element for the parents that `contexts` lists.
 #[derive(Debug, Deserialize)]
 pub(crate) struct Table {
     name: String,
@@ -25,7 +25,7 @@ pub(crate) struct Table {
     revisions: Vec<Revision>,
 }
 
-/// The schemas that something is in.
+/// The range of schema versions that include an item.
 #[derive(Debug, Deserialize)]
 struct Lifetime {
     #[serde(deserialize_with = "version")]
@@ -43,7 +43,7 @@ struct Attribute {
     kind: Kind,
 }
 
-/// What the values of an attribute are.
+/// The value type of an attribute.
 #[derive(Debug, Deserialize)]
 pub(crate) struct Kind {
     #[serde(rename = "type")]
@@ -62,7 +62,7 @@ struct Revision {
     forms: Vec<Form>,
 }
 
-/// One way in which an element may look.
+/// One valid combination of attributes and content for an element.
 #[derive(Debug, Deserialize)]
 pub(crate) struct Form {
     #[serde(rename = "req")]
@@ -81,14 +81,14 @@ struct Narrowed {
     kind: Kind,
 }
 
-/// All words of all schemas, to put them where they do not belong.
+/// All names and values from all schemas, for inserting where they do not belong.
 #[derive(Debug)]
 pub(crate) struct Vocabulary {
     pub(crate) tags: Vec<String>,
     pub(crate) attributes: Vec<String>,
     /// The attributes that are an ID or an IDREF on some element.
     pub(crate) references: Vec<String>,
-    /// What some enumeration allows or some attribute must not be.
+    /// The values that any enumeration allows or any attribute forbids.
     pub(crate) values: Vec<String>,
 }
 
@@ -97,7 +97,7 @@ impl Grammar {
         toml::from_str(include_str!("../../../../cib-model/facts/elements.toml")).unwrap()
     }
 
-    /// The table for an element below these, which start with the root.
+    /// Returns the definition of an element with these ancestors, starting at the root.
     pub(crate) fn table(&self, name: &str, above: &[String], schema: Version) -> &Table {
         let mut above = above.to_vec();
         if name == "rule" || name == "expression" {
@@ -135,7 +135,7 @@ impl Grammar {
         }
     }
 
-    /// Every attribute of every element in a schema.
+    /// Returns every pair of element and attribute name in a schema.
     pub(crate) fn attributes(&self, schema: Version) -> BTreeSet<(&str, &str)> {
         let tables = self
             .element
@@ -150,14 +150,14 @@ impl Grammar {
 }
 
 impl Table {
-    /// The forms in a schema; none for the status section, which may hold anything.
+    /// Returns the element's forms in a schema. The status section has none, because it may contain anything.
     pub(crate) fn forms(&self, schema: Version) -> &[Form] {
         let mut revisions = self.revisions.iter();
         let found = revisions.find(|revision| revision.span.covers(schema));
         found.map_or(&[], |revision| &revision.forms)
     }
 
-    /// What an attribute may be in a form of this element.
+    /// Returns the type of an attribute in one form of this element.
     pub(crate) fn kind<'a>(&'a self, name: &str, form: &'a Form, schema: Version) -> &'a Kind {
         let narrowed = form.when.iter().find(|narrowed| narrowed.attr == name);
         if let Some(narrowed) = narrowed {

@@ -1,4 +1,4 @@
-//! Documents made wrong, or at least other than they were.
+//! Random mutations of documents, most of which make them invalid.
 
 mod structure;
 mod texture;
@@ -8,46 +8,46 @@ use crate::random::Random;
 use crate::schema_differential::document::{Document, ROOT};
 use crate::schema_differential::grammar::Vocabulary;
 
-/// What a mutation works with.
-pub(crate) struct Workshop<'a> {
+/// The document, vocabulary and random number generator that a mutation uses.
+pub(crate) struct Mutator<'a> {
     pub(crate) document: &'a mut Document,
     pub(crate) words: &'a Vocabulary,
     pub(crate) random: &'a mut Random,
 }
 
-/// What a mutation is called in the report, and how it is done; it does nothing where the document lacks what it needs.
-type Mutation = (&'static str, fn(&mut Workshop<'_>) -> Option<()>);
+/// A mutation's name for the report, and its function, which returns `None` if it does not apply to the document.
+type Mutation = (&'static str, fn(&mut Mutator<'_>) -> Option<()>);
 
-/// Changes the document once, and says how.
-pub(crate) fn mutate(workshop: &mut Workshop<'_>) -> &'static str {
+/// Applies one random mutation, and returns its name.
+pub(crate) fn mutate(mutator: &mut Mutator<'_>) -> &'static str {
     let all = [structure::MUTATIONS, values::MUTATIONS, texture::MUTATIONS];
     loop {
-        let of_a_kind = *workshop.random.pick(&all);
-        let (name, change) = workshop.random.pick(of_a_kind);
-        if change(workshop).is_some() {
+        let of_a_kind = *mutator.random.pick(&all);
+        let (name, change) = mutator.random.pick(of_a_kind);
+        if change(mutator).is_some() {
             return name;
         }
     }
 }
 
-impl Workshop<'_> {
-    /// An element, seldom one that Pacemaker does not judge because it is in the status section.
+impl Mutator<'_> {
+    /// Picks an element, rarely from the status section, which Pacemaker does not validate.
     fn element(&mut self) -> usize {
         let elements = if self.random.once_in(15) {
-            self.document.below(ROOT)
+            self.document.subtree(ROOT)
         } else {
-            self.document.below_except(ROOT, "status")
+            self.document.subtree_except(ROOT, "status")
         };
         *self.random.pick(&elements)
     }
 
-    /// An element that is not the root.
+    /// Picks an element other than the root.
     fn child(&mut self) -> Option<usize> {
         let element = self.element();
         (element != ROOT).then_some(element)
     }
 
-    /// An element and the place of one of its attributes, which is no matter of namespaces.
+    /// Picks an element and the index of one of its attributes that is unrelated to namespaces.
     fn attribute(&mut self) -> Option<(usize, usize)> {
         let element = self.element();
         let attributes = &self.document.element(element).attributes;
@@ -71,8 +71,8 @@ impl Workshop<'_> {
         }
     }
 
-    /// A place in the content of an element.
-    fn gap(&mut self, element: usize) -> usize {
+    /// Picks an insertion index in the content of an element.
+    fn pick_position(&mut self, element: usize) -> usize {
         let places = self.document.element(element).content.len() + 1;
         self.random.below(places)
     }

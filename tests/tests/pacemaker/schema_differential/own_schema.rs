@@ -1,4 +1,4 @@
-//! Real configurations under the schema that each names itself.
+//! Validates real configurations against their own declared schema.
 
 use std::collections::BTreeMap;
 
@@ -6,12 +6,12 @@ use cib_model::facts::Schema;
 use cib_model::{SourceFile, parse};
 use cib_tests::corpus;
 
-use crate::schema_differential::{shipped, verdict};
+use crate::schema_differential::{installed_schemas, verdict};
 
 #[test]
-fn every_real_configuration_gets_its_verdict() {
+fn validator_agrees_with_libxml2_on_corpus() {
     let what = "real configurations under their own schema";
-    let Some(schemas) = shipped(what) else {
+    let Some(schemas) = installed_schemas(what) else {
         return;
     };
     let mut by_label: BTreeMap<String, Vec<String>> = BTreeMap::new();
@@ -33,13 +33,13 @@ fn every_real_configuration_gets_its_verdict() {
             assert_eq!(
                 ours.is_valid, libxml2.is_valid,
                 "{text}\nlibxml2: {}\nwe: {}",
-                libxml2.says, ours.says
+                libxml2.messages, ours.messages
             );
         }
     }
 }
 
-/// The schema that the document names; empty where it names none.
+/// Returns the document's `validate-with`, or an empty string if it has none.
 fn label(text: &str) -> String {
     let source = SourceFile::new("document", text);
     let label = parse(&source).unwrap().cib.validate_with;

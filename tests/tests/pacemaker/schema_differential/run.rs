@@ -1,4 +1,4 @@
-//! Many documents judged, on all processors, and what comes of it.
+//! Validates many documents in parallel, and reports the disagreements.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -13,10 +13,10 @@ use crate::schema_differential::document::Document;
 use crate::schema_differential::documents::Source;
 use crate::schema_differential::verdict::{self, Verdict};
 
-/// How many documents xmllint gets at a time.
+/// The number of documents for each xmllint call.
 const BATCH: usize = 200;
 
-/// How many disagreements are reported.
+/// The maximum number of disagreements to report.
 const SHOWN: usize = 10;
 
 pub(crate) struct Plan {
@@ -24,11 +24,11 @@ pub(crate) struct Plan {
     pub(crate) seed: u64,
 }
 
-/// What came of the documents of a schema.
+/// The results for the documents of one schema.
 #[derive(Default)]
 pub(crate) struct Tally {
     pub(crate) documents: usize,
-    /// As libxml2 says.
+    /// The number of documents that libxml2 accepts.
     pub(crate) valid: usize,
     pub(crate) disagreements: Vec<Disagreement>,
 }
@@ -39,12 +39,12 @@ pub(crate) struct Disagreement {
     how: String,
     document: Document,
     libxml2: bool,
-    /// What the side that refuses the document says first, in so many words as tell kinds of disagreements apart.
+    /// The first words of the rejecting side's message, which distinguish kinds of disagreement.
     kind: String,
 }
 
 impl Plan {
-    /// One tally a schema.
+    /// Runs the comparison, and returns one tally for each schema.
     pub(crate) fn run(&self, source: &Source, schemas: &[&'static Schema]) -> Vec<Tally> {
         let each = self.documents.div_ceil(schemas.len());
         let batches = each.div_ceil(BATCH);
@@ -58,7 +58,7 @@ impl Plan {
                 };
                 let first = batch % batches * BATCH;
                 let seeds = (first..each.min(first + BATCH)).map(|at| self.seed_of(schema, at));
-                let tally = judge(seeds.collect(), source, schema, schemas);
+                let tally = compare_batch(seeds.collect(), source, schema, schemas);
                 tallies[batch / batches].lock().unwrap().add(tally);
             }
         };
@@ -72,7 +72,7 @@ impl Plan {
             .map(|it| it.into_inner().unwrap())
             .collect();
         for tally in &mut tallies {
-            // Which batch came first is for the processors to say.
+            // Batches finish in a nondeterministic order.
             tally.disagreements.sort_by_key(|it| it.seed);
         }
         tallies
@@ -95,7 +95,12 @@ impl Tally {
     }
 }
 
-fn judge(seeds: Vec<u64>, source: &Source, schema: &'static Schema, schemas: &[&Schema]) -> Tally {
+fn compare_batch(
+    seeds: Vec<u64>,
+    source: &Source,
+    schema: &'static Schema,
+    schemas: &[&Schema],
+) -> Tally {
     let made: Vec<_> = seeds
         .iter()
         .map(|seed| source.make(*seed, schema, schemas))
@@ -108,10 +113,10 @@ fn judge(seeds: Vec<u64>, source: &Source, schema: &'static Schema, schemas: &[&
         disagreements: Vec::new(),
     };
     for (((seed, made), text), libxml2) in seeds.into_iter().zip(made).zip(&texts).zip(libxml2) {
-        let Verdict { is_valid, says } = libxml2;
+        let Verdict { is_valid, messages } = libxml2;
         assert!(
             is_valid || !made.is_as_generated,
-            "the generator is wrong about {}\n{text}\n{says}",
+            "the generator is wrong about {}\n{text}\n{messages}",
             schema.validate_with
         );
         let ours = verdict::ours(text, schema);
@@ -122,26 +127,28 @@ fn judge(seeds: Vec<u64>, source: &Source, schema: &'static Schema, schemas: &[&
                 how: made.how,
                 document: made.document,
                 libxml2: is_valid,
-                kind: kind(if is_valid { &ours.says } else { &says }),
+                kind: disagreement_kind(if is_valid { &ours.messages } else { &messages }),
             });
         }
     }
     tally
 }
 
-fn kind(says: &str) -> String {
-    let said = says.split_once(" error : ").map_or(says, |(_, said)| said);
+fn disagreement_kind(messages: &str) -> String {
+    let said = messages
+        .split_once(" error : ")
+        .map_or(messages, |(_, said)| said);
     let words: Vec<&str> = said.split_whitespace().take(3).collect();
     words.join(" ")
 }
 
-/// The first disagreement of each kind, as small as it can be made.
+/// Formats the first disagreement of each kind, minimized.
 pub(crate) fn report(disagreements: &[Disagreement]) -> String {
     let mut report = format!("{} disagreements; some of them:\n", disagreements.len());
     let mut kinds = BTreeSet::new();
     let first = disagreements.iter().filter(|it| kinds.insert(&it.kind));
     for disagreement in first.take(SHOWN) {
-        let text = disagreement.smallest().text();
+        let text = disagreement.minimize().text();
         let schema = disagreement.schema;
         let ours = verdict::ours(&text, schema);
         let libxml2 = verdict::libxml2(std::slice::from_ref(&text), schema).remove(0);
@@ -153,9 +160,9 @@ pub(crate) fn report(disagreements: &[Disagreement]) -> String {
             disagreement.seed,
             disagreement.how,
             word(&libxml2),
-            libxml2.says,
+            libxml2.messages,
             word(&ours),
-            ours.says,
+            ours.messages,
         )
         .unwrap();
     }
@@ -163,8 +170,8 @@ pub(crate) fn report(disagreements: &[Disagreement]) -> String {
 }
 
 impl Disagreement {
-    /// The document with all gone that is not needed for both verdicts to stay as they are.
-    fn smallest(&self) -> Document {
+    /// Minimizes the document while both validators keep their results.
+    fn minimize(&self) -> Document {
         let mut smallest = self.document.clone();
         loop {
             let parts = smallest.parts();

@@ -1,4 +1,4 @@
-//! Both verdicts on a document: libxml2's, which is right, and ours.
+//! Validates a document with libxml2, which is the reference, and with our validator.
 
 use std::fs;
 
@@ -8,15 +8,15 @@ use cib_tests::tools;
 
 pub(crate) struct Verdict {
     pub(crate) is_valid: bool,
-    /// Why it is not.
-    pub(crate) says: String,
+    /// The error messages, if the document is invalid.
+    pub(crate) messages: String,
 }
 
-/// Judges many documents in one process.
+/// Validates many documents in one xmllint process.
 ///
 /// # Panics
 ///
-/// Where xmllint does not say of each document once whether it is valid: then nothing has been compared.
+/// If xmllint does not print exactly one result for each document.
 pub(crate) fn libxml2(texts: &[String], schema: &Schema) -> Vec<Verdict> {
     let folder = tempfile::tempdir().unwrap();
     let names: Vec<String> = (0..texts.len())
@@ -41,7 +41,7 @@ pub(crate) fn libxml2(texts: &[String], schema: &Schema) -> Vec<Verdict> {
         at = end + 1;
         Verdict {
             is_valid: lines[end] == valid,
-            says: lines[start..end].join("\n"),
+            messages: lines[start..end].join("\n"),
         }
     });
     let verdicts: Vec<Verdict> = verdicts.collect();
@@ -60,7 +60,7 @@ pub(crate) fn ours(text: &str, schema: &'static Schema) -> Verdict {
         violations.is_empty(),
         "{text}"
     );
-    let says: Vec<String> = violations
+    let messages: Vec<String> = violations
         .iter()
         .map(|violation| {
             format!(
@@ -71,7 +71,7 @@ pub(crate) fn ours(text: &str, schema: &'static Schema) -> Verdict {
         })
         .collect();
     Verdict {
-        is_valid: says.is_empty(),
-        says: says.join("\n"),
+        is_valid: messages.is_empty(),
+        messages: messages.join("\n"),
     }
 }

@@ -1,16 +1,16 @@
-//! What people do wrong with the names of agents, and with what these cannot do.
+//! Mistakes in agent names, and uses of features that an agent lacks.
 
 #![expect(clippy::unnecessary_wraps, reason = "one signature for all mistakes")]
 
 use crate::crmsh::primitive::Primitive;
-use crate::crmsh::said::{Kind, Said};
+use crate::crmsh::said::{Issue, Kind};
 
-pub(super) fn none(_: &mut Primitive<'_>, _: usize) -> Option<Vec<Said>> {
+pub(super) fn none(_: &mut Primitive<'_>, _: usize) -> Option<Vec<Issue>> {
     Some(Vec::new())
 }
 
-/// A letter twice. One letter more or less of a short name is another name.
-pub(super) fn misspelt_agent(primitive: &mut Primitive<'_>, _: usize) -> Option<Vec<Said>> {
+/// Doubles a letter. Short names are skipped, because one more letter makes them a different name.
+pub(super) fn misspelt_agent(primitive: &mut Primitive<'_>, _: usize) -> Option<Vec<Issue>> {
     let kind = primitive.agent.kind();
     let families = ["fence_", "external/"];
     let stem = families.iter().find_map(|family| kind.strip_prefix(family));
@@ -20,22 +20,22 @@ pub(super) fn misspelt_agent(primitive: &mut Primitive<'_>, _: usize) -> Option<
     let name = &primitive.agent.name;
     let at = name.rfind(|c: char| c.is_ascii_alphabetic())?;
     primitive.name = format!("{}{}", &name[..=at], &name[at..]);
-    Some(vec![Said::new(Kind::AgentUnknown, &primitive.name)])
+    Some(vec![Issue::new(Kind::AgentUnknown, &primitive.name)])
 }
 
-/// It may be newer than what we know, or somebody's own.
-pub(super) fn agent_of_own(primitive: &mut Primitive<'_>, _: usize) -> Option<Vec<Said>> {
+/// Uses an unknown agent, which could be new or custom and so is not reported.
+pub(super) fn custom_agent(primitive: &mut Primitive<'_>, _: usize) -> Option<Vec<Issue>> {
     primitive.name = format!("{}7", primitive.agent.name);
     Some(Vec::new())
 }
 
-pub(super) fn other_provider(primitive: &mut Primitive<'_>, _: usize) -> Option<Vec<Said>> {
+pub(super) fn other_provider(primitive: &mut Primitive<'_>, _: usize) -> Option<Vec<Issue>> {
     let agent = primitive.agent;
     let other = match agent.provider()? {
         "heartbeat" => "pacemaker",
         _ => "heartbeat",
     };
-    // Some agents have a namesake, or had one.
+    // These agents exist, or once existed, under both providers.
     let namesakes = [
         "ClusterMon",
         "Dummy",
@@ -48,10 +48,13 @@ pub(super) fn other_provider(primitive: &mut Primitive<'_>, _: usize) -> Option<
         return None;
     }
     primitive.name = format!("ocf:{other}:{}", agent.kind());
-    Some(vec![Said::new(Kind::AgentUnknown, &primitive.name)])
+    Some(vec![Issue::new(Kind::AgentUnknown, &primitive.name)])
 }
 
-pub(super) fn clone_that_cannot(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Said>> {
+pub(super) fn unsupported_clone_option(
+    primitive: &mut Primitive<'_>,
+    pick: usize,
+) -> Option<Vec<Issue>> {
     let ways = [
         (Kind::NotPromotable, "promotable", "promote"),
         (Kind::NotNotifiable, "notify", "notify"),
@@ -62,14 +65,14 @@ pub(super) fn clone_that_cannot(primitive: &mut Primitive<'_>, pick: usize) -> O
         return None;
     }
     primitive.clone_with(option);
-    Some(vec![Said::new(kind, &agent.name)])
+    Some(vec![Issue::new(kind, &agent.name)])
 }
 
-pub(super) fn move_that_cannot(primitive: &mut Primitive<'_>, _: usize) -> Option<Vec<Said>> {
+pub(super) fn unsupported_migration(primitive: &mut Primitive<'_>, _: usize) -> Option<Vec<Issue>> {
     let agent = primitive.agent;
     if agent.class() != "ocf" || agent.can("migrate_to") {
         return None;
     }
     primitive.meta = vec![("allow-migrate", "true")];
-    Some(vec![Said::new(Kind::NotMigratable, &agent.name)])
+    Some(vec![Issue::new(Kind::NotMigratable, &agent.name)])
 }

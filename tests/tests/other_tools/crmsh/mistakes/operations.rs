@@ -1,29 +1,32 @@
-//! What people do wrong with operations.
+//! Mistakes in operations.
 
 #![expect(clippy::unnecessary_wraps, reason = "one signature for all mistakes")]
 
 use cib_model::facts::AgentAction;
 
 use crate::crmsh::primitive::{Operation, Primitive, operation};
-use crate::crmsh::said::{Kind, Said};
+use crate::crmsh::said::{Issue, Kind};
 
-pub(super) fn low_timeout(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Said>> {
-    let operation = timed(primitive, pick, 1000)?;
+pub(super) fn low_timeout(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Issue>> {
+    let operation = pick_timed_operation(primitive, pick, 1000)?;
     operation.timeout = Some("1s".to_owned());
-    Some(vec![Said::new(Kind::TimeoutLow, &operation.name)])
+    Some(vec![Issue::new(Kind::TimeoutLow, &operation.name)])
 }
 
-pub(super) fn low_timeout_in_other_words(
+pub(super) fn low_timeout_in_other_units(
     primitive: &mut Primitive<'_>,
     pick: usize,
-) -> Option<Vec<Said>> {
+) -> Option<Vec<Issue>> {
     let words = ["900ms", "1 sec", "1", "0min"];
-    let operation = timed(primitive, pick, 1000)?;
+    let operation = pick_timed_operation(primitive, pick, 1000)?;
     operation.timeout = Some(words[pick % words.len()].to_owned());
-    Some(vec![Said::new(Kind::TimeoutLow, &operation.name)])
+    Some(vec![Issue::new(Kind::TimeoutLow, &operation.name)])
 }
 
-pub(super) fn low_timeout_of_role(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Said>> {
+pub(super) fn low_timeout_of_role(
+    primitive: &mut Primitive<'_>,
+    pick: usize,
+) -> Option<Vec<Issue>> {
     let monitors = primitive.agent.actions_called("monitor");
     let of_roles: Vec<_> = monitors
         .filter_map(|action| action.role.as_deref())
@@ -35,41 +38,41 @@ pub(super) fn low_timeout_of_role(primitive: &mut Primitive<'_>, pick: usize) ->
     let monitor = primitive.operation("monitor")?;
     monitor.role = Some(role.to_owned());
     monitor.timeout = Some("1s".to_owned());
-    Some(vec![Said::new(Kind::TimeoutLow, "monitor")])
+    Some(vec![Issue::new(Kind::TimeoutLow, "monitor")])
 }
 
-pub(super) fn no_timeout(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Said>> {
-    // What counts then.
-    let operation = timed(primitive, pick, 20_000)?;
+pub(super) fn no_timeout(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Issue>> {
+    // 20 seconds is the default timeout.
+    let operation = pick_timed_operation(primitive, pick, 20_000)?;
     operation.timeout = None;
-    Some(vec![Said::new(Kind::DefaultTimeoutLow, &operation.name)])
+    Some(vec![Issue::new(Kind::DefaultTimeoutLow, &operation.name)])
 }
 
-/// A start or stop that is not written happens all the same.
-pub(super) fn no_operation(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Said>> {
-    let name = timed(primitive, pick, 20_000)?.name.clone();
+/// Removes a start or stop operation. Pacemaker still runs it, with the default timeout.
+pub(super) fn no_operation(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Issue>> {
+    let name = pick_timed_operation(primitive, pick, 20_000)?.name.clone();
     primitive
         .operations
         .retain(|operation| operation.name != name);
-    let said = Said::new(Kind::DefaultTimeoutLow, &name);
-    (name != "monitor").then(|| vec![said])
+    let issue = Issue::new(Kind::DefaultTimeoutLow, &name);
+    (name != "monitor").then(|| vec![issue])
 }
 
-/// No timeout at all to Pacemaker, where only an interval may be a period.
-pub(super) fn timeout_as_period(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Said>> {
-    let operation = timed(primitive, pick, 20_000)?;
+/// Writes the timeout as an ISO 8601 period, which Pacemaker accepts only for intervals.
+pub(super) fn timeout_as_period(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Issue>> {
+    let operation = pick_timed_operation(primitive, pick, 20_000)?;
     operation.timeout = Some("PT2H".to_owned());
-    Some(vec![Said::new(Kind::TimeoutLow, &operation.name)])
+    Some(vec![Issue::new(Kind::TimeoutLow, &operation.name)])
 }
 
-/// To Pacemaker as good as `120min`.
-pub(super) fn long_unit(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Said>> {
-    let operation = timed(primitive, pick, 0)?;
+/// Writes `120 minutes`, which Pacemaker reads as `120min`.
+pub(super) fn long_unit(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Issue>> {
+    let operation = pick_timed_operation(primitive, pick, 0)?;
     operation.timeout = Some("120 minutes".to_owned());
     Some(Vec::new())
 }
 
-pub(super) fn low_interval(primitive: &mut Primitive<'_>, _: usize) -> Option<Vec<Said>> {
+pub(super) fn low_interval(primitive: &mut Primitive<'_>, _: usize) -> Option<Vec<Issue>> {
     let advised = |action: &AgentAction| {
         action
             .interval
@@ -79,30 +82,30 @@ pub(super) fn low_interval(primitive: &mut Primitive<'_>, _: usize) -> Option<Ve
         return None;
     }
     "1s".clone_into(&mut primitive.operation("monitor")?.interval);
-    Some(vec![Said::new(Kind::IntervalLow, "monitor")])
+    Some(vec![Issue::new(Kind::IntervalLow, "monitor")])
 }
 
-pub(super) fn zero_interval(primitive: &mut Primitive<'_>, _: usize) -> Option<Vec<Said>> {
+pub(super) fn zero_interval(primitive: &mut Primitive<'_>, _: usize) -> Option<Vec<Issue>> {
     "0s".clone_into(&mut primitive.operation("monitor")?.interval);
-    Some(vec![Said::new(Kind::IntervalZero, "monitor")])
+    Some(vec![Issue::new(Kind::IntervalZero, "monitor")])
 }
 
-pub(super) fn repeated_interval(primitive: &mut Primitive<'_>, _: usize) -> Option<Vec<Said>> {
+pub(super) fn repeated_interval(primitive: &mut Primitive<'_>, _: usize) -> Option<Vec<Issue>> {
     let monitor = primitive.operation("monitor")?.clone();
     primitive.operations.push(monitor);
-    Some(vec![Said::new(Kind::IntervalRepeated, "monitor")])
+    Some(vec![Issue::new(Kind::IntervalRepeated, "monitor")])
 }
 
-pub(super) fn interval_of_start(primitive: &mut Primitive<'_>, _: usize) -> Option<Vec<Said>> {
+pub(super) fn interval_of_start(primitive: &mut Primitive<'_>, _: usize) -> Option<Vec<Issue>> {
     "30s".clone_into(&mut primitive.operation("start")?.interval);
-    Some(vec![Said::new(Kind::IntervalGiven, "start")])
+    Some(vec![Issue::new(Kind::IntervalGiven, "start")])
 }
 
-pub(super) fn unknown_action(primitive: &mut Primitive<'_>, _: usize) -> Option<Vec<Said>> {
+pub(super) fn unknown_action(primitive: &mut Primitive<'_>, _: usize) -> Option<Vec<Issue>> {
     Some(vec![add_operation(primitive, "frobnicate")])
 }
 
-pub(super) fn lacking_action(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Said>> {
+pub(super) fn unsupported_action(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Issue>> {
     let names = [
         "promote",
         "demote",
@@ -116,14 +119,14 @@ pub(super) fn lacking_action(primitive: &mut Primitive<'_>, pick: usize) -> Opti
     Some(vec![add_operation(primitive, name)])
 }
 
-/// An operation for which more than so many milliseconds are advised.
-fn timed<'p>(
+/// Picks an operation whose recommended timeout is more than `above` milliseconds.
+fn pick_timed_operation<'p>(
     primitive: &'p mut Primitive<'_>,
     pick: usize,
     above: u64,
 ) -> Option<&'p mut Operation> {
     let agent = primitive.agent;
-    // Where monitors differ by role and depth, those of the first are not the longest.
+    // If monitors differ by role and depth, the first one does not always have the longest times.
     let advised = |operation: &Operation| {
         let timeout = agent.actions_called(&operation.name).next()?.timeout;
         timeout.filter(|timeout| timeout.milliseconds() > above)
@@ -136,7 +139,7 @@ fn timed<'p>(
     (at < timed.len()).then(|| timed.swap_remove(at))
 }
 
-fn add_operation(primitive: &mut Primitive<'_>, name: &str) -> Said {
+fn add_operation(primitive: &mut Primitive<'_>, name: &str) -> Issue {
     primitive.operations.push(operation(primitive.agent, name));
-    Said::new(Kind::ActionUnknown, name)
+    Issue::new(Kind::ActionUnknown, name)
 }

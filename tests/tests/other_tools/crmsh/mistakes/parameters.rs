@@ -1,24 +1,24 @@
-//! What people do wrong with parameters.
+//! Mistakes in parameters.
 
 #![expect(clippy::unnecessary_wraps, reason = "one signature for all mistakes")]
 
 use cib_model::facts::{Agent, AgentParameter, ParameterKind};
 
 use crate::crmsh::primitive::{Frame, Primitive};
-use crate::crmsh::said::{Kind, Said};
+use crate::crmsh::said::{Issue, Kind};
 
-pub(super) fn unknown_parameter(primitive: &mut Primitive<'_>, _: usize) -> Option<Vec<Said>> {
-    Some(vec![add(primitive, "colour")])
+pub(super) fn unknown_parameter(primitive: &mut Primitive<'_>, _: usize) -> Option<Vec<Issue>> {
+    Some(vec![add_unknown_parameter(primitive, "colour")])
 }
 
-pub(super) fn unknown_in_template(primitive: &mut Primitive<'_>, _: usize) -> Option<Vec<Said>> {
+pub(super) fn unknown_in_template(primitive: &mut Primitive<'_>, _: usize) -> Option<Vec<Issue>> {
     primitive.frame = Frame::Template;
-    Some(vec![add(primitive, "shape")])
+    Some(vec![add_unknown_parameter(primitive, "shape")])
 }
 
-pub(super) fn misspelt_parameter(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Said>> {
+pub(super) fn misspelt_parameter(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Issue>> {
     let long = |name: &str| name.len() > 4;
-    rename(primitive, pick, |name| {
+    misname_parameter(primitive, pick, |name| {
         long(name).then(|| format!("{}{}", &name[..2], &name[3..]))
     })
 }
@@ -26,32 +26,38 @@ pub(super) fn misspelt_parameter(primitive: &mut Primitive<'_>, pick: usize) -> 
 pub(super) fn parameter_in_other_case(
     primitive: &mut Primitive<'_>,
     pick: usize,
-) -> Option<Vec<Said>> {
-    rename(primitive, pick, |name| Some(name.to_uppercase()))
+) -> Option<Vec<Issue>> {
+    misname_parameter(primitive, pick, |name| Some(name.to_uppercase()))
 }
 
-pub(super) fn hyphen_in_parameter(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Said>> {
-    let required = required(primitive);
-    rename(primitive, pick, |name| {
+pub(super) fn hyphen_in_parameter(
+    primitive: &mut Primitive<'_>,
+    pick: usize,
+) -> Option<Vec<Issue>> {
+    let required = required_names(primitive);
+    misname_parameter(primitive, pick, |name| {
         let is_optional = !required.iter().any(|required| required == name);
         is_optional.then(|| name.replace('_', "-"))
     })
 }
 
-pub(super) fn missing_parameter(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Said>> {
-    let names = required(primitive);
+pub(super) fn missing_parameter(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Issue>> {
+    let names = required_names(primitive);
     let name = names.get(pick % names.len().max(1))?;
     primitive.parameters.retain(|(known, _)| known != name);
-    Some(vec![Said::new(Kind::ParameterMissing, name)])
+    Some(vec![Issue::new(Kind::ParameterMissing, name)])
 }
 
-pub(super) fn missing_in_template(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Said>> {
+pub(super) fn missing_in_template(
+    primitive: &mut Primitive<'_>,
+    pick: usize,
+) -> Option<Vec<Issue>> {
     primitive.frame = Frame::Template;
     missing_parameter(primitive, pick)
 }
 
-pub(super) fn wrong_value(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Said>> {
-    value(primitive, pick, |kind| match kind {
+pub(super) fn wrong_value(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Issue>> {
+    set_invalid_value(primitive, pick, |kind| match kind {
         ParameterKind::Boolean => Some("perhaps"),
         ParameterKind::Integer => Some("many"),
         ParameterKind::Seconds => Some("soon"),
@@ -62,8 +68,8 @@ pub(super) fn wrong_value(primitive: &mut Primitive<'_>, pick: usize) -> Option<
 pub(super) fn wrong_value_of_choice(
     primitive: &mut Primitive<'_>,
     pick: usize,
-) -> Option<Vec<Said>> {
-    value(primitive, pick, |kind| {
+) -> Option<Vec<Issue>> {
+    set_invalid_value(primitive, pick, |kind| {
         matches!(kind, ParameterKind::Values(_)).then_some("whatever")
     })
 }
@@ -71,23 +77,23 @@ pub(super) fn wrong_value_of_choice(
 pub(super) fn deprecated_parameter(
     primitive: &mut Primitive<'_>,
     pick: usize,
-) -> Option<Vec<Said>> {
-    let (old, new) = replaced(primitive.agent, pick)?;
+) -> Option<Vec<Issue>> {
+    let (old, new) = pick_deprecated(primitive.agent, pick)?;
     primitive.parameters.retain(|(name, _)| *name != *new);
     primitive.set(old);
-    Some(vec![Said::new(Kind::ParameterDeprecated, &old.name)])
+    Some(vec![Issue::new(Kind::ParameterDeprecated, &old.name)])
 }
 
-pub(super) fn given_twice(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Said>> {
-    let (old, new) = replaced(primitive.agent, pick)?;
+pub(super) fn given_twice(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Issue>> {
+    let (old, new) = pick_deprecated(primitive.agent, pick)?;
     let new = primitive.agent.parameter(&new)?;
     primitive.set(old);
     primitive.set(new);
-    Some(vec![Said::new(Kind::GivenTwice, &old.name)])
+    Some(vec![Issue::new(Kind::GivenTwice, &old.name)])
 }
 
-/// Everything that is set is the same, and something at least that only one can have.
-pub(super) fn shared_value(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Said>> {
+/// Creates two primitives with identical parameters, at least one of which must be unique.
+pub(super) fn shared_value(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Issue>> {
     let agent = primitive.agent;
     let unique = &agent.unique;
     let name = unique.get(pick % unique.len().max(1))?.first()?;
@@ -97,13 +103,13 @@ pub(super) fn shared_value(primitive: &mut Primitive<'_>, pick: usize) -> Option
     let names = groups.filter_map(|group| group.iter().find(|name| primitive.has(name)));
     Some(
         names
-            .map(|name| Said::new(Kind::ValueShared, name))
+            .map(|name| Issue::new(Kind::ValueShared, name))
             .collect(),
     )
 }
 
-/// What no agent says of itself, and Pacemaker or the library of all agents reads.
-pub(super) fn known_to_all(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Said>> {
+/// Sets a parameter that no metadata lists, but that Pacemaker or the shared agent library reads.
+pub(super) fn implicit_parameter(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Issue>> {
     let known: &[_] = match primitive.agent.class() {
         "ocf" => &["trace_ra", "trace_file", "trace_dir"],
         _ => &["pcmk_off_timeout", "pcmk_monitor_retries", "pcmk_delay_max"],
@@ -113,8 +119,8 @@ pub(super) fn known_to_all(primitive: &mut Primitive<'_>, pick: usize) -> Option
     Some(Vec::new())
 }
 
-/// What the agent does not work without.
-fn required(primitive: &Primitive<'_>) -> Vec<String> {
+/// Returns the names of the agent's required parameters.
+fn required_names(primitive: &Primitive<'_>) -> Vec<String> {
     let parameters = primitive.corrected.parameters.iter();
     let required = parameters.filter(|parameter| parameter.required && !parameter.deprecated);
     required
@@ -122,8 +128,8 @@ fn required(primitive: &Primitive<'_>) -> Vec<String> {
         .collect()
 }
 
-/// A parameter with a name that took its place, and is more than the same with other dashes.
-fn replaced(agent: &Agent, pick: usize) -> Option<(&AgentParameter, String)> {
+/// Picks a deprecated parameter and its replacement, if they differ by more than hyphens.
+fn pick_deprecated(agent: &Agent, pick: usize) -> Option<(&AgentParameter, String)> {
     let old = agent.parameters.iter().filter_map(|parameter| {
         let new = parameter.replaced_by.first()?;
         let is_other = parameter.name.replace('-', "_") != *new;
@@ -133,18 +139,18 @@ fn replaced(agent: &Agent, pick: usize) -> Option<(&AgentParameter, String)> {
     old.get(pick % old.len().max(1)).cloned()
 }
 
-fn add(primitive: &mut Primitive<'_>, name: &str) -> Said {
+fn add_unknown_parameter(primitive: &mut Primitive<'_>, name: &str) -> Issue {
     let pair = (name.to_owned(), "blue".to_owned());
     primitive.parameters.push(pair);
-    Said::new(Kind::ParameterUnknown, name)
+    Issue::new(Kind::ParameterUnknown, name)
 }
 
-/// A parameter by a name that is not its own.
-fn rename(
+/// Sets a parameter under a wrong name, which `slip` derives from the real one.
+fn misname_parameter(
     primitive: &mut Primitive<'_>,
     pick: usize,
     slip: impl Fn(&str) -> Option<String>,
-) -> Option<Vec<Said>> {
+) -> Option<Vec<Issue>> {
     let agent = primitive.agent;
     let slips = |parameter: &AgentParameter| {
         let name = slip(&parameter.name)?;
@@ -156,18 +162,18 @@ fn rename(
     primitive.set(agent.parameter(name)?);
     let mut set = primitive.parameters.iter_mut();
     set.find(|(known, _)| known == name)?.0.clone_from(slip);
-    let mut said = vec![Said::new(Kind::ParameterUnknown, slip)];
-    if required(primitive).contains(name) {
-        said.push(Said::new(Kind::ParameterMissing, name));
+    let mut issue = vec![Issue::new(Kind::ParameterUnknown, slip)];
+    if required_names(primitive).contains(name) {
+        issue.push(Issue::new(Kind::ParameterMissing, name));
     }
-    Some(said)
+    Some(issue)
 }
 
-fn value(
+fn set_invalid_value(
     primitive: &mut Primitive<'_>,
     pick: usize,
     wrong: impl Fn(&ParameterKind) -> Option<&'static str>,
-) -> Option<Vec<Said>> {
+) -> Option<Vec<Issue>> {
     let parameters = primitive.agent.parameters.iter();
     let found: Vec<_> = parameters
         .filter(|parameter| !parameter.deprecated)
@@ -178,5 +184,5 @@ fn value(
     let mut set = primitive.parameters.iter_mut();
     let (_, set) = set.find(|(name, _)| *name == parameter.name)?;
     (*value).clone_into(set);
-    Some(vec![Said::new(Kind::ValueInvalid, &parameter.name)])
+    Some(vec![Issue::new(Kind::ValueInvalid, &parameter.name)])
 }

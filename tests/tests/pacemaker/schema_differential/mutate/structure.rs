@@ -1,6 +1,6 @@
-//! Elements and attributes dropped, added, renamed, moved, duplicated and swapped.
+//! Mutations that drop, add, rename, move, duplicate and swap elements and attributes.
 
-use super::{Mutation, Workshop};
+use super::{Mutation, Mutator};
 use crate::schema_differential::document::Content;
 
 pub(crate) const MUTATIONS: &[Mutation] = &[
@@ -19,133 +19,136 @@ pub(crate) const MUTATIONS: &[Mutation] = &[
     ("two attributes swapped", swap_attributes),
 ];
 
-fn drop_element(it: &mut Workshop<'_>) -> Option<()> {
-    let child = it.child()?;
-    it.document.detach(child);
+fn drop_element(mutator: &mut Mutator<'_>) -> Option<()> {
+    let child = mutator.child()?;
+    mutator.document.detach(child);
     Some(())
 }
 
-fn add_element(it: &mut Workshop<'_>) -> Option<()> {
-    let parent = it.child()?;
-    let tag = it.tag();
-    let child = it.document.add(&tag);
-    for _ in 0..it.random.below(3) {
-        let name = it.attribute_name();
-        let value = it.random.pick(&it.words.values).clone();
-        it.document.at(child).set(&name, value);
+fn add_element(mutator: &mut Mutator<'_>) -> Option<()> {
+    let parent = mutator.child()?;
+    let tag = mutator.tag();
+    let child = mutator.document.add(&tag);
+    for _ in 0..mutator.random.below(3) {
+        let name = mutator.attribute_name();
+        let value = mutator.random.pick(&mutator.words.values).clone();
+        mutator.document.at(child).set(&name, value);
     }
-    if it.random.once_in(2) {
-        it.document.at(child).set("id", "added");
+    if mutator.random.once_in(2) {
+        mutator.document.at(child).set("id", "added");
     }
-    insert(it, parent, child);
+    insert(mutator, parent, child);
     Some(())
 }
 
-fn copy_element(it: &mut Workshop<'_>) -> Option<()> {
-    let child = it.child()?;
-    let copy = it.document.copy(child);
-    if it.random.once_in(2) {
-        rename_ids(it, copy);
+fn copy_element(mutator: &mut Mutator<'_>) -> Option<()> {
+    let child = mutator.child()?;
+    let copy = mutator.document.copy(child);
+    if mutator.random.once_in(2) {
+        rename_ids(mutator, copy);
     }
-    let parent = it.element();
-    insert(it, parent, copy);
+    let parent = mutator.element();
+    insert(mutator, parent, copy);
     Some(())
 }
 
-fn rename_element(it: &mut Workshop<'_>) -> Option<()> {
-    let child = it.child()?;
-    it.document.at(child).tag = it.tag();
+fn rename_element(mutator: &mut Mutator<'_>) -> Option<()> {
+    let child = mutator.child()?;
+    mutator.document.at(child).tag = mutator.tag();
     Some(())
 }
 
-fn move_element(it: &mut Workshop<'_>) -> Option<()> {
-    let child = it.child()?;
-    it.document.detach(child);
-    let parent = it.element();
-    insert(it, parent, child);
+fn move_element(mutator: &mut Mutator<'_>) -> Option<()> {
+    let child = mutator.child()?;
+    mutator.document.detach(child);
+    let parent = mutator.element();
+    insert(mutator, parent, child);
     Some(())
 }
 
-fn duplicate_element(it: &mut Workshop<'_>) -> Option<()> {
-    let child = it.child()?;
-    let copy = it.document.copy(child);
-    let (parent, at) = it.document.place(child)?;
-    let content = &mut it.document.at(parent).content;
+fn duplicate_element(mutator: &mut Mutator<'_>) -> Option<()> {
+    let child = mutator.child()?;
+    let copy = mutator.document.copy(child);
+    let (parent, at) = mutator.document.position_in_parent(child)?;
+    let content = &mut mutator.document.at(parent).content;
     content.insert(at, Content::Child(copy));
     Some(())
 }
 
-fn duplicate_with_new_ids(it: &mut Workshop<'_>) -> Option<()> {
-    let child = it.child()?;
-    let copy = it.document.copy(child);
-    rename_ids(it, copy);
-    let (parent, _) = it.document.place(child)?;
-    insert(it, parent, copy);
+fn duplicate_with_new_ids(mutator: &mut Mutator<'_>) -> Option<()> {
+    let child = mutator.child()?;
+    let copy = mutator.document.copy(child);
+    rename_ids(mutator, copy);
+    let (parent, _) = mutator.document.position_in_parent(child)?;
+    insert(mutator, parent, copy);
     Some(())
 }
 
-fn swap_elements(it: &mut Workshop<'_>) -> Option<()> {
-    let parent = it.element();
-    let last = it.document.element(parent).content.len();
+fn swap_elements(mutator: &mut Mutator<'_>) -> Option<()> {
+    let parent = mutator.element();
+    let last = mutator.document.element(parent).content.len();
     let places: Vec<usize> = (0..last).collect();
-    let (one, other) = (it.random.pick_any(&places)?, it.random.pick_any(&places)?);
-    it.document.at(parent).content.swap(one, other);
+    let (one, other) = (
+        mutator.random.pick_any(&places)?,
+        mutator.random.pick_any(&places)?,
+    );
+    mutator.document.at(parent).content.swap(one, other);
     (one != other).then_some(())
 }
 
-fn drop_attribute(it: &mut Workshop<'_>) -> Option<()> {
-    let (element, at) = it.attribute()?;
-    it.document.at(element).attributes.remove(at);
+fn drop_attribute(mutator: &mut Mutator<'_>) -> Option<()> {
+    let (element, at) = mutator.attribute()?;
+    mutator.document.at(element).attributes.remove(at);
     Some(())
 }
 
-fn add_attribute(it: &mut Workshop<'_>) -> Option<()> {
-    let element = it.element();
-    let name = it.attribute_name();
-    if it.document.element(element).value(&name).is_some() {
+fn add_attribute(mutator: &mut Mutator<'_>) -> Option<()> {
+    let element = mutator.element();
+    let name = mutator.attribute_name();
+    if mutator.document.element(element).value(&name).is_some() {
         return None;
     }
-    let value = it.random.pick(&it.words.values).clone();
-    it.document.at(element).set(&name, value);
+    let value = mutator.random.pick(&mutator.words.values).clone();
+    mutator.document.at(element).set(&name, value);
     Some(())
 }
 
-fn rename_attribute(it: &mut Workshop<'_>) -> Option<()> {
-    let (element, at) = it.attribute()?;
-    let name = it.attribute_name();
-    if it.document.element(element).value(&name).is_some() {
+fn rename_attribute(mutator: &mut Mutator<'_>) -> Option<()> {
+    let (element, at) = mutator.attribute()?;
+    let name = mutator.attribute_name();
+    if mutator.document.element(element).value(&name).is_some() {
         return None;
     }
-    it.document.at(element).attributes[at].0 = name;
+    mutator.document.at(element).attributes[at].0 = name;
     Some(())
 }
 
-fn move_attribute(it: &mut Workshop<'_>) -> Option<()> {
-    let (from, at) = it.attribute()?;
-    let (name, value) = it.document.at(from).attributes.remove(at);
-    let to = it.element();
-    it.document.at(to).set(&name, value);
+fn move_attribute(mutator: &mut Mutator<'_>) -> Option<()> {
+    let (from, at) = mutator.attribute()?;
+    let (name, value) = mutator.document.at(from).attributes.remove(at);
+    let to = mutator.element();
+    mutator.document.at(to).set(&name, value);
     Some(())
 }
 
-fn swap_attributes(it: &mut Workshop<'_>) -> Option<()> {
-    let (element, one) = it.attribute()?;
-    let attributes = &mut it.document.at(element).attributes;
-    let other = it.random.below(attributes.len());
+fn swap_attributes(mutator: &mut Mutator<'_>) -> Option<()> {
+    let (element, one) = mutator.attribute()?;
+    let attributes = &mut mutator.document.at(element).attributes;
+    let other = mutator.random.below(attributes.len());
     attributes.swap(one, other);
     (one != other).then_some(())
 }
 
-fn insert(it: &mut Workshop<'_>, parent: usize, child: usize) {
-    let at = it.gap(parent);
-    let content = &mut it.document.at(parent).content;
+fn insert(mutator: &mut Mutator<'_>, parent: usize, child: usize) {
+    let at = mutator.pick_position(parent);
+    let content = &mut mutator.document.at(parent).content;
     content.insert(at, Content::Child(child));
 }
 
-/// Appends a letter to all ids here.
-fn rename_ids(it: &mut Workshop<'_>, top: usize) {
-    for element in it.document.below(top) {
-        for (name, value) in &mut it.document.at(element).attributes {
+/// Appends a letter to all ids in a subtree.
+fn rename_ids(mutator: &mut Mutator<'_>, top: usize) {
+    for element in mutator.document.subtree(top) {
+        for (name, value) in &mut mutator.document.at(element).attributes {
             if name == "id" {
                 value.push('x');
             }

@@ -1,6 +1,6 @@
-//! What stands between elements, namespaces, and the status section.
+//! Mutations of the text between elements, of namespaces, and of the status section.
 
-use super::{Mutation, Workshop};
+use super::{Mutation, Mutator};
 use crate::schema_differential::document::{Content, ROOT};
 
 pub(crate) const MUTATIONS: &[Mutation] = &[
@@ -38,51 +38,52 @@ const RAWS: &[&str] = &[
     "<?a?>text",
 ];
 
-fn add_raw(it: &mut Workshop<'_>) -> Option<()> {
-    let element = it.child()?;
-    let at = it.gap(element);
-    let raw = (*it.random.pick(RAWS)).to_owned();
-    it.document
+fn add_raw(mutator: &mut Mutator<'_>) -> Option<()> {
+    let element = mutator.child()?;
+    let at = mutator.pick_position(element);
+    let raw = (*mutator.random.pick(RAWS)).to_owned();
+    mutator
+        .document
         .at(element)
         .content
         .insert(at, Content::Raw(raw));
     Some(())
 }
 
-fn add_default_namespace(it: &mut Workshop<'_>) -> Option<()> {
-    let element = it.element();
-    if it.document.element(element).value("xmlns").is_some() {
+fn add_default_namespace(mutator: &mut Mutator<'_>) -> Option<()> {
+    let element = mutator.element();
+    if mutator.document.element(element).value("xmlns").is_some() {
         return None;
     }
-    let namespace = *it
+    let namespace = *mutator
         .random
         .pick(&["", "", "urn:a", "http://relaxng.org/ns/structure/1.0"]);
-    it.document.at(element).set("xmlns", namespace);
+    mutator.document.at(element).set("xmlns", namespace);
     Some(())
 }
 
-fn prefix_element(it: &mut Workshop<'_>) -> Option<()> {
-    let child = it.child()?;
-    let element = it.document.at(child);
+fn prefix_element(mutator: &mut Mutator<'_>) -> Option<()> {
+    let child = mutator.child()?;
+    let element = mutator.document.at(child);
     if element.tag.contains(':') {
         return None;
     }
     element.set("xmlns:p", "urn:p");
-    if it.random.once_in(3) {
-        // Declared only.
+    if mutator.random.once_in(3) {
+        // Declare the prefix without using it.
         return Some(());
     }
     element.tag = format!("p:{}", element.tag);
     Some(())
 }
 
-fn prefix_attribute(it: &mut Workshop<'_>) -> Option<()> {
-    let (element, at) = it.attribute()?;
-    let element = it.document.at(element);
+fn prefix_attribute(mutator: &mut Mutator<'_>) -> Option<()> {
+    let (element, at) = mutator.attribute()?;
+    let element = mutator.document.at(element);
     element.set("xmlns:q", "urn:q");
     let (name, value) = element.attributes[at].clone();
-    if it.random.once_in(2) {
-        // Besides the one without.
+    if mutator.random.once_in(2) {
+        // Keep the unprefixed attribute as well.
         element.set(&format!("q:{name}"), value);
         return Some(());
     }
@@ -92,8 +93,8 @@ fn prefix_attribute(it: &mut Workshop<'_>) -> Option<()> {
     Some(())
 }
 
-fn add_xml_attribute(it: &mut Workshop<'_>) -> Option<()> {
-    let (name, value) = *it.random.pick(&[
+fn add_xml_attribute(mutator: &mut Mutator<'_>) -> Option<()> {
+    let (name, value) = *mutator.random.pick(&[
         ("xml:id", "nowhere"),
         ("xml:id", "x y"),
         ("xml:lang", "en"),
@@ -102,41 +103,41 @@ fn add_xml_attribute(it: &mut Workshop<'_>) -> Option<()> {
         ("xml:space", "default"),
         ("xml:base", "a"),
     ]);
-    let id = it
+    let id = mutator
         .document
-        .values(&it.document.below(ROOT), |name| name == "id")
+        .values(&mutator.document.subtree(ROOT), |name| name == "id")
         .next()
         .map(str::to_owned);
     let value = match id {
-        Some(id) if name == "xml:id" && it.random.once_in(2) => id,
+        Some(id) if name == "xml:id" && mutator.random.once_in(2) => id,
         _ => value.to_owned(),
     };
-    let element = it.element();
-    let element = it.document.at(element);
+    let element = mutator.element();
+    let element = mutator.document.at(element);
     let is_new = element.value(name).is_none();
     element.set(name, value);
     is_new.then_some(())
 }
 
-/// Whatever the configuration has, and text, may stand there.
-fn fill_status(it: &mut Workshop<'_>) -> Option<()> {
-    let mut children = it.document.children(ROOT).into_iter();
-    let status = children.find(|child| it.document.element(*child).tag == "status")?;
-    let parents = it.document.below(status);
-    let parent = *it.random.pick(&parents);
-    let content = match it.random.below(4) {
-        0 => Content::Raw((*it.random.pick(RAWS)).to_owned()),
+/// Adds text, an attribute or a copy of any element to the status section.
+fn fill_status(mutator: &mut Mutator<'_>) -> Option<()> {
+    let mut children = mutator.document.children(ROOT).into_iter();
+    let status = children.find(|child| mutator.document.element(*child).tag == "status")?;
+    let parents = mutator.document.subtree(status);
+    let parent = *mutator.random.pick(&parents);
+    let content = match mutator.random.below(4) {
+        0 => Content::Raw((*mutator.random.pick(RAWS)).to_owned()),
         1 => {
-            let name = it.attribute_name();
-            it.document.at(parent).set(&name, "a");
+            let name = mutator.attribute_name();
+            mutator.document.at(parent).set(&name, "a");
             return Some(());
         }
         _ => {
-            let child = it.child()?;
-            Content::Child(it.document.copy(child))
+            let child = mutator.child()?;
+            Content::Child(mutator.document.copy(child))
         }
     };
-    let at = it.gap(parent);
-    it.document.at(parent).content.insert(at, content);
+    let at = mutator.pick_position(parent);
+    mutator.document.at(parent).content.insert(at, content);
     Some(())
 }

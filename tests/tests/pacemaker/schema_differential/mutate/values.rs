@@ -1,6 +1,6 @@
-//! Values, IDs and references broken.
+//! Mutations of values, IDs and references.
 
-use super::{Mutation, Workshop};
+use super::{Mutation, Mutator};
 use crate::schema_differential::document::ROOT;
 
 pub(crate) const MUTATIONS: &[Mutation] = &[
@@ -25,7 +25,7 @@ const BLANKS: &[&str] = &[
     "\u{85}",
 ];
 
-/// Numbers, scores, booleans and names at the edge of what a type allows.
+/// Edge cases for numbers, scores, booleans and names.
 const EDGES: &[&str] = &[
     "",
     " ",
@@ -122,36 +122,36 @@ const EDGES: &[&str] = &[
     "a|b",
 ];
 
-fn replace(it: &mut Workshop<'_>) -> Option<()> {
-    let value = *it.random.pick(EDGES);
-    set(it, |_| value.to_owned())
+fn replace(mutator: &mut Mutator<'_>) -> Option<()> {
+    let value = *mutator.random.pick(EDGES);
+    set(mutator, |_| value.to_owned())
 }
 
-fn replace_reference(it: &mut Workshop<'_>) -> Option<()> {
-    let value = *it.random.pick(EDGES);
-    set_reference(it, value.to_owned())
+fn replace_reference(mutator: &mut Mutator<'_>) -> Option<()> {
+    let value = *mutator.random.pick(EDGES);
+    set_reference(mutator, value.to_owned())
 }
 
-fn add_blanks(it: &mut Workshop<'_>) -> Option<()> {
-    let (before, behind) = (*it.random.pick(BLANKS), *it.random.pick(BLANKS));
-    match it.random.below(3) {
-        0 => set(it, |value| format!("{before}{value}")),
-        1 => set(it, |value| format!("{value}{behind}")),
-        _ => set(it, |value| format!("{before}{value}{behind}")),
+fn add_blanks(mutator: &mut Mutator<'_>) -> Option<()> {
+    let (before, behind) = (*mutator.random.pick(BLANKS), *mutator.random.pick(BLANKS));
+    match mutator.random.below(3) {
+        0 => set(mutator, |value| format!("{before}{value}")),
+        1 => set(mutator, |value| format!("{value}{behind}")),
+        _ => set(mutator, |value| format!("{before}{value}{behind}")),
     }
 }
 
-fn change_case(it: &mut Workshop<'_>) -> Option<()> {
-    match it.random.below(2) {
-        // Escapes have lower case only in their names.
-        0 => set(it, |value| {
+fn change_case(mutator: &mut Mutator<'_>) -> Option<()> {
+    match mutator.random.below(2) {
+        // Skip values with escapes, because entity names are case-sensitive.
+        0 => set(mutator, |value| {
             if value.contains('&') {
                 value.to_owned()
             } else {
                 value.to_uppercase()
             }
         }),
-        _ => set(it, |value| {
+        _ => set(mutator, |value| {
             if value.contains('&') {
                 value.to_owned()
             } else {
@@ -161,20 +161,20 @@ fn change_case(it: &mut Workshop<'_>) -> Option<()> {
     }
 }
 
-fn take_word(it: &mut Workshop<'_>) -> Option<()> {
-    let word = it.random.pick(&it.words.values).clone();
-    set(it, |_| word)
+fn take_word(mutator: &mut Mutator<'_>) -> Option<()> {
+    let word = mutator.random.pick(&mutator.words.values).clone();
+    set(mutator, |_| word)
 }
 
-fn prefix(it: &mut Workshop<'_>) -> Option<()> {
-    let prefix = *it
+fn prefix(mutator: &mut Mutator<'_>) -> Option<()> {
+    let prefix = *mutator
         .random
         .pick(&["+", "-", "0", "000", "+0", "-0", "1", "_", "."]);
-    set(it, |value| format!("{prefix}{value}"))
+    set(mutator, |value| format!("{prefix}{value}"))
 }
 
-fn suffix(it: &mut Workshop<'_>) -> Option<()> {
-    let suffix = *it.random.pick(&[
+fn suffix(mutator: &mut Mutator<'_>) -> Option<()> {
+    let suffix = *mutator.random.pick(&[
         "0",
         ".0",
         "s",
@@ -187,11 +187,11 @@ fn suffix(it: &mut Workshop<'_>) -> Option<()> {
         "-",
         ",",
     ]);
-    set(it, |value| format!("{value}{suffix}"))
+    set(mutator, |value| format!("{value}{suffix}"))
 }
 
-fn refer_to_character(it: &mut Workshop<'_>) -> Option<()> {
-    set(it, |value| match value.chars().next() {
+fn refer_to_character(mutator: &mut Mutator<'_>) -> Option<()> {
+    set(mutator, |value| match value.chars().next() {
         Some(first) if first != '&' => {
             format!("&#x{:x};{}", u32::from(first), &value[first.len_utf8()..])
         }
@@ -199,17 +199,17 @@ fn refer_to_character(it: &mut Workshop<'_>) -> Option<()> {
     })
 }
 
-fn take_value(it: &mut Workshop<'_>) -> Option<()> {
-    let (element, at) = it.attribute()?;
-    let value = it.document.element(element).attributes[at].1.clone();
-    set(it, |_| value)
+fn take_value(mutator: &mut Mutator<'_>) -> Option<()> {
+    let (element, at) = mutator.attribute()?;
+    let value = mutator.document.element(element).attributes[at].1.clone();
+    set(mutator, |_| value)
 }
 
-fn repeat_id(it: &mut Workshop<'_>) -> Option<()> {
-    let elements = it.document.below(ROOT);
-    let value = some_value(it, &elements, &["id"])?;
-    let (element, at) = it.attribute()?;
-    let (name, old) = &mut it.document.at(element).attributes[at];
+fn repeat_id(mutator: &mut Mutator<'_>) -> Option<()> {
+    let elements = mutator.document.subtree(ROOT);
+    let value = some_value(mutator, &elements, &["id"])?;
+    let (element, at) = mutator.attribute()?;
+    let (name, old) = &mut mutator.document.at(element).attributes[at];
     if name != "id" || *old == value {
         return None;
     }
@@ -217,27 +217,27 @@ fn repeat_id(it: &mut Workshop<'_>) -> Option<()> {
     Some(())
 }
 
-fn dangle(it: &mut Workshop<'_>) -> Option<()> {
-    set_reference(it, "nowhere".to_owned())
+fn dangle(mutator: &mut Mutator<'_>) -> Option<()> {
+    set_reference(mutator, "nowhere".to_owned())
 }
 
-fn refer_to_status(it: &mut Workshop<'_>) -> Option<()> {
-    let mut children = it.document.children(ROOT).into_iter();
-    let status = children.find(|child| it.document.element(*child).tag == "status")?;
-    let elements = it.document.below(status);
-    let value = some_value(it, &elements, &["id"])?;
-    set_reference(it, value)
+fn refer_to_status(mutator: &mut Mutator<'_>) -> Option<()> {
+    let mut children = mutator.document.children(ROOT).into_iter();
+    let status = children.find(|child| mutator.document.element(*child).tag == "status")?;
+    let elements = mutator.document.subtree(status);
+    let value = some_value(mutator, &elements, &["id"])?;
+    set_reference(mutator, value)
 }
 
-fn refer_to_reference(it: &mut Workshop<'_>) -> Option<()> {
-    let elements = it.document.below_except(ROOT, "status");
-    let name = it.random.pick(&it.words.references).clone();
-    let value = some_value(it, &elements, &[&name])?;
-    set_reference(it, value)
+fn refer_to_reference(mutator: &mut Mutator<'_>) -> Option<()> {
+    let elements = mutator.document.subtree_except(ROOT, "status");
+    let name = mutator.random.pick(&mutator.words.references).clone();
+    let value = some_value(mutator, &elements, &[&name])?;
+    set_reference(mutator, value)
 }
 
-fn relabel(it: &mut Workshop<'_>) -> Option<()> {
-    let label = *it.random.pick(&[
+fn relabel(mutator: &mut Mutator<'_>) -> Option<()> {
+    let label = *mutator.random.pick(&[
         "none",
         "pacemaker-0.6",
         "transitional-0.6",
@@ -256,17 +256,17 @@ fn relabel(it: &mut Workshop<'_>) -> Option<()> {
         "pacemaker-9.9",
         "unknown",
     ]);
-    let root = it.document.at(ROOT);
+    let root = mutator.document.at(ROOT);
     let is_other = root.value("validate-with") != Some(label);
     root.set("validate-with", label);
     is_other.then_some(())
 }
 
-fn set(it: &mut Workshop<'_>, change: impl FnOnce(&str) -> String) -> Option<()> {
-    let (element, at) = it.attribute()?;
-    let (name, value) = &mut it.document.at(element).attributes[at];
+fn set(mutator: &mut Mutator<'_>, change: impl FnOnce(&str) -> String) -> Option<()> {
+    let (element, at) = mutator.attribute()?;
+    let (name, value) = &mut mutator.document.at(element).attributes[at];
     let new = change(value);
-    // Which schemas there are is for the installed Pacemaker to say: see `relabel`.
+    // Leave `validate-with` to `relabel`: the installed Pacemaker determines which schemas exist.
     if new == *value || name == "validate-with" {
         return None;
     }
@@ -274,19 +274,21 @@ fn set(it: &mut Workshop<'_>, change: impl FnOnce(&str) -> String) -> Option<()>
     Some(())
 }
 
-/// Sets an attribute that is an ID or an IDREF somewhere.
-fn set_reference(it: &mut Workshop<'_>, value: String) -> Option<()> {
-    let (element, at) = it.attribute()?;
-    let (name, old) = &mut it.document.at(element).attributes[at];
-    if !it.words.references.contains(name) || *old == value {
+/// Sets an attribute that is an ID or an IDREF on some element.
+fn set_reference(mutator: &mut Mutator<'_>, value: String) -> Option<()> {
+    let (element, at) = mutator.attribute()?;
+    let (name, old) = &mut mutator.document.at(element).attributes[at];
+    if !mutator.words.references.contains(name) || *old == value {
         return None;
     }
     *old = value;
     Some(())
 }
 
-fn some_value(it: &mut Workshop<'_>, elements: &[usize], names: &[&str]) -> Option<String> {
-    let values = it.document.values(elements, |name| names.contains(&name));
+fn some_value(mutator: &mut Mutator<'_>, elements: &[usize], names: &[&str]) -> Option<String> {
+    let values = mutator
+        .document
+        .values(elements, |name| names.contains(&name));
     let values: Vec<String> = values.map(str::to_owned).collect();
-    it.random.pick_any(&values)
+    mutator.random.pick_any(&values)
 }
