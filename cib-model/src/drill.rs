@@ -1,13 +1,14 @@
-//! Simulates what a cluster does when a node or a resource fails, with the decisions of Pacemaker's scheduler.
+//! Simulates how a cluster reacts when a node or a resource fails, by reproducing the decisions of Pacemaker's
+//! scheduler.
 //!
-//! [`Drill::play`] returns where every instance runs after one [`Event`], or why that is not known. Every known answer is meant to
-//! agree with `crm_simulate`. An event goes through these modules:
+//! [`Drill::play`] returns where every instance runs after one [`Event`], or why that cannot be predicted. Every
+//! prediction is meant to agree with `crm_simulate`. An event goes through these modules:
 //!
 //! | module | step |
 //! |---|---|
-//! | `model` | numbers the nodes and instances, and finds the features that the drill does not cover |
-//! | `state` | has the nodes that are up and the instances that run, after a cold start or from the status section |
-//! | `scheduler` | chooses a node and a role for each instance, and traces the scores |
+//! | `model` | indexes the nodes, instances and constraints, and detects unsupported features |
+//! | `state` | tracks online nodes and running instances, after a cold start or from the status section |
+//! | `scheduler` | assigns a node and a role to each instance, and traces the scores |
 //! | `transition` | applies the actions that the order constraints allow, until the cluster settles |
 //! | `what_if` | repeats the event with other promotion scores, or with stickiness |
 //! | `explain` | finds the reasons why a resource runs where it does |
@@ -45,29 +46,30 @@ mod what_if;
 
 use std::sync::OnceLock;
 
-use model::Plan;
+use model::Model;
 pub use outcome::{
     Alternative, Event, Instance, InstanceRole, NodeScore, NotKnown, Outcome, Placement,
     Possibility, Restart, ScorePart,
 };
-use state::Situation;
-use what_if::promotion_scores::Opinions;
+use state::ClusterState;
+use what_if::promotion_scores::AgentScoresCache;
 
 use crate::cluster::Cluster;
 use crate::value::DateTime;
 
-/// The fire drill of a cluster.
+/// A failure simulator for one cluster.
 ///
-/// Fencing works, there is quorum, and every start succeeds but that of the resource that is to fail.
+/// The simulation assumes that fencing works, that the cluster has quorum, and that every start succeeds except that of
+/// the failing resource.
 #[derive(Debug)]
 pub struct Drill<'v, 'c> {
     cluster: &'v Cluster<'c>,
-    plan: Result<Plan<'v>, NotKnown<'v>>,
-    started: OnceLock<Result<Situation, NotKnown<'v>>>,
-    opinions: Opinions,
+    model: Result<Model<'v>, NotKnown<'v>>,
+    initial_state: OnceLock<Result<ClusterState, NotKnown<'v>>>,
+    agent_scores_cache: AgentScoresCache,
 }
 
-/// What the clocks of the nodes say.
+/// The current time and time zone of the nodes, for evaluating date rules.
 #[derive(Debug, Clone, Copy)]
 struct Clock {
     now: DateTime,
@@ -75,24 +77,28 @@ struct Clock {
 }
 
 impl<'v, 'c> Drill<'v, 'c> {
-    /// The drill of a cluster. It begins with what runs by the status section, else with everything stopped. What depends on
-    /// the time is not known.
+    /// Creates a drill that starts from the state in the status section or, without one, with all resources stopped.
+    ///
+    /// Results that depend on the current time are reported as [`NotKnown`]; see [`Drill::at`].
     pub fn new(cluster: &'v Cluster<'c>) -> Self {
         Self::with_clock(cluster, None)
     }
 
-    /// The same at a time, where the local time of the nodes is so many seconds ahead of UTC.
+    /// Creates a drill that evaluates date rules at the time `now`. `zone` is the UTC offset of the nodes in seconds,
+    /// positive east of Greenwich.
     pub fn at(cluster: &'v Cluster<'c>, now: DateTime, zone: i64) -> Self {
         Self::with_clock(cluster, Some(Clock { now, zone }))
     }
 
     fn with_clock(cluster: &'v Cluster<'c>, clock: Option<Clock>) -> Self {
-        let plan = Plan::new(cluster, clock);
+        let model = Model::new(cluster, clock);
         Self {
             cluster,
-            opinions: Opinions::new(plan.as_ref().map_or(0, |it| it.nodes.len())),
-            plan,
-            started: OnceLock::new(),
+            agent_scores_cache: AgentScoresCache::new(
+                model.as_ref().map_or(0, |it| it.nodes.len()),
+            ),
+            model,
+            initial_state: OnceLock::new(),
         }
     }
 }

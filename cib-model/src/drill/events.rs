@@ -1,30 +1,30 @@
-//! What happens to a cluster, and what it is like afterwards.
+//! Lists the possible events, and computes the cluster state after each one.
 
 use super::Drill;
-use super::model::{Plan, Unit};
+use super::model::{Model, Unit};
 use super::on_fail::{self, Recovery};
 use super::outcome::{Event, Instance, InstanceRole, NotKnown, Placement};
-use super::scheduler::trace::watched::Watched;
-use super::state::{NodeState, Situation, history};
-use super::transition::{Settled, Unsettled, settle};
-use super::what_if::promotion_scores::Opinion;
+use super::scheduler::trace::watched::TracedResources;
+use super::state::{ClusterState, NodeState, history};
+use super::transition::{SettleError, Settled, settle};
+use super::what_if::promotion_scores::AgentScores;
 
 impl<'v> Drill<'v, '_> {
-    /// All events, in the order of a table: `Start`, then those of each node, then those of each running instance.
-    /// Only `Start` where what follows it is not known.
+    /// Returns all events in report order: `Start`, then the events of each node, then a failure of each running
+    /// instance. Returns only `Start` if the initial state cannot be predicted.
     pub fn events(&self) -> Vec<Event<'v>> {
         let mut events = vec![Event::Start];
-        let (Ok(plan), Ok(started)) = (&self.plan, self.started()) else {
+        let (Ok(model), Ok(initial_state)) = (&self.model, self.initial_state()) else {
             return events;
         };
-        for node in plan.nodes.iter().filter(|it| it.connection.is_none()) {
+        for node in model.nodes.iter().filter(|it| it.connection.is_none()) {
             events.extend([
                 Event::NodeFails(node.name),
                 Event::NodeReturns(node.name),
                 Event::NodeStandby(node.name),
             ]);
         }
-        let running = placement(plan, started).instances.into_iter();
+        let running = placement(model, initial_state).instances.into_iter();
         events.extend(running.filter_map(|it| {
             Some(Event::ResourceFails {
                 resource: it.resource,
@@ -35,135 +35,152 @@ impl<'v> Drill<'v, '_> {
         events
     }
 
-    /// What runs by the status section, whatever the cluster is about to do. None where there is none, or nobody can tell.
+    /// Returns the placement recorded in the status section, before any pending actions. Returns `None` if there is no
+    /// status, or if the drill cannot interpret it.
     pub fn found(&self) -> Option<Placement<'v>> {
-        let plan = self.plan.as_ref().ok()?;
-        let now = history::situation(plan, self.cluster).ok()??;
-        Some(placement(plan, &now))
+        let model = self.model.as_ref().ok()?;
+        let state = history::from_status(model, self.cluster).ok()??;
+        Some(placement(model, &state))
     }
 
-    /// What runs after an event with the assumed promotion scores: [`Outcome::after`](super::Outcome::after), for less work.
+    /// Returns the placement after an event, using the assumed promotion scores. This equals
+    /// [`Outcome::after`](super::Outcome::after), but is cheaper than [`Drill::play`].
     pub fn placement_after(&self, event: &Event<'v>) -> Result<Placement<'v>, NotKnown<'v>> {
-        let plan = self.plan.as_ref().map_err(Clone::clone)?;
+        let model = self.model.as_ref().map_err(Clone::clone)?;
         Ok(placement(
-            plan,
-            &self.after(plan, event, &Watched::default())?.now,
+            model,
+            &self
+                .simulate(model, event, &TracedResources::default())?
+                .state,
         ))
     }
 
-    /// The resource that fails, and its role there.
-    pub(super) fn failure(&self, event: &Event<'v>) -> Option<(&Unit<'v>, InstanceRole)> {
-        let (plan, now) = (self.plan.as_ref().ok()?, self.started().as_ref().ok()?);
-        let unit = failing(plan, now, event)?;
-        Some((&plan.units[unit], now.running[unit]?.role))
+    /// Returns the instance that fails in `event`, and its current role.
+    pub(super) fn failing_instance(&self, event: &Event<'v>) -> Option<(&Unit<'v>, InstanceRole)> {
+        let (model, state) = (
+            self.model.as_ref().ok()?,
+            self.initial_state().as_ref().ok()?,
+        );
+        let unit = failing_unit_index(model, state, event)?;
+        Some((&model.units[unit], state.running[unit]?.role))
     }
 
-    /// What follows the failure of a resource that runs.
+    /// Returns how the cluster recovers from a resource failure. Returns `None` for other events, or if the resource is
+    /// not running.
     pub(super) fn recovery(&self, event: &Event<'v>) -> Option<Result<Recovery, NotKnown<'v>>> {
-        let (unit, role) = self.failure(event)?;
-        let gives_up = unit.gives_up_at_once;
-        Some(on_fail::of(self.cluster, unit.id, role, gives_up))
+        let (unit, role) = self.failing_instance(event)?;
+        let bans_on_first_failure = unit.bans_on_first_failure;
+        Some(on_fail::recovery_for(
+            self.cluster,
+            unit.id,
+            role,
+            bans_on_first_failure,
+        ))
     }
 
-    /// The cluster before something fails.
-    pub(super) fn started(&self) -> &Result<Situation, NotKnown<'v>> {
-        self.started.get_or_init(|| {
-            let plan = self.plan.as_ref().map_err(Clone::clone)?;
-            let now = history::situation(plan, self.cluster)?;
-            let now = now.unwrap_or_else(|| Situation::empty(plan));
-            Ok(settled(plan, &now, &Watched::default())?.now)
+    /// Returns the settled cluster state before any failure. It is computed once and cached.
+    pub(super) fn initial_state(&self) -> &Result<ClusterState, NotKnown<'v>> {
+        self.initial_state.get_or_init(|| {
+            let model = self.model.as_ref().map_err(Clone::clone)?;
+            let state = history::from_status(model, self.cluster)?;
+            let state = state.unwrap_or_else(|| ClusterState::cold_start(model));
+            Ok(settle_or_explain(model, &state, &TracedResources::default())?.state)
         })
     }
 
-    /// The cluster after an event.
-    pub(super) fn after(
+    /// Applies an event, and runs transitions until the cluster settles.
+    pub(super) fn simulate(
         &self,
-        plan: &Plan<'v>,
+        model: &Model<'v>,
         event: &Event<'v>,
-        watched: &Watched,
+        traced: &TracedResources,
     ) -> Result<Settled<'v>, NotKnown<'v>> {
-        self.after_if(plan, event, watched, Assumed::default())
+        self.simulate_with(model, event, traced, Assumptions::default())
     }
 
-    /// The same if something is not as it is likely to be.
-    pub(super) fn after_if(
+    /// Applies an event under the given assumptions, and runs transitions until the cluster settles.
+    pub(super) fn simulate_with(
         &self,
-        plan: &Plan<'v>,
+        model: &Model<'v>,
         event: &Event<'v>,
-        watched: &Watched,
-        assumed: Assumed,
+        traced: &TracedResources,
+        assumptions: Assumptions,
     ) -> Result<Settled<'v>, NotKnown<'v>> {
-        let with_opinion = |mut now: Situation| {
-            if let Some(opinion) = assumed.opinion {
-                now.adopt(plan, opinion);
+        let with_agent_scores = |mut state: ClusterState| {
+            if let Some(agent_scores) = assumptions.agent_scores {
+                state.use_agent_scores(model, agent_scores);
             }
-            now
+            state
         };
         if *event == Event::Start {
-            return settled(plan, &with_opinion(Situation::empty(plan)), watched);
-        }
-        if *event == Event::Now {
-            let now = history::situation(plan, self.cluster)?;
-            return settled(
-                plan,
-                &now.unwrap_or_else(|| Situation::empty(plan)),
-                watched,
+            return settle_or_explain(
+                model,
+                &with_agent_scores(ClusterState::cold_start(model)),
+                traced,
             );
         }
-        let mut now = with_opinion(self.started().clone()?);
-        if let Some(remote) = plan.nodes.iter().find(|it| it.connection.is_some()) {
+        if *event == Event::Now {
+            let state = history::from_status(model, self.cluster)?;
+            return settle_or_explain(
+                model,
+                &state.unwrap_or_else(|| ClusterState::cold_start(model)),
+                traced,
+            );
+        }
+        let mut state = with_agent_scores(self.initial_state().clone()?);
+        if let Some(remote) = model.nodes.iter().find(|it| it.connection.is_some()) {
             let reason = format!(
                 "the drill does not cover failures with remote nodes, and `{}` is one",
                 remote.name
             );
-            return Err(because(reason));
+            return Err(not_known(reason));
         }
-        let place = |name: &str| {
-            let mut nodes = plan.nodes.iter();
+        let node_index = |name: &str| {
+            let mut nodes = model.nodes.iter();
             let node = nodes.position(|node| node.name.eq_ignore_ascii_case(name));
-            node.ok_or_else(|| because(format!("there is no node `{name}`")))
+            node.ok_or_else(|| not_known(format!("there is no node `{name}`")))
         };
         match event {
             Event::Start | Event::Now => {}
             Event::NodeFails(name) | Event::NodeReturns(name)
-                if plan.leader == Some(place(name)?) =>
+                if model.dc == Some(node_index(name)?) =>
             {
-                return Err(because("a rule asks which node leads the cluster"));
+                return Err(not_known("a rule asks which node leads the cluster"));
             }
-            Event::NodeFails(name) => now.lose(plan, place(name)?),
-            Event::NodeStandby(name) => now.nodes[place(name)?] = NodeState::Standby,
+            Event::NodeFails(name) => state.fail_node(model, node_index(name)?),
+            Event::NodeStandby(name) => state.nodes[node_index(name)?] = NodeState::Standby,
             Event::NodeReturns(name) => {
-                let node = place(name)?;
-                now.lose(plan, node);
-                now = settled(plan, &now, &Watched::default())?.now;
-                now.nodes[node] = plan.nodes[node].at_rest();
-                now.forget_promotion(plan, node);
+                let node = node_index(name)?;
+                state.fail_node(model, node);
+                state = settle_or_explain(model, &state, &TracedResources::default())?.state;
+                state.nodes[node] = model.nodes[node].online_state();
+                state.reset_promotion_scores(model, node);
             }
             Event::ResourceFails { resource, node, .. } => {
-                let node = place(node)?;
-                let Some(unit) = failing(plan, &now, event) else {
-                    return Err(because(format!("`{resource}` does not run there")));
+                let node = node_index(node)?;
+                let Some(unit) = failing_unit_index(model, &state, event) else {
+                    return Err(not_known(format!("`{resource}` does not run there")));
                 };
-                let recovery = self.recovery(event).unwrap_or(Ok(Recovery::Leave))?;
-                recover(plan, &mut now, (unit, node), recovery)?;
+                let recovery = self.recovery(event).unwrap_or(Ok(Recovery::Ban))?;
+                apply_recovery(model, &mut state, (unit, node), recovery)?;
             }
         }
-        now.is_sticky = assumed.is_sticky;
-        settled(plan, &now, watched)
+        state.force_stickiness = assumptions.force_stickiness;
+        settle_or_explain(model, &state, traced)
     }
 }
 
-/// What is taken for granted of agents and settings.
+/// Overrides of promotion scores and stickiness for a what-if simulation.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(super) struct Assumed {
-    /// Other promotion scores than the usual ones.
-    pub(super) opinion: Option<Opinion>,
-    /// Whether everything has at least some stickiness.
-    pub(super) is_sticky: bool,
+pub(super) struct Assumptions {
+    /// The promotion scores to use instead of the default ones.
+    pub(super) agent_scores: Option<AgentScores>,
+    /// Whether to give every resource a stickiness of at least 1.
+    pub(super) force_stickiness: bool,
 }
 
-/// The instance that fails.
-fn failing(plan: &Plan<'_>, now: &Situation, event: &Event<'_>) -> Option<usize> {
+/// Returns the index of the running instance that fails in `event`.
+fn failing_unit_index(model: &Model<'_>, state: &ClusterState, event: &Event<'_>) -> Option<usize> {
     let Event::ResourceFails {
         resource,
         instance,
@@ -172,32 +189,32 @@ fn failing(plan: &Plan<'_>, now: &Situation, event: &Event<'_>) -> Option<usize>
     else {
         return None;
     };
-    (0..plan.units.len()).find(|at| {
-        let unit = &plan.units[*at];
-        let is_there = |at: usize| plan.nodes[at].name.eq_ignore_ascii_case(node);
+    (0..model.units.len()).find(|at| {
+        let unit = &model.units[*at];
+        let is_there = |at: usize| model.nodes[at].name.eq_ignore_ascii_case(node);
         unit.id == *resource
             && instance.is_none_or(|it| it == unit.number)
-            && now.running[*at].is_some_and(|it| is_there(it.node))
+            && state.running[*at].is_some_and(|it| is_there(it.node))
     })
 }
 
-/// Changes the cluster as the failure of a resource on a node does.
-fn recover<'v>(
-    plan: &Plan<'v>,
-    now: &mut Situation,
+/// Updates the cluster state for a resource that fails on a node, according to its `on-fail` policy.
+fn apply_recovery<'v>(
+    model: &Model<'v>,
+    state: &mut ClusterState,
     (unit, node): (usize, usize),
     recovery: Recovery,
 ) -> Result<(), NotKnown<'v>> {
     match recovery {
-        Recovery::Leave => {
-            if plan.units[unit].gives_up {
-                now.failed.push((unit, node));
+        Recovery::Ban => {
+            if model.units[unit].bans_on_failure {
+                state.failed.push((unit, node));
             }
-            now.broken = Some(unit);
+            state.pending_failure = Some(unit);
         }
         Recovery::Stay => {}
-        Recovery::Stop if plan.is_member(unit) => {
-            let id = plan.units[unit].id;
+        Recovery::Stop if model.is_group_member(unit) => {
+            let id = model.units[unit].id;
             return Err(NotKnown {
                 reason: format!(
                     "the drill does not cover what `{id}` does to its group when it fails and stays stopped"
@@ -207,27 +224,27 @@ fn recover<'v>(
             });
         }
         Recovery::Stop => {
-            // Instances that do not differ are one resource.
+            // The instances of an anonymous clone count as one resource, so all of them stop.
             let is_same = |at: &usize| {
-                plan.units[*at].id == plan.units[unit].id
-                    && (*at == unit || !plan.units[unit].is_unique)
+                model.units[*at].id == model.units[unit].id
+                    && (*at == unit || !model.units[unit].is_unique)
             };
-            now.stopped = (0..plan.units.len()).filter(is_same).collect();
+            state.stopped = (0..model.units.len()).filter(is_same).collect();
         }
-        Recovery::Standby => now.nodes[node] = NodeState::Standby,
-        Recovery::Fence if plan.leader == Some(node) => {
-            return Err(because("a rule asks which node leads the cluster"));
+        Recovery::Standby => state.nodes[node] = NodeState::Standby,
+        Recovery::Fence if model.dc == Some(node) => {
+            return Err(not_known("a rule asks which node leads the cluster"));
         }
-        Recovery::Fence => now.nodes[node] = NodeState::Down,
+        Recovery::Fence => state.nodes[node] = NodeState::Down,
         Recovery::Block(span) => {
-            if !plan.is_on_its_own(unit) {
+            if !model.is_independent(unit) {
                 return Err(NotKnown {
                     reason: format!(
                         "the drill does not cover what a failed `{}` that is left as it is does to others",
-                        plan.units[unit].id
+                        model.units[unit].id
                     ),
                     span,
-                    resource: Some(plan.units[unit].id),
+                    resource: Some(model.units[unit].id),
                 });
             }
         }
@@ -235,7 +252,7 @@ fn recover<'v>(
     Ok(())
 }
 
-fn because<'v>(reason: impl Into<String>) -> NotKnown<'v> {
+fn not_known<'v>(reason: impl Into<String>) -> NotKnown<'v> {
     NotKnown {
         reason: reason.into(),
         span: None,
@@ -243,16 +260,16 @@ fn because<'v>(reason: impl Into<String>) -> NotKnown<'v> {
     }
 }
 
-fn settled<'v>(
-    plan: &Plan<'v>,
-    now: &Situation,
-    watched: &Watched,
+fn settle_or_explain<'v>(
+    model: &Model<'v>,
+    state: &ClusterState,
+    traced: &TracedResources,
 ) -> Result<Settled<'v>, NotKnown<'v>> {
-    settle(plan, now, watched).map_err(|why| match why {
-        Unsettled::TooLarge => because("the cluster is too large for a drill"),
-        Unsettled::Endless(None) => because("the cluster never settles"),
-        Unsettled::Endless(Some(unit)) => {
-            let id = plan.units[unit].id;
+    settle(model, state, traced).map_err(|why| match why {
+        SettleError::TooLarge => not_known("the cluster is too large for a drill"),
+        SettleError::Endless(None) => not_known("the cluster never settles"),
+        SettleError::Endless(Some(unit)) => {
+            let id = model.units[unit].id;
             NotKnown {
                 reason: format!(
                     "the cluster never settles: Pacemaker moves or restarts `{id}` again and again"
@@ -264,17 +281,17 @@ fn settled<'v>(
     })
 }
 
-/// What runs, in the names of the configuration.
-pub(super) fn placement<'v>(plan: &Plan<'v>, now: &Situation) -> Placement<'v> {
+/// Converts a cluster state into a [`Placement`], replacing indexes with resource and node names.
+pub(super) fn placement<'v>(model: &Model<'v>, state: &ClusterState) -> Placement<'v> {
     let mut instances = Vec::new();
-    for (resource, units) in &plan.primitives {
+    for (resource, units) in &model.primitives {
         let first = instances.len();
         instances.extend(units.iter().filter_map(|at| {
-            let (unit, running) = (&plan.units[*at], now.running[*at]?);
+            let (unit, running) = (&model.units[*at], state.running[*at]?);
             Some(Instance {
                 resource,
                 instance: unit.is_unique.then_some(unit.number),
-                node: Some(plan.nodes[running.node].name),
+                node: Some(model.nodes[running.node].name),
                 role: running.role,
             })
         }));

@@ -1,4 +1,4 @@
-//! Why a resource runs where it runs: the parts of its scores.
+//! Explains the placement of a resource by breaking its node scores down into parts.
 
 mod answer;
 mod blocked;
@@ -6,24 +6,25 @@ mod names;
 mod reasons;
 mod words;
 
-use answer::Answer;
+use answer::Explainer;
 pub(super) use blocked::remark;
 use reasons::Reasons;
-pub(super) use words::in_brackets;
+pub(super) use words::parenthesized_names;
 
 use super::Drill;
-use super::model::{Kind, Plan};
+use super::model::{Model, UnitKind};
 use super::outcome::{Event, NodeScore, NotKnown, Possibility, ScorePart};
-use super::scheduler::trace::watched::Watched;
+use super::scheduler::trace::watched::TracedResources;
 use super::state::NodeState;
 use super::what_if::alternatives::alternatives;
 use crate::value::Score;
 
 impl<'v> Drill<'v, '_> {
-    /// How much a resource is drawn to each node after an event, and by what: why it runs where it runs.
+    /// Explains the placement of a resource after an event: returns its score on each node, with the parts of that
+    /// score.
     ///
-    /// Of a group these are the scores of its first member, of a clone those of its instances, and of a promotable clone those
-    /// that decide which instance is promoted.
+    /// For a group, these are the scores of its first member; for a clone, those of its instances; for a promotable
+    /// clone, those that decide which instance is promoted.
     pub fn why(
         &self,
         event: &Event<'v>,
@@ -32,18 +33,19 @@ impl<'v> Drill<'v, '_> {
         self.why_in(None, event, resource)
     }
 
-    /// The same for one of the other results of the event; without one, for that of the assumed promotion scores.
+    /// Like [`Drill::why`], but explains one of the alternative results in
+    /// [`Outcome::otherwise`](super::Outcome::otherwise). `None` selects the result with the assumed promotion scores.
     pub fn why_in(
         &self,
         result: Option<&Possibility<'v>>,
         event: &Event<'v>,
         resource: &str,
     ) -> Result<Vec<NodeScore<'v>>, NotKnown<'v>> {
-        let assumed = result.map(|it| it.assumed).unwrap_or_default();
-        let plan = self.plan.as_ref().map_err(Clone::clone)?;
-        let units: Vec<usize> = (0..plan.units.len())
-            .filter(|at| plan.units[*at].id == resource)
-            .flat_map(|at| deciding(plan, at))
+        let assumptions = result.map(|it| it.assumptions).unwrap_or_default();
+        let model = self.model.as_ref().map_err(Clone::clone)?;
+        let units: Vec<usize> = (0..model.units.len())
+            .filter(|at| model.units[*at].id == resource)
+            .flat_map(|at| deciding_primitives(model, at))
             .collect();
         if units.is_empty() {
             return Err(NotKnown {
@@ -52,53 +54,66 @@ impl<'v> Drill<'v, '_> {
                 resource: None,
             });
         }
-        let watched = Watched::new(plan, units);
-        let after = self.after_if(plan, event, &watched, assumed)?;
-        let answer = Answer {
-            plan,
+        let traced = TracedResources::new(model, units);
+        let after = self.simulate_with(model, event, &traced, assumptions)?;
+        let explainer = Explainer {
+            model,
             after: &after,
-            reasons: Reasons::new(plan, &after.decision, &watched),
-            units: &watched.asked,
+            reasons: Reasons::new(model, &after.decision, &traced),
+            units: &traced.queried,
             resource,
-            choices: alternatives(plan, &after.now, &self.other_endings(plan, event, &after)),
-            restarted: after.log.restarted(plan, &after.now),
+            choices: alternatives(
+                model,
+                &after.state,
+                &self.what_if_results(model, event, &after),
+            ),
+            restarted: after.log.restarted(model, &after.state),
         };
         let is_connected = |node: usize| {
-            let connection = plan.nodes[node].connection;
+            let connection = model.nodes[node].connection;
             connection.is_none_or(|it| after.decision.nodes[it].is_some())
         };
-        let score = |node: usize| match after.now.nodes[node] {
-            NodeState::Up if !is_connected(node) => {
-                Some(absent(plan, node, "the remote node is not connected"))
-            }
-            NodeState::Up => answer.for_node(node),
-            NodeState::Standby if plan.nodes[node].in_maintenance => {
-                Some(absent(plan, node, "the node is in maintenance mode"))
-            }
-            NodeState::Standby => Some(absent(plan, node, "the node is in standby")),
-            NodeState::Down => Some(absent(plan, node, "the node is down")),
-        };
-        Ok((0..plan.nodes.len()).filter_map(score).collect())
+        let score =
+            |node: usize| match after.state.nodes[node] {
+                NodeState::Up if !is_connected(node) => Some(unavailable_node_score(
+                    model,
+                    node,
+                    "the remote node is not connected",
+                )),
+                NodeState::Up => explainer.explain_node(node),
+                NodeState::Standby if model.nodes[node].in_maintenance => Some(
+                    unavailable_node_score(model, node, "the node is in maintenance mode"),
+                ),
+                NodeState::Standby => Some(unavailable_node_score(
+                    model,
+                    node,
+                    "the node is in standby",
+                )),
+                NodeState::Down => Some(unavailable_node_score(model, node, "the node is down")),
+            };
+        Ok((0..model.nodes.len()).filter_map(score).collect())
     }
 }
 
-/// The primitives whose scores decide where a resource runs.
-fn deciding(plan: &Plan<'_>, unit: usize) -> Vec<usize> {
-    match &plan.units[unit].kind {
-        Kind::Primitive => vec![unit],
-        Kind::Group { members } => members.iter().take(1).copied().collect(),
-        Kind::Clone { instances, .. } => {
+/// Returns the primitives whose scores decide where a resource runs.
+fn deciding_primitives(model: &Model<'_>, unit: usize) -> Vec<usize> {
+    match &model.units[unit].kind {
+        UnitKind::Primitive => vec![unit],
+        UnitKind::Group { members } => members.iter().take(1).copied().collect(),
+        UnitKind::Clone { instances, .. } => {
             let instances = instances.iter();
-            instances.flat_map(|it| deciding(plan, *it)).collect()
+            instances
+                .flat_map(|it| deciding_primitives(model, *it))
+                .collect()
         }
     }
 }
 
-/// The score for a node that runs nothing, whatever draws the resource there.
-fn absent<'v>(plan: &Plan<'v>, node: usize, reason: &str) -> NodeScore<'v> {
+/// Returns a `-INFINITY` score for a node that cannot run any resource, with `reason` as its only part.
+fn unavailable_node_score<'v>(model: &Model<'v>, node: usize, reason: &str) -> NodeScore<'v> {
     let score = Score::MINUS_INFINITY.number();
     NodeScore {
-        node: plan.nodes[node].name,
+        node: model.nodes[node].name,
         score,
         parts: vec![ScorePart {
             words: reason.to_owned(),

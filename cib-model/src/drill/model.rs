@@ -1,4 +1,4 @@
-//! The configuration as the scheduler works with it: every instance of every resource, with numbers for names.
+//! The scheduler's view of the configuration: nodes, resource instances and constraints, all referenced by index.
 
 mod capacity;
 mod constraints;
@@ -20,262 +20,266 @@ use crate::cib::{Colocation, Location, Order, Ticket};
 use crate::cluster::{Cluster, OrderAction};
 use crate::value::{Role, Score};
 
-/// More scores than the scheduler of a large cluster keeps: beyond, an answer takes too long.
-const MOST_SCORES: usize = 40_000_000;
+/// The maximum number of node scores (instances times nodes). This exceeds the needs of large clusters; more would take
+/// too long to simulate.
+const MAX_SCORES: usize = 40_000_000;
 
-/// A cluster with all that stays the same whatever happens to it.
+/// The static model of a cluster: the nodes, resources and constraints, which no event changes.
 #[derive(Debug)]
-pub(super) struct Plan<'v> {
-    /// The members and the remote nodes, in the order of the document.
-    pub(super) nodes: Vec<PlanNode<'v>>,
-    /// Every resource, instances of clones included.
+pub(super) struct Model<'v> {
+    /// The cluster nodes and remote nodes, in document order.
+    pub(super) nodes: Vec<ModelNode<'v>>,
+    /// All resources, including each clone instance.
     pub(super) units: Vec<Unit<'v>>,
-    /// The primitives of each.
+    /// The primitives contained in each unit, indexed like `units`.
     leaves: Vec<Vec<usize>>,
-    /// The instances of each primitive, by its id.
+    /// The instances of each primitive, keyed by resource id.
     pub(super) primitives: BTreeMap<&'v str, Vec<usize>>,
-    /// Those at the top level, in the order in which the scheduler places them.
+    /// The top-level resources, in the order in which the scheduler assigns them.
     pub(super) top: Vec<usize>,
-    /// What location constraints say, for the reasons of a score.
-    pub(super) preferences: Vec<Preference<'v>>,
-    /// Location constraints that move with the resources that set node attributes.
-    pub(super) moving: Vec<Moving<'v>>,
-    pub(super) ties: Vec<Tie<'v>>,
-    pub(super) orders: Vec<PlanOrder<'v>>,
-    /// For each attribute that colocations name, the number of its value on each node.
-    pub(super) likeness: Vec<Vec<usize>>,
-    /// The resources that need a ticket which is not granted, and whether only to be promoted.
+    /// The individual location constraint scores, kept to explain node scores.
+    pub(super) location_scores: Vec<LocationScore<'v>>,
+    /// Location rules that depend on node attributes set by resources, such as `pingd`.
+    pub(super) dynamic_locations: Vec<DynamicLocation<'v>>,
+    pub(super) colocations: Vec<ModelColocation<'v>>,
+    pub(super) orderings: Vec<ModelOrdering<'v>>,
+    /// For each `node-attribute` used in colocations, a group number per node. Nodes with the same value share a
+    /// number.
+    pub(super) attribute_groups: Vec<Vec<usize>>,
+    /// The resources that depend on a missing ticket. The flag is true if only promotion needs the ticket.
     pub(super) tickets: Vec<(usize, &'v Ticket<'v>, bool)>,
-    /// Promotion scores that nodes have for good, by the primitive and the node.
+    /// Promotion scores from permanent node attributes, keyed by primitive and node.
     pub(super) promotion: BTreeMap<(usize, usize), Score>,
-    /// How the needs of resources count.
-    pub(super) strategy: Strategy,
-    /// The node that leads the cluster, where rules ask for it.
-    pub(super) leader: Option<usize>,
-    /// Whether fencing is on.
-    pub(super) fences: bool,
-    /// Whether nothing starts: fencing is on, and there is no fence device.
-    pub(super) starts_nothing: bool,
+    /// The value of `placement-strategy`.
+    pub(super) strategy: PlacementStrategy,
+    /// The Designated Controller (DC), set only if a rule uses `#is_dc`.
+    pub(super) dc: Option<usize>,
+    /// Whether fencing is enabled.
+    pub(super) fencing_enabled: bool,
+    /// Whether Pacemaker refuses to start resources because fencing is enabled without a fence device.
+    pub(super) starts_disabled: bool,
 }
 
-/// A node of the cluster.
+/// A cluster node or remote node in the model.
 #[derive(Debug)]
-pub(super) struct PlanNode<'v> {
+pub(super) struct ModelNode<'v> {
     pub(super) name: &'v str,
-    /// Its place when nodes are sorted by name.
+    /// The position of the node when nodes are sorted by name.
     pub(super) rank: usize,
-    /// Whether it is in standby for good.
+    /// Whether a permanent node attribute puts the node in standby.
     pub(super) in_standby: bool,
-    /// Whether the cluster leaves it alone.
+    /// Whether the node is in maintenance mode.
     pub(super) in_maintenance: bool,
-    /// The resource that connects to it, if it is a remote node.
+    /// The connection resource, if this is a remote node.
     pub(super) connection: Option<usize>,
-    /// How much of each kind it has; of nothing, where that does not count.
+    /// The node's capacity for each utilization attribute. Empty if the placement strategy ignores utilization.
     pub(super) capacity: Vec<i64>,
 }
 
-/// A resource, or an instance of one.
+/// A resource as the scheduler sees it: a primitive, group or clone. Each clone instance is a separate unit.
 #[derive(Debug)]
 #[expect(
     clippy::struct_excessive_bools,
     reason = "they are settings of a resource"
 )]
 pub(super) struct Unit<'v> {
-    /// The id in the configuration: that of a clone's instance is the id of what is in the clone.
+    /// The resource id. A clone instance has the id of the clone's child, without an instance number.
     pub(super) id: &'v str,
-    pub(super) kind: Kind,
-    /// The group or clone that it is in.
+    pub(super) kind: UnitKind,
+    /// The enclosing group or clone.
     pub(super) parent: Option<usize>,
-    /// The number of its instance.
+    /// The clone instance number, or 0 outside a clone.
     pub(super) number: u32,
-    /// Whether instances have an identity, so that the number means something to people.
+    /// Whether the unit is in a globally unique clone, where the instance number is visible to users.
     pub(super) is_unique: bool,
     pub(super) priority: Score,
     pub(super) stickiness: Score,
-    /// Whether it leaves a node on which it fails again and again.
-    pub(super) gives_up: bool,
-    /// Whether it does so after its first failure.
-    pub(super) gives_up_at_once: bool,
+    /// Whether repeated failures ban the resource from a node (`migration-threshold` is unset or positive).
+    pub(super) bans_on_failure: bool,
+    /// Whether the first failure bans the resource from a node (`migration-threshold` is 1).
+    pub(super) bans_on_first_failure: bool,
     pub(super) is_managed: bool,
-    /// Whether it moves to another node without a stop, if both nodes are there.
-    pub(super) migrates: bool,
-    /// The highest role that it may have.
-    pub(super) most: Most,
-    /// Whether it moves another on its failure: `critical`.
+    /// Whether the resource can migrate live while both nodes are online (`allow-migrate`).
+    pub(super) allow_migrate: bool,
+    /// The highest role that `target-role` allows.
+    pub(super) target_role: TargetRole,
+    /// The `critical` meta-attribute, which is the default `influence` of the resource's colocations.
     pub(super) is_critical: bool,
-    /// The location constraints alone.
+    /// The node scores from location constraints alone.
     pub(super) base: Scores,
-    /// The nodes that have it for themselves, where constraints say so (`resource-discovery`).
-    pub(super) exclusive: Option<exclusive::Exclusive<'v>>,
-    /// Location constraints for the promoted role.
+    /// The only nodes allowed by `resource-discovery="exclusive"`, if a constraint sets it.
+    pub(super) exclusive: Option<exclusive::ExclusiveNodes<'v>>,
+    /// The node, score and constraint of each location preference for the promoted role.
     pub(super) promotion: Vec<(usize, Score, &'v Location<'v>)>,
-    /// How much of each kind it needs.
-    pub(super) needs: Vec<i64>,
-    /// The ties by which others place it.
-    pub(super) placed_by: Vec<usize>,
-    /// The ties by which it places others.
-    pub(super) places: Vec<usize>,
+    /// The amount of each utilization attribute that the resource requires.
+    pub(super) utilization: Vec<i64>,
+    /// The colocations in which this resource is the dependent.
+    pub(super) as_dependent: Vec<usize>,
+    /// The colocations in which this resource is the primary.
+    pub(super) as_primary: Vec<usize>,
 }
 
-/// How the needs of resources count (`placement-strategy`).
+/// The `placement-strategy` cluster option, which controls how utilization affects placement.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Strategy {
-    /// Not at all.
+pub(super) enum PlacementStrategy {
+    /// Utilization is ignored.
     Default,
-    /// A node must have room for a resource.
+    /// A node must have enough free capacity for the resource.
     Utilization,
-    /// And of several nodes the one with the most room is taken.
+    /// Like `Utilization`, and the node with the most free capacity wins among equal scores.
     Balanced,
 }
 
 /// The highest role that a resource may have (`target-role`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Most {
+pub(super) enum TargetRole {
     Stopped,
     Unpromoted,
     Promoted,
 }
 
 #[derive(Debug)]
-pub(super) enum Kind {
+pub(super) enum UnitKind {
     Primitive,
     Group {
         members: Vec<usize>,
     },
     Clone {
         instances: Vec<usize>,
-        most_per_node: usize,
+        max_per_node: usize,
         interleave: bool,
-        /// How many must run before what comes after the clone starts (`clone-min`).
-        least: usize,
-        /// How many are promoted, in all and on a node.
+        /// The number of instances that must run before resources ordered after the clone can start (`clone-min`).
+        clone_min: usize,
+        /// `promoted-max` and `promoted-node-max`, or `None` if the clone is not promotable.
         promoted: Option<(usize, usize)>,
     },
 }
 
-/// What a location constraint says of a resource on a node.
+/// The score that one location constraint gives a resource on a node.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Preference<'v> {
+pub(super) struct LocationScore<'v> {
     pub(super) unit: usize,
     pub(super) node: usize,
     pub(super) score: Score,
     pub(super) location: &'v Location<'v>,
 }
 
-/// A location constraint with a rule that asks for attributes which resources set.
+/// A location rule that depends on node attributes set by resources, so its scores change when those resources move.
 #[derive(Debug, Clone)]
-pub(super) struct Moving<'v> {
-    /// The instances of each of those resources.
+pub(super) struct DynamicLocation<'v> {
+    /// The instances of each resource that sets one of the attributes.
     pub(super) setters: Vec<Vec<usize>>,
-    /// The scores for each case of which of them run on a node: a bit for each.
+    /// The node scores for each combination of running setters. Bit `n` of the index is set if setter `n` runs on the
+    /// node.
     pub(super) cases: Vec<Vec<(usize, Score)>>,
-    /// The resources that it is for, each with whether the scores count, or it only may run there.
+    /// The affected resources. The flag is true if the score applies, and false if the node is merely allowed.
     pub(super) units: Vec<(usize, bool)>,
     pub(super) location: Option<&'v Location<'v>>,
 }
 
-/// A colocation of two resources.
+/// A colocation between two units, from a constraint or implied by a group.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Tie<'v> {
+pub(super) struct ModelColocation<'v> {
     pub(super) dependent: usize,
     pub(super) primary: usize,
     pub(super) score: Score,
     pub(super) dependent_role: Option<Role>,
     pub(super) primary_role: Option<Role>,
-    /// Whether the dependent waits where an order keeps the other from starting.
-    pub(super) waits: bool,
-    /// Whether the dependent has a say in where the other goes once that runs.
+    /// Whether the dependent is blocked when an ordering blocks the start of the primary.
+    pub(super) blocks_dependent: bool,
+    /// Whether the dependent influences the placement of a primary that is already running (`influence`).
     pub(super) influence: bool,
-    /// Which nodes count as one, by an attribute that they have in common: an index of [`Plan::likeness`].
+    /// The colocation's `node-attribute`, as an index into [`Model::attribute_groups`]. `None` means the same node.
     pub(super) attribute: Option<usize>,
-    /// When it is heeded among those by which the dependent is placed, and among those of the primary.
+    /// The sort keys of this colocation in the dependent's list and in the primary's list.
     pub(super) ranks: (usize, usize),
-    /// The constraint; none within a group.
-    pub(super) colocation: Option<&'v Colocation<'v>>,
+    /// The constraint, or `None` for the implicit colocation between group members.
+    pub(super) constraint: Option<&'v Colocation<'v>>,
 }
 
-/// Actions that must come before that of a resource, or that does not happen.
+/// A mandatory ordering: the `then` action is blocked unless the `first` actions can run.
 #[derive(Debug, Clone)]
-pub(super) struct PlanOrder<'v> {
-    /// What comes first: all of it, or with `needs_all` unset any of it.
+pub(super) struct ModelOrdering<'v> {
+    /// The actions that must come first: all of them if `needs_all` is set, otherwise at least one.
     pub(super) first: Vec<(usize, OrderAction)>,
     pub(super) needs_all: bool,
-    /// Whether any instance of a clone is enough for all instances of another (`require-all="false"`).
-    pub(super) is_lenient: bool,
+    /// Whether one instance of the first clone is enough for all instances of the other (`require-all="false"`).
+    pub(super) any_instance_suffices: bool,
     pub(super) then: usize,
     pub(super) then_action: OrderAction,
-    /// Whether the opposite actions are ordered the other way round.
+    /// Whether the opposite actions are ordered in reverse (`symmetrical`).
     pub(super) is_symmetrical: bool,
     pub(super) order: &'v Order<'v>,
 }
 
-impl<'v> Plan<'v> {
-    /// The cluster, or why the scheduler cannot be followed in it.
+impl<'v> Model<'v> {
+    /// Builds the model, or fails if the cluster uses a feature that the drill cannot simulate.
     pub(super) fn new(
         cluster: &'v Cluster<'_>,
         clock: Option<Clock>,
     ) -> Result<Self, NotKnown<'v>> {
-        unknown::check(cluster)?;
-        let mut plan = Self {
+        unknown::check_supported(cluster)?;
+        let mut model = Self {
             nodes: Vec::new(),
             units: Vec::new(),
             leaves: Vec::new(),
             primitives: BTreeMap::new(),
             top: Vec::new(),
-            preferences: Vec::new(),
-            moving: Vec::new(),
-            ties: Vec::new(),
-            orders: Vec::new(),
-            likeness: Vec::new(),
+            location_scores: Vec::new(),
+            dynamic_locations: Vec::new(),
+            colocations: Vec::new(),
+            orderings: Vec::new(),
+            attribute_groups: Vec::new(),
             tickets: Vec::new(),
             promotion: BTreeMap::new(),
-            strategy: Strategy::Default,
-            leader: None,
-            fences: cluster.fencing_enabled() != Some(false),
-            starts_nothing: cluster.lacks_fencing(),
+            strategy: PlacementStrategy::Default,
+            dc: None,
+            fencing_enabled: cluster.fencing_enabled() != Some(false),
+            starts_disabled: cluster.lacks_fencing(),
         };
-        resources::add_nodes(&mut plan, cluster);
-        let places = resources::add(&mut plan, cluster)?;
-        plan.leaves = (0..plan.units.len())
-            .map(|it| plan.find_leaves(it))
+        resources::add_nodes(&mut model, cluster);
+        let unit_map = resources::add_resources(&mut model, cluster)?;
+        model.leaves = (0..model.units.len())
+            .map(|it| model.find_leaves(it))
             .collect();
-        for (at, unit) in plan.units.iter().enumerate() {
-            if matches!(unit.kind, Kind::Primitive) {
-                plan.primitives.entry(unit.id).or_default().push(at);
+        for (at, unit) in model.units.iter().enumerate() {
+            if matches!(unit.kind, UnitKind::Primitive) {
+                model.primitives.entry(unit.id).or_default().push(at);
             }
         }
-        constraints::add(&mut plan, cluster, &places, clock)?;
-        unknown::check_ties(&plan)?;
-        tickets::add(&mut plan, cluster, &places);
-        capacity::add(&mut plan, cluster, &places)?;
-        plan.top
-            .sort_by_key(|unit| std::cmp::Reverse(plan.units[*unit].priority));
-        Ok(plan)
+        constraints::add_constraints(&mut model, cluster, &unit_map, clock)?;
+        unknown::check_colocations(&model)?;
+        tickets::add_missing_tickets(&mut model, cluster, &unit_map);
+        capacity::add_utilization(&mut model, cluster, &unit_map)?;
+        model
+            .top
+            .sort_by_key(|unit| std::cmp::Reverse(model.units[*unit].priority));
+        Ok(model)
     }
 
-    /// The primitives of a resource, in order.
+    /// Returns the primitives contained in a resource, in order. A primitive contains itself.
     pub(super) fn leaves(&self, unit: usize) -> &[usize] {
         &self.leaves[unit]
     }
 
-    /// The instances of a primitive.
-    pub(super) fn named(&self, id: &str) -> &[usize] {
+    /// Returns all instances of the primitive with this id.
+    pub(super) fn instances_of(&self, id: &str) -> &[usize] {
         self.primitives.get(id).map_or(&[], Vec::as_slice)
     }
 
     fn find_leaves(&self, unit: usize) -> Vec<usize> {
-        if matches!(self.units[unit].kind, Kind::Primitive) {
+        if matches!(self.units[unit].kind, UnitKind::Primitive) {
             return vec![unit];
         }
         let children = self.children(unit).iter();
         children.flat_map(|it| self.find_leaves(*it)).collect()
     }
 
-    /// The clone that an instance is one of, or that it is in.
+    /// Returns the clone that is or contains `unit`.
     pub(super) fn clone_of(&self, unit: usize) -> Option<usize> {
         let mut at = Some(unit);
         while let Some(unit) = at {
-            if matches!(self.units[unit].kind, Kind::Clone { .. }) {
+            if matches!(self.units[unit].kind, UnitKind::Clone { .. }) {
                 return Some(unit);
             }
             at = self.units[unit].parent;
@@ -283,46 +287,54 @@ impl<'v> Plan<'v> {
         None
     }
 
-    /// Whether it is in a group.
-    pub(super) fn is_member(&self, unit: usize) -> bool {
+    /// Returns whether the resource is a member of a group.
+    pub(super) fn is_group_member(&self, unit: usize) -> bool {
         let parent = self.units[unit].parent;
-        parent.is_some_and(|it| matches!(self.units[it].kind, Kind::Group { .. }))
+        parent.is_some_and(|it| matches!(self.units[it].kind, UnitKind::Group { .. }))
     }
 
-    /// Whether it is in no group or clone, and no colocation or order names it.
-    pub(super) fn is_on_its_own(&self, unit: usize) -> bool {
-        let of = &self.units[unit];
-        let is_ordered = |order: &PlanOrder<'_>| {
+    /// Returns whether the resource is outside any group or clone, and appears in no colocation or ordering.
+    pub(super) fn is_independent(&self, unit: usize) -> bool {
+        let resource = &self.units[unit];
+        let is_ordered = |order: &ModelOrdering<'_>| {
             order.then == unit || order.first.iter().any(|(first, _)| *first == unit)
         };
-        of.parent.is_none()
-            && of.placed_by.is_empty()
-            && of.places.is_empty()
-            && !self.orders.iter().any(is_ordered)
+        resource.parent.is_none()
+            && resource.as_dependent.is_empty()
+            && resource.as_primary.is_empty()
+            && !self.orderings.iter().any(is_ordered)
     }
 
-    /// Whether two nodes are the same for a colocation.
-    pub(super) fn are_alike(&self, attribute: Option<usize>, one: usize, other: usize) -> bool {
+    /// Returns whether two nodes have the same value of a colocation's `node-attribute`. Without one, they must be the
+    /// same node.
+    pub(super) fn same_attribute_value(
+        &self,
+        attribute: Option<usize>,
+        one: usize,
+        other: usize,
+    ) -> bool {
         match attribute {
             None => one == other,
-            Some(attribute) => self.likeness[attribute][one] == self.likeness[attribute][other],
-        }
-    }
-
-    /// What people call a resource: a clone has the name of what is in it.
-    pub(super) fn name_of(&self, unit: usize) -> &'v str {
-        let of = &self.units[unit];
-        match &of.kind {
-            Kind::Clone { instances, .. } => {
-                let instance = instances.first().map(|it| self.units[*it].id);
-                instance.unwrap_or(of.id)
+            Some(attribute) => {
+                self.attribute_groups[attribute][one] == self.attribute_groups[attribute][other]
             }
-            _ => of.id,
         }
     }
 
-    /// The id of a resource as the plan has it.
-    pub(super) fn id_of(&self, id: &str) -> &'v str {
+    /// Returns the display name of a resource. A clone is shown under the name of its child.
+    pub(super) fn display_name(&self, unit: usize) -> &'v str {
+        let resource = &self.units[unit];
+        match &resource.kind {
+            UnitKind::Clone { instances, .. } => {
+                let instance = instances.first().map(|it| self.units[*it].id);
+                instance.unwrap_or(resource.id)
+            }
+            _ => resource.id,
+        }
+    }
+
+    /// Returns the model's copy of a resource id, which has the longer lifetime `'v`, or `""` if the id is unknown.
+    pub(super) fn interned_id(&self, id: &str) -> &'v str {
         let known = self.units.iter().map(|unit| unit.id);
         known
             .into_iter()
@@ -330,8 +342,8 @@ impl<'v> Plan<'v> {
             .unwrap_or_default()
     }
 
-    /// The instance that a node attribute with a promotion score is about.
-    pub(super) fn promoted_by(&self, attribute: &str) -> Option<usize> {
+    /// Returns the instance that a promotion score attribute, such as `master-db:1`, refers to.
+    pub(super) fn unit_for_promotion_attribute(&self, attribute: &str) -> Option<usize> {
         let mut prefixes = ["master-", "promotion-"].into_iter();
         let name = prefixes.find_map(|it| attribute.strip_prefix(it))?;
         let (id, number) = name.split_once(':').unwrap_or((name, "0"));
@@ -339,29 +351,29 @@ impl<'v> Plan<'v> {
         units.position(|it| it.id == id && it.number.to_string() == number)
     }
 
-    /// The primitives under which agents keep the promotion scores of an instance: its own where instances differ, else those
-    /// of the first.
-    pub(super) fn names_of(&self, instances: &[usize], instance: usize) -> &[usize] {
+    /// Returns the primitives under which an instance's promotion scores are stored: its own in a unique clone,
+    /// otherwise those of the first instance.
+    pub(super) fn promotion_score_keys(&self, instances: &[usize], instance: usize) -> &[usize] {
         let first = instances.first().copied().unwrap_or(instance);
         let is_unique = self.units[instance].is_unique;
         self.leaves(if is_unique { instance } else { first })
     }
 
-    /// Whether it is a clone whose instances differ.
+    /// Returns whether the resource is a globally unique clone.
     pub(super) fn is_unique_clone(&self, unit: usize) -> bool {
-        let Kind::Clone { instances, .. } = &self.units[unit].kind else {
+        let UnitKind::Clone { instances, .. } = &self.units[unit].kind else {
             return false;
         };
         let mut instances = instances.iter();
         instances.next().is_some_and(|it| self.units[*it].is_unique)
     }
 
-    /// The members of the clone or group.
+    /// Returns the members of a group or the instances of a clone.
     pub(super) fn children(&self, unit: usize) -> &[usize] {
         match &self.units[unit].kind {
-            Kind::Primitive => &[],
-            Kind::Group { members } => members,
-            Kind::Clone { instances, .. } => instances,
+            UnitKind::Primitive => &[],
+            UnitKind::Group { members } => members,
+            UnitKind::Clone { instances, .. } => instances,
         }
     }
 }

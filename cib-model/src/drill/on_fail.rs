@@ -1,4 +1,4 @@
-//! What the cluster does about a resource that fails: the `on-fail` of its operations.
+//! Determines how the cluster recovers a failed resource, from the `on-fail` of its operations.
 
 use super::outcome::{InstanceRole, NotKnown};
 use crate::cib::Operation;
@@ -7,42 +7,47 @@ use crate::facts;
 use crate::text::Span;
 use crate::value::Role;
 
-/// What follows when the monitor of a resource fails, and then its start on the same node.
+/// The cluster's reaction when the monitor of a resource fails, and a restart on the same node fails too.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Recovery {
-    /// It may not run on that node any more.
-    Leave,
-    /// It stays where it is, in its role.
+    /// The resource is banned from the node.
+    Ban,
+    /// The resource stays on its node and keeps its role.
     Stay,
-    /// It is stopped, and starts nowhere.
+    /// The resource is stopped, and does not start on any node.
     Stop,
     /// The node is put in standby.
     Standby,
     /// The node is fenced.
     Fence,
-    /// It stays as it is until somebody cleans up.
+    /// The resource is left as it is until an administrator cleans up the failure. The span is that of `on-fail`.
     Block(Option<Span>),
 }
 
-/// The recovery of a primitive that fails in a role. One that gives up on a node after a single failure is not started
-/// there again, and not demoted to stay there.
-pub(super) fn of<'v>(
+/// Returns the recovery for a primitive that fails in `role`. If a single failure bans it from the node, Pacemaker
+/// neither restarts it there nor merely demotes it.
+pub(super) fn recovery_for<'v>(
     cluster: &'v Cluster<'_>,
     resource: &'v str,
     role: InstanceRole,
-    gives_up: bool,
+    bans_on_first_failure: bool,
 ) -> Result<Recovery, NotKnown<'v>> {
     let Some(resolved) = resolved(cluster, resource) else {
-        return Ok(Recovery::Leave);
+        return Ok(Recovery::Ban);
     };
-    let after_monitor = after_monitor(cluster, resolved, (role, gives_up))?;
-    if after_monitor != Recovery::Leave || gives_up {
-        return Ok(after_monitor);
+    let monitor_recovery = monitor_recovery(cluster, resolved, (role, bans_on_first_failure))?;
+    if monitor_recovery != Recovery::Ban || bans_on_first_failure {
+        return Ok(monitor_recovery);
     }
     let operations = cluster.operations(resolved);
     let start = operations.iter().find(|it| it.action() == "start");
-    match after(cluster, resolved, start.copied(), (role, gives_up))? {
-        // A start is done once: a promoted instance is not there yet.
+    match operation_recovery(
+        cluster,
+        resolved,
+        start.copied(),
+        (role, bans_on_first_failure),
+    )? {
+        // A start is attempted only once, and the instance is not yet promoted at that point.
         Recovery::Stay => Err(NotKnown {
             reason: format!("a failed start of `{resource}` is ignored"),
             span: start
@@ -54,17 +59,17 @@ pub(super) fn of<'v>(
     }
 }
 
-/// Whether a failed monitor is enough: no start is tried on the same node.
-pub(super) fn is_at_once(
+/// Returns whether the failed monitor alone triggers the recovery, without an attempt to restart on the same node.
+pub(super) fn recovers_on_first_failure(
     cluster: &Cluster<'_>,
     resource: &str,
     role: InstanceRole,
-    gives_up: bool,
+    bans_on_first_failure: bool,
 ) -> bool {
-    let after = resolved(cluster, resource)
-        .and_then(|it| after_monitor(cluster, it, (role, gives_up)).ok());
-    match after {
-        Some(Recovery::Leave) => gives_up,
+    let operation_recovery = resolved(cluster, resource)
+        .and_then(|it| monitor_recovery(cluster, it, (role, bans_on_first_failure)).ok());
+    match operation_recovery {
+        Some(Recovery::Ban) => bans_on_first_failure,
         Some(Recovery::Stop | Recovery::Standby | Recovery::Fence) => true,
         Some(Recovery::Stay | Recovery::Block(_)) | None => false,
     }
@@ -75,8 +80,8 @@ fn resolved<'v, 'c>(cluster: &'v Cluster<'c>, resource: &str) -> Option<&'v Reso
     cluster.resolved(resource)
 }
 
-/// What follows when the monitor for a role fails.
-fn after_monitor<'v>(
+/// Returns the recovery after the monitor for a role fails. Fails if several monitors lead to different recoveries.
+fn monitor_recovery<'v>(
     cluster: &'v Cluster<'_>,
     resolved: &'v ResolvedPrimitive<'_>,
     state: (InstanceRole, bool),
@@ -94,7 +99,7 @@ fn after_monitor<'v>(
     });
     let mut answers = Vec::new();
     for monitor in monitors {
-        answers.push(after(cluster, resolved, Some(monitor), state)?);
+        answers.push(operation_recovery(cluster, resolved, Some(monitor), state)?);
     }
     if answers.windows(2).any(|pair| pair[0] != pair[1]) {
         return Err(NotKnown {
@@ -105,50 +110,50 @@ fn after_monitor<'v>(
     }
     match answers.first() {
         Some(answer) => Ok(*answer),
-        None => after(cluster, resolved, None, state),
+        None => operation_recovery(cluster, resolved, None, state),
     }
 }
 
-/// What the failure of one operation leads to.
-fn after<'v>(
+/// Returns the recovery after one operation fails, from its `on-fail` or the operation defaults.
+fn operation_recovery<'v>(
     cluster: &'v Cluster<'_>,
-    of: &'v ResolvedPrimitive<'_>,
+    primitive: &'v ResolvedPrimitive<'_>,
     operation: Option<&'v Operation<'_>>,
     state: (InstanceRole, bool),
 ) -> Result<Recovery, NotKnown<'v>> {
     let own = operation.and_then(|it| cluster.operation_value(it, "on-fail"));
     let Some(value) = own.or_else(|| cluster.operation_default("on-fail")) else {
-        return Ok(Recovery::Leave);
+        return Ok(Recovery::Ban);
     };
     if value.conditional {
         return Err(NotKnown {
             reason: "a rule decides whether `on-fail` is in force".into(),
             span: Some(value.span),
-            resource: Some(of.id()),
+            resource: Some(primitive.id()),
         });
     }
-    Ok(read(cluster, value, operation, state))
+    Ok(parse_on_fail(cluster, value, operation, state))
 }
 
-fn read(
+fn parse_on_fail(
     cluster: &Cluster<'_>,
     value: OperationValue<'_>,
     operation: Option<&Operation<'_>>,
-    (role, gives_up): (InstanceRole, bool),
+    (role, bans_on_first_failure): (InstanceRole, bool),
 ) -> Recovery {
     let name = facts::on_fail_value(value.text).map(|it| it.name);
-    // Only a monitor of promoted instances can ask for a demotion.
+    // `on-fail="demote"` applies only to a monitor of the promoted role.
     let is_of_promoted = role == InstanceRole::Promoted
         && operation.and_then(Operation::for_role) == Some(Role::Promoted);
     match name {
         Some("ignore") => Recovery::Stay,
-        // It is promoted again.
-        Some("demote") if is_of_promoted && !gives_up => Recovery::Stay,
+        // The instance is demoted and then promoted again.
+        Some("demote") if is_of_promoted && !bans_on_first_failure => Recovery::Stay,
         Some("stop") => Recovery::Stop,
         Some("standby") => Recovery::Standby,
         Some("fence") if cluster.fencing_enabled() == Some(false) => Recovery::Stop,
         Some("fence") => Recovery::Fence,
         Some("block") => Recovery::Block(Some(value.span)),
-        _ => Recovery::Leave,
+        _ => Recovery::Ban,
     }
 }

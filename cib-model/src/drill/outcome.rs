@@ -1,17 +1,17 @@
-//! What can happen to a cluster, and what follows.
+//! The public types of the drill: events and their outcomes.
 
 use std::fmt;
 
-use super::events::Assumed;
+use super::events::Assumptions;
 use crate::text::Span;
 
-/// Something that happens to a cluster.
+/// An event to simulate, such as a node failure.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum Event<'v> {
-    /// All nodes come up, and nothing runs yet.
+    /// A cold start: all nodes come up with all resources stopped.
     Start,
-    /// Nothing happens: the cluster does what it has to do after what the status section tells.
+    /// No failure: the cluster only performs the actions still needed in the state that the status section records.
     Now,
     /// A node fails, and is fenced.
     NodeFails(&'v str),
@@ -21,69 +21,72 @@ pub enum Event<'v> {
     NodeStandby(&'v str),
     /// A resource fails on a node, and cannot be started there again.
     ResourceFails {
-        /// The primitive.
+        /// The id of the primitive.
         resource: &'v str,
-        /// Which instance of a unique clone.
+        /// The instance number, for a globally unique clone.
         instance: Option<u32>,
-        /// Where it fails.
+        /// The node on which the resource fails.
         node: &'v str,
     },
 }
 
-/// What follows an event.
+/// The result of simulating an event.
 #[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct Outcome<'v> {
-    /// What ran before. Empty for `Start`.
+    /// The placement before the event. Empty for `Start`.
     pub before: Placement<'v>,
-    /// Primitives that run where they ran before, and were stopped in between.
+    /// The primitives that were stopped and ended up running on the same node again.
     pub restarted: Vec<&'v str>,
-    /// The same, with the node of each and the reason.
+    /// The details of `restarted`: the node and reason of each restart.
     pub restarts: Vec<Restart<'v>>,
-    /// Primitives that move although they could stay: the least `resource-stickiness` would keep them.
+    /// The primitives that moved, but would have stayed with any positive `resource-stickiness`.
     pub unforced: Vec<&'v str>,
-    /// What is promoted on one node and could as well be on another: nothing in the configuration decides.
+    /// The promotions that could equally go to another node, because the configuration does not decide them.
     pub alternatives: Vec<Alternative<'v>>,
-    /// What runs afterwards with the assumed promotion scores, or why that is not known. [`known`](Self::known) assumes none.
+    /// The placement after the event with the assumed promotion scores, or why it cannot be predicted. See
+    /// [`known`](Self::known) for a result without that assumption.
     pub after: Result<Placement<'v>, NotKnown<'v>>,
-    /// Why `after` is only one of several results: other promotion scores lead to another. Never for `Start`, which all other
-    /// events assume.
+    /// The reason why `after` is uncertain, if other promotion scores lead to a different result. Always `None` for
+    /// `Start`, which all other events build on.
     pub doubt: Option<NotKnown<'v>>,
-    /// The other results that were found, where there is a doubt.
+    /// The results found with other promotion scores. Empty unless `doubt` is set.
     pub otherwise: Vec<Possibility<'v>>,
-    /// Who fences the node that failed, or on which a resource failed that asks for it (`on-fail="fence"`): the first devices
-    /// that would be used. Empty if nobody can, or no node is fenced.
+    /// The fence devices that Pacemaker would try first for the node in `to_fence`. Empty if no device can fence it, or
+    /// if no node is fenced.
     pub fenced_by: Vec<&'v str>,
-    /// Whether the resource that failed is left as it is, failed or not: its `on-fail` says so.
+    /// Whether `on-fail` makes Pacemaker leave the failed resource where it is.
     pub is_left_alone: bool,
-    /// Whether the node on which the resource failed goes into standby: its `on-fail` says so.
+    /// Whether `on-fail` puts the node of the failed resource in standby.
     pub is_standby_forced: bool,
-    /// The node that has to be fenced: the one that failed, or on which a resource failed that asks for it
-    /// (`on-fail="fence"`).
+    /// The node that must be fenced, because it failed or because a resource with `on-fail="fence"` failed on it.
     pub to_fence: Option<&'v str>,
-    /// Whether all this follows the first failure of a resource: Pacemaker does not try to start it there again.
+    /// Whether the first failure of the resource causes this outcome, without an attempt to restart it on the same
+    /// node.
     pub is_at_once: bool,
 }
 
 impl<'v> Outcome<'v> {
-    /// What runs afterwards, or why that is not known. It is not known where other promotion scores change it.
+    /// Returns the placement after the event, or why it cannot be predicted. Unlike `after`, this fails if the result
+    /// depends on promotion scores.
     pub fn known(&self) -> Result<&Placement<'v>, &NotKnown<'v>> {
         self.doubt.as_ref().map_or(self.after.as_ref(), Err)
     }
 }
 
-/// What follows an event if agents give other promotion scores than the assumed ones.
+/// An alternative result of an event, reached if agents set promotion scores other than the assumed ones.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Possibility<'v> {
-    /// Which scores lead to it: words behind `with`. None where it only matters which instance the agents prefer.
+    /// A description of the scores, phrased to follow `with`, such as `high, equal scores`. `None` if only the agents'
+    /// choice of instance matters.
     pub scores: Option<String>,
-    /// Whether the agent is known to give these scores by default.
+    /// Whether the agent is known to set these scores by default.
     pub is_default: bool,
-    pub(super) assumed: Assumed,
-    /// What ran before. For a node that returns: while it was down.
+    pub(super) assumptions: Assumptions,
+    /// The placement before the event. For `NodeReturns`, the placement while the node was down.
     pub before: Placement<'v>,
-    /// What runs afterwards.
+    /// The placement after the event.
     pub after: Placement<'v>,
     /// See [`Outcome::restarts`].
     pub restarts: Vec<Restart<'v>>,
@@ -91,111 +94,112 @@ pub struct Possibility<'v> {
     pub unforced: Vec<&'v str>,
 }
 
-/// An instance that runs where it ran before, and was stopped in between.
+/// An instance that was stopped and ended up running on the same node again.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Restart<'v> {
     /// The id of the primitive.
     pub resource: &'v str,
-    /// Where it runs.
+    /// The node on which the instance restarts.
     pub node: &'v str,
-    /// What makes it restart: words behind `because`. None if nothing else does, as after its own failure.
+    /// The cause of the restart, phrased to follow `because`. `None` if there is no outside cause, as when the resource
+    /// itself failed.
     pub reason: Option<String>,
-    /// Another node on which it ran in between. None for instances of clones.
+    /// Another node on which the resource ran temporarily. Always `None` for clone instances.
     pub via: Option<&'v str>,
-    /// The constraint that is to blame.
+    /// The span of the order constraint that causes the restart.
     pub span: Option<Span>,
 }
 
-/// A promoted instance that could be elsewhere.
+/// A promotion that could go to another node instead.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Alternative<'v> {
     /// The id of the primitive.
     pub resource: &'v str,
-    /// Where it is promoted in the placement.
+    /// The node on which the primitive is promoted with the assumed scores.
     pub node: &'v str,
-    /// The nodes that are as good.
+    /// The other nodes on which it could be promoted.
     pub others: Vec<&'v str>,
-    /// The primitives that run after the event, but nowhere if it is promoted on one of the others.
+    /// The primitives that run after the event, but would be stopped if one of the other nodes were chosen.
     pub stranded: Vec<&'v str>,
-    /// The primitives that run nowhere after the event, but somewhere if it is promoted on one of the others.
+    /// The primitives that are stopped after the event, but would run if one of the other nodes were chosen.
     pub rescued: Vec<&'v str>,
 }
 
-/// Where everything runs.
+/// The node and role of every resource instance at one point in time.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Placement<'v> {
-    /// An entry for each instance that runs, and one for each primitive of which none runs; by name of the primitive, then by
-    /// instance, then by node.
+    /// One entry for each running instance, and one for each primitive without a running instance. Sorted by resource
+    /// id, instance number and node.
     pub instances: Vec<Instance<'v>>,
 }
 
-/// A primitive, or one instance of it, and where it runs.
+/// A primitive or clone instance, with its node and role.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Instance<'v> {
     /// The id of the primitive.
     pub resource: &'v str,
-    /// Which instance of a unique clone.
+    /// The instance number, for a globally unique clone.
     pub instance: Option<u32>,
-    /// The node; none if it runs nowhere.
+    /// The node on which the instance runs, or `None` if it is stopped.
     pub node: Option<&'v str>,
-    /// In which role.
+    /// The role of the instance.
     pub role: InstanceRole,
 }
 
-/// In which role an instance runs.
+/// The role of a resource instance.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum InstanceRole {
-    /// It runs nowhere.
+    /// Not running on any node.
     Stopped,
-    /// It runs, and cannot be promoted.
+    /// Running, and not part of a promotable clone.
     Started,
-    /// It runs, and is not promoted.
+    /// Running in a promotable clone, but not promoted.
     Unpromoted,
-    /// It is promoted.
+    /// Running in the promoted role.
     Promoted,
 }
 
-/// Why nobody but the cluster can tell what follows.
+/// The reason why the drill cannot predict a result.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct NotKnown<'v> {
-    /// The reason in words that end a sentence: `because …`.
+    /// The explanation, phrased to follow `because`.
     pub reason: String,
-    /// The element that is to blame, if there is one.
+    /// The span of the responsible element, if any.
     pub span: Option<Span>,
-    /// The resource that it is about, if it is about one.
+    /// The id of the affected resource, if any.
     pub resource: Option<&'v str>,
 }
 
-/// How much a resource is drawn to a node, and by what.
+/// The score of a resource on one node, broken down into its parts.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct NodeScore<'v> {
-    /// The node.
+    /// The node name.
     pub node: &'v str,
-    /// The sum; `-1000000` and `1000000` are the infinities.
+    /// The total score. `-1000000` and `1000000` mean `-INFINITY` and `INFINITY`.
     pub score: i32,
-    /// What it is made of, largest effect first.
+    /// The contributions to the score, largest absolute value first.
     pub parts: Vec<ScorePart<'v>>,
 }
 
-/// Something that draws a resource to a node, or keeps it away.
+/// One contribution to a node score, such as a constraint or stickiness.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ScorePart<'v> {
-    /// What it is in words: ``the constraint `shop-on-web2` ``, `it runs there already`.
+    /// A description, such as ``the constraint `shop-on-web2` `` or `it runs there already`.
     pub words: String,
-    /// Its share.
+    /// The amount that this part adds to the score.
     pub score: i32,
-    /// Where the configuration says so.
+    /// The span of the responsible constraint or setting.
     pub span: Option<Span>,
-    /// The resource through which it comes, for a colocation.
+    /// The colocated resource through which the contribution arrives, if any.
     pub through: Option<&'v str>,
-    /// The resource that it has to follow, if only the scores of that tell why it runs where it does.
+    /// The resource that this one must follow, if only that resource's scores explain the placement.
     pub follows: Option<&'v str>,
 }
 

@@ -1,35 +1,38 @@
-//! Everything that follows one event.
+//! Simulates one event and assembles its [`Outcome`].
 
 use super::Drill;
-use super::events::{Assumed, placement};
-use super::model::Plan;
+use super::events::{Assumptions, placement};
+use super::model::Model;
 use super::on_fail::{self, Recovery};
 use super::outcome::{Event, NotKnown, Outcome, Placement, Possibility, Restart};
-use super::scheduler::trace::watched::Watched;
+use super::scheduler::trace::watched::TracedResources;
 use super::transition::Settled;
-use super::transition::restart_cause::Trigger;
+use super::transition::restart_cause::RestartCause;
 use super::what_if::alternatives;
 use crate::cluster::FencingVerdict;
 
 impl<'v> Drill<'v, '_> {
-    /// What follows an event.
+    /// Simulates an event and returns its outcome.
     pub fn play(&self, event: &Event<'v>) -> Outcome<'v> {
-        let mut outcome = self.reaction(event);
-        outcome.after = self.follow(event, &mut outcome);
+        let mut outcome = self.immediate_reaction(event);
+        outcome.after = self.complete_outcome(event, &mut outcome);
         outcome
     }
 
-    /// What the cluster does about an event before it places anything.
-    fn reaction(&self, event: &Event<'v>) -> Outcome<'v> {
+    /// Returns an outcome with only the immediate reaction to an event, such as fencing, before any resource is
+    /// assigned.
+    fn immediate_reaction(&self, event: &Event<'v>) -> Outcome<'v> {
         let recovery = self.recovery(event).and_then(Result::ok);
         let to_fence = match event {
-            Event::NodeFails(name) if self.plan.is_ok() => Some(*name),
+            Event::NodeFails(name) if self.model.is_ok() => Some(*name),
             Event::ResourceFails { node, .. } if recovery == Some(Recovery::Fence) => Some(*node),
             _ => None,
         };
         Outcome {
-            before: match (&self.plan, self.started()) {
-                (Ok(plan), Ok(started)) if *event != Event::Start => placement(plan, started),
+            before: match (&self.model, self.initial_state()) {
+                (Ok(model), Ok(initial_state)) if *event != Event::Start => {
+                    placement(model, initial_state)
+                }
                 _ => Placement::default(),
             },
             restarted: Vec::new(),
@@ -39,89 +42,101 @@ impl<'v> Drill<'v, '_> {
             after: Ok(Placement::default()),
             doubt: None,
             otherwise: Vec::new(),
-            fenced_by: self.fenced_by(to_fence),
+            fenced_by: self.fence_devices_for(to_fence),
             is_left_alone: matches!(recovery, Some(Recovery::Stay | Recovery::Block(_))),
             is_standby_forced: recovery == Some(Recovery::Standby),
             to_fence,
-            is_at_once: self.is_at_once(event),
+            is_at_once: self.recovers_on_first_failure(event),
         }
     }
 
-    /// What runs after an event. The way there, and the other ends, go into the outcome.
-    fn follow(
+    /// Returns the placement after an event, and adds the restarts, avoidable moves and alternative results to
+    /// `outcome`.
+    fn complete_outcome(
         &self,
         event: &Event<'v>,
         outcome: &mut Outcome<'v>,
     ) -> Result<Placement<'v>, NotKnown<'v>> {
-        let plan = self.plan.as_ref().map_err(Clone::clone)?;
-        let after = self.after(plan, event, &Watched::default())?;
-        let others = self.other_endings(plan, event, &after);
-        outcome.alternatives = alternatives::alternatives(plan, &after.now, &others);
-        // The drill has to begin somewhere: the start is what all other events assume.
+        let model = self.model.as_ref().map_err(Clone::clone)?;
+        let after = self.simulate(model, event, &TracedResources::default())?;
+        let others = self.what_if_results(model, event, &after);
+        outcome.alternatives = alternatives::alternatives(model, &after.state, &others);
+        // `Start` is never reported as uncertain, because all other events need it as their baseline.
         if !others.is_empty() && *event != Event::Start {
-            let doubt = alternatives::doubt(plan, &after.now, &others);
+            let doubt = alternatives::uncertainty_reason(model, &after.state, &others);
             let blamed = doubt
                 .resource
                 .and_then(|it| self.cluster.resolved(self.cluster.resource(it)?));
             outcome.doubt = Some(doubt);
-            let is_election = alternatives::is_election(&others);
-            let others = others.iter().map(|(assumed, it)| Possibility {
-                scores: assumed
-                    .opinion
-                    .filter(|_| !is_election)
-                    .map(|it| it.words(plan)),
-                is_default: assumed
-                    .opinion
+            let only_preference_matters = alternatives::only_preference_matters(&others);
+            let others = others.iter().map(|(assumptions, it)| Possibility {
+                scores: assumptions
+                    .agent_scores
+                    .filter(|_| !only_preference_matters)
+                    .map(|it| it.describe(model)),
+                is_default: assumptions
+                    .agent_scores
                     .zip(blamed)
-                    .is_some_and(|(it, of)| it.is_default_of(of)),
-                assumed: *assumed,
+                    .is_some_and(|(scores, primitive)| scores.are_default_for(primitive)),
+                assumptions: *assumptions,
                 before: self
-                    .while_down(plan, event, *assumed)
+                    .placement_while_down(model, event, *assumptions)
                     .unwrap_or_else(|| outcome.before.clone()),
-                after: placement(plan, &it.now),
-                restarts: restarts(plan, it),
-                unforced: self.unforced(plan, event, *assumed, it),
+                after: placement(model, &it.state),
+                restarts: restarts(model, it),
+                unforced: self.avoidable_moves(model, event, *assumptions, it),
             });
             outcome.otherwise = others.collect();
         }
-        outcome.unforced = self.unforced(plan, event, Assumed::default(), &after);
-        outcome.restarts = restarts(plan, &after);
+        outcome.unforced = self.avoidable_moves(model, event, Assumptions::default(), &after);
+        outcome.restarts = restarts(model, &after);
         outcome.restarted = outcome.restarts.iter().map(|it| it.resource).collect();
         outcome.restarted.dedup();
-        Ok(placement(plan, &after.now))
+        Ok(placement(model, &after.state))
     }
 
-    /// What runs before a node returns. None for other events.
-    fn while_down(
+    /// Returns the placement while the node of a `NodeReturns` event is down, or `None` for other events.
+    fn placement_while_down(
         &self,
-        plan: &Plan<'v>,
+        model: &Model<'v>,
         event: &Event<'v>,
-        assumed: Assumed,
+        assumptions: Assumptions,
     ) -> Option<Placement<'v>> {
         let Event::NodeReturns(node) = event else {
             return None;
         };
-        let failed = self.after_if(plan, &Event::NodeFails(node), &Watched::default(), assumed);
-        Some(placement(plan, &failed.ok()?.now))
+        let failed = self.simulate_with(
+            model,
+            &Event::NodeFails(node),
+            &TracedResources::default(),
+            assumptions,
+        );
+        Some(placement(model, &failed.ok()?.state))
     }
 
-    /// Whether the first failure of a resource is enough.
-    fn is_at_once(&self, event: &Event<'v>) -> bool {
-        let failure = self.failure(event);
+    /// Returns whether the first failure of the resource triggers the recovery, without a restart on the same node.
+    fn recovers_on_first_failure(&self, event: &Event<'v>) -> bool {
+        let failure = self.failing_instance(event);
         failure.is_some_and(|(unit, role)| {
-            on_fail::is_at_once(self.cluster, unit.id, role, unit.gives_up_at_once)
+            on_fail::recovers_on_first_failure(
+                self.cluster,
+                unit.id,
+                role,
+                unit.bans_on_first_failure,
+            )
         })
     }
 
-    /// The devices that fence a node.
-    fn fenced_by(&self, node: Option<&'v str>) -> Vec<&'v str> {
+    /// Returns the fence devices that Pacemaker would try first for a node.
+    fn fence_devices_for(&self, node: Option<&'v str>) -> Vec<&'v str> {
         let Some(node) = node.and_then(|it| self.cluster.node(it)) else {
             return Vec::new();
         };
         let fencing = self.cluster.fencing_of(node);
         let devices = match fencing.verdict {
             FencingVerdict::Covered => fencing.tried_first().unwrap_or_default(),
-            // Only its agent can tell whom the device fences, as of a shared disk. Fencing works, so that the only one does it.
+            // Only the agent knows the targets of such a device, as with a shared disk. The drill assumes that fencing
+            // works, so a sole candidate must be the one that fences.
             FencingVerdict::Undecided => fencing.expected_first(),
             _ => Vec::new(),
         };
@@ -131,11 +146,14 @@ impl<'v> Drill<'v, '_> {
     }
 }
 
-fn restarts<'v>(plan: &Plan<'v>, after: &Settled<'v>) -> Vec<Restart<'v>> {
-    let restarted = after.log.restarted(plan, &after.now).into_iter();
+fn restarts<'v>(model: &Model<'v>, after: &Settled<'v>) -> Vec<Restart<'v>> {
+    let restarted = after.log.restarted(model, &after.state).into_iter();
     let restarts = restarted.map(|(id, node, by)| Restart {
-        via: after.log.detour(id, node).map(|it| plan.nodes[it].name),
-        ..Trigger::restart(by, plan, (id, node))
+        via: after
+            .log
+            .intermediate_node(id, node)
+            .map(|it| model.nodes[it].name),
+        ..RestartCause::to_restart(by, model, (id, node))
     });
     restarts.collect()
 }

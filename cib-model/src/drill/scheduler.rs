@@ -1,4 +1,4 @@
-//! One decision of the scheduler: a node and a role for every resource.
+//! One run of the scheduler, which assigns a node and a role to every resource.
 
 mod capacity;
 mod clone;
@@ -11,257 +11,268 @@ mod ties;
 pub(super) mod trace;
 
 use scores::Scores;
-pub(super) use trace::path::Wish;
-use trace::watched::Watched;
-pub(super) use trace::{Advantage, Cause, Note, Notes};
+pub(super) use trace::path::PropagatedScore;
+use trace::watched::TracedResources;
+pub(super) use trace::{Cause, ScoreChange, ScoreTrace, TieBreaker};
 
-use super::model::{Kind, Most, Moving, Plan};
+use super::model::{DynamicLocation, Model, TargetRole, UnitKind};
 use super::outcome::InstanceRole;
-use super::state::Situation;
+use super::state::ClusterState;
 use crate::value::Score;
 
-/// Whatever the constraints, a decision is reached within so many steps, each over all nodes.
-const MOST_STEPS: usize = 4_000_000;
+/// The work limit of one scheduler run, in steps times nodes. It bounds the run time for any set of constraints.
+const MAX_STEPS: usize = 4_000_000;
 
-/// What the scheduler wants.
+/// The result of one scheduler run, before orderings can block any action.
 #[derive(Debug)]
 pub(super) struct Decision<'v> {
-    /// The node of each primitive.
+    /// The node assigned to each primitive.
     pub(super) nodes: Vec<Option<usize>>,
-    /// The role of each primitive.
+    /// The role assigned to each primitive.
     pub(super) roles: Vec<InstanceRole>,
-    /// The scores that each resource was placed by.
+    /// The final node scores of each resource.
     pub(super) scores: Vec<Scores>,
-    /// What moved the scores of the resources that are watched.
-    pub(super) notes: Notes<'v>,
+    /// The recorded score changes of the traced resources.
+    pub(super) trace: ScoreTrace<'v>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Progress {
-    Open,
-    Busy,
-    Done,
+enum AssignState {
+    Unassigned,
+    Assigning,
+    Assigned,
 }
 
-/// A decision in the making.
+/// The working state of one scheduler run.
 struct Scheduler<'p, 'v> {
-    plan: &'p Plan<'v>,
-    now: &'p Situation,
-    watched: &'p Watched,
-    notes: Notes<'v>,
+    model: &'p Model<'v>,
+    state: &'p ClusterState,
+    traced: &'p TracedResources,
+    trace: ScoreTrace<'v>,
     scores: Vec<Scores>,
-    progress: Vec<Progress>,
+    assign_state: Vec<AssignState>,
     nodes: Vec<Option<usize>>,
     roles: Vec<InstanceRole>,
-    /// Whether the scores of a resource are being passed on: they are passed only once.
-    passing: Vec<bool>,
-    /// Nodes that a clone would like, were it not for another resource: they keep the least score that there is.
-    shut: Vec<usize>,
-    /// What each node has left.
+    /// Marks the resources whose scores are currently being propagated, to break colocation loops.
+    is_propagating: Vec<bool>,
+    /// Nodes whose positive score another resource would have made negative. They end up with a score of 1.
+    clamped_nodes: Vec<usize>,
+    /// The remaining utilization capacity of each node.
     free: Vec<Vec<i64>>,
-    /// How many resources each node was given.
+    /// The number of resources assigned to each node so far.
     load: Vec<usize>,
-    /// The instances of a clone in the order in which they got their nodes.
+    /// The instances of each clone, in the order of assignment or, once roles are chosen, of promotion.
     sorted: Vec<Vec<usize>>,
-    /// How often an instance was placed and had to give way: each time it gets the ties of its clone again.
+    /// The number of times that each instance's assignment was undone. Each retry inherits the clone's colocations once
+    /// more.
     attempts: Vec<usize>,
-    /// Of instances: whether the clone has fewer instances than there are nodes.
-    is_scarce: Vec<bool>,
+    /// For each clone, whether it has fewer instances than available nodes.
+    has_spare_nodes: Vec<bool>,
     steps: usize,
 }
 
-/// Decides. None where that takes too long.
-pub(super) fn decide<'v>(
-    plan: &Plan<'v>,
-    now: &Situation,
-    watched: &Watched,
+/// Runs the scheduler once. Returns `None` if it exceeds the step limit.
+pub(super) fn schedule<'v>(
+    model: &Model<'v>,
+    state: &ClusterState,
+    traced: &TracedResources,
 ) -> Option<Decision<'v>> {
-    let units = plan.units.len();
+    let units = model.units.len();
     let mut scheduler = Scheduler {
-        plan,
-        now,
-        watched,
-        notes: Notes::default(),
-        scores: plan.units.iter().map(|unit| unit.base.clone()).collect(),
-        progress: vec![Progress::Open; units],
+        model,
+        state,
+        traced,
+        trace: ScoreTrace::default(),
+        scores: model.units.iter().map(|unit| unit.base.clone()).collect(),
+        assign_state: vec![AssignState::Unassigned; units],
         nodes: vec![None; units],
         roles: vec![InstanceRole::Stopped; units],
-        passing: vec![false; units],
-        shut: Vec::new(),
-        free: plan.nodes.iter().map(|it| it.capacity.clone()).collect(),
-        load: vec![0; plan.nodes.len()],
+        is_propagating: vec![false; units],
+        clamped_nodes: Vec::new(),
+        free: model.nodes.iter().map(|it| it.capacity.clone()).collect(),
+        load: vec![0; model.nodes.len()],
         sorted: vec![Vec::new(); units],
         attempts: vec![0; units],
-        is_scarce: vec![false; units],
-        steps: MOST_STEPS / plan.nodes.len().max(1),
+        has_spare_nodes: vec![false; units],
+        steps: MAX_STEPS / model.nodes.len().max(1),
     };
-    scheduler.add_history();
-    // The connections to remote nodes come first: other resources may run there.
-    for unit in &plan.top {
-        if plan.nodes.iter().any(|node| node.connection == Some(*unit)) {
-            scheduler.place(*unit, None);
+    scheduler.add_state_scores();
+    // Assign remote connections first, because other resources may run on their nodes.
+    for unit in &model.top {
+        if model
+            .nodes
+            .iter()
+            .any(|node| node.connection == Some(*unit))
+        {
+            scheduler.assign(*unit, None);
         }
     }
-    for unit in scheduler.top() {
-        scheduler.place(unit, None);
+    for unit in scheduler.assignment_order() {
+        scheduler.assign(unit, None);
     }
     (scheduler.steps > 0).then_some(Decision {
         nodes: scheduler.nodes,
         roles: scheduler.roles,
         scores: scheduler.scores,
-        notes: scheduler.notes,
+        trace: scheduler.trace,
     })
 }
 
 impl<'v> Scheduler<'_, 'v> {
-    /// What runs stays if it can, and what has failed leaves.
-    fn add_history(&mut self) {
-        let plan = self.plan;
-        for (at, unit) in plan.units.iter().enumerate() {
-            let running = self.now.running[at].filter(|_| unit.is_managed);
+    /// Adds the scores that depend on the cluster state: stickiness, dynamic locations, and bans from failures, missing
+    /// tickets and exclusive discovery.
+    fn add_state_scores(&mut self) {
+        let model = self.model;
+        for (at, unit) in model.units.iter().enumerate() {
+            let running = self.state.running[at].filter(|_| unit.is_managed);
             if let Some(running) = running {
-                let before = self.before(at);
+                let before = self.snapshot_scores(at);
                 // `crm_simulate` 2.1.5 ignores a negative stickiness.
-                let least = Score::new(i64::from(self.now.is_sticky));
+                let least = Score::new(i64::from(self.state.force_stickiness));
                 self.scores[at].add(running.node, unit.stickiness.max(least));
-                self.note(at, before, Cause::Stickiness);
+                self.record_changes(at, before, Cause::Stickiness);
                 if unit.stickiness == Score::ZERO {
-                    self.remark(at, running.node, Cause::Loose);
+                    self.record_remark(at, running.node, Cause::NoStickiness);
                 }
-                if self.now.broken == Some(at) && !unit.gives_up {
-                    self.remark(at, running.node, Cause::Again);
+                if self.state.pending_failure == Some(at) && !unit.bans_on_failure {
+                    self.record_remark(at, running.node, Cause::FailedAndRetried);
                 }
                 if running.role == InstanceRole::Promoted {
                     self.roles[at] = InstanceRole::Promoted;
                 }
             }
             if let Some(exclusive) = &unit.exclusive {
-                let before = self.before(at);
-                for node in (0..plan.nodes.len()).filter(|node| !exclusive.nodes.contains(node)) {
+                let before = self.snapshot_scores(at);
+                for node in (0..model.nodes.len()).filter(|node| !exclusive.nodes.contains(node)) {
                     self.scores[at].ban(node);
                 }
-                self.note(at, before, Cause::Exclusive);
+                self.record_changes(at, before, Cause::Exclusive);
             }
         }
-        for moving in &plan.moving {
-            self.add_moving(moving);
+        for dynamic_location in &model.dynamic_locations {
+            self.add_dynamic_location(dynamic_location);
         }
-        for (unit, node) in &self.now.failed {
-            let clone = plan
+        for (unit, node) in &self.state.failed {
+            let clone = model
                 .clone_of(*unit)
-                .filter(|_| !plan.units[*unit].is_unique);
-            self.ban_within(clone.unwrap_or(*unit), *node, Cause::Failed);
+                .filter(|_| !model.units[*unit].is_unique);
+            self.ban_recursively(clone.unwrap_or(*unit), *node, Cause::Failed);
         }
-        for (unit, ticket, only_promotion) in &plan.tickets {
-            for node in (0..plan.nodes.len()).filter(|_| !only_promotion) {
-                self.ban_within(*unit, node, Cause::Ticket(ticket));
+        for (unit, ticket, only_promotion) in &model.tickets {
+            for node in (0..model.nodes.len()).filter(|_| !only_promotion) {
+                self.ban_recursively(*unit, node, Cause::Ticket(ticket));
             }
         }
     }
 
-    /// What a location constraint says while resources that set attributes run where they do.
-    fn add_moving(&mut self, moving: &Moving<'v>) {
-        for node in 0..self.plan.nodes.len() {
-            let runs = |unit: &usize| self.now.running[*unit].is_some_and(|it| it.node == node);
-            let setters = moving.setters.iter().enumerate();
+    /// Adds the scores of a dynamic location rule, based on where the resources that set its attributes currently run.
+    fn add_dynamic_location(&mut self, dynamic_location: &DynamicLocation<'v>) {
+        for node in 0..self.model.nodes.len() {
+            let runs = |unit: &usize| self.state.running[*unit].is_some_and(|it| it.node == node);
+            let setters = dynamic_location.setters.iter().enumerate();
             let active = setters.filter(|(_, units)| units.iter().any(runs));
-            let idle = moving.setters.iter().filter(|it| !it.iter().any(runs));
+            let idle = dynamic_location
+                .setters
+                .iter()
+                .filter(|it| !it.iter().any(runs));
             let idle = idle.filter_map(|units| units.first());
-            // One that may run there tells more than one that never does.
-            let is_free = |unit: &&usize| self.plan.units[**unit].base.allows(node);
+            // For the explanation, prefer a setter that is allowed on the node to one that never runs there.
+            let is_free = |unit: &&usize| self.model.units[**unit].base.allows(node);
             let idle = idle.clone().find(is_free).or_else(|| idle.clone().next());
             let blamed = match idle {
-                Some(setter) => Cause::Attribute(moving.location, *setter),
-                None => Cause::Location(moving.location),
+                Some(setter) => Cause::Attribute(dynamic_location.location, *setter),
+                None => Cause::Location(dynamic_location.location),
             };
             let case = active.fold(0, |case, (bit, _)| case | 1 << bit);
-            let scores = moving.cases.get(case).into_iter().flatten();
+            let scores = dynamic_location.cases.get(case).into_iter().flatten();
             for (_, score) in scores.filter(|(at, _)| *at == node) {
-                for (unit, counts) in &moving.units {
-                    let before = self.before(*unit);
+                for (unit, counts) in &dynamic_location.units {
+                    let before = self.snapshot_scores(*unit);
                     let score = if *counts { *score } else { Score::ZERO };
                     self.scores[*unit].allow(node, score);
-                    self.note(*unit, before, blamed);
+                    self.record_changes(*unit, before, blamed);
                 }
             }
         }
     }
 
-    /// Forbids a node for a resource and all that is in it.
-    fn ban_within(&mut self, unit: usize, node: usize, cause: Cause<'v>) {
-        let before = self.before(unit);
+    /// Bans a resource and all its descendants from a node.
+    fn ban_recursively(&mut self, unit: usize, node: usize, cause: Cause<'v>) {
+        let before = self.snapshot_scores(unit);
         self.scores[unit].ban(node);
-        self.note(unit, before, cause);
-        for child in self.plan.children(unit) {
-            self.ban_within(*child, node, cause);
+        self.record_changes(unit, before, cause);
+        for child in self.model.children(unit) {
+            self.ban_recursively(*child, node, cause);
         }
     }
 
-    /// Counts a step. False where there were too many.
-    fn step(&mut self) -> bool {
+    /// Counts one step of work. Returns false once the step limit is reached.
+    fn count_step(&mut self) -> bool {
         self.steps = self.steps.saturating_sub(1);
         self.steps > 0
     }
 
-    /// Finds a node for a resource; `wished` is the one that it should get if none is better.
-    fn place(&mut self, unit: usize, wished: Option<usize>) -> Option<usize> {
-        if !self.step() {
+    /// Assigns a resource to a node. The `preferred` node is chosen unless another has a higher score.
+    fn assign(&mut self, unit: usize, preferred: Option<usize>) -> Option<usize> {
+        if !self.count_step() {
             return None;
         }
-        let parent = self.plan.units[unit].parent;
-        if let Some(parent) = parent.filter(|it| self.progress[*it] == Progress::Open) {
-            self.place(parent, None);
+        let parent = self.model.units[unit].parent;
+        if let Some(parent) = parent.filter(|it| self.assign_state[*it] == AssignState::Unassigned)
+        {
+            self.assign(parent, None);
         }
-        match self.progress[unit] {
-            Progress::Done => return self.nodes[unit],
-            Progress::Busy => return None,
-            Progress::Open => {}
+        match self.assign_state[unit] {
+            AssignState::Assigned => return self.nodes[unit],
+            AssignState::Assigning => return None,
+            AssignState::Unassigned => {}
         }
-        match &self.plan.units[unit].kind {
-            Kind::Primitive => self.place_primitive(unit, wished),
-            Kind::Group { members } => {
-                self.progress[unit] = Progress::Busy;
+        match &self.model.units[unit].kind {
+            UnitKind::Primitive => self.assign_primitive(unit, preferred),
+            UnitKind::Group { members } => {
+                self.assign_state[unit] = AssignState::Assigning;
                 let mut node = None;
                 for member in members {
-                    let placed = self.place(*member, wished);
+                    let placed = self.assign(*member, preferred);
                     node = node.or(placed);
                 }
-                self.progress[unit] = Progress::Done;
+                self.assign_state[unit] = AssignState::Assigned;
                 self.nodes[unit] = node;
                 self.roles[unit] = members
                     .first()
                     .map_or(InstanceRole::Stopped, |it| self.roles[*it]);
                 node
             }
-            Kind::Clone { .. } => {
-                self.place_clone(unit);
+            UnitKind::Clone { .. } => {
+                self.assign_clone(unit);
                 None
             }
         }
     }
 
-    /// Whether a node can run something: for a remote node its connection must run.
+    /// Returns whether a node can run resources. A remote node also needs its connection resource to run.
     #[inline]
     fn is_up(&self, node: usize) -> bool {
-        let is_connected = |connection: usize| match self.progress[connection] {
-            Progress::Done => self.nodes[connection].is_some(),
-            Progress::Open | Progress::Busy => !self.is_stopped(connection),
+        let is_connected = |connection: usize| match self.assign_state[connection] {
+            AssignState::Assigned => self.nodes[connection].is_some(),
+            AssignState::Unassigned | AssignState::Assigning => !self.is_stopped(connection),
         };
-        self.now.is_up(node) && self.plan.nodes[node].connection.is_none_or(is_connected)
+        self.state.is_up(node) && self.model.nodes[node].connection.is_none_or(is_connected)
     }
 
-    /// Whether a resource could run anywhere.
-    fn is_possible(&self, scores: &Scores) -> bool {
-        self.is_possible_but_for(scores, &[])
+    /// Returns whether the scores allow at least one available node.
+    fn has_allowed_node(&self, scores: &Scores) -> bool {
+        self.has_allowed_node_except(scores, &[])
     }
 
-    /// Whether a resource could run anywhere but on these nodes.
-    fn is_possible_but_for(&self, scores: &Scores, shut: &[usize]) -> bool {
-        let mut nodes = 0..self.plan.nodes.len();
-        nodes.any(|node| scores.allows(node) && self.is_up(node) && !shut.contains(&node))
+    /// Returns whether the scores allow at least one available node other than the excluded ones.
+    fn has_allowed_node_except(&self, scores: &Scores, clamped_nodes: &[usize]) -> bool {
+        let mut nodes = 0..self.model.nodes.len();
+        nodes.any(|node| scores.allows(node) && self.is_up(node) && !clamped_nodes.contains(&node))
     }
 
     fn is_stopped(&self, unit: usize) -> bool {
-        self.plan.units[unit].most == Most::Stopped || self.now.stopped.contains(&unit)
+        self.model.units[unit].target_role == TargetRole::Stopped
+            || self.state.stopped.contains(&unit)
     }
 }

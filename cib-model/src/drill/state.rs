@@ -1,39 +1,40 @@
-//! What the cluster is like at a moment: which nodes are there, and what runs.
+//! The dynamic state of a cluster: which nodes are online, and where resources run.
 
 pub(super) mod history;
 
 use std::collections::BTreeMap;
 
-use super::model::{Kind, Plan, PlanNode};
+use super::model::{Model, ModelNode, UnitKind};
 use super::outcome::InstanceRole;
-use super::what_if::promotion_scores::Opinion;
+use super::what_if::promotion_scores::AgentScores;
 use crate::value::Score;
 
 /// The state of a cluster between two transitions.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Situation {
+pub(super) struct ClusterState {
     pub(super) nodes: Vec<NodeState>,
-    /// Where each primitive runs, by its unit.
+    /// The node and role of each running primitive, indexed by unit.
     pub(super) running: Vec<Option<Running>>,
-    /// Resources that failed so often on a node that they may not run there.
+    /// The pairs of resource and node for which the migration threshold has been reached.
     pub(super) failed: Vec<(usize, usize)>,
-    /// The resource that has failed and was not stopped yet.
-    pub(super) broken: Option<usize>,
-    /// Resources that were stopped after a failure and may start nowhere.
+    /// The resource that has failed and has not been recovered yet.
+    pub(super) pending_failure: Option<usize>,
+    /// The resources that `on-fail` keeps stopped on all nodes.
     pub(super) stopped: Vec<usize>,
-    /// What agents say of promotion: of the first instance's primitive, on a node.
+    /// The current promotion scores, keyed by primitive and node. An anonymous clone uses the primitives of its first
+    /// instance.
     pub(super) promotion: BTreeMap<(usize, usize), Score>,
-    /// What agents had said of it by the status section, and whether of a promoted instance.
-    pub(super) said: BTreeMap<(usize, usize), (Score, bool)>,
-    /// Other promotion scores than the assumed ones, where those are tried.
-    opinion: Option<Opinion>,
-    /// Whether everything has at least some stickiness, where that is what is tried.
-    pub(super) is_sticky: bool,
+    /// The promotion scores from the status section, each with whether the instance was promoted.
+    pub(super) recorded_scores: BTreeMap<(usize, usize), (Score, bool)>,
+    /// The promotion scores to use instead of the default ones, in a what-if simulation.
+    agent_scores: Option<AgentScores>,
+    /// Whether every resource has a stickiness of at least 1, in a what-if simulation.
+    pub(super) force_stickiness: bool,
 }
 
-/// What agents say of the promoted instance and of others, where nobody knows better.
-const PROMOTED: i64 = 10;
-const UNPROMOTED: i64 = 5;
+/// The promotion scores assumed for promoted and unpromoted instances when the real ones are unknown.
+const DEFAULT_PROMOTED_SCORE: i64 = 10;
+const DEFAULT_UNPROMOTED_SCORE: i64 = 5;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum NodeState {
@@ -42,16 +43,16 @@ pub(super) enum NodeState {
     Down,
 }
 
-/// Where and as what a primitive runs.
+/// The node and role of a running primitive.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Running {
     pub(super) node: usize,
     pub(super) role: InstanceRole,
 }
 
-impl PlanNode<'_> {
-    /// The state of a node that is there: it may be told to run nothing.
-    pub(super) fn at_rest(&self) -> NodeState {
+impl ModelNode<'_> {
+    /// Returns the state of the node while it is online. Maintenance mode is treated like standby.
+    pub(super) fn online_state(&self) -> NodeState {
         if self.in_standby || self.in_maintenance {
             NodeState::Standby
         } else {
@@ -60,50 +61,51 @@ impl PlanNode<'_> {
     }
 }
 
-impl Situation {
-    /// All nodes are up, and nothing runs.
-    pub(super) fn empty(plan: &Plan<'_>) -> Self {
-        let nodes = plan.nodes.iter().map(PlanNode::at_rest);
+impl ClusterState {
+    /// Returns the state of a cold start: all nodes are online, and no resource runs.
+    pub(super) fn cold_start(model: &Model<'_>) -> Self {
+        let nodes = model.nodes.iter().map(ModelNode::online_state);
         Self {
             nodes: nodes.collect(),
-            running: vec![None; plan.units.len()],
+            running: vec![None; model.units.len()],
             failed: Vec::new(),
-            broken: None,
+            pending_failure: None,
             stopped: Vec::new(),
-            promotion: plan.promotion.clone(),
-            said: BTreeMap::new(),
-            opinion: None,
-            is_sticky: false,
+            promotion: model.promotion.clone(),
+            recorded_scores: BTreeMap::new(),
+            agent_scores: None,
+            force_stickiness: false,
         }
     }
 
-    /// The agents give other promotion scores from now on.
-    pub(super) fn adopt(&mut self, plan: &Plan<'_>, opinion: Opinion) {
-        self.opinion = Some(opinion);
-        self.settle_names(plan);
+    /// Makes the agents set the given promotion scores from now on.
+    pub(super) fn use_agent_scores(&mut self, model: &Model<'_>, agent_scores: AgentScores) {
+        self.agent_scores = Some(agent_scores);
+        self.normalize_clones(model);
     }
 
-    /// A node fails. Until it is fenced, what ran there counts as running; where nobody fences, it is stopped at once.
-    pub(super) fn lose(&mut self, plan: &Plan<'_>, node: usize) {
+    /// Marks a node as failed. Its resources count as running until it is fenced; without fencing, they count as
+    /// stopped immediately.
+    pub(super) fn fail_node(&mut self, model: &Model<'_>, node: usize) {
         self.nodes[node] = NodeState::Down;
-        if !plan.fences {
+        if !model.fencing_enabled {
             for running in &mut self.running {
                 *running = running.filter(|it| it.node != node);
             }
-            self.settle_names(plan);
+            self.normalize_clones(model);
         }
     }
 
-    /// What agents said of promotion on a node is lost when the node leaves; what the configuration says remains.
-    pub(super) fn forget_promotion(&mut self, plan: &Plan<'_>, node: usize) {
+    /// Clears the transient promotion scores of a node that left the cluster, and restores the permanent ones.
+    pub(super) fn reset_promotion_scores(&mut self, model: &Model<'_>, node: usize) {
         self.promotion.retain(|(_, at), _| *at != node);
-        let lasting = plan.promotion.iter().filter(|((_, at), _)| *at == node);
+        let lasting = model.promotion.iter().filter(|((_, at), _)| *at == node);
         self.promotion
             .extend(lasting.map(|(key, score)| (*key, *score)));
     }
 
-    /// Whether a node is there, and be it in standby.
-    pub(super) fn is_there(&self, node: usize) -> bool {
+    /// Returns whether a node is online, including in standby.
+    pub(super) fn is_online(&self, node: usize) -> bool {
         self.nodes[node] != NodeState::Down
     }
 
@@ -111,59 +113,60 @@ impl Situation {
         self.nodes[node] == NodeState::Up
     }
 
-    /// Whether anything of a resource runs.
-    pub(super) fn runs(&self, plan: &Plan<'_>, unit: usize) -> bool {
-        let mut children = plan.children(unit).iter();
-        self.running[unit].is_some() || children.any(|child| self.runs(plan, *child))
+    /// Returns whether a resource or any of its descendants is running.
+    pub(super) fn is_running(&self, model: &Model<'_>, unit: usize) -> bool {
+        let mut children = model.children(unit).iter();
+        self.running[unit].is_some() || children.any(|child| self.is_running(model, *child))
     }
 
-    /// The node of a resource: of a group, that of its first member that runs.
-    pub(super) fn node_of(&self, plan: &Plan<'_>, unit: usize) -> Option<usize> {
-        match &plan.units[unit].kind {
-            Kind::Primitive => self.running[unit].map(|it| it.node),
-            Kind::Group { members } => members
+    /// Returns the current node of a primitive, or that of the first running member of a group. Returns `None` for a
+    /// clone.
+    pub(super) fn node_of(&self, model: &Model<'_>, unit: usize) -> Option<usize> {
+        match &model.units[unit].kind {
+            UnitKind::Primitive => self.running[unit].map(|it| it.node),
+            UnitKind::Group { members } => members
                 .iter()
                 .find_map(|it| self.running[*it])
                 .map(|it| it.node),
-            Kind::Clone { .. } => None,
+            UnitKind::Clone { .. } => None,
         }
     }
 
-    /// Numbers the instances of clones as the scheduler does that finds them running: by their nodes. And sets the promotion
-    /// scores that agents would.
-    pub(super) fn settle_names(&mut self, plan: &Plan<'_>) {
-        for clone in &plan.top {
-            let Kind::Clone {
+    /// Renumbers anonymous clone instances in node order, as Pacemaker does when it reads the status, and sets the
+    /// promotion scores that their agents would set.
+    pub(super) fn normalize_clones(&mut self, model: &Model<'_>) {
+        for clone in &model.top {
+            let UnitKind::Clone {
                 instances,
                 promoted,
                 ..
-            } = &plan.units[*clone].kind
+            } = &model.units[*clone].kind
             else {
                 continue;
             };
-            if !plan.is_unique_clone(*clone) {
-                self.renumber(plan, instances);
+            if !model.is_unique_clone(*clone) {
+                self.renumber(model, instances);
             }
             if promoted.is_some() {
-                self.promote(plan, instances);
+                self.update_promotion_scores(model, instances);
             }
         }
     }
 
-    fn renumber(&mut self, plan: &Plan<'_>, instances: &[usize]) {
-        // Most transitions leave most clones as they are.
-        let nodes = instances.iter().map(|it| self.node_of(plan, *it));
+    fn renumber(&mut self, model: &Model<'_>, instances: &[usize]) {
+        // Fast path: after most transitions, the instances are already in node order.
+        let nodes = instances.iter().map(|it| self.node_of(model, *it));
         if nodes.is_sorted_by(|one, next| next.is_none() || one.is_some() && one < next) {
             return;
         }
         let mut found: BTreeMap<usize, Vec<Option<Running>>> = BTreeMap::new();
         for instance in instances {
-            let Some(node) = self.node_of(plan, *instance) else {
+            let Some(node) = self.node_of(model, *instance) else {
                 continue;
             };
-            let leaves = plan.leaves(*instance);
+            let leaves = model.leaves(*instance);
             let states = leaves.iter().map(|leaf| self.running[*leaf]);
-            // Two instances on a node are the same to agents.
+            // Agents cannot distinguish two anonymous instances on one node, so merge them.
             let known = found
                 .entry(node)
                 .or_insert_with(|| vec![None; leaves.len()]);
@@ -177,37 +180,41 @@ impl Situation {
         let mut found = found.into_values();
         for instance in instances {
             let states = found.next().unwrap_or_default();
-            for (at, leaf) in plan.leaves(*instance).iter().copied().enumerate() {
+            for (at, leaf) in model.leaves(*instance).iter().copied().enumerate() {
                 self.running[leaf] = states.get(at).copied().flatten();
             }
         }
     }
 
-    fn promote(&mut self, plan: &Plan<'_>, instances: &[usize]) {
+    fn update_promotion_scores(&mut self, model: &Model<'_>, instances: &[usize]) {
         for instance in instances {
-            let names = plan.names_of(instances, *instance);
-            for (leaf, &name) in plan.leaves(*instance).iter().copied().zip(names) {
+            let names = model.promotion_score_keys(instances, *instance);
+            for (leaf, &name) in model.leaves(*instance).iter().copied().zip(names) {
                 if let Some(running) = self.running[leaf] {
-                    let score = self.wish(name, running);
+                    let score = self.agent_score(name, running);
                     self.promotion.insert((name, running.node), score);
                 }
             }
         }
     }
 
-    /// What the agent says of an instance. One that replaces the promoted instance is wanted as much as that was, and what
-    /// the status section does not tell is like the other instances.
-    fn wish(&self, name: usize, running: Running) -> Score {
+    /// Returns the promotion score that the agent would set for an instance. Uses the recorded score if the role is
+    /// unchanged, then the highest recorded score for that role on any node, then the assumed score.
+    fn agent_score(&self, name: usize, running: Running) -> Score {
         let is_promoted = running.role == InstanceRole::Promoted;
-        let said = self.said.get(&(name, running.node));
-        if let Some((score, _)) = said.filter(|(_, was)| *was == is_promoted) {
+        let recorded_scores = self.recorded_scores.get(&(name, running.node));
+        if let Some((score, _)) = recorded_scores.filter(|(_, was)| *was == is_promoted) {
             return *score;
         }
-        let all = self.said.range((name, 0)..=(name, usize::MAX));
+        let all = self.recorded_scores.range((name, 0)..=(name, usize::MAX));
         let alike = all.filter(|(_, (_, was))| *was == is_promoted);
         let known = alike.map(|(_, (score, _))| *score).max();
-        let default = if is_promoted { PROMOTED } else { UNPROMOTED };
-        let tried = self.opinion.map(|it| it.of(running));
+        let default = if is_promoted {
+            DEFAULT_PROMOTED_SCORE
+        } else {
+            DEFAULT_UNPROMOTED_SCORE
+        };
+        let tried = self.agent_scores.map(|it| it.score_for(running));
         known.or(tried).unwrap_or(Score::new(default))
     }
 }

@@ -1,4 +1,4 @@
-//! What comes of a decision: which actions can be taken, and how the cluster is afterwards.
+//! Executes scheduler decisions as transitions: drops blocked actions, and computes the next cluster state.
 
 mod log;
 pub(super) mod restart_cause;
@@ -6,107 +6,114 @@ mod restarts;
 
 use std::collections::BTreeMap;
 
-use log::Log;
-pub(super) use restarts::Again;
+use log::TransitionLog;
+pub(super) use restarts::RestartReason;
 
-use super::model::{Kind, Plan, PlanOrder};
+use super::model::{Model, ModelOrdering, UnitKind};
 use super::outcome::InstanceRole;
-use super::scheduler::trace::watched::Watched;
-use super::scheduler::{Decision, decide};
-use super::state::{Running, Situation};
+use super::scheduler::trace::watched::TracedResources;
+use super::scheduler::{Decision, schedule};
+use super::state::{ClusterState, Running};
 use crate::cluster::OrderAction;
 use crate::value::{Role, Score};
 
-/// How many transitions a cluster may need until nothing is left to do.
-const MOST_TRANSITIONS: usize = 25;
+/// The maximum number of transitions before the cluster is considered never to settle.
+const MAX_TRANSITIONS: usize = 25;
 
-/// Why a cluster does not come to rest, or nobody can tell.
+/// The reason why a simulation did not reach a stable state.
 #[derive(Debug, Clone, Copy)]
-pub(super) enum Unsettled {
+pub(super) enum SettleError {
     TooLarge,
-    /// Has an instance that changed in the last transition that was tried.
+    /// The transition limit was reached. Contains an instance that still changed in the last transition.
     Endless(Option<usize>),
 }
 
-/// What keeps an instance from starting on the node that it got, or from being promoted there.
+/// The reason why an instance cannot start or be promoted on its assigned node.
 #[derive(Debug, Clone, Copy)]
-pub(super) enum Held {
-    /// An order, by its number.
-    Order(usize),
-    /// A colocation with something that does not start, by its number.
-    Tie(usize),
-    /// The connection to its node does not start.
+pub(super) enum Blocker {
+    /// The ordering with this index, whose first action cannot run.
+    Ordering(usize),
+    /// The colocation with this index, whose primary cannot start or be promoted.
+    Colocation(usize),
+    /// The connection to the remote node cannot start.
     Connection,
 }
 
-/// What follows a decision.
-struct Step {
-    next: Situation,
-    /// Which instances are restarted, and why.
-    restarts: Vec<Option<Again>>,
-    held: BTreeMap<usize, Held>,
+/// The result of one transition.
+struct Transition {
+    next: ClusterState,
+    /// The restart reason of each instance, or `None` if it does not restart.
+    restarts: Vec<Option<RestartReason>>,
+    blockers: BTreeMap<usize, Blocker>,
 }
 
-/// A cluster that has come to rest.
+/// A stable cluster state, with the data that explains how it was reached.
 #[derive(Debug)]
 pub(super) struct Settled<'v> {
-    pub(super) now: Situation,
-    /// The decision that moved the watched resources for the last time; the last one, if none did or something holds them back.
+    pub(super) state: ClusterState,
+    /// The last decision that changed the queried resources. This is the final decision if none did, or if one of them
+    /// is blocked.
     pub(super) decision: Decision<'v>,
-    /// What kept instances from what it wanted.
-    pub(super) held: BTreeMap<usize, Held>,
-    pub(super) log: Log<'v>,
+    /// The instances whose start or promotion was blocked in `decision`, with the reasons.
+    pub(super) blockers: BTreeMap<usize, Blocker>,
+    pub(super) log: TransitionLog<'v>,
 }
 
-/// Lets the scheduler decide until it has nothing more to do.
+/// Runs the scheduler and executes its transitions until the state no longer changes.
 pub(super) fn settle<'v>(
-    plan: &Plan<'v>,
-    from: &Situation,
-    watched: &Watched,
-) -> Result<Settled<'v>, Unsettled> {
-    let mut now = from.clone();
-    let (mut moving, mut restless) = (None, None);
-    let mut log = Log::default();
-    for _ in 0..MOST_TRANSITIONS {
-        let decision = decide(plan, &now, watched).ok_or(Unsettled::TooLarge)?;
-        let Step {
+    model: &Model<'v>,
+    from: &ClusterState,
+    traced: &TracedResources,
+) -> Result<Settled<'v>, SettleError> {
+    let mut state = from.clone();
+    let (mut last_change, mut last_changed_unit) = (None, None);
+    let mut log = TransitionLog::default();
+    for _ in 0..MAX_TRANSITIONS {
+        let decision = schedule(model, &state, traced).ok_or(SettleError::TooLarge)?;
+        let Transition {
             mut next,
             restarts,
-            held,
-        } = follow(plan, &now, &decision);
-        log.add(plan, (&now, &next), &restarts);
-        next.settle_names(plan);
-        if next == now {
-            // What is held back still waits, whatever moved before.
-            let waits = watched.asked.iter().any(|it| held.contains_key(it));
-            let (decision, held) = moving.filter(|_| !waits).unwrap_or((decision, held));
+            blockers,
+        } = execute_transition(model, &state, &decision);
+        log.add(model, (&state, &next), &restarts);
+        next.normalize_clones(model);
+        if next == state {
+            // If a queried resource is still blocked, the final decision explains it better than an earlier move.
+            let waits = traced.queried.iter().any(|it| blockers.contains_key(it));
+            let (decision, blockers) = last_change
+                .filter(|_| !waits)
+                .unwrap_or((decision, blockers));
             return Ok(Settled {
-                now,
+                state,
                 decision,
-                held,
+                blockers,
                 log,
             });
         }
         let has_changed =
-            |it: &usize| now.running[*it] != next.running[*it] || restarts[*it].is_some();
-        // A restart of what they depend on tells more than the rest that follows.
-        let is_again = now
-            .broken
-            .is_some_and(|it| watched.has(it) && restarts[it].is_some());
-        if is_again || watched.asked.iter().any(has_changed) {
-            moving = Some((decision, held));
+            |it: &usize| state.running[*it] != next.running[*it] || restarts[*it].is_some();
+        // Keep the decision that restarts a related failed resource: it explains more than the later ones.
+        let is_again = state
+            .pending_failure
+            .is_some_and(|it| traced.contains(it) && restarts[it].is_some());
+        if is_again || traced.queried.iter().any(has_changed) {
+            last_change = Some((decision, blockers));
         }
-        restless = (0..plan.units.len()).find(has_changed);
-        now = next;
+        last_changed_unit = (0..model.units.len()).find(has_changed);
+        state = next;
     }
-    Err(Unsettled::Endless(restless))
+    Err(SettleError::Endless(last_changed_unit))
 }
 
-/// The cluster after the actions that a decision leads to.
-fn follow(plan: &Plan<'_>, now: &Situation, decision: &Decision<'_>) -> Step {
+/// Executes the runnable actions of a decision, and returns the resulting state.
+fn execute_transition(
+    model: &Model<'_>,
+    state: &ClusterState,
+    decision: &Decision<'_>,
+) -> Transition {
     let mut actions = Actions {
-        plan,
-        now,
+        model,
+        state,
         nodes: &decision.nodes,
         roles: &decision.roles,
         starts: decision.nodes.iter().map(Option::is_some).collect(),
@@ -115,24 +122,24 @@ fn follow(plan: &Plan<'_>, now: &Situation, decision: &Decision<'_>) -> Step {
             .iter()
             .map(|role| *role == InstanceRole::Promoted)
             .collect(),
-        held: BTreeMap::new(),
+        blockers: BTreeMap::new(),
     };
-    while actions.drop_impossible() {}
-    let restarts = actions.restarts(now);
-    let mut next = now.clone();
-    next.broken = None;
-    for (at, unit) in plan.units.iter().enumerate() {
-        // What is not managed stays as it is, while its node is there.
+    while actions.block_unrunnable() {}
+    let restarts = actions.restarts(state);
+    let mut next = state.clone();
+    next.pending_failure = None;
+    for (at, unit) in model.units.iter().enumerate() {
+        // An unmanaged resource is left as it is while its node is online.
         let is_left_alone =
-            !unit.is_managed && now.running[at].is_some_and(|it| now.is_there(it.node));
-        if matches!(unit.kind, Kind::Primitive) && !is_left_alone {
-            // Where nothing starts, what runs goes on.
+            !unit.is_managed && state.running[at].is_some_and(|it| state.is_online(it.node));
+        if matches!(unit.kind, UnitKind::Primitive) && !is_left_alone {
+            // Even if starts are disabled, running resources keep running.
             let may_run = |node: &usize| {
-                !plan.starts_nothing || now.running[at].is_some_and(|it| it.node == *node)
+                !model.starts_disabled || state.running[at].is_some_and(|it| it.node == *node)
             };
             let node = decision.nodes[at].filter(|it| actions.starts[at] && may_run(it));
             let role = match decision.roles[at] {
-                // A promoted instance that is restarted is promoted again only by the next decision.
+                // A promoted instance that restarts is promoted again only in the next transition.
                 InstanceRole::Promoted if !actions.promotes[at] || restarts[at].is_some() => {
                     InstanceRole::Unpromoted
                 }
@@ -141,37 +148,39 @@ fn follow(plan: &Plan<'_>, now: &Situation, decision: &Decision<'_>) -> Step {
             next.running[at] = node.map(|node| Running { node, role });
         }
     }
-    Step {
+    Transition {
         next,
         restarts,
-        held: actions.held,
+        blockers: actions.blockers,
     }
 }
 
-/// The actions that a decision leads to, as far as each is possible.
+/// The start and promote actions of one transition, and which of them are still runnable.
 struct Actions<'p, 'v> {
-    plan: &'p Plan<'v>,
-    now: &'p Situation,
+    model: &'p Model<'v>,
+    state: &'p ClusterState,
     nodes: &'p [Option<usize>],
     roles: &'p [InstanceRole],
     starts: Vec<bool>,
     promotes: Vec<bool>,
-    held: BTreeMap<usize, Held>,
+    blockers: BTreeMap<usize, Blocker>,
 }
 
 impl Actions<'_, '_> {
-    /// Drops actions that wait for what does not happen. Whether there were any.
-    fn drop_impossible(&mut self) -> bool {
+    /// Blocks the actions that depend on an unrunnable action. Returns whether anything changed.
+    fn block_unrunnable(&mut self) -> bool {
         let mut changed = false;
-        for (at, order) in self.plan.orders.iter().enumerate() {
-            for &leaf in self.plan.leaves(order.then) {
-                // Without the opposite order, what runs already stays.
+        for (at, order) in self.model.orderings.iter().enumerate() {
+            for &leaf in self.model.leaves(order.then) {
+                // An asymmetrical ordering does not stop a resource that is already running.
                 if !order.is_symmetrical && self.is_done(order.then_action, leaf) {
                     continue;
                 }
-                if self.happens(order.then_action, leaf) && !self.is_done_before(order, leaf) {
+                if self.is_runnable(order.then_action, leaf)
+                    && !self.is_ordering_satisfied(order, leaf)
+                {
                     changed = true;
-                    self.held.entry(leaf).or_insert(Held::Order(at));
+                    self.blockers.entry(leaf).or_insert(Blocker::Ordering(at));
                     self.promotes[leaf] = false;
                     if order.then_action == OrderAction::Start {
                         self.starts[leaf] = false;
@@ -181,35 +190,38 @@ impl Actions<'_, '_> {
         }
         for leaf in 0..self.starts.len() {
             let node = self.nodes[leaf].filter(|_| self.starts[leaf]);
-            let connection = node.and_then(|node| self.plan.nodes[node].connection);
+            let connection = node.and_then(|node| self.model.nodes[node].connection);
             if connection.is_some_and(|it| !self.starts[it]) {
                 self.starts[leaf] = false;
-                self.held.entry(leaf).or_insert(Held::Connection);
+                self.blockers.entry(leaf).or_insert(Blocker::Connection);
                 changed = true;
             }
         }
-        for (at, tie) in self.plan.ties.iter().enumerate() {
-            let is_for_all = tie.dependent_role.is_none();
-            let is_promoted =
-                tie.primary_role == Some(Role::Promoted) && tie.dependent_role.is_none();
+        for (at, colocation) in self.model.colocations.iter().enumerate() {
+            let is_for_all = colocation.dependent_role.is_none();
+            let is_promoted = colocation.primary_role == Some(Role::Promoted)
+                && colocation.dependent_role.is_none();
             let blocked = is_for_all
-                && (self.is_blocked(tie.primary) || self.is_clone_without_node(tie.primary))
-                || is_promoted && self.is_kept_down(tie.primary);
-            if tie.score != Score::INFINITY || !tie.waits {
+                && (self.is_blocked(colocation.primary)
+                    || self.is_unassigned_clone(colocation.primary))
+                || is_promoted && self.is_promotion_blocked(colocation.primary);
+            if colocation.score != Score::INFINITY || !colocation.blocks_dependent {
                 continue;
             }
-            if tie.dependent_role == Some(Role::Promoted) && self.is_blocked(tie.primary) {
-                for &leaf in self.plan.leaves(tie.dependent) {
+            if colocation.dependent_role == Some(Role::Promoted)
+                && self.is_blocked(colocation.primary)
+            {
+                for &leaf in self.model.leaves(colocation.dependent) {
                     if std::mem::take(&mut self.promotes[leaf]) {
-                        self.held.entry(leaf).or_insert(Held::Tie(at));
+                        self.blockers.entry(leaf).or_insert(Blocker::Colocation(at));
                         changed = true;
                     }
                 }
             }
             if blocked {
-                for &leaf in self.plan.leaves(tie.dependent) {
+                for &leaf in self.model.leaves(colocation.dependent) {
                     if std::mem::take(&mut self.starts[leaf]) {
-                        self.held.entry(leaf).or_insert(Held::Tie(at));
+                        self.blockers.entry(leaf).or_insert(Blocker::Colocation(at));
                         changed = true;
                     }
                 }
@@ -218,34 +230,41 @@ impl Actions<'_, '_> {
         changed
     }
 
-    /// Whether an instance of the first resource of an order matters to one of the other: to one of an interleaved clone
-    /// only that on its own node does.
-    fn is_near(&self, order: &PlanOrder<'_>, unit: usize, first: usize, then: usize) -> bool {
+    /// Returns whether an ordering applies between the instances `first` and `then`. For interleaved clones, it applies
+    /// only on the same node.
+    fn ordering_applies(
+        &self,
+        order: &ModelOrdering<'_>,
+        unit: usize,
+        first: usize,
+        then: usize,
+    ) -> bool {
         let is_interleaved = matches!(
-            self.plan.units[order.then].kind,
-            Kind::Clone {
+            self.model.units[order.then].kind,
+            UnitKind::Clone {
                 interleave: true,
                 ..
             }
         );
-        let is_free = match self.plan.units[unit].kind {
-            Kind::Clone { least, .. } => least > 0 || order.is_lenient,
+        let is_free = match self.model.units[unit].kind {
+            UnitKind::Clone { clone_min, .. } => clone_min > 0 || order.any_instance_suffices,
             _ => true,
         };
         is_free || !is_interleaved || self.nodes[first] == self.nodes[then]
     }
 
-    /// Whether nothing has to be done for an action: the instance runs there, and in that role.
+    /// Returns whether an action is unnecessary because the instance already runs on its assigned node in the required
+    /// role.
     fn is_done(&self, action: OrderAction, leaf: usize) -> bool {
-        let running = self.now.running[leaf];
+        let running = self.state.running[leaf];
         running.is_some_and(|it| {
             Some(it.node) == self.nodes[leaf]
-                && self.now.broken != Some(leaf)
+                && self.state.pending_failure != Some(leaf)
                 && (action != OrderAction::Promote || it.role == InstanceRole::Promoted)
         })
     }
 
-    fn happens(&self, action: OrderAction, leaf: usize) -> bool {
+    fn is_runnable(&self, action: OrderAction, leaf: usize) -> bool {
         match action {
             OrderAction::Start => self.starts[leaf],
             OrderAction::Promote => self.starts[leaf] && self.promotes[leaf],
@@ -253,36 +272,37 @@ impl Actions<'_, '_> {
         }
     }
 
-    /// Whether a resource has a node, and an order keeps it from starting there. A group that is kept from it does not keep
-    /// others.
+    /// Returns whether the start of a resource is scheduled but unrunnable. Always false for a group, which does not
+    /// block its dependents.
     fn is_blocked(&self, unit: usize) -> bool {
-        if matches!(self.plan.units[unit].kind, Kind::Group { .. }) {
+        if matches!(self.model.units[unit].kind, UnitKind::Group { .. }) {
             return false;
         }
-        let leaves = self.plan.leaves(unit);
+        let leaves = self.model.leaves(unit);
         let mut placed = leaves
             .iter()
             .filter(|leaf| self.nodes[**leaf].is_some())
             .peekable();
         if placed.peek().is_none() {
-            // What has no node is to start all the same where something waits for that.
-            let waits = |order: &PlanOrder<'_>| order.first.contains(&(unit, OrderAction::Start));
-            return self.plan.orders.iter().any(waits);
+            // An unassigned resource still gets an (unrunnable) start action if an ordering depends on it.
+            let waits =
+                |order: &ModelOrdering<'_>| order.first.contains(&(unit, OrderAction::Start));
+            return self.model.orderings.iter().any(waits);
         }
         placed.all(|leaf| !self.starts[*leaf])
     }
 
-    /// Whether it is a clone that runs nowhere. Its start is planned all the same, so that others wait for it: those that got
-    /// their nodes before it, as in a loop of colocations.
-    fn is_clone_without_node(&self, unit: usize) -> bool {
-        let is_clone = matches!(self.plan.units[unit].kind, Kind::Clone { .. });
-        let leaves = self.plan.leaves(unit);
+    /// Returns whether `unit` is a clone without any assigned instance. Its start is still scheduled, which blocks
+    /// dependents that were assigned before it, as in a colocation loop.
+    fn is_unassigned_clone(&self, unit: usize) -> bool {
+        let is_clone = matches!(self.model.units[unit].kind, UnitKind::Clone { .. });
+        let leaves = self.model.leaves(unit);
         is_clone && leaves.iter().all(|leaf| self.nodes[*leaf].is_none())
     }
 
-    /// Whether instances were to be promoted, and an order keeps all from it.
-    fn is_kept_down(&self, unit: usize) -> bool {
-        let leaves = self.plan.leaves(unit);
+    /// Returns whether a clone has instances chosen for promotion, and all of those promotions are blocked.
+    fn is_promotion_blocked(&self, unit: usize) -> bool {
+        let leaves = self.model.leaves(unit);
         let promoted = leaves
             .iter()
             .filter(|leaf| self.roles[**leaf] == InstanceRole::Promoted);
@@ -291,8 +311,9 @@ impl Actions<'_, '_> {
             && promoted.all(|leaf| !self.promotes[*leaf] || !self.starts[*leaf])
     }
 
-    /// Whether what an order puts first is done, or will be, before the action of an instance.
-    fn is_done_before(&self, order: &PlanOrder<'_>, then: usize) -> bool {
+    /// Returns whether the first actions of an ordering are complete or runnable, so that the action of the instance
+    /// `then` can run.
+    fn is_ordering_satisfied(&self, order: &ModelOrdering<'_>, then: usize) -> bool {
         let mut first = order
             .first
             .iter()
@@ -302,21 +323,24 @@ impl Actions<'_, '_> {
             return true;
         }
         let mut is_done = |(unit, action): &(usize, OrderAction)| {
-            let Kind::Clone {
-                instances, least, ..
-            } = &self.plan.units[*unit].kind
+            let UnitKind::Clone {
+                instances,
+                clone_min,
+                ..
+            } = &self.model.units[*unit].kind
             else {
-                let leaves = self.plan.leaves(*unit);
-                return leaves.iter().all(|leaf| self.happens(*action, *leaf));
+                let leaves = self.model.leaves(*unit);
+                return leaves.iter().all(|leaf| self.is_runnable(*action, *leaf));
             };
             let instances = instances.iter().filter(|instance| {
-                let leaves = self.plan.leaves(**instance);
+                let leaves = self.model.leaves(**instance);
                 let mut leaves = leaves.iter();
                 leaves.all(|leaf| {
-                    self.is_near(order, *unit, *leaf, then) && self.happens(*action, *leaf)
+                    self.ordering_applies(order, *unit, *leaf, then)
+                        && self.is_runnable(*action, *leaf)
                 })
             });
-            instances.count() >= (*least).max(1)
+            instances.count() >= (*clone_min).max(1)
         };
         if order.needs_all {
             first.all(&mut is_done)

@@ -1,4 +1,4 @@
-//! Plays an event again under other assumptions.
+//! Simulates an event again under different assumptions.
 
 pub(super) mod alternatives;
 mod avoidable_moves;

@@ -1,90 +1,98 @@
-//! The score of a resource for a node, with the parts that tell why.
+//! Builds the [`NodeScore`] of a resource for one node, including the parts that explain it.
 
 use std::cmp::Reverse;
 
 use super::blocked::remark;
 use super::reasons::{Reason, Reasons};
-use super::words::Words;
-use crate::drill::model::Plan;
+use super::words::ReasonFormatter;
+use crate::drill::model::Model;
 use crate::drill::outcome::{Alternative, NodeScore, ScorePart};
 use crate::drill::scheduler::Cause;
 use crate::drill::transition::Settled;
-use crate::drill::transition::restart_cause::Trigger;
+use crate::drill::transition::restart_cause::RestartCause;
 use crate::value::Score;
 
-/// What is asked, and what the answer is made of.
-pub(super) struct Answer<'d, 'v> {
-    pub(super) plan: &'d Plan<'v>,
+/// The resource to explain, and the simulation results that the explanation is built from.
+pub(super) struct Explainer<'d, 'v> {
+    pub(super) model: &'d Model<'v>,
     pub(super) after: &'d Settled<'v>,
     pub(super) reasons: Reasons<'d, 'v>,
-    /// The primitives whose scores decide.
+    /// The primitives whose scores decide the placement of the resource.
     pub(super) units: &'d [usize],
     pub(super) resource: &'d str,
-    /// What agents could decide otherwise.
+    /// The promotions that could go to another node with different promotion scores.
     pub(super) choices: Vec<Alternative<'v>>,
-    /// What was stopped and started again where it runs, and by what.
-    pub(super) restarted: Vec<(&'v str, usize, Option<&'d Trigger>)>,
+    /// The primitives that restarted in place, each with its node and the cause of the restart.
+    pub(super) restarted: Vec<(&'v str, usize, Option<&'d RestartCause>)>,
 }
 
-impl<'v> Answer<'_, 'v> {
-    /// The score for a node: of the instance that is there, else of the one that likes the node best.
-    pub(super) fn for_node(&self, node: usize) -> Option<NodeScore<'v>> {
+impl<'v> Explainer<'_, 'v> {
+    /// Returns the explained score for a node. For a clone, uses the instance assigned to the node, or else the
+    /// instance with the highest score there.
+    pub(super) fn explain_node(&self, node: usize) -> Option<NodeScore<'v>> {
         let decision = &self.after.decision;
-        let of = |unit: usize| decision.scores[unit][node];
+        let score_of = |unit: usize| decision.scores[unit][node];
         let mut units = self.units.iter();
         let there = units.find(|it| decision.nodes[**it] == Some(node));
-        let unit = *there.or_else(|| self.units.iter().max_by_key(|it| of(**it)))?;
-        let placed_by = of(unit).unwrap_or(Score::MINUS_INFINITY);
-        let (score, mut reasons) = match self.reasons.of_promotion(unit, node) {
+        let unit = *there.or_else(|| self.units.iter().max_by_key(|it| score_of(**it)))?;
+        let node_score = score_of(unit).unwrap_or(Score::MINUS_INFINITY);
+        let (score, mut reasons) = match self.reasons.for_promotion(unit, node) {
             Some(promotion) if there.is_some() => promotion,
-            _ if placed_by.is_ban() => (placed_by, self.reasons.bans(unit, node)),
-            _ => (placed_by, self.reasons.of(unit, node)),
+            _ if node_score.is_ban() => (node_score, self.reasons.bans(unit, node)),
+            _ => (node_score, self.reasons.for_assignment(unit, node)),
         };
-        reasons.extend(self.reasons.again(unit, node));
-        let is_with_others = reasons.iter().all(|it| matches!(it.cause, Cause::With(_)));
+        reasons.extend(self.reasons.retried_group_members(unit, node));
+        let is_with_others = reasons
+            .iter()
+            .all(|it| matches!(it.cause, Cause::Colocation(_)));
         let is_infinite = score.is_ban() || score == Score::INFINITY;
-        let is_left_alone = !self.plan.units[unit].is_managed;
-        let mut parts = match self.beside_scores((unit, node), there.is_some()) {
+        let is_left_alone = !self.model.units[unit].is_managed;
+        let mut parts = match self.overriding_reason((unit, node), there.is_some()) {
             Some(part) if !score.is_ban() || is_with_others || is_left_alone => vec![ScorePart {
                 score: if is_infinite { score.number() } else { 0 },
                 ..part
             }],
             _ => {
-                let (reasons, is_least) = self.telling(unit, score, there.is_some(), reasons);
-                let mut parts = self.parts((unit, node), reasons);
+                let (reasons, is_least) =
+                    self.relevant_reasons(unit, score, there.is_some(), reasons);
+                let mut parts = self.merged_parts((unit, node), reasons);
                 if let Some(first) = parts.first_mut().filter(|_| is_least) {
                     first.words.insert_str(0, "the least score, because ");
                 }
                 parts.sort_by_key(|part| Reverse(part.score.unsigned_abs()));
-                parts.extend(self.other_choice(unit, node));
+                parts.extend(self.alternative_remark(unit, node));
                 parts
             }
         };
         if there.is_some() {
-            parts.extend(self.restart(unit, node));
+            parts.extend(self.restart_remark(unit, node));
         }
         Some(NodeScore {
-            node: self.plan.nodes[node].name,
+            node: self.model.nodes[node].name,
             score: score.number(),
             parts,
         })
     }
 
-    /// What decides whatever the scores are.
-    fn beside_scores(&self, (unit, node): (usize, usize), is_there: bool) -> Option<ScorePart<'v>> {
-        if self.plan.starts_nothing {
+    /// Returns a reason that overrides all scores, such as an unmanaged resource, a blocked start or `clone-max`.
+    fn overriding_reason(
+        &self,
+        (unit, node): (usize, usize),
+        is_there: bool,
+    ) -> Option<ScorePart<'v>> {
+        if self.model.starts_disabled {
             let words =
                 "Pacemaker starts nothing: fencing is enabled, and there is no fence device";
             return Some(remark(words, None, None));
         }
-        if !self.plan.units[unit].is_managed {
+        if !self.model.units[unit].is_managed {
             let words = "Pacemaker does not manage it, and leaves it as it is";
             return Some(remark(words, None, None));
         }
-        let is_cloned = self.plan.clone_of(unit).is_some();
+        let is_cloned = self.model.clone_of(unit).is_some();
         if is_there || !is_cloned {
-            let held = self.after.held.get(&unit);
-            return held.map(|held| self.words(unit, node).held(*held));
+            let blocker = self.after.blockers.get(&unit);
+            return blocker.map(|blocker| self.formatter(unit, node).describe_blocker(*blocker));
         }
         let mut units = self.units.iter();
         let are_placed = units.all(|it| self.after.decision.nodes[*it].is_some());
@@ -97,42 +105,45 @@ impl<'v> Answer<'_, 'v> {
         })
     }
 
-    /// Why the resource was stopped and started again on a node.
-    fn restart(&self, unit: usize, node: usize) -> Option<ScorePart<'v>> {
-        let id = self.plan.units[unit].id;
+    /// Returns a part that explains why the resource restarted on a node, if it did.
+    fn restart_remark(&self, unit: usize, node: usize) -> Option<ScorePart<'v>> {
+        let id = self.model.units[unit].id;
         let mut restarted = self.restarted.iter();
         let (.., by) = restarted.find(|(other, at, _)| *other == id && *at == node)?;
-        by.map(|it| it.part(self.plan))
+        by.map(|it| it.to_score_part(self.model))
     }
 
-    /// What the agent may do where the scores of the drill are only what is likely.
-    fn other_choice(&self, unit: usize, node: usize) -> Option<ScorePart<'v>> {
-        let id = self.plan.units[unit].id;
+    /// Returns a remark if the agent could have the instance on this node promoted instead, by setting other promotion
+    /// scores.
+    fn alternative_remark(&self, unit: usize, node: usize) -> Option<ScorePart<'v>> {
+        let id = self.model.units[unit].id;
         let mut choices = self.choices.iter().filter(|it| it.resource == id);
-        let is_open = choices.any(|it| it.others.contains(&self.plan.nodes[node].name));
+        let is_open = choices.any(|it| it.others.contains(&self.model.nodes[node].name));
         is_open.then(|| remark("its agent may choose this node instead", None, None))
     }
 
-    /// The reasons that tell why the resource is there, or not. And whether the first leaves it only the least score.
-    fn telling(
+    /// Keeps only the reasons that explain why the resource is or is not on the node. The flag is true if the first
+    /// reason reduced the score to 1 instead of banning the node.
+    fn relevant_reasons(
         &self,
         unit: usize,
         score: Score,
         is_there: bool,
         mut reasons: Vec<Reason<'v>>,
     ) -> (Vec<Reason<'v>>, bool) {
-        let is_cloned = self.plan.clone_of(unit).is_some();
+        let is_cloned = self.model.clone_of(unit).is_some();
         let mut causes = reasons.iter().map(|it| it.cause);
         let stays = causes.any(|it| matches!(it, Cause::Stickiness));
         reasons.retain(|reason| match reason.cause {
-            Cause::Loose => !is_there && !stays && !is_cloned,
-            Cause::Equal(..) => !is_there && !is_cloned,
+            Cause::NoStickiness => !is_there && !stays && !is_cloned,
+            Cause::LostTieBreak(..) => !is_there && !is_cloned,
             _ => true,
         });
         let mut is_least = false;
         let last_ban = reasons.iter().rposition(|it| it.score.is_ban());
         if let Some(last) = last_ban.filter(|_| !score.is_ban()) {
-            // The clone would like the node but for these: of what was said before them, the least score remains.
+            // These bans only reduced the clone's positive score to 1, so all earlier contributions are replaced by
+            // that 1.
             let mut later = reasons.split_off(last + 1);
             reasons.retain(|it| it.score.is_ban());
             for reason in &mut reasons {
@@ -151,12 +162,16 @@ impl<'v> Answer<'_, 'v> {
         (reasons, is_least)
     }
 
-    /// The reasons in words. What reads the same is one.
-    fn parts(&self, (unit, node): (usize, usize), reasons: Vec<Reason<'v>>) -> Vec<ScorePart<'v>> {
-        let words = self.words(unit, node);
+    /// Converts reasons to score parts. Parts with identical text are merged, and their scores added.
+    fn merged_parts(
+        &self,
+        (unit, node): (usize, usize),
+        reasons: Vec<Reason<'v>>,
+    ) -> Vec<ScorePart<'v>> {
+        let formatter = self.formatter(unit, node);
         let mut parts: Vec<ScorePart<'v>> = Vec::new();
         for reason in reasons {
-            let part = words.part(&reason);
+            let part = formatter.score_part(&reason);
             match parts.iter_mut().find(|it| it.words == part.words) {
                 Some(known) => {
                     let sum = i64::from(known.score) + i64::from(part.score);
@@ -168,13 +183,13 @@ impl<'v> Answer<'_, 'v> {
         parts
     }
 
-    fn words(&self, unit: usize, node: usize) -> Words<'_, 'v> {
-        Words {
-            plan: self.plan,
+    fn formatter(&self, unit: usize, node: usize) -> ReasonFormatter<'_, 'v> {
+        ReasonFormatter {
+            model: self.model,
             decision: &self.after.decision,
             unit,
             resource: self.resource,
-            was_there: self.after.log.ran(self.plan, unit, node),
+            was_there: self.after.log.ran_initially(self.model, unit, node),
         }
     }
 }

@@ -1,25 +1,25 @@
-//! Why nothing starts where the scores would have it, in words.
+//! Describes why an instance cannot start or be promoted on its assigned node.
 
-use super::words::{Words, in_brackets};
+use super::words::{ReasonFormatter, parenthesized_names};
 use crate::cib::Attr;
 use crate::cluster::OrderAction;
 use crate::drill::outcome::ScorePart;
-use crate::drill::transition::Held;
+use crate::drill::transition::Blocker;
 use crate::text::Span;
 use crate::value::Role;
 
-impl<'v> Words<'_, 'v> {
-    /// What keeps an instance from starting, or from being promoted, on the node that it got.
-    pub(super) fn held(&self, held: Held) -> ScorePart<'v> {
-        match held {
-            Held::Order(at) => self.held_by_order(at),
-            Held::Tie(at) => self.held_by_tie(at),
-            Held::Connection => remark("the connection to the node does not start", None, None),
+impl<'v> ReasonFormatter<'_, 'v> {
+    /// Describes what blocks the start or promotion of an instance on its assigned node.
+    pub(super) fn describe_blocker(&self, blocker: Blocker) -> ScorePart<'v> {
+        match blocker {
+            Blocker::Ordering(at) => self.describe_blocking_ordering(at),
+            Blocker::Colocation(at) => self.describe_blocking_colocation(at),
+            Blocker::Connection => remark("the connection to the node does not start", None, None),
         }
     }
 
-    fn held_by_order(&self, at: usize) -> ScorePart<'v> {
-        let order = &self.plan.orders[at];
+    fn describe_blocking_ordering(&self, at: usize) -> ScorePart<'v> {
+        let order = &self.model.orderings[at];
         let first = order.first.iter().find(|(_, action)| action.is_upward());
         let first = first.map(|(unit, action)| (self.name(*unit), *action));
         let Some((first, action)) = first else {
@@ -33,37 +33,37 @@ impl<'v> Words<'_, 'v> {
         let is_for_promotion = order.then_action == OrderAction::Promote;
         let words = format!(
             "{}`{first}` {does}{}",
-            prefix(is_for_promotion),
-            in_brackets(id.map(Attr::as_str).as_slice())
+            promotion_prefix(is_for_promotion),
+            parenthesized_names(id.map(Attr::as_str).as_slice())
         );
         remark(&words, id.map(Attr::span), Some(first))
     }
 
-    fn held_by_tie(&self, at: usize) -> ScorePart<'v> {
-        let tie = &self.plan.ties[at];
-        let other = self.name(tie.primary);
-        let id = tie.colocation.and_then(|it| it.id.as_ref());
-        let with = if tie.colocation.is_some() {
+    fn describe_blocking_colocation(&self, at: usize) -> ScorePart<'v> {
+        let colocation = &self.model.colocations[at];
+        let other = self.name(colocation.primary);
+        let id = colocation.constraint.and_then(|it| it.id.as_ref());
+        let with = if colocation.constraint.is_some() {
             "it must run with"
         } else {
             "its group has"
         };
-        let does = if tie.primary_role == Some(Role::Promoted) {
+        let does = if colocation.primary_role == Some(Role::Promoted) {
             "is not promoted"
         } else {
             "does not start"
         };
-        let is_for_promotion = tie.dependent_role == Some(Role::Promoted);
+        let is_for_promotion = colocation.dependent_role == Some(Role::Promoted);
         let words = format!(
             "{}{with} `{other}`, which {does}{}",
-            prefix(is_for_promotion),
-            in_brackets(id.map(Attr::as_str).as_slice())
+            promotion_prefix(is_for_promotion),
+            parenthesized_names(id.map(Attr::as_str).as_slice())
         );
         remark(&words, id.map(Attr::span), Some(other))
     }
 }
 
-/// A part that adds nothing to the score.
+/// Returns an informational score part with a score of 0.
 pub(in crate::drill) fn remark<'v>(
     words: &str,
     span: Option<Span>,
@@ -78,7 +78,7 @@ pub(in crate::drill) fn remark<'v>(
     }
 }
 
-fn prefix(is_for_promotion: bool) -> &'static str {
+fn promotion_prefix(is_for_promotion: bool) -> &'static str {
     if is_for_promotion {
         "it is not promoted: "
     } else {

@@ -1,13 +1,13 @@
-//! The names of resources and nodes, as reasons have them.
+//! Looks up the resource and node names used in explanations.
 
 use super::reasons::Reason;
-use super::words::Words;
+use super::words::ReasonFormatter;
 use crate::drill::outcome::InstanceRole;
 
-impl<'v> Words<'_, 'v> {
-    /// The nodes of a resource, or of its promoted instances.
+impl<'v> ReasonFormatter<'_, 'v> {
+    /// Returns the nodes assigned to a resource, or only those of its promoted instances.
     pub(super) fn nodes_of(&self, unit: usize, is_promoted: bool) -> Vec<&'v str> {
-        let leaves = self.plan.leaves(unit).iter().copied();
+        let leaves = self.model.leaves(unit).iter().copied();
         let leaves =
             leaves.filter(|it| !is_promoted || self.decision.roles[*it] == InstanceRole::Promoted);
         let mut nodes: Vec<_> = leaves.filter_map(|it| self.decision.nodes[it]).collect();
@@ -15,37 +15,37 @@ impl<'v> Words<'_, 'v> {
         nodes.dedup();
         nodes
             .into_iter()
-            .map(|it| self.plan.nodes[it].name)
+            .map(|it| self.model.nodes[it].name)
             .collect()
     }
 
-    /// The resource that a reason is about, by the name that the last colocation on the way has for it.
-    pub(super) fn end(&self, reason: &Reason<'v>) -> &'v str {
+    /// Returns the name of the resource that a reason refers to, as the last colocation in the chain names it.
+    pub(super) fn origin_name(&self, reason: &Reason<'v>) -> &'v str {
         let last = self
-            .ties(reason)
-            .filter(|tie| tie.colocation.is_some())
+            .colocations(reason)
+            .filter(|colocation| colocation.constraint.is_some())
             .last();
-        let ends = last.map(|tie| [tie.dependent, tie.primary]);
+        let ends = last.map(|colocation| [colocation.dependent, colocation.primary]);
         let mut ends = ends.into_iter().flatten();
         let named = ends.find(|end| self.is_within(reason.unit, *end));
         self.name(named.unwrap_or(reason.unit))
     }
 
-    pub(super) fn is_within(&self, unit: usize, of: usize) -> bool {
-        let mut above = std::iter::successors(Some(unit), |it| self.plan.units[*it].parent);
-        above.any(|it| it == of)
+    pub(super) fn is_within(&self, unit: usize, ancestor: usize) -> bool {
+        let mut above = std::iter::successors(Some(unit), |it| self.model.units[*it].parent);
+        above.any(|it| it == ancestor)
     }
 
-    /// What people call a resource: a clone has the name of what is in it.
+    /// Returns the display name of a resource. A clone is shown under the name of its child.
     pub(super) fn name(&self, unit: usize) -> &'v str {
-        self.plan.name_of(unit)
+        self.model.display_name(unit)
     }
 
-    /// The group of a resource, else itself.
-    pub(super) fn service(&self, unit: usize) -> &'v str {
-        let group = self.plan.units[unit]
+    /// Returns the name of a resource's group, or its own name if it is not in a group.
+    pub(super) fn group_or_own_name(&self, unit: usize) -> &'v str {
+        let group = self.model.units[unit]
             .parent
-            .filter(|_| self.plan.is_member(unit));
+            .filter(|_| self.model.is_group_member(unit));
         self.name(group.unwrap_or(unit))
     }
 }

@@ -1,32 +1,34 @@
-//! The reasons for a score in words.
+//! Formats the reasons for a score as text.
 
 use super::reasons::Reason;
 use crate::cib::Attr;
-use crate::drill::model::{Most, Plan, Tie};
+use crate::drill::model::{Model, ModelColocation, TargetRole};
 use crate::drill::outcome::ScorePart;
-use crate::drill::scheduler::{Advantage, Cause, Decision};
+use crate::drill::scheduler::{Cause, Decision, TieBreaker};
 use crate::value::{Role, Score};
 
-/// More nodes are not listed.
-const MOST_NODES: usize = 2;
-/// More constraints are counted.
-const MOST_NAMES: usize = 5;
+/// The maximum number of nodes that an explanation lists by name.
+const MAX_NODES: usize = 2;
+/// The maximum length of a list of constraint names. A longer list is abbreviated with a count.
+const MAX_NAMES: usize = 5;
 
-/// Says the reasons for the scores of a resource.
-pub(super) struct Words<'d, 'v> {
-    pub(super) plan: &'d Plan<'v>,
+/// Formats the reasons for one resource's scores as text.
+pub(super) struct ReasonFormatter<'d, 'v> {
+    pub(super) model: &'d Model<'v>,
     pub(super) decision: &'d Decision<'v>,
-    /// The primitive whose scores these are.
+    /// The primitive whose scores are explained.
     pub(super) unit: usize,
-    /// What was asked about: the same, or what it is in.
+    /// The id of the queried resource: the primitive itself, or its group or clone.
     pub(super) resource: &'d str,
-    /// Whether it ran on this node before the event.
+    /// Whether the primitive ran on this node before the event.
     pub(super) was_there: bool,
 }
 
-impl<'v> Words<'_, 'v> {
-    pub(super) fn part(&self, reason: &Reason<'v>) -> ScorePart<'v> {
-        let colocations = self.ties(reason).filter_map(|tie| tie.colocation);
+impl<'v> ReasonFormatter<'_, 'v> {
+    pub(super) fn score_part(&self, reason: &Reason<'v>) -> ScorePart<'v> {
+        let colocations = self
+            .colocations(reason)
+            .filter_map(|colocation| colocation.constraint);
         let constraints = colocations.map(|it| it.id.as_ref());
         let mut constraints: Vec<_> = constraints.flatten().collect();
         let is_own = constraints.is_empty();
@@ -39,7 +41,7 @@ impl<'v> Words<'_, 'v> {
             _ => constraints.first().map(|id| id.span()),
         };
         let names = constraints.iter().map(|id| id.as_str());
-        let names: Vec<_> = names.chain(self.setting(reason)).collect();
+        let names: Vec<_> = names.chain(self.setting_name(reason)).collect();
         let words = match reason.cause {
             Cause::Location(_) if is_own => match names.first() {
                 Some(id) => format!("the constraint `{id}`"),
@@ -50,35 +52,52 @@ impl<'v> Words<'_, 'v> {
                 let constraint = names.first().copied().unwrap_or_default();
                 format!("the constraint `{constraint}`, because `{name}` does not run there")
             }
-            Cause::With(at) => self.with(reason, &self.plan.ties[at]) + &in_brackets(&names),
-            Cause::Equal(node, advantage) => self.equal(node, advantage),
-            Cause::Loose => "nothing keeps it there: its `resource-stickiness` is 0".to_owned(),
+            Cause::Colocation(at) => {
+                self.describe_colocation(reason, &self.model.colocations[at])
+                    + &parenthesized_names(&names)
+            }
+            Cause::LostTieBreak(node, tie_breaker) => self.describe_tie_break(node, tie_breaker),
+            Cause::NoStickiness => {
+                "nothing keeps it there: its `resource-stickiness` is 0".to_owned()
+            }
             Cause::Promotion if reason.own < Score::ZERO => {
                 "its agent has not set a promotion score yet".to_owned()
             }
             Cause::Promotion => "the promotion score of its agent".to_owned(),
             _ => {
                 let subject = self.subject(reason, is_own);
-                format!("{subject} {}{}", self.verb(reason), in_brackets(&names))
+                format!(
+                    "{subject} {}{}",
+                    self.predicate(reason),
+                    parenthesized_names(&names)
+                )
             }
         };
         ScorePart {
             words,
             score: reason.score.number(),
             span,
-            through: self.through(reason),
-            follows: self.follows(reason),
+            through: self.first_colocated_resource(reason),
+            follows: self.followed_primary(reason),
         }
     }
 
-    pub(super) fn ties(&self, reason: &Reason<'v>) -> impl Iterator<Item = &Tie<'v>> {
-        reason.ties.iter().map(|at| &self.plan.ties[*at])
+    pub(super) fn colocations(
+        &self,
+        reason: &Reason<'v>,
+    ) -> impl Iterator<Item = &ModelColocation<'v>> {
+        reason
+            .colocations
+            .iter()
+            .map(|at| &self.model.colocations[*at])
     }
 
-    /// The resource at the other end of the first colocation.
-    fn through(&self, reason: &Reason<'v>) -> Option<&'v str> {
-        let first = self.ties(reason).find(|tie| tie.colocation.is_some());
-        let first = first.or_else(|| self.ties(reason).next())?;
+    /// Returns the resource at the other end of the first colocation in the chain.
+    fn first_colocated_resource(&self, reason: &Reason<'v>) -> Option<&'v str> {
+        let first = self
+            .colocations(reason)
+            .find(|colocation| colocation.constraint.is_some());
+        let first = first.or_else(|| self.colocations(reason).next())?;
         let is_dependent = self.is_within(self.unit, first.dependent);
         let other = if is_dependent {
             first.primary
@@ -88,37 +107,48 @@ impl<'v> Words<'_, 'v> {
         Some(self.name(other))
     }
 
-    /// The resource that was placed before and takes this one along: its own scores tell why.
-    fn follows(&self, reason: &Reason<'v>) -> Option<&'v str> {
-        let Cause::With(at) = reason.cause else {
+    /// Returns the primary of a positive colocation. It was assigned first, so its own scores explain the placement.
+    fn followed_primary(&self, reason: &Reason<'v>) -> Option<&'v str> {
+        let Cause::Colocation(at) = reason.cause else {
             return None;
         };
-        let is_drawn = self.plan.ties[at].score > Score::ZERO;
-        is_drawn.then(|| self.service(reason.unit))
+        let is_drawn = self.model.colocations[at].score > Score::ZERO;
+        is_drawn.then(|| self.group_or_own_name(reason.unit))
     }
 
-    /// Who it is, and why that matters: `` `shop`, which must run with it, ``
+    /// Returns the subject of the sentence, such as `it` or `` `shop`, which must run with it, ``.
     fn subject(&self, reason: &Reason<'v>, is_own: bool) -> String {
-        let unit = &self.plan.units[reason.unit];
+        let unit = &self.model.units[reason.unit];
         if !is_own {
-            return format!("`{}`, {},", self.end(reason), self.relation(reason));
+            return format!(
+                "`{}`, {},",
+                self.origin_name(reason),
+                self.relative_clause(reason)
+            );
         }
-        let is_cloned = self.plan.clone_of(reason.unit).is_some();
-        let is_asked = unit.id == self.resource || is_cloned && reason.ties.is_empty();
-        // All members of a group run there, or none.
+        let is_cloned = self.model.clone_of(reason.unit).is_some();
+        let is_asked = unit.id == self.resource || is_cloned && reason.colocations.is_empty();
+        // All members of a group run on the same node, so stickiness need not name a member.
         let is_alike = is_asked || matches!(reason.cause, Cause::Stickiness);
-        let group = unit.parent.filter(|_| self.plan.is_member(reason.unit));
+        let group = unit
+            .parent
+            .filter(|_| self.model.is_group_member(reason.unit));
         match group.filter(|_| !is_alike) {
-            Some(group) => format!("`{}` in the group `{}`", unit.id, self.plan.units[group].id),
+            Some(group) => format!(
+                "`{}` in the group `{}`",
+                unit.id, self.model.units[group].id
+            ),
             None => "it".to_owned(),
         }
     }
 
-    /// `which must run with it`
-    fn relation(&self, reason: &Reason<'v>) -> String {
-        let mut ties = self.ties(reason).filter(|tie| tie.colocation.is_some());
-        let must = self.must(reason);
-        let Some(first) = ties.next() else {
+    /// Returns a relative clause that describes the colocation, such as `which must run with it`.
+    fn relative_clause(&self, reason: &Reason<'v>) -> String {
+        let mut colocations = self
+            .colocations(reason)
+            .filter(|colocation| colocation.constraint.is_some());
+        let must = self.modal_verb(reason);
+        let Some(first) = colocations.next() else {
             return format!("which {must} run with it");
         };
         let is_dependent = self.is_within(self.unit, first.dependent);
@@ -135,12 +165,14 @@ impl<'v> Words<'_, 'v> {
         }
     }
 
-    /// How binding colocations are, one behind the other.
-    fn must(&self, reason: &Reason<'v>) -> &'static str {
-        let is_against = self.ties(reason).any(|tie| tie.score < Score::ZERO);
+    /// Returns `must`, `must not`, `should` or `should not`, depending on the scores in the chain of colocations.
+    fn modal_verb(&self, reason: &Reason<'v>) -> &'static str {
+        let is_against = self
+            .colocations(reason)
+            .any(|colocation| colocation.score < Score::ZERO);
         let is_binding = self
-            .ties(reason)
-            .all(|tie| matches!(tie.score, Score::INFINITY | Score::MINUS_INFINITY));
+            .colocations(reason)
+            .all(|colocation| matches!(colocation.score, Score::INFINITY | Score::MINUS_INFINITY));
         match (is_binding, is_against) {
             (true, false) => "must",
             (true, true) => "must not",
@@ -149,10 +181,10 @@ impl<'v> Words<'_, 'v> {
         }
     }
 
-    /// What a resource does that is a reason for others.
-    fn verb(&self, reason: &Reason<'v>) -> String {
+    /// Returns the predicate of the sentence, such as `prefers this node`.
+    fn predicate(&self, reason: &Reason<'v>) -> String {
         let words = match reason.cause {
-            Cause::Location(_) | Cause::Attribute(..) | Cause::Wish(_) => match reason.own {
+            Cause::Location(_) | Cause::Attribute(..) | Cause::Propagated(_) => match reason.own {
                 Score::MINUS_INFINITY => "may not run there",
                 own if own < Score::ZERO => "avoids this node",
                 _ => "prefers this node",
@@ -162,32 +194,35 @@ impl<'v> Words<'_, 'v> {
             }
             Cause::Stickiness => "runs there already",
             Cause::Failed => "has failed there",
-            Cause::Again => "has failed there, and is started again",
-            Cause::Exclusive => return self.excluded(reason),
-            Cause::Unlisted => "has no constraint that allows this node",
+            Cause::FailedAndRetried => "has failed there, and is started again",
+            Cause::Exclusive => return self.describe_exclusive(reason),
+            Cause::NotOptedIn => "has no constraint that allows this node",
             Cause::Remote => "cannot run on a remote node",
             Cause::Capacity => "needs more than the node has left",
             Cause::Stopped if self.is_disabled(reason) => "is told to stay stopped",
             Cause::Stopped => "is not to start after its failure",
-            Cause::Full => "has enough instances there",
-            Cause::Unpromoted => "may not be promoted",
+            Cause::InstanceLimit => "has enough instances there",
+            Cause::NotPromotable => "may not be promoted",
             Cause::Ticket(ticket) => {
                 let name = ticket.ticket.as_ref().map_or("", Attr::as_str);
                 return format!("needs the ticket `{name}`, which is not granted");
             }
-            Cause::With(_) | Cause::Equal(..) | Cause::Loose | Cause::Promotion => "runs elsewhere",
+            Cause::Colocation(_)
+            | Cause::LostTieBreak(..)
+            | Cause::NoStickiness
+            | Cause::Promotion => "runs elsewhere",
         };
         words.to_owned()
     }
 
-    /// Why exclusive constraints keep a resource off a node.
-    fn excluded(&self, reason: &Reason<'v>) -> String {
-        let exclusive = self.plan.units[reason.unit].exclusive.as_ref();
+    /// Describes why `resource-discovery="exclusive"` keeps a resource off a node.
+    fn describe_exclusive(&self, reason: &Reason<'v>) -> String {
+        let exclusive = self.model.units[reason.unit].exclusive.as_ref();
         let Some(empty) = exclusive.filter(|it| it.nodes.is_empty()) else {
             return "may run only on other nodes, because of `resource-discovery=exclusive`"
                 .to_owned();
         };
-        let why = match empty.missing {
+        let why = match empty.missing_attribute {
             Some(name) => format!("has the attribute `{name}`"),
             None => "does".to_owned(),
         };
@@ -197,13 +232,13 @@ impl<'v> Words<'_, 'v> {
         )
     }
 
-    /// The setting that is behind it.
-    fn setting(&self, reason: &Reason<'v>) -> Option<&'static str> {
+    /// Returns the name of the option or meta-attribute responsible for a reason, if any.
+    fn setting_name(&self, reason: &Reason<'v>) -> Option<&'static str> {
         match reason.cause {
             Cause::Stickiness => Some("resource-stickiness"),
-            Cause::Unlisted => Some("symmetric-cluster"),
+            Cause::NotOptedIn => Some("symmetric-cluster"),
             Cause::Capacity => Some("utilization"),
-            Cause::Again => Some("migration-threshold"),
+            Cause::FailedAndRetried => Some("migration-threshold"),
             Cause::Stopped if self.is_disabled(reason) => Some("target-role"),
             Cause::Stopped => Some("on-fail"),
             _ => None,
@@ -211,39 +246,45 @@ impl<'v> Words<'_, 'v> {
     }
 
     fn is_disabled(&self, reason: &Reason<'v>) -> bool {
-        self.plan.units[reason.unit].most == Most::Stopped
+        self.model.units[reason.unit].target_role == TargetRole::Stopped
     }
 
-    /// Why another node with the same score is taken.
-    fn equal(&self, node: usize, advantage: Advantage) -> String {
-        let node = self.plan.nodes[node].name;
-        let because = match advantage {
-            Advantage::Current => "it runs there already",
-            Advantage::Room => "more capacity left",
-            Advantage::Load => "fewer resources, fence devices included",
-            Advantage::Name => "comes first by name",
+    /// Describes why another node with the same score was chosen.
+    fn describe_tie_break(&self, node: usize, tie_breaker: TieBreaker) -> String {
+        let node = self.model.nodes[node].name;
+        let because = match tie_breaker {
+            TieBreaker::Current => "it runs there already",
+            TieBreaker::FreeCapacity => "more capacity left",
+            TieBreaker::Load => "fewer resources, fence devices included",
+            TieBreaker::Name => "comes first by name",
         };
         format!("`{node}` has the same score, and {because}")
     }
 
-    /// `it must run with `db`, which is promoted on web2`
-    fn with(&self, reason: &Reason<'v>, tie: &Tie<'v>) -> String {
-        let must = self.must(reason);
-        let is_promoted = tie.primary_role == Some(Role::Promoted);
+    /// Describes a colocation with an assigned primary, such as ``it must run with `db`, which is promoted on web2``.
+    fn describe_colocation(&self, reason: &Reason<'v>, colocation: &ModelColocation<'v>) -> String {
+        let must = self.modal_verb(reason);
+        let is_promoted = colocation.primary_role == Some(Role::Promoted);
         let does = if is_promoted { "is promoted" } else { "runs" };
-        let nodes = self.nodes_of(tie.primary, is_promoted);
-        let is_against = tie.score < Score::ZERO;
+        let nodes = self.nodes_of(colocation.primary, is_promoted);
+        let is_against = colocation.score < Score::ZERO;
         let place = match &nodes[..] {
             [] => "nowhere".to_owned(),
             _ if is_against || reason.score > Score::ZERO => "there".to_owned(),
-            nodes if nodes.len() <= MOST_NODES => format!("on {}", nodes.join(" and ")),
+            nodes if nodes.len() <= MAX_NODES => format!("on {}", nodes.join(" and ")),
             _ => "on other nodes".to_owned(),
         };
-        if self.ties(reason).all(|tie| tie.colocation.is_none()) {
+        if self
+            .colocations(reason)
+            .all(|colocation| colocation.constraint.is_none())
+        {
             return format!("its group {does} {place}");
         }
-        let role = self.ties(reason).find(|tie| tie.colocation.is_some());
-        let is_promoted = role.is_some_and(|tie| tie.dependent_role == Some(Role::Promoted));
+        let role = self
+            .colocations(reason)
+            .find(|colocation| colocation.constraint.is_some());
+        let is_promoted =
+            role.is_some_and(|colocation| colocation.dependent_role == Some(Role::Promoted));
         let who = if is_promoted {
             "its promoted instance"
         } else {
@@ -251,13 +292,14 @@ impl<'v> Words<'_, 'v> {
         };
         format!(
             "{who} {must} run with `{}`, which {does} {place}",
-            self.end(reason)
+            self.origin_name(reason)
         )
     }
 }
 
-/// The names of constraints and settings behind a reason. Of many the first and the last tell most.
-pub(in crate::drill) fn in_brackets(names: &[&str]) -> String {
+/// Formats constraint and option names as a list in parentheses, without duplicates. A long list keeps its first and
+/// last names, which are the most informative.
+pub(in crate::drill) fn parenthesized_names(names: &[&str]) -> String {
     let mut shown: Vec<String> = Vec::new();
     for name in names {
         let name = format!("`{name}`");
@@ -265,9 +307,9 @@ pub(in crate::drill) fn in_brackets(names: &[&str]) -> String {
             shown.push(name);
         }
     }
-    if shown.len() > MOST_NAMES {
-        let left_out = shown.len() - MOST_NAMES + 1;
-        let from = MOST_NAMES / 2;
+    if shown.len() > MAX_NAMES {
+        let left_out = shown.len() - MAX_NAMES + 1;
+        let from = MAX_NAMES / 2;
         shown.splice(from..from + left_out, [format!("{left_out} more")]);
     }
     if shown.is_empty() {

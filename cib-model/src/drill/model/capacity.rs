@@ -1,28 +1,28 @@
-//! What nodes have and resources need, where the cluster places resources by that.
+//! Reads node capacities and resource utilization into the model.
 
-use super::resources::Places;
-use super::unknown::because;
-use super::{Plan, Strategy};
+use super::resources::UnitMap;
+use super::unknown::not_known;
+use super::{Model, PlacementStrategy};
 use crate::cib::Setting;
 use crate::cluster::Cluster;
 use crate::drill::NotKnown;
 use crate::value::{Amount, Scalar as _};
 
-/// Reads the strategy, the capacities of nodes, and the needs of resources.
-pub(super) fn add<'v>(
-    plan: &mut Plan<'v>,
+/// Reads `placement-strategy` and, if that uses utilization, the node capacities and resource requirements.
+pub(super) fn add_utilization<'v>(
+    model: &mut Model<'v>,
     cluster: &'v Cluster<'_>,
-    places: &Places,
+    unit_map: &UnitMap,
 ) -> Result<(), NotKnown<'v>> {
     let Some(setting) = cluster.option("placement-strategy") else {
         return Ok(());
     };
-    plan.strategy = match setting.value.as_str() {
-        "utilization" => Strategy::Utilization,
-        "balanced" => Strategy::Balanced,
+    model.strategy = match setting.value.as_str() {
+        "utilization" => PlacementStrategy::Utilization,
+        "balanced" => PlacementStrategy::Balanced,
         "minimal" => {
             let reason = "the drill does not cover the placement strategy `minimal`";
-            return Err(because(reason, Some(setting.value.span())));
+            return Err(not_known(reason, Some(setting.value.span())));
         }
         _ => return Ok(()),
     };
@@ -41,7 +41,7 @@ pub(super) fn add<'v>(
         }
         amounts
     };
-    for node in &mut plan.nodes {
+    for node in &mut model.nodes {
         let capacities = cluster.node(node.name).map(|it| cluster.capacities(it));
         node.capacity = amounts(capacities.unwrap_or_default());
     }
@@ -49,17 +49,17 @@ pub(super) fn add<'v>(
         let Some(resolved) = cluster.resolved(resource) else {
             continue;
         };
-        let needs = amounts(cluster.demands(resolved));
-        for unit in places.get(&resource.at()).into_iter().flatten() {
-            plan.units[*unit].needs.clone_from(&needs);
+        let utilization = amounts(cluster.demands(resolved));
+        for unit in unit_map.get(&resource.at()).into_iter().flatten() {
+            model.units[*unit].utilization.clone_from(&utilization);
         }
     }
     let kinds = kinds.len();
-    for node in &mut plan.nodes {
+    for node in &mut model.nodes {
         node.capacity.resize(kinds, 0);
     }
-    for unit in &mut plan.units {
-        unit.needs.resize(kinds, 0);
+    for unit in &mut model.units {
+        unit.utilization.resize(kinds, 0);
     }
     Ok(())
 }

@@ -1,42 +1,42 @@
-//! What location constraints, colocations and orders say of the instances.
+//! Adds location, colocation and order constraints to the model.
 
 use std::collections::HashSet;
 
-use super::exclusive::Exclusive;
-use super::resources::Places;
-use super::rules::Attributes;
-use super::unknown::because;
-use super::{Kind, Moving, Plan, PlanOrder, Preference, Tie};
+use super::exclusive::ExclusiveNodes;
+use super::resources::UnitMap;
+use super::rules::RuleEvaluator;
+use super::unknown::not_known;
+use super::{DynamicLocation, LocationScore, Model, ModelColocation, ModelOrdering, UnitKind};
 use crate::cib::{Attr, Location};
 use crate::cluster::{Cluster, ClusterResource, OrderAction, OrderKind, OrderedAction};
 use crate::drill::{Clock, NotKnown};
 use crate::value::{Boolean, Role, Scalar as _, Score};
 
-pub(super) fn add<'v>(
-    plan: &mut Plan<'v>,
+pub(super) fn add_constraints<'v>(
+    model: &mut Model<'v>,
     cluster: &'v Cluster<'_>,
-    places: &Places,
+    unit_map: &UnitMap,
     clock: Option<Clock>,
 ) -> Result<(), NotKnown<'v>> {
-    let attributes = Attributes::new(cluster, places, clock);
+    let evaluator = RuleEvaluator::new(cluster, unit_map, clock);
     for location in cluster.cib.locations() {
-        add_location(plan, cluster, places, &attributes, location)?;
+        add_location(model, cluster, unit_map, &evaluator, location)?;
     }
-    add_colocations(plan, cluster, places, &attributes)?;
-    plan.leader = attributes.leader(&plan.nodes);
-    add_groups(plan);
-    add_orders(plan, cluster, places);
-    sort_ties(plan);
+    add_colocations(model, cluster, unit_map, &evaluator)?;
+    model.dc = evaluator.dc(&model.nodes);
+    add_group_colocations(model);
+    add_orderings(model, cluster, unit_map);
+    sort_colocations(model);
     Ok(())
 }
 
-/// A resource that a location constraint is about, with the role and the score that a set of its own gives it.
-type Subject<'v, 'c> = (&'v ClusterResource<'c>, Option<Role>, Option<Score>);
+/// A resource named by a location constraint, with its role and the score of its resource set, if any.
+type LocationTarget<'v, 'c> = (&'v ClusterResource<'c>, Option<Role>, Option<Score>);
 
-fn subjects<'v, 'c>(
+fn location_targets<'v, 'c>(
     cluster: &'v Cluster<'c>,
     location: &'v Location<'c>,
-) -> Result<Vec<Subject<'v, 'c>>, NotKnown<'v>> {
+) -> Result<Vec<LocationTarget<'v, 'c>>, NotKnown<'v>> {
     let role_of =
         |role: Option<&Attr<'_, Role>>| role.and_then(|role| Role::read(role.as_str()).ok());
     let mut found = Vec::new();
@@ -64,7 +64,7 @@ fn subjects<'v, 'c>(
     }
     if let Some(pattern) = &location.rsc_pattern {
         let Some(matched) = cluster.matched_by(pattern.as_str()) else {
-            return Err(because(
+            return Err(not_known(
                 "only Pacemaker can read the pattern of a location constraint",
                 Some(pattern.span()),
             ));
@@ -75,28 +75,28 @@ fn subjects<'v, 'c>(
 }
 
 fn add_location<'v, 'c>(
-    plan: &mut Plan<'v>,
+    model: &mut Model<'v>,
     cluster: &'v Cluster<'c>,
-    places: &Places,
-    attributes: &Attributes<'v, 'c>,
+    unit_map: &UnitMap,
+    evaluator: &RuleEvaluator<'v, 'c>,
     location: &'v Location<'c>,
 ) -> Result<(), NotKnown<'v>> {
     if let Some(lifetime) = &location.lifetime {
-        return Err(because(
+        return Err(not_known(
             "a location constraint holds for a limited time",
             Some(lifetime.place.tag),
         ));
     }
-    for (resource, role, own) in subjects(cluster, location)? {
-        let mut said = Vec::new();
+    for (resource, role, own) in location_targets(cluster, location)? {
+        let mut role_scores = Vec::new();
         if let Some(name) = &location.node {
             let score = own.or_else(|| location.score.as_ref()?.get().ok());
-            let node = plan
+            let node = model
                 .nodes
                 .iter()
                 .position(|node| node.name.eq_ignore_ascii_case(name.as_str()));
             if let (Some(node), Some(score)) = (node, score) {
-                said.push((role, vec![(node, score)]));
+                role_scores.push((role, vec![(node, score)]));
             }
         }
         for rule in &location.rules {
@@ -104,32 +104,32 @@ fn add_location<'v, 'c>(
             let own_role = rule.role.as_ref();
             let own_role = own_role.and_then(|it| Role::read(it.as_str()).ok());
             let as_role = own_role.or(role);
-            let Some(moving) = attributes.moving(&plan.nodes, rule)? else {
-                said.push((as_role, attributes.scores(&plan.nodes, rule)?));
+            let Some(dynamic_location) = evaluator.dynamic_location(&model.nodes, rule)? else {
+                role_scores.push((as_role, evaluator.scores(&model.nodes, rule)?));
                 continue;
             };
             if as_role == Some(Role::Promoted) || location.resource_discovery.is_some() {
                 let reason = "a rule asks for an attribute that a resource sets";
-                return Err(because(reason, Some(rule.place.tag)));
+                return Err(not_known(reason, Some(rule.place.tag)));
             }
-            for unit in places.get(&resource.at()).into_iter().flatten() {
-                plan.moving.push(Moving {
-                    units: reached(plan, *unit),
+            for unit in unit_map.get(&resource.at()).into_iter().flatten() {
+                model.dynamic_locations.push(DynamicLocation {
+                    units: location_scope(model, *unit),
                     location: Some(location),
-                    ..moving.clone()
+                    ..dynamic_location.clone()
                 });
             }
         }
-        let exclusive = Exclusive::of(cluster, location);
-        for (role, scores) in said {
-            for unit in places.get(&resource.at()).into_iter().flatten() {
+        let exclusive = ExclusiveNodes::from_location(cluster, location);
+        for (role, scores) in role_scores {
+            for unit in unit_map.get(&resource.at()).into_iter().flatten() {
                 match role {
                     Some(Role::Promoted) => {
                         let scores = scores.iter().map(|(node, score)| (*node, *score, location));
-                        plan.units[*unit].promotion.extend(scores);
+                        model.units[*unit].promotion.extend(scores);
                     }
                     Some(Role::Stopped) => {}
-                    _ => apply(plan, *unit, &scores, exclusive.as_ref(), location),
+                    _ => apply_location_scores(model, *unit, &scores, exclusive.as_ref(), location),
                 }
             }
         }
@@ -137,32 +137,32 @@ fn add_location<'v, 'c>(
     Ok(())
 }
 
-/// A resource and all that is in it, each with whether the scores of a location constraint count for it. Of a group they
-/// count for the first member; the others are only allowed there.
-fn reached(plan: &Plan<'_>, unit: usize) -> Vec<(usize, bool)> {
+/// Returns a resource and all its descendants, each with a flag for whether location scores apply to it. In a group,
+/// they apply only to the first member; the other members are merely allowed on the node.
+fn location_scope(model: &Model<'_>, unit: usize) -> Vec<(usize, bool)> {
     let mut all = vec![(unit, true)];
     let mut at = 0;
     while let Some((one, counts)) = all.get(at).copied() {
         at += 1;
-        let is_group = matches!(plan.units[one].kind, Kind::Group { .. });
-        let children = plan.children(one).iter().enumerate();
+        let is_group = matches!(model.units[one].kind, UnitKind::Group { .. });
+        let children = model.children(one).iter().enumerate();
         all.extend(children.map(|(number, child)| (*child, counts && (number == 0 || !is_group))));
     }
     all
 }
 
-fn apply<'v>(
-    plan: &mut Plan<'v>,
+fn apply_location_scores<'v>(
+    model: &mut Model<'v>,
     unit: usize,
     scores: &[(usize, Score)],
-    exclusive: Option<&Exclusive<'v>>,
+    exclusive: Option<&ExclusiveNodes<'v>>,
     location: &'v Location<'_>,
 ) {
-    for (unit, counts) in reached(plan, unit) {
+    for (unit, counts) in location_scope(model, unit) {
         for (node, score) in scores {
             let score = if counts { *score } else { Score::ZERO };
-            plan.units[unit].base.allow(*node, score);
-            plan.preferences.push(Preference {
+            model.units[unit].base.allow(*node, score);
+            model.location_scores.push(LocationScore {
                 unit,
                 node: *node,
                 score,
@@ -170,7 +170,7 @@ fn apply<'v>(
             });
         }
         if let Some(first) = exclusive {
-            let exclusive = plan.units[unit]
+            let exclusive = model.units[unit]
                 .exclusive
                 .get_or_insert_with(|| first.clone());
             exclusive.nodes.extend(scores.iter().map(|(node, _)| *node));
@@ -179,23 +179,23 @@ fn apply<'v>(
 }
 
 fn add_colocations<'v, 'c>(
-    plan: &mut Plan<'v>,
+    model: &mut Model<'v>,
     cluster: &'v Cluster<'c>,
-    places: &Places,
-    attributes: &Attributes<'v, 'c>,
+    unit_map: &UnitMap,
+    evaluator: &RuleEvaluator<'v, 'c>,
 ) -> Result<(), NotKnown<'v>> {
     let mut names: Vec<&str> = Vec::new();
     for pair in cluster.colocations() {
         let colocation = pair.colocation;
         if let Some(lifetime) = &colocation.lifetime {
-            return Err(because(
+            return Err(not_known(
                 "a colocation constraint holds for a limited time",
                 Some(lifetime.place.tag),
             ));
         }
         let (Some(dependent), Some(primary)) = (
-            places.get(&pair.dependent.resource.at()),
-            places.get(&pair.primary.resource.at()),
+            unit_map.get(&pair.dependent.resource.at()),
+            unit_map.get(&pair.primary.resource.at()),
         ) else {
             continue;
         };
@@ -206,10 +206,11 @@ fn add_colocations<'v, 'c>(
         if score == Score::ZERO || dependent == primary {
             continue;
         }
-        let is_any = lacks_role(plan, *primary, pair.primary.role);
-        let is_clone = matches!(plan.units[*primary].kind, Kind::Clone { .. });
-        // Such a constraint is ignored, but for a clone: any of its instances will do.
-        if lacks_role(plan, *dependent, pair.dependent.role) || is_any && !is_clone {
+        let is_any = lacks_role(model, *primary, pair.primary.role);
+        let is_clone = matches!(model.units[*primary].kind, UnitKind::Clone { .. });
+        // Pacemaker ignores a colocation with an impossible role, unless the primary is a clone: then any instance
+        // matches.
+        if lacks_role(model, *dependent, pair.dependent.role) || is_any && !is_clone {
             continue;
         }
         let attribute = colocation.node_attribute.as_ref();
@@ -219,8 +220,9 @@ fn add_colocations<'v, 'c>(
                 let known = names.iter().position(|known| *known == name.as_str());
                 if known.is_none() {
                     names.push(name.as_str());
-                    plan.likeness
-                        .push(attributes.likeness(&plan.nodes, name.as_str())?);
+                    model
+                        .attribute_groups
+                        .push(evaluator.group_by_attribute(&model.nodes, name.as_str())?);
                 }
                 Some(known.unwrap_or(names.len() - 1))
             }
@@ -229,100 +231,106 @@ fn add_colocations<'v, 'c>(
             .influence
             .as_ref()
             .and_then(|it| Boolean::read(it.as_str()).ok());
-        plan.ties.push(Tie {
+        model.colocations.push(ModelColocation {
             dependent: *dependent,
             primary: *primary,
             score,
             dependent_role: pair.dependent.role,
             primary_role: pair.primary.role.filter(|_| !is_any),
-            waits: !is_any,
-            influence: influence.unwrap_or(plan.units[*dependent].is_critical),
+            blocks_dependent: !is_any,
+            influence: influence.unwrap_or(model.units[*dependent].is_critical),
             attribute,
             ranks: (0, 0),
-            colocation: Some(colocation),
+            constraint: Some(colocation),
         });
     }
     Ok(())
 }
 
-/// Whether a colocation is about a role that the resource can never have.
-fn lacks_role(plan: &Plan<'_>, unit: usize, role: Option<Role>) -> bool {
-    let promotable = |kind: &Kind| {
+/// Returns whether `role` is promoted or unpromoted although the resource is not promotable.
+fn lacks_role(model: &Model<'_>, unit: usize, role: Option<Role>) -> bool {
+    let promotable = |kind: &UnitKind| {
         matches!(
             kind,
-            Kind::Clone {
+            UnitKind::Clone {
                 promoted: Some(_),
                 ..
             }
         )
     };
-    matches!(role, Some(Role::Promoted | Role::Unpromoted)) && !promotable(&plan.units[unit].kind)
+    matches!(role, Some(Role::Promoted | Role::Unpromoted)) && !promotable(&model.units[unit].kind)
 }
 
-/// The members of a group follow each other.
-fn add_groups(plan: &mut Plan<'_>) {
-    for unit in 0..plan.units.len() {
-        let Kind::Group { members } = &plan.units[unit].kind else {
+/// Adds the implicit colocation of each group member with the previous one.
+fn add_group_colocations(model: &mut Model<'_>) {
+    for unit in 0..model.units.len() {
+        let UnitKind::Group { members } = &model.units[unit].kind else {
             continue;
         };
         let pairs: Vec<_> = members.windows(2).map(|pair| (pair[1], pair[0])).collect();
         for (dependent, primary) in pairs {
-            plan.ties.push(Tie {
+            model.colocations.push(ModelColocation {
                 dependent,
                 primary,
                 score: Score::INFINITY,
                 dependent_role: None,
                 primary_role: None,
-                waits: true,
-                influence: plan.units[dependent].is_critical,
+                blocks_dependent: true,
+                influence: model.units[dependent].is_critical,
                 attribute: None,
                 ranks: (0, 0),
-                colocation: None,
+                constraint: None,
             });
         }
     }
 }
 
-/// The order in which the scheduler looks at the ties of a resource: those with important resources first, then those
-/// with clones, then by name.
-fn sort_ties(plan: &mut Plan<'_>) {
-    let keys = plan.units.iter().map(|unit| {
+/// Sorts each resource's colocations as the scheduler does: by the other resource's priority, then its kind (promotable
+/// clone, clone, group, primitive), then its id.
+fn sort_colocations(model: &mut Model<'_>) {
+    let keys = model.units.iter().map(|unit| {
         let kind = match unit.kind {
-            Kind::Clone {
+            UnitKind::Clone {
                 promoted: Some(_), ..
             } => 0,
-            Kind::Clone { .. } => 1,
-            Kind::Group { .. } => 2,
-            Kind::Primitive => 3,
+            UnitKind::Clone { .. } => 1,
+            UnitKind::Group { .. } => 2,
+            UnitKind::Primitive => 3,
         };
         (std::cmp::Reverse(unit.priority), kind, unit.id)
     });
     let keys: Vec<_> = keys.collect();
-    let mut ties: Vec<usize> = (0..plan.ties.len()).collect();
-    ties.sort_by_key(|at| (keys[plan.ties[*at].primary], std::cmp::Reverse(*at)));
+    let mut colocations: Vec<usize> = (0..model.colocations.len()).collect();
+    colocations.sort_by_key(|at| (keys[model.colocations[*at].primary], std::cmp::Reverse(*at)));
     let mut rank = 0;
     let mut last = None;
-    for at in &ties {
-        let tie = &mut plan.ties[*at];
-        rank += usize::from(last.replace(tie.primary) != Some(tie.primary));
-        tie.ranks.0 = rank;
-        plan.units[tie.dependent].placed_by.push(*at);
+    for at in &colocations {
+        let colocation = &mut model.colocations[*at];
+        rank += usize::from(last.replace(colocation.primary) != Some(colocation.primary));
+        colocation.ranks.0 = rank;
+        model.units[colocation.dependent].as_dependent.push(*at);
     }
-    ties.sort_by_key(|at| (keys[plan.ties[*at].dependent], std::cmp::Reverse(*at)));
+    colocations.sort_by_key(|at| {
+        (
+            keys[model.colocations[*at].dependent],
+            std::cmp::Reverse(*at),
+        )
+    });
     last = None;
-    for at in &ties {
-        let tie = &mut plan.ties[*at];
-        rank += usize::from(last.replace(tie.dependent) != Some(tie.dependent));
-        tie.ranks.1 = rank;
-        plan.units[tie.primary].places.push(*at);
+    for at in &colocations {
+        let colocation = &mut model.colocations[*at];
+        rank += usize::from(last.replace(colocation.dependent) != Some(colocation.dependent));
+        colocation.ranks.1 = rank;
+        model.units[colocation.primary].as_primary.push(*at);
     }
 }
 
-/// Of two orders of the same actions the first counts, also where it is optional.
-fn add_orders<'v>(plan: &mut Plan<'v>, cluster: &'v Cluster<'_>, places: &Places) {
+/// Adds the mandatory orderings. If two constraints order the same actions, only the first counts, even if it is
+/// optional.
+fn add_orderings<'v>(model: &mut Model<'v>, cluster: &'v Cluster<'_>, unit_map: &UnitMap) {
     let mut seen = HashSet::new();
     let action = |it: &OrderedAction<'_, '_>| {
-        let units = places.get(&it.resource.at())?;
+        let units = unit_map.get(&it.resource.at())?;
         Some((*units.first()?, it.action))
     };
     for ordering in cluster.orderings().iter().filter(|it| !it.is_inverse) {
@@ -332,10 +340,10 @@ fn add_orders<'v>(plan: &mut Plan<'v>, cluster: &'v Cluster<'_>, places: &Places
             let mut add = |first: &[(usize, OrderAction)]| {
                 let is_new = seen.insert((first.to_vec(), then, then_action));
                 if is_new && ordering.kind == OrderKind::Mandatory {
-                    plan.orders.push(PlanOrder {
+                    model.orderings.push(ModelOrdering {
                         first: first.to_vec(),
                         needs_all: ordering.needs_all,
-                        is_lenient: require_all.is_some_and(|it| it.get() == Ok(false)),
+                        any_instance_suffices: require_all.is_some_and(|it| it.get() == Ok(false)),
                         then,
                         then_action,
                         is_symmetrical: ordering.order.is_symmetrical(),

@@ -1,31 +1,34 @@
-//! Location constraints that name all nodes of a resource (`resource-discovery="exclusive"`).
+//! Location constraints with `resource-discovery="exclusive"`, which limit a resource to the nodes that they match.
 
 use crate::cib::{Attr, Condition, Location};
 use crate::cluster::Cluster;
 
 /// The only nodes on which a resource may run.
 #[derive(Debug, Clone)]
-pub(in crate::drill) struct Exclusive<'v> {
+pub(in crate::drill) struct ExclusiveNodes<'v> {
     pub(in crate::drill) nodes: Vec<usize>,
-    /// The id of the first constraint that says so.
+    /// The id of the first exclusive location constraint.
     pub(in crate::drill) constraint: &'v str,
-    /// An attribute that no node has, and without which the constraint applies to no node.
-    pub(in crate::drill) missing: Option<&'v str>,
+    /// A node attribute that the constraint's rule requires, but that no node has.
+    pub(in crate::drill) missing_attribute: Option<&'v str>,
 }
 
-impl<'v> Exclusive<'v> {
-    /// Without nodes yet. None for a constraint that is not exclusive.
-    pub(super) fn of<'c>(cluster: &'v Cluster<'c>, location: &'c Location<'c>) -> Option<Self> {
+impl<'v> ExclusiveNodes<'v> {
+    /// Returns an empty node list for an exclusive constraint, and `None` for any other.
+    pub(super) fn from_location<'c>(
+        cluster: &'v Cluster<'c>,
+        location: &'c Location<'c>,
+    ) -> Option<Self> {
         let discovery = location.resource_discovery.as_ref()?.as_str();
         discovery.eq_ignore_ascii_case("exclusive").then(|| Self {
             nodes: Vec::new(),
             constraint: location.id.as_ref().map_or("", Attr::as_str),
-            missing: missing(cluster, location),
+            missing_attribute: missing_attribute(cluster, location),
         })
     }
 }
 
-fn missing<'c>(cluster: &Cluster<'c>, location: &'c Location<'c>) -> Option<&'c str> {
+fn missing_attribute<'c>(cluster: &Cluster<'c>, location: &'c Location<'c>) -> Option<&'c str> {
     let rule = cluster.resolved_rule(location.rules.first()?);
     let nodes = cluster.nodes()?;
     let mut names = rule.all_conditions().into_iter().filter_map(|it| match it {

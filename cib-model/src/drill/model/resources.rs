@@ -1,18 +1,18 @@
-//! Nodes, and resources with all their instances.
+//! Adds nodes and resources to the model, expanding each clone into its instances.
 
 use std::collections::HashMap;
 
-use super::unknown::{because, certain};
-use super::{Kind, MOST_SCORES, Most, Plan, PlanNode, Unit};
+use super::unknown::{not_known, unconditional_value};
+use super::{MAX_SCORES, Model, ModelNode, TargetRole, Unit, UnitKind};
 use crate::cluster::{Cluster, ClusterResource, NodeKind};
 use crate::drill::NotKnown;
 use crate::drill::scheduler::scores::Scores;
 use crate::value::{Boolean, Integer, Role, Scalar, Score};
 
-/// The units of each resource of the configuration: one, or those of all instances.
-pub(super) type Places = HashMap<usize, Vec<usize>>;
+/// Maps each configured resource to its unit indexes: one, or one per instance inside a clone.
+pub(super) type UnitMap = HashMap<usize, Vec<usize>>;
 
-pub(super) fn add_nodes<'v>(plan: &mut Plan<'v>, cluster: &'v Cluster<'_>) {
+pub(super) fn add_nodes<'v>(model: &mut Model<'v>, cluster: &'v Cluster<'_>) {
     let nodes = cluster.nodes().unwrap_or_default().iter();
     let nodes = nodes.filter(|it| matches!(it.kind, NodeKind::Member | NodeKind::Remote));
     let mut names: Vec<&str> = nodes.clone().map(|node| &*node.name).collect();
@@ -23,7 +23,7 @@ pub(super) fn add_nodes<'v>(plan: &mut Plan<'v>, cluster: &'v Cluster<'_>) {
             let setting = cluster.node_attribute(node, name);
             setting.is_some_and(|it| Boolean::read(it.value.as_str()) == Ok(true))
         };
-        plan.nodes.push(PlanNode {
+        model.nodes.push(ModelNode {
             name: &node.name,
             rank: ranks.get(&*node.name).copied().unwrap_or_default(),
             in_standby: is_on("standby"),
@@ -34,150 +34,164 @@ pub(super) fn add_nodes<'v>(plan: &mut Plan<'v>, cluster: &'v Cluster<'_>) {
     }
 }
 
-/// Reads the settings of resources.
-struct Reader<'p, 'v, 'c> {
-    plan: &'p mut Plan<'v>,
+/// Reads the meta-attributes of resources, and adds a unit to the model for each instance.
+struct ResourceReader<'p, 'v, 'c> {
+    model: &'p mut Model<'v>,
     cluster: &'v Cluster<'c>,
-    places: Places,
+    unit_map: UnitMap,
     base: Option<Score>,
     is_maintained: bool,
 }
 
-/// Where an instance stands.
+/// The position of a unit in the resource tree.
 #[derive(Clone, Copy)]
-struct Place {
+struct TreePosition {
     parent: Option<usize>,
     number: u32,
     is_unique: bool,
     in_clone: bool,
 }
 
-pub(super) fn add<'v>(
-    plan: &mut Plan<'v>,
+pub(super) fn add_resources<'v>(
+    model: &mut Model<'v>,
     cluster: &'v Cluster<'_>,
-) -> Result<Places, NotKnown<'v>> {
-    let option = |name: &str| certain(cluster.option(name));
+) -> Result<UnitMap, NotKnown<'v>> {
+    let option = |name: &str| unconditional_value(cluster.option(name));
     let is = |text: Option<&str>, default: bool| {
         text.map_or(default, |text| Boolean::read(text).unwrap_or(default))
     };
-    let mut reader = Reader {
+    let mut reader = ResourceReader {
         base: is(option("symmetric-cluster")?, true).then_some(Score::ZERO),
         is_maintained: is(option("maintenance-mode")?, false),
-        plan,
+        model,
         cluster,
-        places: Places::new(),
+        unit_map: UnitMap::new(),
     };
     for resource in cluster.resources() {
         if cluster.container_of(resource).is_none() {
-            let top = Place {
+            let top = TreePosition {
                 parent: None,
                 number: 0,
                 is_unique: false,
                 in_clone: false,
             };
             let unit = reader.add(resource, top)?;
-            reader.plan.top.push(unit);
+            reader.model.top.push(unit);
         }
     }
-    reader.connect();
+    reader.link_remote_nodes();
     reader.find_promotion_scores();
-    Ok(reader.places)
+    Ok(reader.unit_map)
 }
 
-impl<'v, 'c> Reader<'_, 'v, 'c> {
-    fn read<T: Scalar>(
+impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
+    fn read_meta<T: Scalar>(
         &self,
-        of: &ClusterResource<'c>,
+        resource: &ClusterResource<'c>,
         name: &str,
     ) -> Result<Option<T::Value>, NotKnown<'v>> {
-        let text = certain(self.cluster.meta_of(of, name))?;
+        let text = unconditional_value(self.cluster.meta_of(resource, name))?;
         Ok(text.and_then(|text| T::read(text).ok()))
     }
 
-    /// Adds a resource and all that is in it.
-    fn add(&mut self, of: &'v ClusterResource<'c>, place: Place) -> Result<usize, NotKnown<'v>> {
-        let at = self.plan.units.len();
-        if (at + 1).saturating_mul(self.plan.nodes.len()) > MOST_SCORES {
-            return Err(because("the cluster is too large for a drill", None));
+    /// Adds a resource and its descendants, and returns the index of its unit.
+    fn add(
+        &mut self,
+        resource: &'v ClusterResource<'c>,
+        position: TreePosition,
+    ) -> Result<usize, NotKnown<'v>> {
+        let at = self.model.units.len();
+        if (at + 1).saturating_mul(self.model.nodes.len()) > MAX_SCORES {
+            return Err(not_known("the cluster is too large for a drill", None));
         }
-        if certain(self.cluster.meta_of(of, "container"))?.is_some() {
+        if unconditional_value(self.cluster.meta_of(resource, "container"))?.is_some() {
             let reason = format!(
                 "the drill does not cover resources in a container, and `{}` is one",
-                of.id()
+                resource.id()
             );
-            return Err(because(reason, Some(of.span())));
+            return Err(not_known(reason, Some(resource.span())));
         }
-        let is_clone = of.is_clone();
-        let role = certain(self.cluster.meta_of(of, "target-role"))?.map(Role::read);
-        let most = match role {
-            Some(Ok(Role::Stopped)) => Most::Stopped,
-            Some(Ok(Role::Unpromoted)) => Most::Unpromoted,
-            _ => Most::Promoted,
+        let is_clone = resource.is_clone();
+        let role =
+            unconditional_value(self.cluster.meta_of(resource, "target-role"))?.map(Role::read);
+        let target_role = match role {
+            Some(Ok(Role::Stopped)) => TargetRole::Stopped,
+            Some(Ok(Role::Unpromoted)) => TargetRole::Unpromoted,
+            _ => TargetRole::Promoted,
         };
-        let is_maintained = self.read::<Boolean>(of, "maintenance")?;
+        let is_maintained = self.read_meta::<Boolean>(resource, "maintenance")?;
         let is_maintained = is_maintained.unwrap_or(self.is_maintained);
-        let default_stickiness = if place.in_clone || is_clone {
+        let default_stickiness = if position.in_clone || is_clone {
             Score::new(1)
         } else {
             Score::ZERO
         };
-        let threshold = self.read::<Score>(of, "migration-threshold")?;
+        let threshold = self.read_meta::<Score>(resource, "migration-threshold")?;
         let unit = Unit {
-            id: of.id(),
-            kind: Kind::Primitive,
-            parent: place.parent,
-            number: place.number,
-            is_unique: place.is_unique,
-            priority: self.read::<Score>(of, "priority")?.unwrap_or(Score::ZERO),
+            id: resource.id(),
+            kind: UnitKind::Primitive,
+            parent: position.parent,
+            number: position.number,
+            is_unique: position.is_unique,
+            priority: self
+                .read_meta::<Score>(resource, "priority")?
+                .unwrap_or(Score::ZERO),
             stickiness: self
-                .read::<Score>(of, "resource-stickiness")?
+                .read_meta::<Score>(resource, "resource-stickiness")?
                 .unwrap_or(default_stickiness),
-            gives_up: threshold.is_none_or(|it| it > Score::ZERO),
-            gives_up_at_once: threshold == Some(Score::new(1)),
-            is_managed: !is_maintained && self.read::<Boolean>(of, "is-managed")?.unwrap_or(true),
-            migrates: self.read::<Boolean>(of, "allow-migrate")?.unwrap_or(false),
-            most,
-            is_critical: self.read::<Boolean>(of, "critical")?.unwrap_or(true),
-            base: Scores::all(self.plan.nodes.len(), self.base),
+            bans_on_failure: threshold.is_none_or(|it| it > Score::ZERO),
+            bans_on_first_failure: threshold == Some(Score::new(1)),
+            is_managed: !is_maintained
+                && self
+                    .read_meta::<Boolean>(resource, "is-managed")?
+                    .unwrap_or(true),
+            allow_migrate: self
+                .read_meta::<Boolean>(resource, "allow-migrate")?
+                .unwrap_or(false),
+            target_role,
+            is_critical: self
+                .read_meta::<Boolean>(resource, "critical")?
+                .unwrap_or(true),
+            base: Scores::uniform(self.model.nodes.len(), self.base),
             exclusive: None,
             promotion: Vec::new(),
-            needs: Vec::new(),
-            placed_by: Vec::new(),
-            places: Vec::new(),
+            utilization: Vec::new(),
+            as_dependent: Vec::new(),
+            as_primary: Vec::new(),
         };
-        let parent = place.parent.map(|it| &self.plan.units[it]);
+        let parent = position.parent.map(|it| &self.model.units[it]);
         if let Some(parent) = parent.filter(|it| unit.is_managed && !it.is_managed) {
             let reason = format!(
                 "`{}` is managed, and `{}` around it is not: Pacemaker finds no valid plan",
                 unit.id, parent.id
             );
-            return Err(because(reason, Some(of.span())));
+            return Err(not_known(reason, Some(resource.span())));
         }
-        self.plan.units.push(unit);
-        self.places.entry(of.at()).or_default().push(at);
+        self.model.units.push(unit);
+        self.unit_map.entry(resource.at()).or_default().push(at);
         let kind = if is_clone {
-            self.instances(of, at)?
-        } else if of.is_group() {
+            self.add_clone_instances(resource, at)?
+        } else if resource.is_group() {
             let mut members = Vec::new();
-            for member in self.cluster.members_of(of) {
+            for member in self.cluster.members_of(resource) {
                 members.push(self.add(
                     member,
-                    Place {
+                    TreePosition {
                         parent: Some(at),
-                        ..place
+                        ..position
                     },
                 )?);
             }
-            Kind::Group { members }
+            UnitKind::Group { members }
         } else {
-            Kind::Primitive
+            UnitKind::Primitive
         };
-        self.plan.units[at].kind = kind;
+        self.model.units[at].kind = kind;
         Ok(at)
     }
 
-    /// Finds the connections of remote nodes. Connections and fence devices run on members alone.
-    fn connect(&mut self) {
+    /// Links each remote node to its connection resource, and bans connections and fence devices from remote nodes.
+    fn link_remote_nodes(&mut self) {
         let nodes = self.cluster.nodes().unwrap_or_default();
         let is_remote = |name: &str| {
             nodes
@@ -185,7 +199,7 @@ impl<'v, 'c> Reader<'_, 'v, 'c> {
                 .any(|it| it.kind == NodeKind::Remote && it.name == name)
         };
         let remote: Vec<_> = self
-            .plan
+            .model
             .nodes
             .iter()
             .map(|node| is_remote(node.name))
@@ -198,12 +212,12 @@ impl<'v, 'c> Reader<'_, 'v, 'c> {
             if !is_connection && resolved.class() != "stonith" {
                 continue;
             }
-            for unit in self.places.get(&resource.at()).into_iter().flatten() {
+            for unit in self.unit_map.get(&resource.at()).into_iter().flatten() {
                 for (node, is_remote) in remote.iter().enumerate() {
                     if *is_remote {
-                        self.plan.units[*unit].base.ban(node);
+                        self.model.units[*unit].base.ban(node);
                     }
-                    let node = &mut self.plan.nodes[node];
+                    let node = &mut self.model.nodes[node];
                     if *is_remote && is_connection && node.name == resolved.id() {
                         node.connection = Some(*unit);
                     }
@@ -212,70 +226,75 @@ impl<'v, 'c> Reader<'_, 'v, 'c> {
         }
     }
 
-    /// Finds the promotion scores that nodes have for good: `master-RESOURCE`.
+    /// Reads promotion scores from permanent node attributes, such as `master-RESOURCE`.
     fn find_promotion_scores(&mut self) {
-        for (node, plan_node) in self.plan.nodes.iter().enumerate() {
-            let Some(element) = self.cluster.node(plan_node.name) else {
+        for (node, model_node) in self.model.nodes.iter().enumerate() {
+            let Some(element) = self.cluster.node(model_node.name) else {
                 continue;
             };
             for setting in self.cluster.node_attributes(element) {
-                let unit = self.plan.promoted_by(setting.name);
+                let unit = self.model.unit_for_promotion_attribute(setting.name);
                 let score = Score::read(setting.value.as_str()).ok();
                 if let (Some(unit), Some(score)) = (unit, score) {
-                    self.plan.promotion.insert((unit, node), score);
+                    self.model.promotion.insert((unit, node), score);
                 }
             }
         }
     }
 
-    fn instances(&mut self, of: &'v ClusterResource<'c>, at: usize) -> Result<Kind, NotKnown<'v>> {
-        let nodes = self.plan.nodes.len();
+    fn add_clone_instances(
+        &mut self,
+        resource: &'v ClusterResource<'c>,
+        at: usize,
+    ) -> Result<UnitKind, NotKnown<'v>> {
+        let nodes = self.model.nodes.len();
         let number =
             |reader: &Self, names: &[&str], default: usize| -> Result<usize, NotKnown<'v>> {
                 for name in names {
-                    if let Some(text) = certain(reader.cluster.meta_of(of, name))? {
+                    if let Some(text) = unconditional_value(reader.cluster.meta_of(resource, name))?
+                    {
                         let number = Integer::read(text).unwrap_or(0).max(0);
                         return Ok(usize::try_from(number).unwrap_or(usize::MAX));
                     }
                 }
                 Ok(default)
             };
-        let Some(is_unique) = self.cluster.is_globally_unique(of) else {
-            return Err(because(
+        let Some(is_unique) = self.cluster.is_globally_unique(resource) else {
+            return Err(not_known(
                 "it is not known whether the instances of a clone differ",
-                Some(of.span()),
+                Some(resource.span()),
             ));
         };
-        let Some(is_promotable) = self.cluster.is_promotable(of) else {
-            return Err(because(
+        let Some(is_promotable) = self.cluster.is_promotable(resource) else {
+            return Err(not_known(
                 "it is not known whether a clone is promotable",
-                Some(of.span()),
+                Some(resource.span()),
             ));
         };
-        let most = number(self, &["clone-max"], nodes.max(1))?;
-        let most_per_node = if is_unique {
+        let max_count = number(self, &["clone-max"], nodes.max(1))?;
+        let max_per_node = if is_unique {
             number(self, &["clone-node-max"], 1)?
         } else {
             1
         };
         let promoted = if is_promotable {
-            let most = number(self, &["promoted-max", "master-max"], 1)?;
+            let max_count = number(self, &["promoted-max", "master-max"], 1)?;
             Some((
-                most,
+                max_count,
                 number(self, &["promoted-node-max", "master-node-max"], 1)?,
             ))
         } else {
             None
         };
-        let Some(inner) = self.cluster.members_of(of).next() else {
-            return Err(because("a clone is empty", Some(of.span())));
+        let Some(inner) = self.cluster.members_of(resource).next() else {
+            return Err(not_known("a clone is empty", Some(resource.span())));
         };
         let mut instances = Vec::new();
-        for instance in 0..most {
+        for instance in 0..max_count {
             let number = u32::try_from(instance).unwrap_or(u32::MAX);
             instances.push(self.add(
                 inner,
-                Place {
+                TreePosition {
                     parent: Some(at),
                     number,
                     is_unique,
@@ -283,12 +302,14 @@ impl<'v, 'c> Reader<'_, 'v, 'c> {
                 },
             )?);
         }
-        let least = number(self, &["clone-min"], 0)?;
-        Ok(Kind::Clone {
-            least,
+        let clone_min = number(self, &["clone-min"], 0)?;
+        Ok(UnitKind::Clone {
+            clone_min,
             instances,
-            most_per_node,
-            interleave: self.read::<Boolean>(of, "interleave")?.unwrap_or(false),
+            max_per_node,
+            interleave: self
+                .read_meta::<Boolean>(resource, "interleave")?
+                .unwrap_or(false),
             promoted,
         })
     }

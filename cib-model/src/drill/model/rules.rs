@@ -1,33 +1,34 @@
-//! What rules of location constraints say of each node.
+//! Evaluates the rules of location constraints for each node.
 
 use std::cell::{Cell, RefCell};
 use std::collections::HashMap;
 
-use super::resources::Places;
-use super::setters::{self, Setter};
-use super::unknown::{because, in_rule};
-use super::{Moving, PlanNode};
+use super::resources::UnitMap;
+use super::setters::{self, AttributeSetter};
+use super::unknown::{not_known, with_rule_id};
+use super::{DynamicLocation, ModelNode};
 use crate::cib::{Attr, Condition, Expression, Rule};
 use crate::cluster::{Cluster, ClusterNode, NodeKind};
 use crate::drill::{Clock, NotKnown};
 use crate::value::{Scalar as _, Score, leading_integer};
 
-/// The attributes of nodes: those that last, and those that nodes had when the document was written.
-pub(super) struct Attributes<'v, 'c> {
+/// Evaluates rules against permanent node attributes and the transient ones in the status section.
+pub(super) struct RuleEvaluator<'v, 'c> {
     cluster: &'v Cluster<'c>,
     transient: HashMap<(String, &'c str), &'c str>,
     clock: Option<Clock>,
-    asks_for_leader: Cell<bool>,
-    setters: Vec<Setter>,
-    /// Which of the setters run on the node that is asked about.
+    uses_is_dc: Cell<bool>,
+    setters: Vec<AttributeSetter>,
+    /// The indexes of the setters assumed to run on the node being evaluated.
     active: RefCell<Vec<usize>>,
 }
 
-/// A rule that asks for more attributes that resources set is none that anybody writes.
-const MOST_ASKED: usize = 4;
+/// The maximum number of resource-set attributes in one rule. Every combination is evaluated, and real rules use fewer.
+const MAX_SETTERS_PER_RULE: usize = 4;
 
-/// Attributes that say what has just happened, and not what a node is.
-fn is_of_the_moment(name: &str) -> bool {
+/// Returns whether a transient attribute records a passing state, such as a fail count, rather than a property of the
+/// node.
+fn is_volatile_attribute(name: &str) -> bool {
     ["master-", "fail-count-", "last-failure-"]
         .iter()
         .any(|it| name.starts_with(it))
@@ -37,15 +38,15 @@ fn is_of_the_moment(name: &str) -> bool {
         )
 }
 
-impl<'v, 'c> Attributes<'v, 'c> {
-    pub(super) fn new(cluster: &'v Cluster<'c>, places: &Places, clock: Option<Clock>) -> Self {
+impl<'v, 'c> RuleEvaluator<'v, 'c> {
+    pub(super) fn new(cluster: &'v Cluster<'c>, unit_map: &UnitMap, clock: Option<Clock>) -> Self {
         let mut transient = HashMap::new();
         for node in cluster.node_statuses() {
             for pair in node.transient_sets().flat_map(|set| &set.pairs) {
                 let name = pair
                     .name
                     .as_ref()
-                    .filter(|it| !is_of_the_moment(it.as_str()));
+                    .filter(|it| !is_volatile_attribute(it.as_str()));
                 if let (Some(name), Some(value)) = (name, &pair.value) {
                     transient.insert(
                         (node.name.to_ascii_lowercase(), name.as_str()),
@@ -58,27 +59,27 @@ impl<'v, 'c> Attributes<'v, 'c> {
             cluster,
             transient,
             clock,
-            asks_for_leader: Cell::new(false),
-            setters: setters::find(cluster, places),
+            uses_is_dc: Cell::new(false),
+            setters: setters::find_setters(cluster, unit_map),
             active: RefCell::new(Vec::new()),
         }
     }
 
-    /// The node that leads the cluster, if a rule has asked for it.
-    pub(super) fn leader(&self, nodes: &[PlanNode<'v>]) -> Option<usize> {
-        let leader = self
+    /// Returns the Designated Controller (DC), but only if an evaluated rule used `#is_dc`.
+    pub(super) fn dc(&self, nodes: &[ModelNode<'v>]) -> Option<usize> {
+        let dc = self
             .cluster
             .cib
             .dc_uuid
             .as_ref()
-            .filter(|_| self.asks_for_leader.get())?;
+            .filter(|_| self.uses_is_dc.get())?;
         nodes.iter().position(|node| {
             let node = self.cluster.node(node.name);
-            node.and_then(|node| self.id_of(node)) == Some(leader.as_str())
+            node.and_then(|node| self.node_id(node)) == Some(dc.as_str())
         })
     }
 
-    fn id_of(&self, node: &ClusterNode<'_>) -> Option<&'v str> {
+    fn node_id(&self, node: &ClusterNode<'_>) -> Option<&'v str> {
         let mut nodes = self.cluster.cib.nodes();
         let element = nodes.find(|it| {
             it.uname
@@ -97,34 +98,35 @@ impl<'v, 'c> Attributes<'v, 'c> {
             "#uname" => return Ok(Some(&node.name)),
             "#kind" if node.kind == NodeKind::Remote => return Ok(Some("remote")),
             "#kind" => return Ok(Some("cluster")),
-            "#id" => return Ok(self.id_of(node)),
+            "#id" => return Ok(self.node_id(node)),
             "#is_dc" => {
-                let leader = self.cluster.cib.dc_uuid.as_ref().map(Attr::as_str);
-                if leader.is_none() {
-                    return Err(because("a rule asks which node leads the cluster", None));
+                let dc = self.cluster.cib.dc_uuid.as_ref().map(Attr::as_str);
+                if dc.is_none() {
+                    return Err(not_known("a rule asks which node leads the cluster", None));
                 }
-                self.asks_for_leader.set(true);
-                let is_leader = leader == self.id_of(node);
-                return Ok(Some(if is_leader { "true" } else { "false" }));
+                self.uses_is_dc.set(true);
+                let is_dc = dc == self.node_id(node);
+                return Ok(Some(if is_dc { "true" } else { "false" }));
             }
             "#site-name" | "#cluster-name" | "#ra-version" | "#digests-all" => {
-                return Err(because(format!("a rule asks for `{name}`"), None));
+                return Err(not_known(format!("a rule asks for `{name}`"), None));
             }
             _ => {}
         }
         if let Some(at) = self.setters.iter().position(|it| it.name == name) {
             let setter = &self.setters[at];
             let key = (node.name.to_ascii_lowercase(), name);
-            let told = self.transient.get(&key as &(String, &str)).copied();
-            // An answer that a host owes may come or not.
-            let is_usual =
-                |told: &str| told == setter.active || setter.inactive.as_deref() == Some(told);
-            if let Some(told) = told.filter(|it| !is_usual(it)) {
+            let recorded = self.transient.get(&key as &(String, &str)).copied();
+            // Any other value is unpredictable: for example, a ping target that is down may or may not come back.
+            let is_usual = |recorded: &str| {
+                recorded == setter.active || setter.inactive.as_deref() == Some(recorded)
+            };
+            if let Some(recorded) = recorded.filter(|it| !is_usual(it)) {
                 let reason = format!(
-                    "a rule asks for `{name}`, which is `{told}` on `{}` for now",
+                    "a rule asks for `{name}`, which is `{recorded}` on `{}` for now",
                     node.name
                 );
-                return Err(because(reason, None));
+                return Err(not_known(reason, None));
             }
             let is_active = self.active.borrow().contains(&at);
             let value = if is_active {
@@ -146,32 +148,32 @@ impl<'v, 'c> Attributes<'v, 'c> {
             .map(|it| it.value.as_str()))
     }
 
-    /// For each node the number of the value that an attribute has there: the same where the value is.
-    pub(super) fn likeness(
+    /// Returns a group number for each node. Nodes with the same value of the attribute share a number.
+    pub(super) fn group_by_attribute(
         &self,
-        nodes: &[PlanNode<'v>],
+        nodes: &[ModelNode<'v>],
         name: &str,
     ) -> Result<Vec<usize>, NotKnown<'v>> {
         let mut values = Vec::new();
-        let mut likeness = Vec::new();
+        let mut attribute_groups = Vec::new();
         for node in nodes {
             let value = match self.cluster.node(node.name) {
                 Some(node) => self.value(name, node)?.map(str::to_ascii_lowercase),
                 None => None,
             };
             let known = values.iter().position(|known| *known == value);
-            likeness.push(known.unwrap_or(values.len()));
+            attribute_groups.push(known.unwrap_or(values.len()));
             if known.is_none() {
                 values.push(value);
             }
         }
-        Ok(likeness)
+        Ok(attribute_groups)
     }
 
-    /// The nodes for which a rule holds, with its score.
+    /// Returns the nodes that match a rule, each with the rule's score.
     pub(super) fn scores(
         &self,
-        nodes: &[PlanNode<'v>],
+        nodes: &[ModelNode<'v>],
         rule: &'v Rule<'c>,
     ) -> Result<Vec<(usize, Score)>, NotKnown<'v>> {
         let mut scores = Vec::new();
@@ -179,8 +181,8 @@ impl<'v, 'c> Attributes<'v, 'c> {
             let Some(node) = self.cluster.node(node.name) else {
                 continue;
             };
-            let named = |why| in_rule(why, rule);
-            if !self.holds(rule, node).map_err(named)? {
+            let named = |why| with_rule_id(why, rule);
+            if !self.rule_matches(rule, node).map_err(named)? {
                 continue;
             }
             let score = match &rule.score_attribute {
@@ -195,11 +197,11 @@ impl<'v, 'c> Attributes<'v, 'c> {
         Ok(scores)
     }
 
-    /// The setters of attributes that a rule asks for.
-    fn asked(&self, rule: &Rule<'c>, found: &mut Vec<usize>) {
+    /// Collects the indexes of the setters whose attributes a rule or its nested rules use.
+    fn collect_setters(&self, rule: &Rule<'c>, found: &mut Vec<usize>) {
         for condition in &rule.conditions {
             match condition {
-                Condition::Rule(inner) => self.asked(inner, found),
+                Condition::Rule(inner) => self.collect_setters(inner, found),
                 Condition::Expression(expression) => {
                     let name = expression.attribute.as_ref().map(Attr::as_str);
                     let mut setters = self.setters.iter();
@@ -211,32 +213,36 @@ impl<'v, 'c> Attributes<'v, 'c> {
         }
     }
 
-    /// What a rule says in each case, where it asks for attributes that resources set. None where it does not.
-    pub(super) fn moving(
+    /// Evaluates a rule for every combination of running setters. Returns `None` if the rule uses no attribute that a
+    /// resource sets.
+    pub(super) fn dynamic_location(
         &self,
-        nodes: &[PlanNode<'v>],
+        nodes: &[ModelNode<'v>],
         rule: &'v Rule<'c>,
-    ) -> Result<Option<Moving<'v>>, NotKnown<'v>> {
-        let mut asked = Vec::new();
-        self.asked(rule, &mut asked);
-        if asked.is_empty() {
+    ) -> Result<Option<DynamicLocation<'v>>, NotKnown<'v>> {
+        let mut used_setters = Vec::new();
+        self.collect_setters(rule, &mut used_setters);
+        if used_setters.is_empty() {
             return Ok(None);
         }
-        if asked.len() > MOST_ASKED {
-            return Err(because(
+        if used_setters.len() > MAX_SETTERS_PER_RULE {
+            return Err(not_known(
                 "a rule asks for many attributes that resources set",
                 None,
             ));
         }
         let mut cases = Vec::new();
-        for case in 0..1_usize << asked.len() {
-            let active = (0..asked.len()).filter(|bit| case >> bit & 1 == 1);
-            self.active.replace(active.map(|bit| asked[bit]).collect());
+        for case in 0..1_usize << used_setters.len() {
+            let active = (0..used_setters.len()).filter(|bit| case >> bit & 1 == 1);
+            self.active
+                .replace(active.map(|bit| used_setters[bit]).collect());
             cases.push(self.scores(nodes, rule)?);
         }
         self.active.take();
-        let setters = asked.iter().map(|at| self.setters[*at].units.clone());
-        Ok(Some(Moving {
+        let setters = used_setters
+            .iter()
+            .map(|at| self.setters[*at].units.clone());
+        Ok(Some(DynamicLocation {
             setters: setters.collect(),
             cases,
             units: Vec::new(),
@@ -244,15 +250,22 @@ impl<'v, 'c> Attributes<'v, 'c> {
         }))
     }
 
-    fn holds(&self, rule: &'v Rule<'c>, node: &ClusterNode<'_>) -> Result<bool, NotKnown<'v>> {
+    fn rule_matches(
+        &self,
+        rule: &'v Rule<'c>,
+        node: &ClusterNode<'_>,
+    ) -> Result<bool, NotKnown<'v>> {
         let any = rule.is_any();
         for condition in &rule.conditions {
             let holds = match condition {
-                Condition::Expression(expression) => self.is_true(expression, node)?,
-                Condition::Rule(inner) => self.holds(inner, node)?,
+                Condition::Expression(expression) => self.expression_matches(expression, node)?,
+                Condition::Rule(inner) => self.rule_matches(inner, node)?,
                 Condition::Date(date) => {
                     let Some(clock) = self.clock else {
-                        return Err(because("a rule depends on the time", Some(date.place.tag)));
+                        return Err(not_known(
+                            "a rule depends on the time",
+                            Some(date.place.tag),
+                        ));
                     };
                     self.cluster.date_holds(date, clock.now, clock.zone)
                 }
@@ -265,7 +278,7 @@ impl<'v, 'c> Attributes<'v, 'c> {
         Ok(!any)
     }
 
-    fn is_true(
+    fn expression_matches(
         &self,
         expression: &'v Expression<'c>,
         node: &ClusterNode<'_>,
@@ -281,19 +294,19 @@ impl<'v, 'c> Attributes<'v, 'c> {
             _ => {}
         }
         let Some(wanted) = expression.literal() else {
-            return Err(because(
+            return Err(not_known(
                 "a rule compares with a parameter",
                 Some(name.span()),
             ));
         };
-        // What is not there differs from everything, and is neither more nor less.
+        // An undefined attribute is unequal to every value, and neither greater nor less.
         let Some(actual) = actual else {
             return Ok(operation == "ne");
         };
         let kind = expression.kind.as_ref().map(Attr::as_str);
         let is_compared = matches!(operation.as_str(), "lt" | "lte" | "gt" | "gte");
         let order = match kind.unwrap_or(if is_compared { "number" } else { "string" }) {
-            // What follows the digits is cut off: 3.4 and 3.6 are the same.
+            // Anything after the digits is ignored, so 3.4 equals 3.6.
             "integer" => {
                 let numbers = leading_integer(actual).zip(leading_integer(wanted));
                 numbers.map(|(actual, wanted)| actual.cmp(&wanted))
@@ -312,7 +325,7 @@ impl<'v, 'c> Attributes<'v, 'c> {
         };
         let Some(order) = order else {
             let reason = "the drill does not cover a comparison in a rule";
-            return Err(because(reason, Some(name.span())));
+            return Err(not_known(reason, Some(name.span())));
         };
         Ok(match operation.as_str() {
             "eq" => order.is_eq(),

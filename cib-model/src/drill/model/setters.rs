@@ -1,45 +1,50 @@
-//! Resources that set node attributes while they run, so that rules hold on other nodes when they move.
+//! Finds resources that set a node attribute while they run. Moving one changes which nodes match a rule.
 
-use super::resources::Places;
+use super::resources::UnitMap;
 use crate::cluster::{Cluster, ResolvedPrimitive};
 use crate::value::{Integer, Scalar as _};
 
-/// A node attribute that a resource sets.
+/// A node attribute that a resource such as `ocf:pacemaker:ping` sets while it runs.
 #[derive(Debug)]
-pub(super) struct Setter {
+pub(super) struct AttributeSetter {
     pub(super) name: String,
-    /// The instances that set it where they run.
+    /// The instances that set the attribute on their node.
     pub(super) units: Vec<usize>,
-    /// The value where it runs.
+    /// The value on nodes where the resource runs.
     pub(super) active: String,
-    /// The value elsewhere, if there is one.
+    /// The value on other nodes, or `None` if the attribute is undefined there.
     pub(super) inactive: Option<String>,
 }
 
-/// The resources whose agents only set an attribute. Every ping is answered.
-pub(super) fn find(cluster: &Cluster<'_>, places: &Places) -> Vec<Setter> {
+/// Returns the attributes set by `ocf:pacemaker:attribute`, `ping` and `pingd` resources. Assumes that all ping targets
+/// respond.
+pub(super) fn find_setters(cluster: &Cluster<'_>, unit_map: &UnitMap) -> Vec<AttributeSetter> {
     let mut setters = Vec::new();
     for resource in cluster.resources() {
         let (Some(resolved), Some(units)) =
-            (cluster.resolved(resource), places.get(&resource.at()))
+            (cluster.resolved(resource), unit_map.get(&resource.at()))
         else {
             continue;
         };
-        setters.extend(read(cluster, resolved, units));
+        setters.extend(read_setter(cluster, resolved, units));
     }
     setters
 }
 
-fn read<'c>(cluster: &Cluster<'c>, of: &ResolvedPrimitive<'c>, units: &[usize]) -> Option<Setter> {
+fn read_setter<'c>(
+    cluster: &Cluster<'c>,
+    primitive: &ResolvedPrimitive<'c>,
+    units: &[usize],
+) -> Option<AttributeSetter> {
     let parameter = |name: &str, default: &str| {
-        let setting = cluster.parameter(of, name);
+        let setting = cluster.parameter(primitive, name);
         setting.map_or_else(|| default.to_owned(), |it| it.value.as_str().to_owned())
     };
-    let is = |name: &str| of.is_agent("ocf", Some("pacemaker"), name);
+    let is = |name: &str| primitive.is_agent("ocf", Some("pacemaker"), name);
     let units = units.to_vec();
     if is("attribute") {
-        return Some(Setter {
-            name: parameter("name", &format!("opa-{}", of.id())),
+        return Some(AttributeSetter {
+            name: parameter("name", &format!("opa-{}", primitive.id())),
             units,
             active: parameter("active_value", "1"),
             inactive: Some(parameter("inactive_value", "0")),
@@ -51,7 +56,7 @@ fn read<'c>(cluster: &Cluster<'c>, of: &ResolvedPrimitive<'c>, units: &[usize]) 
     let hosts = parameter("host_list", "").split_whitespace().count().max(1);
     let multiplier = Integer::read(&parameter("multiplier", "1")).unwrap_or(1);
     let reached = i64::try_from(hosts).unwrap_or(1).saturating_mul(multiplier);
-    Some(Setter {
+    Some(AttributeSetter {
         name: parameter("name", "pingd"),
         units,
         active: reached.to_string(),

@@ -1,14 +1,14 @@
-//! What the drill does not know of a cluster: whatever else is in it, an answer would be a guess.
+//! Detects configuration features that the drill cannot simulate, so that it never guesses a result.
 
-use super::{Kind, Plan, Tie};
+use super::{Model, ModelColocation, UnitKind};
 use crate::cib::{Attr, Rule, Setting};
 use crate::cluster::{Cluster, NodeKind};
 use crate::drill::NotKnown;
 use crate::text::Span;
 use crate::value::{Role, Score};
 
-/// A reason with the place that it is about.
-pub(super) fn because<'v>(reason: impl Into<String>, span: Option<Span>) -> NotKnown<'v> {
+/// Creates a [`NotKnown`] from a reason and the span that it refers to.
+pub(super) fn not_known<'v>(reason: impl Into<String>, span: Option<Span>) -> NotKnown<'v> {
     NotKnown {
         reason: reason.into(),
         span,
@@ -16,8 +16,8 @@ pub(super) fn because<'v>(reason: impl Into<String>, span: Option<Span>) -> NotK
     }
 }
 
-/// The same with the id of the rule that asks.
-pub(super) fn in_rule<'v>(why: NotKnown<'v>, rule: &Rule<'_>) -> NotKnown<'v> {
+/// Appends the id of a rule to the reason of a [`NotKnown`].
+pub(super) fn with_rule_id<'v>(why: NotKnown<'v>, rule: &Rule<'_>) -> NotKnown<'v> {
     let reason = match &rule.id {
         Some(id) => format!("{} (`{}`)", why.reason, id.as_str()),
         None => why.reason,
@@ -25,35 +25,37 @@ pub(super) fn in_rule<'v>(why: NotKnown<'v>, rule: &Rule<'_>) -> NotKnown<'v> {
     NotKnown { reason, ..why }
 }
 
-/// A setting that is in force for sure.
-pub(super) fn certain(setting: Option<Setting<'_>>) -> Result<Option<&str>, NotKnown<'static>> {
+/// Returns the value of a setting. Fails if the value is hidden, or if a rule decides whether it applies.
+pub(super) fn unconditional_value(
+    setting: Option<Setting<'_>>,
+) -> Result<Option<&str>, NotKnown<'static>> {
     let Some(setting) = setting else {
         return Ok(None);
     };
     if setting.conditional {
         let reason = format!("a rule decides whether `{}` is in force", setting.name);
-        return Err(because(reason, Some(setting.value.span())));
+        return Err(not_known(reason, Some(setting.value.span())));
     }
     if setting.is_hidden() {
         let reason = format!("the value of `{}` is hidden", setting.name);
-        return Err(because(reason, Some(setting.value.span())));
+        return Err(not_known(reason, Some(setting.value.span())));
     }
     Ok(Some(setting.value.as_str()))
 }
 
-/// Finds what the scheduler heeds and the drill does not.
-pub(super) fn check<'v>(cluster: &'v Cluster<'_>) -> Result<(), NotKnown<'v>> {
+/// Fails if the configuration is incomplete or uses an unsupported feature: bundles, guest nodes or node health.
+pub(super) fn check_supported<'v>(cluster: &'v Cluster<'_>) -> Result<(), NotKnown<'v>> {
     let Some(nodes) = cluster
         .nodes()
         .filter(|_| cluster.members().is_some_and(|it| !it.is_empty()))
     else {
-        return Err(because("the configuration lists no nodes", None));
+        return Err(not_known("the configuration lists no nodes", None));
     };
     if !cluster.knows_resources() || !cluster.knows_constraints() || !cluster.knows_options() {
-        return Err(because("the configuration is not complete", None));
+        return Err(not_known("the configuration is not complete", None));
     }
     if let Some((bundle, _)) = cluster.bundles().next() {
-        return Err(because(
+        return Err(not_known(
             format!(
                 "the drill does not cover bundles, and `{}` is one",
                 bundle.id()
@@ -62,7 +64,7 @@ pub(super) fn check<'v>(cluster: &'v Cluster<'_>) -> Result<(), NotKnown<'v>> {
         ));
     }
     if let Some(node) = nodes.iter().find(|node| node.kind == NodeKind::Guest) {
-        return Err(because(
+        return Err(not_known(
             format!(
                 "the drill does not cover guest nodes, and `{}` is one",
                 node.name
@@ -72,7 +74,7 @@ pub(super) fn check<'v>(cluster: &'v Cluster<'_>) -> Result<(), NotKnown<'v>> {
     }
     let health = cluster.option("node-health-strategy");
     if let Some(setting) = health.filter(|it| !it.value.as_str().eq_ignore_ascii_case("none")) {
-        return Err(because(
+        return Err(not_known(
             "the drill does not cover the health of nodes",
             Some(setting.value.span()),
         ));
@@ -80,10 +82,10 @@ pub(super) fn check<'v>(cluster: &'v Cluster<'_>) -> Result<(), NotKnown<'v>> {
     Ok(())
 }
 
-/// Finds clones and colocations that the drill does not follow.
-pub(super) fn check_ties<'v>(plan: &Plan<'v>) -> Result<(), NotKnown<'v>> {
-    let is_crowded = |kind: &Kind| matches!(kind, Kind::Clone { promoted: Some(_), most_per_node, .. } if *most_per_node > 1);
-    if let Some(clone) = plan.units.iter().find(|it| is_crowded(&it.kind)) {
+/// Fails if the model has a clone or a colocation that the drill cannot simulate.
+pub(super) fn check_colocations<'v>(model: &Model<'v>) -> Result<(), NotKnown<'v>> {
+    let is_crowded = |kind: &UnitKind| matches!(kind, UnitKind::Clone { promoted: Some(_), max_per_node, .. } if *max_per_node > 1);
+    if let Some(clone) = model.units.iter().find(|it| is_crowded(&it.kind)) {
         return Err(NotKnown {
             reason: format!(
                 "the drill does not cover promotable clones with several instances on a node, and `{}` is one",
@@ -93,56 +95,67 @@ pub(super) fn check_ties<'v>(plan: &Plan<'v>) -> Result<(), NotKnown<'v>> {
             resource: Some(clone.id),
         });
     }
-    let of_unpromoted = |it: &&Tie<'_>| it.dependent_role == Some(Role::Unpromoted);
-    if let Some(tie) = plan.ties.iter().find(of_unpromoted) {
+    let of_unpromoted = |it: &&ModelColocation<'_>| it.dependent_role == Some(Role::Unpromoted);
+    if let Some(colocation) = model.colocations.iter().find(of_unpromoted) {
         return Err(NotKnown {
             reason: "the drill does not cover colocations of unpromoted instances".into(),
-            span: tie.colocation.map(|it| it.place.tag),
-            resource: Some(plan.units[tie.dependent].id),
+            span: colocation.constraint.map(|it| it.place.tag),
+            resource: Some(model.units[colocation.dependent].id),
         });
     }
-    let Some(tie) = plan.ties.iter().find(|tie| is_in_loop(plan, tie)) else {
+    let Some(colocation) = model
+        .colocations
+        .iter()
+        .find(|colocation| is_in_loop(model, colocation))
+    else {
         return Ok(());
     };
-    let id = tie.colocation.and_then(|it| it.id.as_ref());
+    let id = colocation.constraint.and_then(|it| it.id.as_ref());
     Err(NotKnown {
         reason: format!(
             "the drill does not cover loops of colocations with clones, and the constraint `{}` is in one",
             id.map_or("", Attr::as_str)
         ),
-        span: tie.colocation.map(|it| it.place.tag),
-        resource: Some(plan.units[tie.dependent].id),
+        span: colocation.constraint.map(|it| it.place.tag),
+        resource: Some(model.units[colocation.dependent].id),
     })
 }
 
-/// Whether a colocation keeps two resources apart, or is about roles or an attribute, and one of the two is placed by the other in both
-/// directions, through any chain with a clone in it. Then the order in which the scheduler looks at them decides.
-fn is_in_loop(plan: &Plan<'_>, tie: &Tie<'_>) -> bool {
-    let has_roles = tie.dependent_role.is_some() || tie.primary_role.is_some();
-    let is_plain = !has_roles && tie.attribute.is_none();
-    if tie.score >= Score::ZERO && is_plain {
+/// Returns whether a colocation is part of a loop that involves a clone. Only negative colocations and those with a
+/// role or `node-attribute` count. The result of such a loop depends on the order in which the scheduler visits the
+/// resources.
+fn is_in_loop(model: &Model<'_>, colocation: &ModelColocation<'_>) -> bool {
+    let has_roles = colocation.dependent_role.is_some() || colocation.primary_role.is_some();
+    let is_plain = !has_roles && colocation.attribute.is_none();
+    if colocation.score >= Score::ZERO && is_plain {
         return false;
     }
-    let is_clone = |unit: usize| matches!(plan.units[unit].kind, Kind::Clone { .. });
+    let is_clone = |unit: usize| matches!(model.units[unit].kind, UnitKind::Clone { .. });
     let has_clone = |unit: usize| {
-        let of = &plan.units[unit];
-        let mut placing = of.placed_by.iter().map(|it| plan.ties[*it].primary);
-        let mut placed = of.places.iter().map(|it| plan.ties[*it].dependent);
+        let resource = &model.units[unit];
+        let mut placing = resource
+            .as_dependent
+            .iter()
+            .map(|it| model.colocations[*it].primary);
+        let mut placed = resource
+            .as_primary
+            .iter()
+            .map(|it| model.colocations[*it].dependent);
         is_clone(unit) || placing.any(is_clone) || placed.any(is_clone)
     };
-    let first = has_clone(tie.dependent) || has_clone(tie.primary);
-    let mut chain = vec![(tie.primary, first)];
+    let first = has_clone(colocation.dependent) || has_clone(colocation.primary);
+    let mut chain = vec![(colocation.primary, first)];
     let mut at = 0;
     while let Some((unit, is_near)) = chain.get(at).copied() {
         at += 1;
-        if unit == tie.dependent {
+        if unit == colocation.dependent {
             if is_near {
                 return true;
             }
             continue;
         }
-        for next in &plan.units[unit].placed_by {
-            let primary = plan.ties[*next].primary;
+        for next in &model.units[unit].as_dependent {
+            let primary = model.colocations[*next].primary;
             let next = (primary, is_near || has_clone(primary));
             if !chain.contains(&next) {
                 chain.push(next);

@@ -1,60 +1,66 @@
-//! Which nodes have room for a resource, where the cluster places resources by what they need.
+//! Applies node capacities and resource utilization when `placement-strategy` is not `default`.
 
 use std::cmp::{Ordering, Reverse};
 
-use super::propagate::Passing;
-use super::{Cause, Progress, Scheduler};
-use crate::drill::model::{Kind, Strategy};
+use super::propagate::Propagation;
+use super::{AssignState, Cause, Scheduler};
+use crate::drill::model::{PlacementStrategy, UnitKind};
 use crate::value::Score;
 
 impl Scheduler<'_, '_> {
-    /// Forbids the nodes without room for a resource and all that must run with it; where no node has that much, those
-    /// without room for itself.
+    /// Bans the nodes that lack the capacity for a resource together with its mandatory colocations. If no node has
+    /// that much, bans only the nodes that cannot fit the resource alone.
     pub(super) fn ban_full_nodes(&mut self, unit: usize) {
-        if self.plan.strategy == Strategy::Default {
+        if self.model.strategy == PlacementStrategy::Default {
             return;
         }
-        let own = self.plan.units[unit].needs.clone();
+        let own = self.model.units[unit].utilization.clone();
         let mut all = own.clone();
-        for other in self.company(unit) {
-            let needs = &self.plan.units[other].needs;
-            all.iter_mut().zip(needs).for_each(|(sum, it)| *sum += it);
+        for other in self.unassigned_colocated(unit) {
+            let utilization = &self.model.units[other].utilization;
+            all.iter_mut()
+                .zip(utilization)
+                .for_each(|(sum, it)| *sum += it);
         }
-        let has_room = |node: usize, needs: &[i64]| {
-            let mut pairs = self.free[node].iter().zip(needs);
+        let has_room = |node: usize, utilization: &[i64]| {
+            let mut pairs = self.free[node].iter().zip(utilization);
             pairs.all(|(free, needed)| free >= needed)
         };
-        let nodes = 0..self.plan.nodes.len();
+        let nodes = 0..self.model.nodes.len();
         let fits = nodes
             .clone()
             .any(|node| self.is_up(node) && self.scores[unit].allows(node) && has_room(node, &all));
-        let needs = if fits { all } else { own };
-        let full: Vec<_> = nodes.filter(|node| !has_room(*node, &needs)).collect();
-        let before = self.before(unit);
+        let utilization = if fits { all } else { own };
+        let full: Vec<_> = nodes
+            .filter(|node| !has_room(*node, &utilization))
+            .collect();
+        let before = self.snapshot_scores(unit);
         for node in full {
             self.scores[unit].ban(node);
         }
-        self.note(unit, before, Cause::Capacity);
+        self.record_changes(unit, before, Cause::Capacity);
     }
 
-    /// What has no node yet and must run where another does, through any chain of colocations.
-    fn company(&self, unit: usize) -> Vec<usize> {
+    /// Returns the unassigned resources that must run with `unit`, through any chain of mandatory colocations.
+    fn unassigned_colocated(&self, unit: usize) -> Vec<usize> {
         let mut found = vec![unit];
         let mut at = 0;
         while let Some(one) = found.get(at).copied() {
             at += 1;
-            let placing = self.ties_placing(one);
-            let placing = placing.map(|tie| (tie, self.plan.ties[tie].primary));
-            let placed = self.ties_placed(one);
-            let placed = placed.map(|tie| (tie, self.plan.ties[tie].dependent));
-            for (tie, other) in placing.chain(placed) {
-                let is_clone = matches!(self.plan.units[other].kind, Kind::Clone { .. });
-                if is_clone || self.plan.ties[tie].score != Score::INFINITY {
+            let placing = self.colocations_as_dependent(one);
+            let placing =
+                placing.map(|colocation| (colocation, self.model.colocations[colocation].primary));
+            let placed = self.colocations_as_primary(one);
+            let placed =
+                placed.map(|colocation| (colocation, self.model.colocations[colocation].dependent));
+            for (colocation, other) in placing.chain(placed) {
+                let is_clone = matches!(self.model.units[other].kind, UnitKind::Clone { .. });
+                if is_clone || self.model.colocations[colocation].score != Score::INFINITY {
                     continue;
                 }
-                // A group needs nothing itself, but has colocations of its own.
-                for one in self.plan.leaves(other).iter().copied().chain([other]) {
-                    if self.progress[one] == Progress::Open && !found.contains(&one) {
+                // A group has no utilization of its own, but it can have colocations.
+                for one in self.model.leaves(other).iter().copied().chain([other]) {
+                    if self.assign_state[one] == AssignState::Unassigned && !found.contains(&one) {
                         found.push(one);
                     }
                 }
@@ -63,17 +69,17 @@ impl Scheduler<'_, '_> {
         found.split_off(1)
     }
 
-    /// A resource takes what it needs from its node, or with `-1` gives it back.
-    pub(super) fn take(&mut self, unit: usize, node: usize, sign: i64) {
-        let needs = &self.plan.units[unit].needs;
+    /// Subtracts a resource's utilization from the free capacity of a node. A `sign` of `-1` releases it again.
+    pub(super) fn consume_capacity(&mut self, unit: usize, node: usize, sign: i64) {
+        let utilization = &self.model.units[unit].utilization;
         let free = self.free[node].iter_mut();
-        free.zip(needs)
+        free.zip(utilization)
             .for_each(|(free, needed)| *free -= sign * needed);
     }
 
-    /// Which of two nodes has more room, where the cluster spreads resources by that: the one that has more of most.
-    pub(super) fn by_room(&self, one: usize, other: usize) -> Ordering {
-        if self.plan.strategy != Strategy::Balanced {
+    /// Compares two nodes for the `balanced` strategy. The node with more free capacity in more attributes sorts first.
+    pub(super) fn compare_free_capacity(&self, one: usize, other: usize) -> Ordering {
+        if self.model.strategy != PlacementStrategy::Balanced {
             return Ordering::Equal;
         }
         let pairs = self.free[one].iter().zip(&self.free[other]);
@@ -81,50 +87,60 @@ impl Scheduler<'_, '_> {
         sum.cmp(&0)
     }
 
-    /// The resources in the order in which they choose their nodes: after their priorities those that like a node more.
-    pub(super) fn top(&mut self) -> Vec<usize> {
-        let mut top = self.plan.top.clone();
-        if self.plan.strategy == Strategy::Default {
+    /// Returns the top-level resources in assignment order: by priority and then, if utilization is used, by node
+    /// scores.
+    pub(super) fn assignment_order(&mut self) -> Vec<usize> {
+        let mut top = self.model.top.clone();
+        if self.model.strategy == PlacementStrategy::Default {
             return top;
         }
         let mut nodes: Vec<usize> = Vec::new();
-        for node in 0..self.plan.nodes.len() {
-            let rank = |it: usize| self.plan.nodes[it].rank;
+        for node in 0..self.model.nodes.len() {
+            let rank = |it: usize| self.model.nodes[it].rank;
             let comes_after = |it: &usize| {
-                self.by_room(node, *it)
+                self.compare_free_capacity(node, *it)
                     .then(rank(node).cmp(&rank(*it)))
                     .is_lt()
             };
             let at = nodes.iter().position(comes_after).unwrap_or(nodes.len());
             nodes.insert(at, node);
         }
-        let mut keys = vec![None; self.plan.units.len()];
+        let mut keys = vec![None; self.model.units.len()];
         for unit in &top {
             let mut scores = self.scores[*unit].clone();
-            // A group likes no node on which one of its members has failed.
-            let failed = self.now.failed.iter();
-            for (_, node) in failed.filter(|it| self.plan.units[it.0].parent == Some(*unit)) {
+            // A group is banned from any node on which one of its members has failed.
+            let failed = self.state.failed.iter();
+            for (_, node) in failed.filter(|it| self.model.units[it.0].parent == Some(*unit)) {
                 scores.ban(*node);
             }
-            let passing = Passing {
+            let propagation = Propagation {
                 factor: 1.0,
                 attribute: None,
-                only_up: false,
-                at_any_price: true,
-                upwards: true,
+                keep_non_negative: false,
+                force: true,
+                towards_primaries: true,
             };
-            for tie in self.ties_placing(*unit) {
-                let primary = self.plan.ties[tie].primary;
-                let factor = crate::drill::scheduler::scores::factor(self.plan.ties[tie].score);
-                self.pass(primary, &mut scores, Passing { factor, ..passing });
+            for colocation in self.colocations_as_dependent(*unit) {
+                let primary = self.model.colocations[colocation].primary;
+                let factor = crate::drill::scheduler::scores::factor(
+                    self.model.colocations[colocation].score,
+                );
+                self.propagate_scores(
+                    primary,
+                    &mut scores,
+                    Propagation {
+                        factor,
+                        ..propagation
+                    },
+                );
             }
             let current = self
-                .now
-                .node_of(self.plan, *unit)
+                .state
+                .node_of(self.model, *unit)
                 .and_then(|node| scores[node]);
             let all: Vec<_> = nodes.iter().map(|node| Reverse(scores[*node])).collect();
             keys[*unit] = Some((
-                Reverse(self.plan.units[*unit].priority),
+                Reverse(self.model.units[*unit].priority),
                 Reverse(current),
                 all,
             ));

@@ -1,98 +1,100 @@
-//! Nodes for the instances of a clone.
+//! Assigns clone instances to nodes.
 
 use std::cmp::Reverse;
 
-use super::propagate::Passing;
-use super::{Cause, Progress, Scheduler};
-use crate::drill::model::Kind;
+use super::propagate::Propagation;
+use super::{AssignState, Cause, Scheduler};
+use crate::drill::model::UnitKind;
 use crate::drill::outcome::InstanceRole;
 use crate::drill::scheduler::scores::{Scores, factor};
 use crate::value::Score;
 
 impl Scheduler<'_, '_> {
-    pub(super) fn place_clone(&mut self, clone: usize) {
-        let Kind::Clone {
+    pub(super) fn assign_clone(&mut self, clone: usize) {
+        let UnitKind::Clone {
             instances,
-            most_per_node,
+            max_per_node,
             promoted,
             ..
-        } = &self.plan.units[clone].kind
+        } = &self.model.units[clone].kind
         else {
             return;
         };
         if promoted.is_some() {
             self.add_promotion_scores(instances);
         }
-        self.progress[clone] = Progress::Busy;
-        for tie in self.ties_placing(clone) {
-            self.place(self.plan.ties[tie].primary, None);
+        self.assign_state[clone] = AssignState::Assigning;
+        for colocation in self.colocations_as_dependent(clone) {
+            self.assign(self.model.colocations[colocation].primary, None);
         }
-        for at in self.ties_placed(clone) {
+        for at in self.colocations_as_primary(clone) {
             if !self.has_influence(at) {
                 continue;
             }
-            let tie = self.plan.ties[at];
-            let passing = Passing {
-                factor: factor(tie.score),
-                attribute: tie.attribute,
-                only_up: true,
-                at_any_price: false,
-                upwards: false,
+            let colocation = self.model.colocations[at];
+            let propagation = Propagation {
+                factor: factor(colocation.score),
+                attribute: colocation.attribute,
+                keep_non_negative: true,
+                force: false,
+                towards_primaries: false,
             };
             let mut scores = self.scores[clone].clone();
-            self.notes.trail.begin(at, self.watched.has(clone));
-            self.pass(tie.dependent, &mut scores, passing);
-            self.note_wishes(clone);
+            self.trace
+                .propagation_log
+                .begin(at, self.traced.contains(clone));
+            self.propagate_scores(colocation.dependent, &mut scores, propagation);
+            self.record_propagated_scores(clone);
             self.scores[clone] = scores;
         }
-        self.spread(clone, instances, *most_per_node);
+        self.distribute_instances(clone, instances, *max_per_node);
         if let Some(limits) = promoted {
             self.promote(clone, instances, *limits);
         }
-        self.progress[clone] = Progress::Done;
+        self.assign_state[clone] = AssignState::Assigned;
     }
 
-    /// Instances stay where they run, as far as each node then has about the same number; the others go where there is room.
-    fn spread(&mut self, clone: usize, instances: &[usize], most_per_node: usize) {
-        let nodes = self.plan.nodes.len();
+    /// Distributes the instances of a clone. Running instances keep their node, up to an even share per node; the rest
+    /// are assigned afterwards.
+    fn distribute_instances(&mut self, clone: usize, instances: &[usize], max_per_node: usize) {
+        let nodes = self.model.nodes.len();
         let usable =
             (0..nodes).filter(|node| self.is_up(*node) && self.scores[clone].allows(*node));
         let usable = usable.count();
-        self.is_scarce[clone] = instances.len() < usable;
+        self.has_spare_nodes[clone] = instances.len() < usable;
         let fair = (instances.len() / usable.max(1)).max(1);
         let mut taken = vec![0; nodes];
-        let sorted = self.in_order(clone, instances);
+        let sorted = self.sort_instances(clone, instances);
         self.sorted[clone].clone_from(&sorted);
         for instance in &sorted {
-            let Some(node) = self.now.node_of(self.plan, *instance) else {
+            let Some(node) = self.state.node_of(self.model, *instance) else {
                 continue;
             };
             if taken[node] >= fair || !self.is_up(node) || !self.scores[clone].allows(node) {
                 continue;
             }
-            self.place_instance(clone, *instance, Some(node), most_per_node, &mut taken);
+            self.assign_instance(clone, *instance, Some(node), max_per_node, &mut taken);
         }
         for instance in &sorted {
-            if self.progress[*instance] == Progress::Open {
-                self.place_instance(clone, *instance, None, most_per_node, &mut taken);
+            if self.assign_state[*instance] == AssignState::Unassigned {
+                self.assign_instance(clone, *instance, None, max_per_node, &mut taken);
             }
         }
     }
 
-    /// The order in which instances get their nodes: those that run, then those that do not, and last those that may not stay
-    /// where they run. Of those that run first the ones whose nodes are there, and whose nodes the clone and what it is placed
-    /// with like best.
-    pub(super) fn in_order(&mut self, clone: usize, instances: &[usize]) -> Vec<usize> {
+    /// Returns the instances in assignment order: running ones, then stopped ones, and last those banned from their
+    /// current node. Running instances are ordered by node availability, then promoted first, then by colocation score.
+    pub(super) fn sort_instances(&mut self, clone: usize, instances: &[usize]) -> Vec<usize> {
         let mut keyed = Vec::new();
         for instance in instances {
-            let node = self.now.node_of(self.plan, *instance);
-            let number = self.plan.units[*instance].number;
-            let leaf = self.plan.leaves(*instance).first().copied();
-            let running = leaf.and_then(|leaf| self.now.running[leaf]);
+            let node = self.state.node_of(self.model, *instance);
+            let number = self.model.units[*instance].number;
+            let leaf = self.model.leaves(*instance).first().copied();
+            let running = leaf.and_then(|leaf| self.state.running[leaf]);
             let is_promoted = running.is_some_and(|it| it.role == InstanceRole::Promoted);
             let node_is_gone = node.is_some_and(|node| !self.is_up(node));
             let key = (
-                self.is_banned(*instance),
+                self.is_banned_from_current_node(*instance),
                 node.is_none(),
                 node_is_gone,
                 !is_promoted,
@@ -100,81 +102,85 @@ impl Scheduler<'_, '_> {
             keyed.push((key, Reverse(None), number, *instance));
         }
         keyed.sort_unstable();
-        // To ask all colocations takes long, and decides only between instances that are equal so far.
+        // Evaluating all colocations is expensive, so do it only to break ties.
         let equals = keyed.chunk_by_mut(|one, other| one.0 == other.0);
         for equals in equals.filter(|it| it.len() > 1) {
-            for (_, pull, _, instance) in &mut *equals {
-                let node = self.now.node_of(self.plan, *instance);
-                *pull = Reverse(node.map(|node| self.pull(clone, node)));
+            for (_, colocation_score, _, instance) in &mut *equals {
+                let node = self.state.node_of(self.model, *instance);
+                *colocation_score = Reverse(node.map(|node| self.colocation_score(clone, node)));
             }
             equals.sort_unstable();
         }
         keyed.into_iter().map(|(.., instance)| instance).collect()
     }
 
-    /// Whether something of an instance runs where it may not stay.
-    fn is_banned(&self, instance: usize) -> bool {
-        self.plan.leaves(instance).iter().copied().any(|leaf| {
-            let running = self.now.running[leaf];
+    /// Returns whether any primitive of an instance runs on a node where it is no longer allowed.
+    fn is_banned_from_current_node(&self, instance: usize) -> bool {
+        self.model.leaves(instance).iter().copied().any(|leaf| {
+            let running = self.state.running[leaf];
             running.is_some_and(|it| !self.scores[leaf].allows(it.node))
         })
     }
 
-    /// How much the colocations of a clone like one of its nodes.
-    pub(super) fn pull(&mut self, clone: usize, node: usize) -> Score {
-        let mut scores = Scores::all(self.plan.nodes.len(), None);
+    /// Returns the score that a clone's colocations give to one node.
+    pub(super) fn colocation_score(&mut self, clone: usize, node: usize) -> Score {
+        let mut scores = Scores::uniform(self.model.nodes.len(), None);
         scores[node] = Some(Score::ZERO);
-        let ties = [
-            (true, self.ties_placing(clone)),
-            (false, self.ties_placed(clone)),
+        let colocations = [
+            (true, self.colocations_as_dependent(clone)),
+            (false, self.colocations_as_primary(clone)),
         ];
-        for (upwards, ties) in ties {
-            for at in ties {
-                let tie = self.plan.ties[at];
-                if !upwards && !self.has_influence(at) {
+        for (towards_primaries, colocations) in colocations {
+            for at in colocations {
+                let colocation = self.model.colocations[at];
+                if !towards_primaries && !self.has_influence(at) {
                     continue;
                 }
-                let other = if upwards { tie.primary } else { tie.dependent };
-                let passing = Passing {
-                    factor: factor(tie.score),
-                    attribute: tie.attribute,
-                    only_up: !upwards,
-                    at_any_price: upwards,
-                    upwards: false,
+                let other = if towards_primaries {
+                    colocation.primary
+                } else {
+                    colocation.dependent
                 };
-                self.pass(other, &mut scores, passing);
+                let propagation = Propagation {
+                    factor: factor(colocation.score),
+                    attribute: colocation.attribute,
+                    keep_non_negative: !towards_primaries,
+                    force: towards_primaries,
+                    towards_primaries: false,
+                };
+                self.propagate_scores(other, &mut scores, propagation);
             }
         }
         scores[node].unwrap_or(Score::ZERO)
     }
 
-    fn place_instance(
+    fn assign_instance(
         &mut self,
         clone: usize,
         instance: usize,
-        wished: Option<usize>,
-        most_per_node: usize,
+        preferred: Option<usize>,
+        max_per_node: usize,
         taken: &mut [usize],
     ) {
-        if wished.is_some_and(|node| !self.scores[instance].allows(node)) {
+        if preferred.is_some_and(|node| !self.scores[instance].allows(node)) {
             return;
         }
         for (node, taken) in taken.iter().enumerate() {
-            if *taken >= most_per_node || !self.scores[clone].allows(node) {
-                self.ban_within(instance, node, Cause::Full);
+            if *taken >= max_per_node || !self.scores[clone].allows(node) {
+                self.ban_recursively(instance, node, Cause::InstanceLimit);
             }
         }
-        let is_group = matches!(self.plan.units[instance].kind, Kind::Group { .. });
-        let before = wished.map(|_| self.scores[instance].clone());
-        let notes = self.notes.placing.len();
-        let placed = self.place(instance, wished);
+        let is_group = matches!(self.model.units[instance].kind, UnitKind::Group { .. });
+        let before = preferred.map(|_| self.scores[instance].clone());
+        let trace_len = self.trace.placing.len();
+        let placed = self.assign(instance, preferred);
         match (placed, before) {
-            // A group whose first member likes another node better goes there, whoever has that node.
-            (Some(node), Some(_)) if wished != Some(node) && is_group => {}
-            // Another node is better: the instance is placed again when all that stay have their nodes.
-            (Some(node), Some(before)) if wished != Some(node) => {
-                self.displace(instance);
-                self.forget(instance, notes);
+            // A group whose first member prefers another node moves there, even if another instance has that node.
+            (Some(node), Some(_)) if preferred != Some(node) && is_group => {}
+            // Another node scores higher. Undo the assignment, and retry after the instances that stay are assigned.
+            (Some(node), Some(before)) if preferred != Some(node) => {
+                self.unassign(instance);
+                self.discard_records(instance, trace_len);
                 self.scores[instance] = before;
                 self.attempts[instance] += 1;
             }
@@ -183,17 +189,18 @@ impl Scheduler<'_, '_> {
         }
     }
 
-    /// Takes back where a resource was placed.
-    pub(super) fn displace(&mut self, unit: usize) {
-        for child in self.plan.children(unit) {
-            self.displace(*child);
+    /// Undoes the assignment of a resource and its descendants.
+    pub(super) fn unassign(&mut self, unit: usize) {
+        for child in self.model.children(unit) {
+            self.unassign(*child);
         }
-        if let (Kind::Primitive, Some(node)) = (&self.plan.units[unit].kind, self.nodes[unit]) {
+        if let (UnitKind::Primitive, Some(node)) = (&self.model.units[unit].kind, self.nodes[unit])
+        {
             self.load[node] -= 1;
-            self.take(unit, node, -1);
+            self.consume_capacity(unit, node, -1);
         }
         self.nodes[unit] = None;
         self.roles[unit] = InstanceRole::Stopped;
-        self.progress[unit] = Progress::Open;
+        self.assign_state[unit] = AssignState::Unassigned;
     }
 }

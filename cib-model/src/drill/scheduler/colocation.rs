@@ -1,161 +1,183 @@
-//! What a colocation says where the other resource has its node already.
+//! Applies a colocation to the dependent's node scores, once the primary is assigned.
 
-use super::{Progress, Scheduler};
-use crate::drill::model::{Kind, Tie};
+use super::{AssignState, Scheduler};
+use crate::drill::model::{ModelColocation, UnitKind};
 use crate::drill::outcome::InstanceRole;
 use crate::value::{Role, Score};
 
 impl Scheduler<'_, '_> {
-    /// Places the other resource of a tie, and does what the tie then says.
-    pub(super) fn follow(&mut self, unit: usize, tie: usize) {
-        let tie = self.plan.ties[tie];
-        self.place(tie.primary, None);
-        let is_for_promoted = tie.dependent_role == Some(Role::Promoted);
-        if is_finite(tie.score) || is_for_promoted {
-            self.obey_if_possible(unit, tie.primary, &tie);
+    /// Assigns the primary of a colocation, then applies the colocation to the dependent `unit`.
+    pub(super) fn assign_primary_and_apply(&mut self, unit: usize, colocation: usize) {
+        let colocation = self.model.colocations[colocation];
+        self.assign(colocation.primary, None);
+        let is_for_promoted = colocation.dependent_role == Some(Role::Promoted);
+        if is_finite(colocation.score) || is_for_promoted {
+            self.try_apply_colocation(unit, colocation.primary, &colocation);
         } else {
-            self.obey(unit, tie.primary, &tie);
+            self.apply_colocation(unit, colocation.primary, &colocation);
         }
     }
 
-    /// The same, unless the resource could then run nowhere.
-    fn obey_if_possible(&mut self, unit: usize, primary: usize, tie: &Tie<'_>) {
+    /// Applies a colocation, but reverts it if the dependent would have no node left.
+    fn try_apply_colocation(
+        &mut self,
+        unit: usize,
+        primary: usize,
+        colocation: &ModelColocation<'_>,
+    ) {
         let before = self.scores[unit].clone();
-        self.obey(unit, primary, tie);
-        if !self.is_possible(&self.scores[unit]) {
+        self.apply_colocation(unit, primary, colocation);
+        if !self.has_allowed_node(&self.scores[unit]) {
             self.scores[unit] = before;
         }
     }
 
-    /// Changes the scores of a resource by where the other is.
-    pub(super) fn obey(&mut self, unit: usize, primary: usize, tie: &Tie<'_>) {
-        if !self.step() {
+    /// Updates the node scores of the dependent `unit` according to where `primary` is assigned.
+    pub(super) fn apply_colocation(
+        &mut self,
+        unit: usize,
+        primary: usize,
+        colocation: &ModelColocation<'_>,
+    ) {
+        if !self.count_step() {
             return;
         }
-        match &self.plan.units[primary].kind {
-            Kind::Group { members } => {
-                let member = if tie.score == Score::INFINITY {
+        match &self.model.units[primary].kind {
+            UnitKind::Group { members } => {
+                let member = if colocation.score == Score::INFINITY {
                     members.last()
                 } else {
                     members.first()
                 };
                 if let Some(member) = member {
-                    self.obey(unit, *member, tie);
+                    self.apply_colocation(unit, *member, colocation);
                 }
             }
-            Kind::Clone { .. } => self.obey_clone(unit, primary, tie),
-            Kind::Primitive => self.obey_primitive(unit, primary, tie),
+            UnitKind::Clone { .. } => self.colocate_with_clone(unit, primary, colocation),
+            UnitKind::Primitive => self.colocate_with_primitive(unit, primary, colocation),
         }
     }
 
-    fn obey_primitive(&mut self, unit: usize, primary: usize, tie: &Tie<'_>) {
-        // The promoted instance is chosen among those that have their nodes.
-        let is_for_choice = tie.dependent_role == Some(Role::Promoted) && tie.score > Score::ZERO;
-        if self.progress[primary] != Progress::Done
+    fn colocate_with_primitive(
+        &mut self,
+        unit: usize,
+        primary: usize,
+        colocation: &ModelColocation<'_>,
+    ) {
+        // A positive colocation of the promoted role applies later, when an assigned instance is chosen for promotion.
+        let is_for_choice =
+            colocation.dependent_role == Some(Role::Promoted) && colocation.score > Score::ZERO;
+        if self.assign_state[primary] != AssignState::Assigned
             || is_for_choice
-            || !self.roles_match(unit, primary, tie)
+            || !self.roles_match(unit, primary, colocation)
         {
             return;
         }
-        // What the cluster leaves on a node where it should not run takes nobody along.
+        // An unmanaged primary on a node where it is not allowed does not attract its dependents.
         let is_left = |node: &usize| {
-            !self.plan.units[primary].is_managed && !self.scores[primary].allows(*node)
+            !self.model.units[primary].is_managed && !self.scores[primary].allows(*node)
         };
-        let place = self.nodes[primary].filter(|it| tie.score < Score::ZERO || !is_left(it));
-        if place.is_none() && tie.score < Score::ZERO {
+        let place = self.nodes[primary].filter(|it| colocation.score < Score::ZERO || !is_left(it));
+        if place.is_none() && colocation.score < Score::ZERO {
             return;
         }
-        let against = Score::new(-i64::from(tie.score.number()));
+        let against = Score::new(-i64::from(colocation.score.number()));
         let scores = &mut self.scores[unit];
-        for node in 0..self.plan.nodes.len() {
+        for node in 0..self.model.nodes.len() {
             match place {
                 None => scores.add(node, against),
-                Some(place) if self.plan.are_alike(tie.attribute, place, node) => {
-                    if tie.score != Score::INFINITY {
-                        scores.add(node, tie.score);
+                Some(place)
+                    if self
+                        .model
+                        .same_attribute_value(colocation.attribute, place, node) =>
+                {
+                    if colocation.score != Score::INFINITY {
+                        scores.add(node, colocation.score);
                     }
                 }
-                Some(_) if tie.score == Score::INFINITY => scores.ban(node),
+                Some(_) if colocation.score == Score::INFINITY => scores.ban(node),
                 Some(_) => {}
             }
         }
     }
 
-    /// Whether the tie is about the roles that the two get.
-    fn roles_match(&self, unit: usize, primary: usize, tie: &Tie<'_>) -> bool {
+    /// Returns whether both resources have the roles that the colocation specifies.
+    fn roles_match(&self, unit: usize, primary: usize, colocation: &ModelColocation<'_>) -> bool {
         let is = |unit: usize, role: Option<Role>| match role {
             None | Some(Role::Started) => true,
             Some(Role::Promoted) => self.roles[unit] == InstanceRole::Promoted,
             Some(Role::Unpromoted) => self.roles[unit] == InstanceRole::Unpromoted,
             Some(Role::Stopped) => self.roles[unit] == InstanceRole::Stopped,
         };
-        // Who is promoted is decided later.
-        let is_open = tie.dependent_role == Some(Role::Promoted);
-        (is_open || is(unit, tie.dependent_role)) && is(primary, tie.primary_role)
+        // Promotion is decided later, so the dependent could still get that role.
+        let is_open = colocation.dependent_role == Some(Role::Promoted);
+        (is_open || is(unit, colocation.dependent_role)) && is(primary, colocation.primary_role)
     }
 
-    /// Whether an instance goes with one instance of another clone, and not with all.
+    /// Returns whether `unit` is interleaved with `clone`, and so depends on one of its instances rather than on all.
     pub(super) fn is_interleaved(&self, unit: usize, clone: usize) -> bool {
-        let most_per_node = |clone: usize| match self.plan.units[clone].kind {
-            Kind::Clone { most_per_node, .. } => most_per_node,
+        let max_per_node = |clone: usize| match self.model.units[clone].kind {
+            UnitKind::Clone { max_per_node, .. } => max_per_node,
             _ => 0,
         };
-        let own = self.plan.clone_of(unit);
+        let own = self.model.clone_of(unit);
         own.is_some_and(|own| {
             matches!(
-                self.plan.units[own].kind,
-                Kind::Clone {
+                self.model.units[own].kind,
+                UnitKind::Clone {
                     interleave: true,
                     ..
                 }
-            ) && most_per_node(own) == most_per_node(clone)
+            ) && max_per_node(own) == max_per_node(clone)
         })
     }
 
-    fn obey_clone(&mut self, unit: usize, clone: usize, tie: &Tie<'_>) {
-        if self.progress[clone] != Progress::Done {
+    fn colocate_with_clone(&mut self, unit: usize, clone: usize, colocation: &ModelColocation<'_>) {
+        if self.assign_state[clone] != AssignState::Assigned {
             return;
         }
-        if self.is_interleaved(unit, clone) && tie.primary_role.is_none() {
-            self.obey_nearest(unit, clone, tie);
+        if self.is_interleaved(unit, clone) && colocation.primary_role.is_none() {
+            self.colocate_interleaved(unit, clone, colocation);
             return;
         }
         let instances = self.sorted[clone].clone();
-        if tie.score != Score::INFINITY {
-            // Where the role of the other is said, the own one does not matter.
-            let own_role = tie.dependent_role.filter(|_| tie.primary_role.is_none());
-            let tie = Tie {
+        if colocation.score != Score::INFINITY {
+            // If the colocation specifies the primary's role, the dependent's role is ignored.
+            let own_role = colocation
+                .dependent_role
+                .filter(|_| colocation.primary_role.is_none());
+            let colocation = ModelColocation {
                 dependent_role: own_role,
-                ..*tie
+                ..*colocation
             };
             for instance in instances {
-                // Of instances with a role, all or none count.
-                if tie.primary_role.is_none() && is_finite(tie.score) {
-                    self.obey_if_possible(unit, instance, &tie);
+                // With a primary role, either all matching instances apply or none does.
+                if colocation.primary_role.is_none() && is_finite(colocation.score) {
+                    self.try_apply_colocation(unit, instance, &colocation);
                 } else {
-                    self.obey(unit, instance, &tie);
+                    self.apply_colocation(unit, instance, &colocation);
                 }
             }
             return;
         }
-        // The instance to promote is chosen later. It is to have its node beside any instance of the other clone, if it can.
-        let is_any = matches!(tie.primary_role, None | Some(Role::Started));
-        if tie.dependent_role == Some(Role::Promoted) && !is_any {
+        // The instance to promote is chosen later. For now, prefer nodes with any instance of the primary clone.
+        let is_any = matches!(colocation.primary_role, None | Some(Role::Started));
+        if colocation.dependent_role == Some(Role::Promoted) && !is_any {
             return;
         }
-        let mut there = vec![None; self.plan.nodes.len()];
+        let mut there = vec![None; self.model.nodes.len()];
         for instance in instances {
             if let Some(node) =
-                self.nodes[instance].filter(|_| self.roles_match(unit, instance, tie))
+                self.nodes[instance].filter(|_| self.roles_match(unit, instance, colocation))
             {
-                there[node] = self.plan.leaves(instance).first().copied();
+                there[node] = self.model.leaves(instance).first().copied();
             }
         }
         for (node, leaf) in there.into_iter().enumerate() {
             match leaf {
                 None => self.scores[unit].ban(node),
-                // Who must run with a promoted instance wants to run where that one wants to.
-                Some(leaf) if tie.primary_role.is_some() => {
+                // The dependent of a promoted instance inherits that instance's score on the node.
+                Some(leaf) if colocation.primary_role.is_some() => {
                     let more = self.scores[leaf][node].unwrap_or(Score::ZERO);
                     self.scores[unit].add(node, more);
                 }
@@ -164,17 +186,22 @@ impl Scheduler<'_, '_> {
         }
     }
 
-    /// An instance of an interleaved clone goes with the instance on the best of its own nodes: where all better ones have none,
-    /// also on one where it may not run.
-    fn obey_nearest(&mut self, unit: usize, clone: usize, tie: &Tie<'_>) {
+    /// Colocates an interleaved instance with the primary's instance on its highest-scoring node that has one. This can
+    /// be a node where the dependent is banned, if no better node has an instance.
+    fn colocate_interleaved(
+        &mut self,
+        unit: usize,
+        clone: usize,
+        colocation: &ModelColocation<'_>,
+    ) {
         let instances = self.sorted[clone].clone();
-        let mut nodes: Vec<_> = self.scores[unit].known().collect();
+        let mut nodes: Vec<_> = self.scores[unit].entries().collect();
         nodes.retain(|(node, _)| self.is_up(*node));
         nodes.sort_by_key(|(node, score)| {
             (
                 std::cmp::Reverse(*score),
                 self.load[*node],
-                self.plan.nodes[*node].rank,
+                self.model.nodes[*node].rank,
             )
         });
         let near = nodes.iter().find_map(|(node, _)| {
@@ -182,9 +209,11 @@ impl Scheduler<'_, '_> {
             instances.find(|it| self.nodes[**it] == Some(*node))
         });
         match near {
-            Some(instance) => self.obey(unit, *instance, tie),
-            None if tie.score == Score::INFINITY && tie.dependent_role != Some(Role::Promoted) => {
-                for node in 0..self.plan.nodes.len() {
+            Some(instance) => self.apply_colocation(unit, *instance, colocation),
+            None if colocation.score == Score::INFINITY
+                && colocation.dependent_role != Some(Role::Promoted) =>
+            {
+                for node in 0..self.model.nodes.len() {
                     self.scores[unit].ban(node);
                 }
             }

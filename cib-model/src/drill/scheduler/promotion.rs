@@ -1,102 +1,106 @@
-//! Which instances of a promotable clone are promoted.
+//! Chooses which instances of a promotable clone to promote.
 
 use std::cmp::Reverse;
 
-use super::propagate::Passing;
+use super::propagate::Propagation;
 use super::trace::difference;
-use super::{Cause, Progress, Scheduler};
-use crate::drill::model::{Kind, Most, Tie};
+use super::{AssignState, Cause, Scheduler};
+use crate::drill::model::{ModelColocation, TargetRole, UnitKind};
 use crate::drill::outcome::InstanceRole;
 use crate::drill::scheduler::scores::factor;
 use crate::value::{Role, Score};
 
 impl Scheduler<'_, '_> {
-    /// What the agents of an instance say of promotion on a node; none where they have said nothing.
+    /// Returns the sum of the promotion scores of these primitives on a node, or `None` if no agent has set one.
     fn promotion_score(&self, first: &[usize], node: usize) -> Option<Score> {
         let scores = first
             .iter()
-            .filter_map(|leaf| self.now.promotion.get(&(*leaf, node)));
+            .filter_map(|leaf| self.state.promotion.get(&(*leaf, node)));
         scores.copied().reduce(Score::plus)
     }
 
-    /// On which nodes instances run.
-    fn taken(&self, instances: &[usize]) -> Vec<bool> {
-        let mut taken = vec![false; self.plan.nodes.len()];
+    /// Returns, for each node, whether one of the instances runs on it.
+    fn occupied_nodes(&self, instances: &[usize]) -> Vec<bool> {
+        let mut taken = vec![false; self.model.nodes.len()];
         for instance in instances {
-            if let Some(node) = self.now.node_of(self.plan, *instance) {
+            if let Some(node) = self.state.node_of(self.model, *instance) {
                 taken[node] = true;
             }
         }
         taken
     }
 
-    /// Whether what is said of promotion on a node counts for an instance. One that runs heeds it for its own node, and for
-    /// those that no other has.
-    fn heeds(&self, taken: &[bool], instance: usize, node: usize) -> bool {
-        let own = self.now.node_of(self.plan, instance);
+    /// Returns whether the promotion score on a node applies to an instance. A running instance uses only the scores of
+    /// its own node and of unoccupied nodes.
+    fn promotion_score_applies(&self, taken: &[bool], instance: usize, node: usize) -> bool {
+        let own = self.state.node_of(self.model, instance);
         !taken[node] || own.is_none_or(|own| own == node)
     }
 
-    /// Instances go where their agents want to be promoted.
+    /// Adds positive promotion scores to the node scores of the instances.
     pub(super) fn add_promotion_scores(&mut self, instances: &[usize]) {
-        let taken = self.taken(instances);
+        let taken = self.occupied_nodes(instances);
         for instance in instances {
-            let names = self.plan.names_of(instances, *instance);
-            for node in 0..self.plan.nodes.len() {
-                if !self.heeds(&taken, *instance, node) {
+            let names = self.model.promotion_score_keys(instances, *instance);
+            for node in 0..self.model.nodes.len() {
+                if !self.promotion_score_applies(&taken, *instance, node) {
                     continue;
                 }
                 let score = self.promotion_score(names, node);
                 if let Some(score) = score.filter(|it| *it > Score::ZERO) {
-                    let before = self.before(*instance);
+                    let before = self.snapshot_scores(*instance);
                     self.scores[*instance].add(node, score);
-                    self.note(*instance, before, Cause::Promotion);
+                    self.record_changes(*instance, before, Cause::Promotion);
                 }
             }
         }
     }
 
-    /// Promotes as many instances as there may be, those that are wanted most.
+    /// Promotes the instances with the highest priority, within `limits` (`promoted-max` and `promoted-node-max`).
     pub(super) fn promote(&mut self, clone: usize, instances: &[usize], limits: (usize, usize)) {
-        let mut wanted = Vec::new();
-        let taken = self.taken(instances);
-        for instance in self.in_order(clone, instances) {
-            for &leaf in self.plan.leaves(instance) {
+        let mut candidates = Vec::new();
+        let taken = self.occupied_nodes(instances);
+        for instance in self.sort_instances(clone, instances) {
+            for &leaf in self.model.leaves(instance) {
                 if self.nodes[leaf].is_some() {
                     self.roles[leaf] = InstanceRole::Unpromoted;
                 }
             }
-            if self.lacks_neighbour(instance) {
-                self.displace(instance);
-                self.progress[instance] = Progress::Done;
+            if self.lacks_interleaved_primary(instance) {
+                self.unassign(instance);
+                self.assign_state[instance] = AssignState::Assigned;
             }
             let node = self.nodes[instance];
             let score = match node {
                 Some(node) => {
                     self.roles[instance] = InstanceRole::Unpromoted;
-                    let names = if self.heeds(&taken, instance, node) {
-                        self.plan.names_of(instances, instance)
+                    let names = if self.promotion_score_applies(&taken, instance, node) {
+                        self.model.promotion_score_keys(instances, instance)
                     } else {
                         &[]
                     };
-                    self.own_wish(clone, instance, node, names)
+                    self.promotion_priority(clone, instance, node, names)
                 }
                 None => Score::ZERO,
             };
-            wanted.push((instance, node, score));
+            candidates.push((instance, node, score));
         }
-        self.add_wishes_of_others(clone, &mut wanted);
-        wanted.sort_by_cached_key(|(instance, _, score)| {
-            let leaf = self.plan.leaves(*instance).first().copied();
-            let running = leaf.and_then(|leaf| self.now.running[leaf]);
+        self.add_colocated_priorities(clone, &mut candidates);
+        candidates.sort_by_cached_key(|(instance, _, score)| {
+            let leaf = self.model.leaves(*instance).first().copied();
+            let running = leaf.and_then(|leaf| self.state.running[leaf]);
             let is_promoted = running.is_some_and(|it| it.role == InstanceRole::Promoted);
-            (Reverse(*score), !is_promoted, !self.has_company(*instance))
+            (
+                Reverse(*score),
+                !is_promoted,
+                !self.has_primary_on_node(*instance),
+            )
         });
-        self.sorted[clone] = wanted.iter().map(|(instance, ..)| *instance).collect();
-        let (mut left, most_per_node) = limits;
-        let mut taken = vec![0; self.plan.nodes.len()];
-        for (instance, node, score) in wanted {
-            let Some(node) = node.filter(|node| taken[*node] < most_per_node) else {
+        self.sorted[clone] = candidates.iter().map(|(instance, ..)| *instance).collect();
+        let (mut left, max_per_node) = limits;
+        let mut taken = vec![0; self.model.nodes.len()];
+        for (instance, node, score) in candidates {
+            let Some(node) = node.filter(|node| taken[*node] < max_per_node) else {
                 continue;
             };
             if left == 0 || score < Score::ZERO {
@@ -105,63 +109,78 @@ impl Scheduler<'_, '_> {
             left -= 1;
             taken[node] += 1;
             self.roles[instance] = InstanceRole::Promoted;
-            for &leaf in self.plan.leaves(instance) {
+            for &leaf in self.model.leaves(instance) {
                 self.roles[leaf] = InstanceRole::Promoted;
             }
         }
     }
 
-    /// Whether an instance has no node after all: it would have to be promoted with an instance of another clone, and there is
-    /// none on its node. Groups stay.
-    fn lacks_neighbour(&self, instance: usize) -> bool {
-        let is_group = matches!(self.plan.units[instance].kind, Kind::Group { .. });
+    /// Returns whether an instance loses its node because its promoted role needs an instance of an interleaved clone,
+    /// and the node has none. Cloned groups are exempt.
+    fn lacks_interleaved_primary(&self, instance: usize) -> bool {
+        let is_group = matches!(self.model.units[instance].kind, UnitKind::Group { .. });
         let Some(node) = self.nodes[instance].filter(|_| !is_group) else {
             return false;
         };
-        self.ties_placing(instance).any(|at| {
-            let tie = &self.plan.ties[at];
-            let is_demand = tie.dependent_role == Some(Role::Promoted)
-                && tie.primary_role.is_none()
-                && tie.score == Score::INFINITY;
-            let Kind::Clone { instances, .. } = &self.plan.units[tie.primary].kind else {
+        self.colocations_as_dependent(instance).any(|at| {
+            let colocation = &self.model.colocations[at];
+            let is_demand = colocation.dependent_role == Some(Role::Promoted)
+                && colocation.primary_role.is_none()
+                && colocation.score == Score::INFINITY;
+            let UnitKind::Clone { instances, .. } = &self.model.units[colocation.primary].kind
+            else {
                 return false;
             };
             is_demand
-                && self.is_interleaved(instance, tie.primary)
+                && self.is_interleaved(instance, colocation.primary)
                 && !instances.iter().any(|it| self.nodes[*it] == Some(node))
         })
     }
 
-    /// How much an instance is to be promoted by its agents, location constraints and colocations.
-    fn own_wish(&mut self, clone: usize, instance: usize, node: usize, names: &[usize]) -> Score {
-        let plan = self.plan;
+    /// Returns the promotion priority of an instance from its agent's score, location constraints and its own
+    /// colocations.
+    fn promotion_priority(
+        &mut self,
+        clone: usize,
+        instance: usize,
+        node: usize,
+        names: &[usize],
+    ) -> Score {
+        let model = self.model;
         let place = (instance, node);
-        let leaves = plan.leaves(instance);
+        let leaves = model.leaves(instance);
         let is_whole = leaves.iter().all(|leaf| self.nodes[*leaf].is_some());
-        let mut tickets = plan.tickets.iter();
+        let mut tickets = model.tickets.iter();
         let lacked = tickets.find(|(unit, ..)| *unit == clone);
-        if !is_whole || lacked.is_some() || plan.units[instance].most == Most::Unpromoted {
-            let cause = lacked.map_or(Cause::Unpromoted, |(_, ticket, _)| Cause::Ticket(ticket));
-            self.note_promotion(place, Score::MINUS_INFINITY, cause);
+        if !is_whole
+            || lacked.is_some()
+            || model.units[instance].target_role == TargetRole::Unpromoted
+        {
+            let cause = lacked.map_or(Cause::NotPromotable, |(_, ticket, _)| Cause::Ticket(ticket));
+            self.record_promotion_change(place, Score::MINUS_INFINITY, cause);
             return Score::MINUS_INFINITY;
         }
         let known = self.promotion_score(names, node);
         let mut score = known.unwrap_or(Score::new(-1));
-        self.note_promotion(place, score, Cause::Promotion);
-        let constraints = plan.units[clone].promotion.iter();
+        self.record_promotion_change(place, score, Cause::Promotion);
+        let constraints = model.units[clone].promotion.iter();
         for (_, more, location) in constraints.filter(|(at, ..)| *at == node) {
             score = score.plus(*more);
-            self.note_promotion(place, *more, Cause::Location(Some(location)));
+            self.record_promotion_change(place, *more, Cause::Location(Some(location)));
         }
-        // The priority of a group is not moved by colocations: they change that of its first member.
-        if matches!(self.plan.units[instance].kind, Kind::Primitive) {
-            for at in self.ties_placing(instance) {
-                let tie = self.plan.ties[at];
-                if tie.dependent_role == Some(Role::Promoted) {
+        // Colocations do not change the priority of a group, only that of its first member.
+        if matches!(self.model.units[instance].kind, UnitKind::Primitive) {
+            for at in self.colocations_as_dependent(instance) {
+                let colocation = self.model.colocations[at];
+                if colocation.dependent_role == Some(Role::Promoted) {
                     let before = score;
-                    score = self.prefer(score, instance, node, &tie);
+                    score = self.apply_promotion_colocation(score, instance, node, &colocation);
                     if score != before {
-                        self.note_promotion(place, difference(before, score), Cause::With(at));
+                        self.record_promotion_change(
+                            place,
+                            difference(before, score),
+                            Cause::Colocation(at),
+                        );
                     }
                 }
             }
@@ -169,100 +188,139 @@ impl Scheduler<'_, '_> {
         score
     }
 
-    /// Adds what the resources want that run with the promoted instance, for those that may be promoted.
-    fn add_wishes_of_others(&mut self, clone: usize, wanted: &mut [(usize, Option<usize>, Score)]) {
+    /// Adds the scores of resources colocated with the promoted role to the priority of each eligible instance.
+    fn add_colocated_priorities(
+        &mut self,
+        clone: usize,
+        candidates: &mut [(usize, Option<usize>, Score)],
+    ) {
         let mut sums = self.scores[clone].clone();
-        for (_, node, score) in &*wanted {
+        for (_, node, score) in &*candidates {
             if let Some(node) = node.filter(|_| *score >= Score::ZERO) {
                 sums.add(node, *score);
             }
         }
-        let passing = |tie: &Tie<'_>, only_up| Passing {
-            factor: factor(tie.score),
-            attribute: tie.attribute,
-            only_up,
-            at_any_price: !only_up && tie.score == Score::INFINITY,
-            upwards: false,
+        let propagation = |colocation: &ModelColocation<'_>, keep_non_negative| Propagation {
+            factor: factor(colocation.score),
+            attribute: colocation.attribute,
+            keep_non_negative,
+            force: !keep_non_negative && colocation.score == Score::INFINITY,
+            towards_primaries: false,
         };
-        self.passing[clone] = true;
-        for at in self.ties_placing(clone) {
-            let tie = self.plan.ties[at];
-            if tie.dependent_role == Some(Role::Promoted) {
-                self.notes.trail.begin(at, self.watched.has(clone));
-                self.pass(tie.primary, &mut sums, passing(&tie, false));
-                self.note_promotion_wishes(wanted);
+        self.is_propagating[clone] = true;
+        for at in self.colocations_as_dependent(clone) {
+            let colocation = self.model.colocations[at];
+            if colocation.dependent_role == Some(Role::Promoted) {
+                self.trace
+                    .propagation_log
+                    .begin(at, self.traced.contains(clone));
+                self.propagate_scores(
+                    colocation.primary,
+                    &mut sums,
+                    propagation(&colocation, false),
+                );
+                self.record_propagated_priorities(candidates);
             }
         }
-        for at in self.ties_placed(clone) {
-            let tie = self.plan.ties[at];
-            if tie.primary_role == Some(Role::Promoted) && self.has_influence(at) {
-                self.notes.trail.begin(at, self.watched.has(clone));
-                self.pass(tie.dependent, &mut sums, passing(&tie, true));
-                self.note_promotion_wishes(wanted);
+        for at in self.colocations_as_primary(clone) {
+            let colocation = self.model.colocations[at];
+            if colocation.primary_role == Some(Role::Promoted) && self.has_influence(at) {
+                self.trace
+                    .propagation_log
+                    .begin(at, self.traced.contains(clone));
+                self.propagate_scores(
+                    colocation.dependent,
+                    &mut sums,
+                    propagation(&colocation, true),
+                );
+                self.record_propagated_priorities(candidates);
             }
         }
-        self.passing[clone] = false;
-        for (instance, node, score) in wanted {
+        self.is_propagating[clone] = false;
+        for (instance, node, score) in candidates {
             let Some(node) = *node else { continue };
             if *score >= Score::ZERO {
                 *score = sums[node].unwrap_or(*score);
             }
-            self.keep_promotion((*instance, node), *score);
+            self.record_final_priority((*instance, node), *score);
         }
-        // What is placed by the clone then feels where it is wanted to be promoted.
+        // Dependents of the clone then see the promotion priorities in its node scores.
         self.scores[clone] = sums;
     }
 
-    /// What a colocation of the promoted instance says of one on that node.
-    fn prefer(&self, score: Score, instance: usize, node: usize, tie: &Tie<'_>) -> Score {
-        let any_of = self.any_of(instance, tie);
-        let is_clone = matches!(self.plan.units[tie.primary].kind, Kind::Clone { .. });
-        // One instance among others has to be on the very node.
-        let is_exact = is_clone && any_of.is_none();
-        let attribute = tie.attribute.filter(|_| !is_exact);
+    /// Returns the promotion priority of an instance on `node` after applying one colocation of the promoted role.
+    fn apply_promotion_colocation(
+        &self,
+        score: Score,
+        instance: usize,
+        node: usize,
+        colocation: &ModelColocation<'_>,
+    ) -> Score {
+        let candidate_primaries = self.candidate_primaries(instance, colocation);
+        let is_clone = matches!(
+            self.model.units[colocation.primary].kind,
+            UnitKind::Clone { .. }
+        );
+        // A specific instance of the primary must be on the same node; `node-attribute` does not apply.
+        let is_exact = is_clone && candidate_primaries.is_none();
+        let attribute = colocation.attribute.filter(|_| !is_exact);
         let is_there = |unit: usize| {
-            let is_same = |other| self.plan.are_alike(attribute, other, node);
+            let is_same = |other| self.model.same_attribute_value(attribute, other, node);
             self.nodes[unit].is_some_and(is_same)
-                && (tie.primary_role != Some(Role::Promoted)
+                && (colocation.primary_role != Some(Role::Promoted)
                     || self.roles[unit] == InstanceRole::Promoted)
         };
-        let there = match any_of {
+        let there = match candidate_primaries {
             Some(instances) => instances.iter().filter(|it| is_there(**it)).count(),
-            None => usize::from(self.plan.leaves(tie.primary).iter().copied().any(is_there)),
+            None => usize::from(
+                self.model
+                    .leaves(colocation.primary)
+                    .iter()
+                    .copied()
+                    .any(is_there),
+            ),
         };
-        match (there, tie.score) {
-            // What it demands, the other's own scores say already.
-            (_, Score::INFINITY) if any_of.is_some() => score,
+        match (there, colocation.score) {
+            // The node scores already reflect a mandatory colocation with any instance.
+            (_, Score::INFINITY) if candidate_primaries.is_some() => score,
             (0, Score::INFINITY) => Score::MINUS_INFINITY,
             (there, by) => std::iter::repeat_n(by, there).fold(score, Score::plus),
         }
     }
 
-    /// The instances of the other clone of a tie, where any of them will do.
-    fn any_of(&self, instance: usize, tie: &Tie<'_>) -> Option<&[usize]> {
-        let is_any = tie.primary_role.is_none() && !self.is_interleaved(instance, tie.primary);
-        match &self.plan.units[tie.primary].kind {
-            Kind::Clone { instances, .. } if is_any => Some(instances),
+    /// Returns the instances of the primary clone, if any one of them satisfies the colocation.
+    fn candidate_primaries(
+        &self,
+        instance: usize,
+        colocation: &ModelColocation<'_>,
+    ) -> Option<&[usize]> {
+        let is_any =
+            colocation.primary_role.is_none() && !self.is_interleaved(instance, colocation.primary);
+        match &self.model.units[colocation.primary].kind {
+            UnitKind::Clone { instances, .. } if is_any => Some(instances),
             _ => None,
         }
     }
 
-    /// Whether any instance of a clone with which it has to be promoted is on its node. Of several that are wanted as much,
-    /// one with company is promoted.
-    fn has_company(&self, instance: usize) -> bool {
+    /// Returns whether the instance's node has an instance of a clone that its promoted role must run with. This breaks
+    /// ties between equal promotion priorities.
+    fn has_primary_on_node(&self, instance: usize) -> bool {
         let Some(node) = self.nodes[instance] else {
             return false;
         };
-        self.ties_placing(instance).any(|at| {
-            let tie = &self.plan.ties[at];
+        self.colocations_as_dependent(instance).any(|at| {
+            let colocation = &self.model.colocations[at];
             let is_there = |other: &usize| {
-                let is_same = |other| self.plan.are_alike(tie.attribute, other, node);
+                let is_same = |other| {
+                    self.model
+                        .same_attribute_value(colocation.attribute, other, node)
+                };
                 self.nodes[*other].is_some_and(is_same)
             };
-            tie.dependent_role == Some(Role::Promoted)
-                && tie.score == Score::INFINITY
+            colocation.dependent_role == Some(Role::Promoted)
+                && colocation.score == Score::INFINITY
                 && self
-                    .any_of(instance, tie)
+                    .candidate_primaries(instance, colocation)
                     .is_some_and(|them| them.iter().any(is_there))
         })
     }

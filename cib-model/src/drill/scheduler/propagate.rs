@@ -1,130 +1,140 @@
-//! How the scores of a resource are passed on to those that it is to run with.
+//! Propagates node scores along colocations, so that a primary takes its dependents' preferences into account.
 
-use super::{Progress, Scheduler};
-use crate::drill::model::Kind;
-use crate::drill::scheduler::scores::{Scores, factor, share};
+use super::{AssignState, Scheduler};
+use crate::drill::model::UnitKind;
+use crate::drill::scheduler::scores::{Scores, factor, scale_score};
 use crate::value::Score;
 
-/// How scores are passed on.
+/// Options for propagating node scores along a colocation.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Passing {
+pub(super) struct Propagation {
     pub(super) factor: f32,
-    /// The attribute by which nodes count as one.
+    /// The colocation's `node-attribute`. Nodes with the same value are treated as one.
     pub(super) attribute: Option<usize>,
-    /// Whether nothing may take a node below zero.
-    pub(super) only_up: bool,
-    /// Whether it counts also where the resource could then run nowhere.
-    pub(super) at_any_price: bool,
-    /// Whether what comes is that of the resources that it is placed by, and not of those that it places.
-    pub(super) upwards: bool,
+    /// Whether to keep non-negative scores from becoming negative.
+    pub(super) keep_non_negative: bool,
+    /// Whether to apply the scores even if that leaves the resource without an allowed node.
+    pub(super) force: bool,
+    /// Whether to follow colocations towards primaries instead of dependents.
+    pub(super) towards_primaries: bool,
 }
 
 impl Scheduler<'_, '_> {
-    /// A resource takes over what another wants that is placed by it.
-    pub(super) fn heed(&mut self, unit: usize, at: usize) {
-        let tie = self.plan.ties[at];
-        let passing = Passing {
-            factor: factor(tie.score),
-            attribute: tie.attribute,
-            only_up: false,
-            at_any_price: false,
-            upwards: false,
+    /// Adds the node scores of a colocation's dependent to those of its primary `unit`.
+    pub(super) fn add_dependent_scores(&mut self, unit: usize, at: usize) {
+        let colocation = self.model.colocations[at];
+        let propagation = Propagation {
+            factor: factor(colocation.score),
+            attribute: colocation.attribute,
+            keep_non_negative: false,
+            force: false,
+            towards_primaries: false,
         };
         let mut scores = std::mem::take(&mut self.scores[unit]);
-        // The resource may be asked for its own scores on the way.
+        // Keep a copy in place, because propagation may read this resource's own scores.
         self.scores[unit] = scores.clone();
-        self.notes.trail.begin(at, self.watched.has(unit));
-        self.pass(tie.dependent, &mut scores, passing);
-        self.note_wishes(unit);
+        self.trace
+            .propagation_log
+            .begin(at, self.traced.contains(unit));
+        self.propagate_scores(colocation.dependent, &mut scores, propagation);
+        self.record_propagated_scores(unit);
         self.scores[unit] = scores;
     }
 
-    /// Adds what a resource wants, and those that are placed by it, unless nothing would be left to run on.
-    pub(super) fn pass(&mut self, from: usize, to: &mut Scores, passing: Passing) {
-        if self.passing[from] || !self.step() {
+    /// Adds the node scores of `from`, and recursively of its colocated resources, to `to`. Unless forced, skips scores
+    /// that would leave no allowed node.
+    pub(super) fn propagate_scores(
+        &mut self,
+        from: usize,
+        to: &mut Scores,
+        propagation: Propagation,
+    ) {
+        if self.is_propagating[from] || !self.count_step() {
             return;
         }
-        if let Kind::Group { members } = &self.plan.units[from].kind {
-            let first = if passing.upwards {
+        if let UnitKind::Group { members } = &self.model.units[from].kind {
+            let first = if propagation.towards_primaries {
                 members.last()
             } else {
                 members.first()
             };
             let Some(first) = first else { return };
-            self.passing[from] = true;
-            self.pass(*first, to, passing);
-            if self.progress[from] != Progress::Open {
-                self.pass_on(from, to, passing);
+            self.is_propagating[from] = true;
+            self.propagate_scores(*first, to, propagation);
+            if self.assign_state[from] != AssignState::Unassigned {
+                self.propagate_further(from, to, propagation);
             }
-            self.passing[from] = false;
+            self.is_propagating[from] = false;
             return;
         }
-        self.passing[from] = true;
+        self.is_propagating[from] = true;
         let mut sum = to.clone();
-        let shut_before = self.shut.clone();
-        let kept = self.notes.trail.len();
-        for (node, score) in to.known() {
-            let own = self.best_alike(from, node, passing.attribute);
-            if passing.factor < 0.0 && own < Score::ZERO || self.shut.contains(&node) {
+        let clamped_before = self.clamped_nodes.clone();
+        let kept = self.trace.propagation_log.len();
+        for (node, score) in to.entries() {
+            let own = self.best_score_by_attribute(from, node, propagation.attribute);
+            if propagation.factor < 0.0 && own < Score::ZERO || self.clamped_nodes.contains(&node) {
                 continue;
             }
-            let share = share(own, passing.factor);
-            let new = score.plus(share);
-            if !passing.only_up || new >= Score::ZERO || score < Score::ZERO {
+            let scaled = scale_score(own, propagation.factor);
+            let new = score.plus(scaled);
+            if !propagation.keep_non_negative || new >= Score::ZERO || score < Score::ZERO {
                 sum[node] = Some(new);
-                self.notes.trail.add(node, share, from, own);
+                self.trace.propagation_log.add(node, scaled, from, own);
             } else if score > Score::ZERO {
-                self.shut.push(node);
-                self.notes.trail.add(node, Score::MINUS_INFINITY, from, own);
+                self.clamped_nodes.push(node);
+                self.trace
+                    .propagation_log
+                    .add(node, Score::MINUS_INFINITY, from, own);
             }
         }
-        if self.is_possible_but_for(&sum, &self.shut) {
-            self.pass_on(from, &mut sum, passing);
-            for node in self.shut.drain(..) {
+        if self.has_allowed_node_except(&sum, &self.clamped_nodes) {
+            self.propagate_further(from, &mut sum, propagation);
+            for node in self.clamped_nodes.drain(..) {
                 sum[node] = Some(Score::new(1));
             }
             *to = sum;
         } else {
-            self.shut = shut_before;
-            if passing.at_any_price {
+            self.clamped_nodes = clamped_before;
+            if propagation.force {
                 *to = sum;
             } else {
-                self.notes.trail.take_back(kept);
+                self.trace.propagation_log.truncate(kept);
             }
         }
-        self.passing[from] = false;
+        self.is_propagating[from] = false;
     }
 
-    fn pass_on(&mut self, from: usize, to: &mut Scores, passing: Passing) {
-        let ties = if passing.upwards {
-            self.ties_placing(from)
+    fn propagate_further(&mut self, from: usize, to: &mut Scores, propagation: Propagation) {
+        let colocations = if propagation.towards_primaries {
+            self.colocations_as_dependent(from)
         } else {
-            self.ties_placed(from)
+            self.colocations_as_primary(from)
         };
-        for at in ties {
-            let tie = self.plan.ties[at];
+        for at in colocations {
+            let colocation = self.model.colocations[at];
             if !self.has_influence(at) {
                 continue;
             }
-            let other = if passing.upwards {
-                tie.primary
+            let other = if propagation.towards_primaries {
+                colocation.primary
             } else {
-                tie.dependent
+                colocation.dependent
             };
-            let passing = Passing {
-                factor: factor(tie.score) * passing.factor.signum(),
-                attribute: tie.attribute,
-                at_any_price: false,
-                ..passing
+            let propagation = Propagation {
+                factor: factor(colocation.score) * propagation.factor.signum(),
+                attribute: colocation.attribute,
+                force: false,
+                ..propagation
             };
-            self.notes.trail.enter(at);
-            self.pass(other, to, passing);
-            self.notes.trail.leave();
+            self.trace.propagation_log.enter(at);
+            self.propagate_scores(other, to, propagation);
+            self.trace.propagation_log.leave();
         }
     }
 
-    /// What a resource wants on a node, or on the best of those that are the same for a colocation.
-    fn best_alike(&self, unit: usize, node: usize, attribute: Option<usize>) -> Score {
+    /// Returns a resource's score on a node, or its best score among the nodes with the same value of `attribute`.
+    fn best_score_by_attribute(&self, unit: usize, node: usize, attribute: Option<usize>) -> Score {
         let score = |node: usize| {
             let own = self.scores[unit][node].filter(|_| self.is_up(node));
             own.unwrap_or(Score::MINUS_INFINITY)
@@ -132,8 +142,8 @@ impl Scheduler<'_, '_> {
         if attribute.is_none() {
             return score(node);
         }
-        let nodes = 0..self.plan.nodes.len();
-        let alike = nodes.filter(|other| self.plan.are_alike(attribute, *other, node));
+        let nodes = 0..self.model.nodes.len();
+        let alike = nodes.filter(|other| self.model.same_attribute_value(attribute, *other, node));
         alike.map(score).max().unwrap_or(Score::MINUS_INFINITY)
     }
 }

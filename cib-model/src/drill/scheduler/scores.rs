@@ -1,4 +1,4 @@
-//! How much a resource is drawn to each node.
+//! The node scores of a resource, and the arithmetic for propagating them.
 
 use std::ops::{Index, IndexMut};
 
@@ -6,48 +6,49 @@ use smallvec::{SmallVec, smallvec};
 
 use crate::value::Score;
 
-/// A score for each node; none for a node that the resource knows nothing of.
+/// The score of a resource on each node. `None` means that the node is not among its allowed nodes, as in an opt-in
+/// cluster.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(in crate::drill) struct Scores(SmallVec<[Option<Score>; 8]>);
 
 impl Clone for Scores {
-    /// All at once: the derived function copies score by score.
+    /// Copies the whole slice at once, which is faster than the derived element-wise clone.
     fn clone(&self) -> Self {
         Self(SmallVec::from_slice(&self.0))
     }
 }
 
 impl Scores {
-    /// The same for all nodes.
-    pub(in crate::drill) fn all(nodes: usize, score: Option<Score>) -> Self {
+    /// Creates a table with the same score for all nodes.
+    pub(in crate::drill) fn uniform(nodes: usize, score: Option<Score>) -> Self {
         Self(smallvec![score; nodes])
     }
 
-    /// Adds to the score of a node that is known.
+    /// Adds to the score of a node. Does nothing if the node has no score.
     pub(in crate::drill) fn add(&mut self, node: usize, score: Score) {
         if let Some(own) = &mut self.0[node] {
             *own = own.plus(score);
         }
     }
 
-    /// Adds to the score of a node, also where the resource knew nothing of it.
+    /// Adds to the score of a node, starting from 0 if it has no score yet.
     pub(in crate::drill) fn allow(&mut self, node: usize, score: Score) {
         let own = self.0[node].unwrap_or(Score::ZERO);
         self.0[node] = Some(own.plus(score));
     }
 
-    /// Forbids the node.
+    /// Sets the score of a node to `-INFINITY`, if it has a score.
     pub(in crate::drill) fn ban(&mut self, node: usize) {
         self.add(node, Score::MINUS_INFINITY);
     }
 
-    /// The nodes that are known, with their scores.
-    pub(in crate::drill) fn known(&self) -> impl Iterator<Item = (usize, Score)> + '_ {
+    /// Iterates over the nodes that have a score.
+    pub(in crate::drill) fn entries(&self) -> impl Iterator<Item = (usize, Score)> + '_ {
         let all = self.0.iter().enumerate();
         all.filter_map(|(node, score)| Some((node, (*score)?)))
     }
 
-    /// Whether the resource may run on the node as far as its score goes.
+    /// Returns whether the node has a non-negative score.
     pub(in crate::drill) fn allows(&self, node: usize) -> bool {
         self.0[node].is_some_and(|score| score >= Score::ZERO)
     }
@@ -67,27 +68,27 @@ impl IndexMut<usize> for Scores {
     }
 }
 
-/// A part of a score, as colocations pass it on: rounded, and never rounded to nothing.
+/// Multiplies a score by a colocation factor. The result is rounded, but a nonzero product never becomes 0.
 #[expect(
     clippy::cast_possible_truncation,
     clippy::cast_precision_loss,
     reason = "scores are at most a million"
 )]
-pub(in crate::drill) fn share(score: Score, factor: f32) -> Score {
+pub(in crate::drill) fn scale_score(score: Score, factor: f32) -> Score {
     if score == Score::ZERO {
         return score;
     }
     let exact = factor * score.number() as f32;
     let rounded = exact.round() as i64;
     match rounded {
-        // Also where the score is against the node.
+        // The sign comes from the factor alone, even if the score is negative.
         0 if factor > 0.0 => Score::new(1),
         0 if factor < 0.0 => Score::new(-1),
         _ => Score::new(rounded),
     }
 }
 
-/// What a colocation passes on of the scores of another.
+/// Returns the fraction of node scores that a colocation propagates: its score divided by `INFINITY`.
 #[expect(clippy::cast_precision_loss, reason = "scores are at most a million")]
 pub(in crate::drill) fn factor(score: Score) -> f32 {
     score.number() as f32 / Score::INFINITY.number() as f32

@@ -1,31 +1,31 @@
-//! The colocations of a resource: its own, and those of the group or clone that it is in.
+//! Collects the colocations of a resource, including those inherited from its group or clone.
 
 use std::borrow::Cow;
 
-use super::{Progress, Scheduler};
-use crate::drill::model::Kind;
+use super::{AssignState, Scheduler};
+use crate::drill::model::UnitKind;
 use crate::value::Score;
 
-/// The end of a tie that a resource is.
+/// The side of a colocation that a resource is on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Side {
     Dependent,
     Primary,
 }
 
-/// The numbers of some ties. Most resources have only their own, which are not copied.
-pub(super) struct Ties<'p> {
+/// An iterator over colocation indexes. It borrows the list in the common case that nothing is inherited.
+pub(super) struct ColocationIndexes<'p> {
     all: Cow<'p, [usize]>,
     next: usize,
 }
 
-impl<'p> Ties<'p> {
+impl<'p> ColocationIndexes<'p> {
     fn new(all: Cow<'p, [usize]>) -> Self {
         Self { all, next: 0 }
     }
 }
 
-impl Iterator for Ties<'_> {
+impl Iterator for ColocationIndexes<'_> {
     type Item = usize;
 
     fn next(&mut self) -> Option<usize> {
@@ -35,90 +35,92 @@ impl Iterator for Ties<'_> {
 }
 
 impl<'p> Scheduler<'p, '_> {
-    /// The ties by which others place a resource. The first member of a group has those of the group, and an instance
-    /// those of its clone that hold for each instance.
-    pub(super) fn ties_placing(&self, unit: usize) -> Ties<'p> {
-        Ties::new(self.ties(unit, Side::Dependent))
+    /// Returns the colocations in which the resource is the dependent. The first member of a group inherits those of
+    /// the group, and a clone instance inherits those of the clone that apply per instance.
+    pub(super) fn colocations_as_dependent(&self, unit: usize) -> ColocationIndexes<'p> {
+        ColocationIndexes::new(self.colocations(unit, Side::Dependent))
     }
 
-    /// The ties by which a resource places others, likewise; those of a group are with its last member.
-    pub(super) fn ties_placed(&self, unit: usize) -> Ties<'p> {
-        Ties::new(self.ties(unit, Side::Primary))
+    /// Returns the colocations in which the resource is the primary, including inherited ones. The last member of a
+    /// group inherits those of the group.
+    pub(super) fn colocations_as_primary(&self, unit: usize) -> ColocationIndexes<'p> {
+        ColocationIndexes::new(self.colocations(unit, Side::Primary))
     }
 
     #[inline]
-    fn ties(&self, unit: usize, side: Side) -> Cow<'p, [usize]> {
-        let plan = self.plan;
-        let ties = match side {
-            Side::Dependent => Cow::from(&plan.units[unit].placed_by),
-            Side::Primary => Cow::from(&plan.units[unit].places),
+    fn colocations(&self, unit: usize, side: Side) -> Cow<'p, [usize]> {
+        let model = self.model;
+        let colocations = match side {
+            Side::Dependent => Cow::from(&model.units[unit].as_dependent),
+            Side::Primary => Cow::from(&model.units[unit].as_primary),
         };
-        let parent = plan.units[unit].parent;
-        match parent.filter(|it| self.progress[*it] != Progress::Open) {
-            Some(parent) => self.with_inherited(ties, (unit, parent), side),
-            None => ties,
+        let parent = model.units[unit].parent;
+        match parent.filter(|it| self.assign_state[*it] != AssignState::Unassigned) {
+            Some(parent) => self.with_inherited(colocations, (unit, parent), side),
+            None => colocations,
         }
     }
 
     fn with_inherited(
         &self,
-        mut ties: Cow<'p, [usize]>,
+        mut colocations: Cow<'p, [usize]>,
         (unit, parent): (usize, usize),
         side: Side,
     ) -> Cow<'p, [usize]> {
-        let plan = self.plan;
-        match &plan.units[parent].kind {
-            Kind::Group { members } => {
-                let speaker = match side {
+        let model = self.model;
+        match &model.units[parent].kind {
+            UnitKind::Group { members } => {
+                let inheriting_member = match side {
                     Side::Dependent => members.first(),
                     Side::Primary => members.last(),
                 };
-                if speaker != Some(&unit) {
-                    return ties;
+                if inheriting_member != Some(&unit) {
+                    return colocations;
                 }
-                let more = self.ties(parent, side);
-                if ties.is_empty() && more.len() == 1 {
+                let more = self.colocations(parent, side);
+                if colocations.is_empty() && more.len() == 1 {
                     return more;
                 }
-                self.inherit(&mut ties, &more, side);
+                self.merge_inherited(&mut colocations, &more, side);
             }
-            Kind::Clone { .. } => {
-                let is_for_each = |tie: &usize| {
-                    let score = plan.ties[*tie].score;
-                    self.is_scarce[parent]
+            UnitKind::Clone { .. } => {
+                let is_for_each = |colocation: &usize| {
+                    let score = model.colocations[*colocation].score;
+                    self.has_spare_nodes[parent]
                         || score < Score::ZERO
                         || side == Side::Dependent && score == Score::INFINITY
                 };
-                let own: Vec<_> = Ties::new(self.ties(parent, side))
+                let own: Vec<_> = ColocationIndexes::new(self.colocations(parent, side))
                     .filter(is_for_each)
                     .collect();
                 for _ in 0..=self.attempts[unit] {
-                    self.inherit(&mut ties, &own, side);
+                    self.merge_inherited(&mut colocations, &own, side);
                 }
             }
-            Kind::Primitive => {}
+            UnitKind::Primitive => {}
         }
-        ties
+        colocations
     }
 
-    /// Adds the ties of what a resource is in, each before those with the same resource: that turns their order round.
-    fn inherit(&self, ties: &mut Cow<'p, [usize]>, more: &[usize], side: Side) {
+    /// Merges inherited colocations into a sorted list. Each is inserted before those with the same other resource,
+    /// which reverses their order.
+    fn merge_inherited(&self, colocations: &mut Cow<'p, [usize]>, more: &[usize], side: Side) {
         let rank = |at: usize| {
-            let ranks = self.plan.ties[at].ranks;
+            let ranks = self.model.colocations[at].ranks;
             match side {
                 Side::Dependent => ranks.0,
                 Side::Primary => ranks.1,
             }
         };
-        for tie in more {
-            let at = ties.partition_point(|it| rank(*it) < rank(*tie));
-            ties.to_mut().insert(at, *tie);
+        for colocation in more {
+            let at = colocations.partition_point(|it| rank(*it) < rank(*colocation));
+            colocations.to_mut().insert(at, *colocation);
         }
     }
 
-    /// Whether a resource that is placed by another has a say in where that goes.
-    pub(super) fn has_influence(&self, tie: usize) -> bool {
-        let tie = &self.plan.ties[tie];
-        tie.influence || !self.now.runs(self.plan, tie.primary)
+    /// Returns whether the dependent of a colocation influences the placement of the primary.
+    pub(super) fn has_influence(&self, colocation: usize) -> bool {
+        let colocation = &self.model.colocations[colocation];
+        colocation.influence || !self.state.is_running(self.model, colocation.primary)
     }
 }

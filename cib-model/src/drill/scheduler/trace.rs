@@ -1,109 +1,110 @@
-//! What moved the scores of resources that somebody asks about.
+//! Records score changes and their causes, so that a placement can be explained.
 
 pub(super) mod path;
 pub(crate) mod watched;
 
 use std::collections::BTreeMap;
 
-use path::{Trail, Wish};
+use path::{PropagatedScore, PropagationLog};
 
 use super::Scheduler;
 use crate::cib::{Location, Ticket};
 use crate::drill::scheduler::scores::Scores;
 use crate::value::Score;
 
-/// Why a score is what it is.
+/// The cause of a score change.
 #[derive(Debug, Clone, Copy)]
 pub(in crate::drill) enum Cause<'v> {
     /// A location constraint.
     Location(Option<&'v Location<'v>>),
-    /// A location constraint that asks for a node attribute, and the resource that would set it there.
+    /// A location rule that tests a node attribute, and the resource that would set the attribute if it ran on the
+    /// node.
     Attribute(Option<&'v Location<'v>>, usize),
-    /// It runs there.
+    /// The resource is already running on the node.
     Stickiness,
-    /// It runs there, and nothing keeps it: its stickiness is 0.
-    Loose,
-    /// It has failed there.
+    /// The resource is running on the node, but its stickiness is 0.
+    NoStickiness,
+    /// The resource has failed on the node, and is banned from it.
     Failed,
-    /// It has failed there, and may try again as often as it likes.
-    Again,
-    /// Another node has it for itself.
+    /// The resource has failed on the node, but may restart there without limit.
+    FailedAndRetried,
+    /// `resource-discovery="exclusive"` limits the resource to other nodes.
     Exclusive,
-    /// It is told to stay stopped.
+    /// `target-role` or `on-fail` keeps the resource stopped.
     Stopped,
-    /// The cluster runs it only where a constraint allows it.
-    Unlisted,
-    /// It cannot run on a remote node.
+    /// The cluster is opt-in (`symmetric-cluster="false"`), and no constraint allows the node.
+    NotOptedIn,
+    /// The resource cannot run on a remote node.
     Remote,
-    /// The clone may not run there, or other instances take the room.
-    Full,
-    /// The agent wants the instance there to be promoted.
+    /// The clone is banned from the node, or already has the maximum number of instances there.
+    InstanceLimit,
+    /// The promotion score that the agent set on the node.
     Promotion,
-    /// It may not be promoted.
-    Unpromoted,
-    /// The node has no room for it.
+    /// The instance cannot be promoted.
+    NotPromotable,
+    /// The node lacks the utilization capacity for the resource.
     Capacity,
-    /// It needs a ticket.
+    /// The resource needs a ticket that is not granted.
     Ticket(&'v Ticket<'v>),
-    /// A colocation with a resource that has its node already, by its number.
-    With(usize),
-    /// What another resource wants that is placed by it.
-    Wish(Wish),
-    /// Another node is as good, and is taken.
-    Equal(usize, Advantage),
+    /// The colocation with this index, whose primary is already assigned.
+    Colocation(usize),
+    /// A score propagated from a colocated resource.
+    Propagated(PropagatedScore),
+    /// The given node has the same score, and won the tie-break.
+    LostTieBreak(usize, TieBreaker),
 }
 
-/// What decides between two nodes with the same score.
+/// The criterion that decided between two nodes with the same score.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(in crate::drill) enum Advantage {
-    /// The resource runs there.
+pub(in crate::drill) enum TieBreaker {
+    /// The resource already runs on the chosen node.
     Current,
-    /// It has more room.
-    Room,
-    /// Fewer resources got it before.
+    /// The chosen node has more free capacity.
+    FreeCapacity,
+    /// The chosen node had fewer resources assigned.
     Load,
-    /// It comes first by name.
+    /// The chosen node sorts first by name.
     Name,
 }
 
-/// Something that moved the score of a resource for a node.
+/// One recorded change to the score of a resource on a node.
 #[derive(Debug, Clone, Copy)]
-pub(in crate::drill) struct Note<'v> {
+pub(in crate::drill) struct ScoreChange<'v> {
     pub(in crate::drill) unit: usize,
     pub(in crate::drill) node: usize,
     pub(in crate::drill) score: Score,
     pub(in crate::drill) cause: Cause<'v>,
 }
 
-/// What moved the scores of resources.
+/// The score changes recorded during one scheduler run.
 #[derive(Debug, Default)]
-pub(in crate::drill) struct Notes<'v> {
-    /// Of where they run.
-    pub(in crate::drill) placing: Vec<Note<'v>>,
-    /// Of which instances are promoted.
-    pub(in crate::drill) promoting: Vec<Note<'v>>,
-    /// How much an instance is to be promoted on its node.
+pub(in crate::drill) struct ScoreTrace<'v> {
+    /// Changes to node scores.
+    pub(in crate::drill) placing: Vec<ScoreChange<'v>>,
+    /// Changes to promotion priorities.
+    pub(in crate::drill) promoting: Vec<ScoreChange<'v>>,
+    /// The final promotion priorities, keyed by instance and node.
     pub(in crate::drill) promotion: BTreeMap<(usize, usize), Score>,
-    pub(in crate::drill) trail: Trail,
+    pub(in crate::drill) propagation_log: PropagationLog,
 }
 
 impl<'v> Scheduler<'_, 'v> {
-    /// The scores before something changes them, if anybody asks about the resource.
-    pub(super) fn before(&self, unit: usize) -> Option<Scores> {
-        let is_watched = self.watched.has(unit);
-        is_watched.then(|| self.scores[unit].clone())
+    /// Returns a copy of a resource's scores for [`Self::record_changes`], or `None` if the resource is not traced.
+    pub(super) fn snapshot_scores(&self, unit: usize) -> Option<Scores> {
+        let is_traced = self.traced.contains(unit);
+        is_traced.then(|| self.scores[unit].clone())
     }
 
-    /// Keeps what has changed, and why.
+    /// Records each score that differs from the snapshot `before`, with its cause.
     #[expect(
         clippy::needless_pass_by_value,
         reason = "nobody needs the old scores any more"
     )]
-    pub(super) fn note(&mut self, unit: usize, before: Option<Scores>, cause: Cause<'v>) {
-        for (node, old) in before.iter().flat_map(Scores::known) {
+    pub(super) fn record_changes(&mut self, unit: usize, before: Option<Scores>, cause: Cause<'v>) {
+        for (node, old) in before.iter().flat_map(Scores::entries) {
             let new = self.scores[unit][node].unwrap_or(old);
             if new != old {
-                self.notes.placing.push(Note {
+                self.trace.placing.push(ScoreChange {
                     unit,
                     node,
                     score: difference(old, new),
@@ -113,10 +114,10 @@ impl<'v> Scheduler<'_, 'v> {
         }
     }
 
-    /// Keeps something about a single node.
-    pub(super) fn remark(&mut self, unit: usize, node: usize, cause: Cause<'v>) {
-        if self.watched.has(unit) {
-            self.notes.placing.push(Note {
+    /// Records a cause that does not change the score of the node.
+    pub(super) fn record_remark(&mut self, unit: usize, node: usize, cause: Cause<'v>) {
+        if self.traced.contains(unit) {
+            self.trace.placing.push(ScoreChange {
                 unit,
                 node,
                 score: Score::ZERO,
@@ -125,27 +126,27 @@ impl<'v> Scheduler<'_, 'v> {
         }
     }
 
-    /// Keeps what others want of a resource.
-    pub(super) fn note_wishes(&mut self, unit: usize) {
-        let wishes = self.notes.trail.end().into_iter();
-        let notes = wishes.map(|(node, score, wish)| Note {
+    /// Records the scores that were just propagated to a resource.
+    pub(super) fn record_propagated_scores(&mut self, unit: usize) {
+        let propagated_scores = self.trace.propagation_log.end().into_iter();
+        let trace = propagated_scores.map(|(node, score, propagated)| ScoreChange {
             unit,
             node,
             score,
-            cause: Cause::Wish(wish),
+            cause: Cause::Propagated(propagated),
         });
-        self.notes.placing.extend(notes);
+        self.trace.placing.extend(trace);
     }
 
-    /// Keeps what is said of promoting an instance on its node.
-    pub(super) fn note_promotion(
+    /// Records a change to the promotion priority of an instance on its node.
+    pub(super) fn record_promotion_change(
         &mut self,
         (instance, node): (usize, usize),
         score: Score,
         cause: Cause<'v>,
     ) {
-        if self.watched.has(instance) {
-            self.notes.promoting.push(Note {
+        if self.traced.contains(instance) {
+            self.trace.promoting.push(ScoreChange {
                 unit: instance,
                 node,
                 score,
@@ -154,38 +155,45 @@ impl<'v> Scheduler<'_, 'v> {
         }
     }
 
-    /// Keeps what others want of the instances that may be promoted.
-    pub(super) fn note_promotion_wishes(&mut self, wanted: &[(usize, Option<usize>, Score)]) {
-        for (node, score, wish) in self.notes.trail.end() {
+    /// Records the scores that were just propagated to the instances eligible for promotion.
+    pub(super) fn record_propagated_priorities(
+        &mut self,
+        candidates: &[(usize, Option<usize>, Score)],
+    ) {
+        for (node, score, propagated) in self.trace.propagation_log.end() {
             let may =
                 |it: &&(usize, Option<usize>, Score)| it.1 == Some(node) && it.2 >= Score::ZERO;
-            for (instance, ..) in wanted.iter().filter(may) {
-                self.note_promotion((*instance, node), score, Cause::Wish(wish));
+            for (instance, ..) in candidates.iter().filter(may) {
+                self.record_promotion_change(
+                    (*instance, node),
+                    score,
+                    Cause::Propagated(propagated),
+                );
             }
         }
     }
 
-    /// Keeps how much an instance is to be promoted.
-    pub(super) fn keep_promotion(&mut self, place: (usize, usize), score: Score) {
-        if self.watched.has(place.0) {
-            self.notes.promotion.insert(place, score);
+    /// Records the final promotion priority of an instance.
+    pub(super) fn record_final_priority(&mut self, place: (usize, usize), score: Score) {
+        if self.traced.contains(place.0) {
+            self.trace.promotion.insert(place, score);
         }
     }
 
-    /// Forgets what was kept of a resource since there were so many notes: it is placed again.
-    pub(super) fn forget(&mut self, unit: usize, since: usize) {
-        if self.notes.placing.len() > since {
-            let mut later = self.notes.placing.split_off(since);
-            later.retain(|note| note.unit != unit);
-            self.notes.placing.append(&mut later);
-            for child in self.plan.children(unit) {
-                self.forget(*child, since);
+    /// Discards the records of a resource and its descendants from index `since` onwards, before it is assigned again.
+    pub(super) fn discard_records(&mut self, unit: usize, since: usize) {
+        if self.trace.placing.len() > since {
+            let mut later = self.trace.placing.split_off(since);
+            later.retain(|change| change.unit != unit);
+            self.trace.placing.append(&mut later);
+            for child in self.model.children(unit) {
+                self.discard_records(*child, since);
             }
         }
     }
 }
 
-/// What was added to a score. An infinity is one whatever was there before.
+/// Returns the change from `old` to `new`. If `new` is infinite, the change is that infinity, regardless of `old`.
 pub(super) fn difference(old: Score, new: Score) -> Score {
     if new.is_ban() || new == Score::INFINITY {
         new

@@ -1,53 +1,54 @@
-//! What happens on the way until a cluster comes to rest, and what of that remains to be told.
+//! Records stops and promotions across transitions, in order to report restarts once the cluster has settled.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::Again;
-use super::restart_cause::Trigger;
-use crate::drill::model::{Kind, Plan};
+use super::RestartReason;
+use super::restart_cause::RestartCause;
+use crate::drill::model::{Model, UnitKind};
 use crate::drill::outcome::InstanceRole;
-use crate::drill::state::{Running, Situation};
+use crate::drill::state::{ClusterState, Running};
 
-/// An instance on a node: the number counts only where instances differ.
-type Place<'v> = (&'v str, Option<u32>, usize);
+/// Identifies an instance on a node: the resource id, the instance number (unique clones only) and the node.
+type InstanceKey<'v> = (&'v str, Option<u32>, usize);
 
-/// What is kept of each transition.
+/// The stops and promotions in all transitions of one simulation.
 #[derive(Debug, Default)]
-pub(in crate::drill) struct Log<'v> {
-    /// What ran before the first transition.
+pub(in crate::drill) struct TransitionLog<'v> {
+    /// The running instances before the first transition.
     first: Vec<Option<Running>>,
-    /// What was stopped, and what made it restart, if anything else did.
-    stopped: BTreeMap<Place<'v>, Option<Trigger>>,
-    promoted: BTreeSet<Place<'v>>,
-    /// The nodes on which resources that are not cloned were stopped.
+    /// The stopped instances, each with the outside cause of its restart, if any.
+    stopped: BTreeMap<InstanceKey<'v>, Option<RestartCause>>,
+    promoted: BTreeSet<InstanceKey<'v>>,
+    /// The nodes on which each non-cloned resource was stopped.
     left: BTreeSet<(&'v str, usize)>,
 }
 
-fn place<'v>(plan: &Plan<'v>, unit: usize, node: usize) -> Place<'v> {
-    let unit = &plan.units[unit];
+fn instance_key<'v>(model: &Model<'v>, unit: usize, node: usize) -> InstanceKey<'v> {
+    let unit = &model.units[unit];
     (unit.id, unit.is_unique.then_some(unit.number), node)
 }
 
-/// Whether an instance runs at a place.
-fn runs_at<'v>(plan: &Plan<'v>, running: &[Option<Running>], at: Place<'v>) -> bool {
-    let mut units = plan.named(at.0).iter();
+/// Returns whether the instance identified by a key is running on the key's node.
+fn runs_at<'v>(model: &Model<'v>, running: &[Option<Running>], at: InstanceKey<'v>) -> bool {
+    let mut units = model.instances_of(at.0).iter();
     units.any(|unit| {
-        running[*unit].is_some_and(|it| it.node == at.2 && place(plan, *unit, it.node) == at)
+        running[*unit]
+            .is_some_and(|it| it.node == at.2 && instance_key(model, *unit, it.node) == at)
     })
 }
 
-impl<'v> Log<'v> {
-    /// Keeps a transition. Instances that are restarted stay on their nodes.
+impl<'v> TransitionLog<'v> {
+    /// Records one transition. `restarts` marks the instances that restart on the same node.
     pub(in crate::drill) fn add(
         &mut self,
-        plan: &Plan<'v>,
-        (now, next): (&Situation, &Situation),
-        restarts: &[Option<Again>],
+        model: &Model<'v>,
+        (state, next): (&ClusterState, &ClusterState),
+        restarts: &[Option<RestartReason>],
     ) {
         if self.first.is_empty() {
-            self.first.clone_from(&now.running);
+            self.first.clone_from(&state.running);
         }
-        for (unit, running) in now.running.iter().enumerate() {
+        for (unit, running) in state.running.iter().enumerate() {
             let Some(node) = running.map(|it| it.node) else {
                 continue;
             };
@@ -55,74 +56,85 @@ impl<'v> Log<'v> {
             if stays && restarts[unit].is_none() {
                 continue;
             }
-            if plan.clone_of(unit).is_none() {
-                self.left.insert((plan.units[unit].id, node));
+            if model.clone_of(unit).is_none() {
+                self.left.insert((model.units[unit].id, node));
             }
-            // Another instance may start there at once: that is a restart too.
-            let trigger = || Trigger::new(plan, (now, next), restarts, unit);
-            let place = place(plan, unit, node);
-            self.stopped.entry(place).or_insert_with(trigger);
+            // If another instance starts on this node right away, that also counts as a restart.
+            let cause = || RestartCause::new(model, (state, next), restarts, unit);
+            let instance_key = instance_key(model, unit, node);
+            self.stopped.entry(instance_key).or_insert_with(cause);
         }
         for (unit, running) in next.running.iter().enumerate() {
             let promoted = running.filter(|it| it.role == InstanceRole::Promoted);
-            if let Some(there) = promoted.filter(|_| now.running[unit] != *running) {
-                self.promoted.insert(place(plan, unit, there.node));
+            if let Some(there) = promoted.filter(|_| state.running[unit] != *running) {
+                self.promoted.insert(instance_key(model, unit, there.node));
             }
         }
     }
 
-    /// Whether an instance ran on a node before the first transition.
-    pub(in crate::drill) fn ran(&self, plan: &Plan<'v>, unit: usize, node: usize) -> bool {
-        runs_at(plan, &self.first, place(plan, unit, node))
+    /// Returns whether an instance ran on a node before the first transition.
+    pub(in crate::drill) fn ran_initially(
+        &self,
+        model: &Model<'v>,
+        unit: usize,
+        node: usize,
+    ) -> bool {
+        runs_at(model, &self.first, instance_key(model, unit, node))
     }
 
-    /// Where a resource that is not cloned ran before the first transition.
+    /// Returns the node of a non-cloned resource before the first transition.
     pub(in crate::drill) fn node_before(&self, unit: usize) -> Option<usize> {
         Some(self.first[unit]?.node)
     }
 
-    /// The primitives that run where they ran and were stopped in between, with their nodes and what made them restart.
+    /// Returns the primitives that were stopped but run on their original node again, each with its node and the cause.
     pub(in crate::drill) fn restarted(
         &self,
-        plan: &Plan<'v>,
-        now: &Situation,
-    ) -> Vec<(&'v str, usize, Option<&Trigger>)> {
+        model: &Model<'v>,
+        state: &ClusterState,
+    ) -> Vec<(&'v str, usize, Option<&RestartCause>)> {
         let again = self.stopped.iter().filter(|(at, _)| {
-            runs_at(plan, &self.first, **at) && runs_at(plan, &now.running, **at)
+            runs_at(model, &self.first, **at) && runs_at(model, &state.running, **at)
         });
-        let again = again.map(|((id, _, node), trigger)| (*id, *node, trigger.as_ref()));
+        let again = again.map(|((id, _, node), cause)| (*id, *node, cause.as_ref()));
         again.collect()
     }
 
-    /// Another node than this one on which a resource that is not cloned ran on the way.
-    pub(in crate::drill) fn detour(&self, id: &'v str, node: usize) -> Option<usize> {
+    /// Returns a node other than `node` on which a non-cloned resource ran temporarily.
+    pub(in crate::drill) fn intermediate_node(&self, id: &'v str, node: usize) -> Option<usize> {
         let left = self.left.range((id, 0)..=(id, usize::MAX));
         left.map(|(_, other)| *other).find(|other| *other != node)
     }
 
-    /// The promoted primitives with their nodes that may be promoted elsewhere if their agents say so: those that were promoted on
-    /// the way. All of them, if something runs nowhere that ran before: it could run beside another instance.
+    /// Returns the promoted primitives, with their nodes, that other promotion scores could move. These are the ones
+    /// promoted during the simulation, or all of them if a resource ended up stopped, since it might run with another
+    /// instance.
     pub(in crate::drill) fn promoted(
         &self,
-        plan: &Plan<'v>,
-        now: &Situation,
+        model: &Model<'v>,
+        state: &ClusterState,
     ) -> Vec<(&'v str, usize)> {
-        let is_any_lost = self.has_lost(plan, now);
-        let running = now.running.iter().enumerate();
+        let is_any_lost = self.any_resource_lost(model, state);
+        let running = state.running.iter().enumerate();
         let promoted = running.filter_map(|(unit, running)| {
             let there = running.filter(|it| it.role == InstanceRole::Promoted)?;
-            let is_primitive = matches!(plan.units[unit].kind, Kind::Primitive);
-            let is_open = is_any_lost || self.promoted.contains(&place(plan, unit, there.node));
-            (is_primitive && is_open).then_some((plan.units[unit].id, there.node))
+            let is_primitive = matches!(model.units[unit].kind, UnitKind::Primitive);
+            let is_open = is_any_lost
+                || self
+                    .promoted
+                    .contains(&instance_key(model, unit, there.node));
+            (is_primitive && is_open).then_some((model.units[unit].id, there.node))
         });
         promoted.collect()
     }
 
-    /// Whether a primitive ran before the first transition, and runs nowhere now.
-    fn has_lost(&self, plan: &Plan<'v>, now: &Situation) -> bool {
+    /// Returns whether any primitive that ran before the first transition is now stopped on all nodes.
+    fn any_resource_lost(&self, model: &Model<'v>, state: &ClusterState) -> bool {
         self.stopped.keys().any(|(id, ..)| {
-            let runs = |all: &[Option<Running>]| plan.named(id).iter().any(|it| all[*it].is_some());
-            runs(&self.first) && !runs(&now.running)
+            let runs = |all: &[Option<Running>]| {
+                model.instances_of(id).iter().any(|it| all[*it].is_some())
+            };
+            runs(&self.first) && !runs(&state.running)
         })
     }
 }

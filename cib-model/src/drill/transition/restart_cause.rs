@@ -1,187 +1,195 @@
-//! What makes others restart that could have stayed, in words.
+//! Finds and describes the root cause of a restart.
 
-use super::Again;
+use super::RestartReason;
 use crate::cib::Attr;
 use crate::cluster::OrderAction;
-use crate::drill::explain::{in_brackets, remark};
-use crate::drill::model::{Kind, Plan};
+use crate::drill::explain::{parenthesized_names, remark};
+use crate::drill::model::{Model, UnitKind};
 use crate::drill::outcome::{Restart, ScorePart};
-use crate::drill::state::Situation;
+use crate::drill::state::ClusterState;
 use crate::text::Span;
 
-/// What starts or stops, so that others have to restart.
+/// The root cause of a restart: an action of one instance, and the orderings that propagate it.
 #[derive(Debug, Clone)]
-pub(in crate::drill) struct Trigger {
+pub(in crate::drill) struct RestartCause {
     unit: usize,
     node: usize,
-    does: Does,
-    /// The orders from there to what restarts.
-    orders: Vec<usize>,
-    /// The clone to which it would not matter with `interleave`, because it is on another node.
+    action: CausingAction,
+    /// The chain of orderings from the causing instance to the restarted one.
+    orderings: Vec<usize>,
+    /// The clone that would not have restarted with `interleave`, because the cause is on another node.
     not_interleaved: Option<usize>,
 }
 
 #[derive(Debug, Clone, Copy)]
-enum Does {
+enum CausingAction {
     Fail,
     Start,
     Promote,
     Stop,
-    /// The instance goes to the node, and another one comes where it was.
-    GiveWay,
-    /// It goes to the node, and comes back when everything has settled.
-    Leave,
+    /// The instance moves to the node, and another instance takes its place.
+    MoveAndBeReplaced,
+    /// The instance moves to the node, and returns before the cluster settles.
+    MoveAndReturn,
 }
 
-impl Trigger {
-    /// What is behind the restart of an instance. None if it has failed itself.
+impl RestartCause {
+    /// Traces the restart of an instance back to its root cause. Returns `None` if the instance itself failed.
     pub(in crate::drill) fn new(
-        plan: &Plan<'_>,
-        (now, next): (&Situation, &Situation),
-        restarts: &[Option<Again>],
+        model: &Model<'_>,
+        (state, next): (&ClusterState, &ClusterState),
+        restarts: &[Option<RestartReason>],
         unit: usize,
     ) -> Option<Self> {
         let mut at = unit;
-        let mut orders = Vec::new();
+        let mut orderings = Vec::new();
         let mut not_interleaved = None;
-        // Whatever makes another restart was to start or stop before: the way never comes back.
-        while let Some(Again::After { order, first }) = restarts[at] {
-            if is_held_by_another_node(plan, next, order, (first, at)) {
-                not_interleaved = Some(plan.orders[order].then);
+        // This loop ends: each restart points to an instance whose start or stop was determined earlier.
+        while let Some(RestartReason::Ordered { order, first }) = restarts[at] {
+            if waits_for_other_node(model, next, order, (first, at)) {
+                not_interleaved = Some(model.orderings[order].then);
             }
-            orders.push(order);
+            orderings.push(order);
             at = first;
         }
-        orders.reverse();
-        let old = now.running[at].map(|it| it.node);
+        orderings.reverse();
+        let old = state.running[at].map(|it| it.node);
         let new = next.running[at].map(|it| it.node);
-        let Some(first) = orders.first().map(|it| &plan.orders[*it]) else {
-            return Self::moved(plan, next, (unit, old?, new?));
+        let Some(first) = orderings.first().map(|it| &model.orderings[*it]) else {
+            return Self::from_move(model, next, (unit, old?, new?));
         };
-        let does = match first.then_action {
-            _ if restarts[at].is_some() && old == new => Does::Fail,
-            OrderAction::Stop => Does::Stop,
-            _ if old == new => Does::Promote,
-            _ => Does::Start,
+        let action = match first.then_action {
+            _ if restarts[at].is_some() && old == new => CausingAction::Fail,
+            OrderAction::Stop => CausingAction::Stop,
+            _ if old == new => CausingAction::Promote,
+            _ => CausingAction::Start,
         };
-        let node = match does {
-            Does::Fail | Does::Stop => old,
-            Does::Start | Does::Promote | Does::GiveWay | Does::Leave => new,
+        let node = match action {
+            CausingAction::Fail | CausingAction::Stop => old,
+            CausingAction::Start
+            | CausingAction::Promote
+            | CausingAction::MoveAndBeReplaced
+            | CausingAction::MoveAndReturn => new,
         };
         Some(Self {
             unit: at,
             node: node?,
-            does,
-            orders,
+            action,
+            orderings,
             not_interleaved,
         })
     }
 
-    /// An instance that moves, although it or another one runs there in the end.
-    fn moved(
-        plan: &Plan<'_>,
-        next: &Situation,
+    /// Returns the cause for an instance that moves from `old` to `new`, or `None` if the node is the same.
+    fn from_move(
+        model: &Model<'_>,
+        next: &ClusterState,
         (unit, old, new): (usize, usize, usize),
     ) -> Option<Self> {
-        let mut others = next.running.iter().zip(&plan.units);
+        let mut others = next.running.iter().zip(&model.units);
         let is_replaced = others.any(|(running, other)| {
-            other.id == plan.units[unit].id && running.is_some_and(|it| it.node == old)
+            other.id == model.units[unit].id && running.is_some_and(|it| it.node == old)
         });
-        let does = if is_replaced {
-            Does::GiveWay
+        let action = if is_replaced {
+            CausingAction::MoveAndBeReplaced
         } else {
-            Does::Leave
+            CausingAction::MoveAndReturn
         };
         (old != new).then(|| Self {
             unit,
             node: new,
-            does,
-            orders: Vec::new(),
+            action,
+            orderings: Vec::new(),
             not_interleaved: None,
         })
     }
 
-    /// The reason, to stand behind `it restarts, because`.
-    fn words(&self, plan: &Plan<'_>) -> String {
-        let does = match self.does {
-            Does::Fail => "fails",
-            Does::Start => "starts",
-            Does::Promote => "is promoted",
-            Does::Stop => "stops",
-            Does::GiveWay => {
-                let node = plan.nodes[self.node].name;
+    /// Describes the cause, phrased to follow `it restarts, because`.
+    fn describe(&self, model: &Model<'_>) -> String {
+        let action = match self.action {
+            CausingAction::Fail => "fails",
+            CausingAction::Start => "starts",
+            CausingAction::Promote => "is promoted",
+            CausingAction::Stop => "stops",
+            CausingAction::MoveAndBeReplaced => {
+                let node = model.nodes[self.node].name;
                 return format!("its instance moves to {node} and another one takes its place");
             }
-            Does::Leave => {
-                let node = plan.nodes[self.node].name;
+            CausingAction::MoveAndReturn => {
+                let node = model.nodes[self.node].name;
                 return format!("Pacemaker first moves it to {node}, and then back");
             }
         };
-        let ids = self.orders.iter();
-        let ids = ids.filter_map(|it| plan.orders[*it].order.id.as_ref());
+        let ids = self.orderings.iter();
+        let ids = ids.filter_map(|it| model.orderings[*it].order.id.as_ref());
         let names: Vec<_> = ids.map(Attr::as_str).collect();
-        let node = plan.nodes[self.node].name;
+        let node = model.nodes[self.node].name;
         let also = self.not_interleaved.map_or_else(String::new, |clone| {
-            format!(" and `interleave` is off for `{}`", plan.units[clone].id)
+            format!(" and `interleave` is off for `{}`", model.units[clone].id)
         });
-        let unit = self.name(plan);
-        format!("`{unit}` {does} on {node}{also}{}", in_brackets(&names))
+        let unit = self.name(model);
+        format!(
+            "`{unit}` {action} on {node}{also}{}",
+            parenthesized_names(&names)
+        )
     }
 
-    /// What the first order calls it, or the primitive that fails.
-    fn name<'v>(&self, plan: &Plan<'v>) -> &'v str {
+    /// Returns the name of the causing resource as the first ordering gives it, or the id of the failed primitive.
+    fn name<'v>(&self, model: &Model<'v>) -> &'v str {
         let order = self
-            .orders
+            .orderings
             .first()
-            .filter(|_| !matches!(self.does, Does::Fail));
-        let mut first = order.into_iter().flat_map(|it| &plan.orders[*it].first);
-        let named = first.find(|(unit, _)| plan.leaves(*unit).contains(&self.unit));
-        named.map_or(plan.units[self.unit].id, |(unit, _)| plan.name_of(*unit))
+            .filter(|_| !matches!(self.action, CausingAction::Fail));
+        let mut first = order.into_iter().flat_map(|it| &model.orderings[*it].first);
+        let named = first.find(|(unit, _)| model.leaves(*unit).contains(&self.unit));
+        named.map_or(model.units[self.unit].id, |(unit, _)| {
+            model.display_name(*unit)
+        })
     }
 
-    /// The order that the restarted resource is in.
-    fn span(&self, plan: &Plan<'_>) -> Option<Span> {
-        let last = self.orders.last()?;
-        plan.orders[*last].order.id.as_ref().map(Attr::span)
+    /// Returns the span of the order constraint that names the restarted resource.
+    fn span(&self, model: &Model<'_>) -> Option<Span> {
+        let last = self.orderings.last()?;
+        model.orderings[*last].order.id.as_ref().map(Attr::span)
     }
 
-    /// The same beside the scores of a resource that restarts.
-    pub(in crate::drill) fn part<'v>(&self, plan: &Plan<'v>) -> ScorePart<'v> {
-        let words = format!("it restarts, because {}", self.words(plan));
-        remark(&words, self.span(plan), None)
+    /// Returns the cause as a remark to show with the scores of the restarted resource.
+    pub(in crate::drill) fn to_score_part<'v>(&self, model: &Model<'v>) -> ScorePart<'v> {
+        let words = format!("it restarts, because {}", self.describe(model));
+        remark(&words, self.span(model), None)
     }
 
-    pub(in crate::drill) fn restart<'v>(
-        of: Option<&Self>,
-        plan: &Plan<'v>,
+    pub(in crate::drill) fn to_restart<'v>(
+        cause: Option<&Self>,
+        model: &Model<'v>,
         place: (&'v str, usize),
     ) -> Restart<'v> {
         Restart {
             resource: place.0,
-            node: plan.nodes[place.1].name,
-            reason: of.map(|it| it.words(plan)),
+            node: model.nodes[place.1].name,
+            reason: cause.map(|it| it.describe(model)),
             via: None,
-            span: of.and_then(|it| it.span(plan)),
+            span: cause.and_then(|it| it.span(model)),
         }
     }
 }
 
-/// Whether an order of clones makes an instance wait for one on another node.
-fn is_held_by_another_node(
-    plan: &Plan<'_>,
-    next: &Situation,
+/// Returns whether an ordering between non-interleaved clones makes an instance wait for one on another node.
+fn waits_for_other_node(
+    model: &Model<'_>,
+    next: &ClusterState,
     order: usize,
     (first, then): (usize, usize),
 ) -> bool {
     let is_interleaved = matches!(
-        plan.units[plan.orders[order].then].kind,
-        Kind::Primitive
-            | Kind::Group { .. }
-            | Kind::Clone {
+        model.units[model.orderings[order].then].kind,
+        UnitKind::Primitive
+            | UnitKind::Group { .. }
+            | UnitKind::Clone {
                 interleave: true,
                 ..
             }
     );
     let node = |unit: usize| next.running[unit].map(|it| it.node);
-    !is_interleaved && plan.clone_of(first).is_some() && node(first) != node(then)
+    !is_interleaved && model.clone_of(first).is_some() && node(first) != node(then)
 }

@@ -1,64 +1,66 @@
-//! What runs and stays, and is restarted all the same.
+//! Finds the instances that keep their node in a transition, but must restart.
 
 use super::Actions;
 use crate::cluster::OrderAction;
-use crate::drill::model::Kind;
+use crate::drill::model::UnitKind;
 use crate::drill::outcome::InstanceRole;
-use crate::drill::state::Situation;
+use crate::drill::state::ClusterState;
 
-/// Why an instance that stays on its node stops and starts again.
+/// The reason why an instance restarts on the same node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(in crate::drill) enum Again {
-    /// It has failed.
+pub(in crate::drill) enum RestartReason {
+    /// The instance itself has failed.
     Failed,
-    /// By an order, here by its number, another instance has to start or stop before it.
-    After { order: usize, first: usize },
+    /// The ordering with the index `order` forces the restart, because the instance `first` starts, stops or is
+    /// promoted.
+    Ordered { order: usize, first: usize },
 }
 
 impl Actions<'_, '_> {
-    /// What is restarted because it has failed, or because something starts or stops that has to do so before it.
-    pub(super) fn restarts(&self, now: &Situation) -> Vec<Option<Again>> {
+    /// Returns the restart reason of each instance: its own failure, or an action that is ordered before it.
+    pub(super) fn restarts(&self, state: &ClusterState) -> Vec<Option<RestartReason>> {
         let is_new = |leaf: usize| {
-            let node = now.running[leaf].map(|it| it.node);
-            let is_broken = now.broken == Some(leaf);
-            let is_live = self.plan.units[leaf].migrates && node.is_some_and(|it| now.is_there(it));
+            let node = state.running[leaf].map(|it| it.node);
+            let is_broken = state.pending_failure == Some(leaf);
+            let is_live =
+                self.model.units[leaf].allow_migrate && node.is_some_and(|it| state.is_online(it));
             self.starts[leaf] && (node != self.nodes[leaf] && !is_live || is_broken)
         };
         let is_newly_promoted = |leaf: usize| {
-            let role = now.running[leaf].map(|it| it.role);
+            let role = state.running[leaf].map(|it| it.role);
             self.starts[leaf] && self.promotes[leaf] && role != Some(InstanceRole::Promoted)
         };
-        // One that was promoted is demoted before it moves: nothing waits for its start.
+        // A promoted instance is demoted before it moves, and no resource waits for its start.
         let is_demoted = |leaf: usize| {
-            let old = now.running[leaf].filter(|it| now.is_there(it.node));
+            let old = state.running[leaf].filter(|it| state.is_online(it.node));
             old.is_some_and(|it| it.role == InstanceRole::Promoted) && !self.promotes[leaf]
         };
-        let is_clone = |unit: usize| matches!(self.plan.units[unit].kind, Kind::Clone { .. });
+        let is_clone = |unit: usize| matches!(self.model.units[unit].kind, UnitKind::Clone { .. });
         let mut restarts = vec![None; self.starts.len()];
-        if let Some(broken) = now.broken.filter(|it| self.starts[*it]) {
-            restarts[broken] = Some(Again::Failed);
+        if let Some(pending_failure) = state.pending_failure.filter(|it| self.starts[*it]) {
+            restarts[pending_failure] = Some(RestartReason::Failed);
         }
-        // Members of groups that stop after something else: what waits for their group stays.
+        // Marks group members restarted by a stop ordering. These do not restart resources ordered after their group.
         let mut quiet = vec![false; self.starts.len()];
         let mut changed = true;
         while changed {
             changed = false;
-            for (leaf, after) in self.stopped_after_others(now, &restarts) {
+            for (leaf, after) in self.restarts_from_stop_orderings(state, &restarts) {
                 changed = true;
                 restarts[leaf].get_or_insert(after);
-                quiet[leaf] = self.plan.is_member(leaf);
+                quiet[leaf] = self.model.is_group_member(leaf);
             }
-            let orders = self.plan.orders.iter().enumerate();
-            let orders =
-                orders.filter(|(_, it)| it.then_action == OrderAction::Start && it.is_symmetrical);
-            for (at, order) in orders {
-                for &leaf in self.plan.leaves(order.then) {
-                    let stays = self.starts[leaf] && now.running[leaf].is_some() && !is_new(leaf);
+            let orderings = self.model.orderings.iter().enumerate();
+            let orderings = orderings
+                .filter(|(_, it)| it.then_action == OrderAction::Start && it.is_symmetrical);
+            for (at, order) in orderings {
+                for &leaf in self.model.leaves(order.then) {
+                    let stays = self.starts[leaf] && state.running[leaf].is_some() && !is_new(leaf);
                     if !stays || restarts[leaf].is_some() {
                         continue;
                     }
                     let first = order.first.iter().find_map(|(unit, action)| {
-                        let mut first = self.plan.leaves(*unit).iter().copied();
+                        let mut first = self.model.leaves(*unit).iter().copied();
                         // To what is no clone, only the instance on its own node matters.
                         let is_near_only = is_clone(*unit) && !is_clone(order.then);
                         let is_new = |it: usize| match action {
@@ -71,10 +73,10 @@ impl Actions<'_, '_> {
                                 && (is_new(*it) || is_again(*it))
                                 && (!is_near_only
                                     || self.nodes[*it] == self.nodes[leaf] && !is_demoted(*it))
-                                && self.is_near(order, *unit, *it, leaf)
+                                && self.ordering_applies(order, *unit, *it, leaf)
                         })
                     });
-                    restarts[leaf] = first.map(|first| Again::After { order: at, first });
+                    restarts[leaf] = first.map(|first| RestartReason::Ordered { order: at, first });
                     changed |= restarts[leaf].is_some();
                 }
             }
@@ -82,34 +84,34 @@ impl Actions<'_, '_> {
         restarts
     }
 
-    /// What an order stops after something else, although it could stay: it starts again at once.
-    fn stopped_after_others(
+    /// Returns the instances that keep their node, but restart because their stop is ordered after another stop.
+    fn restarts_from_stop_orderings(
         &self,
-        now: &Situation,
-        restarts: &[Option<Again>],
-    ) -> Vec<(usize, Again)> {
+        state: &ClusterState,
+        restarts: &[Option<RestartReason>],
+    ) -> Vec<(usize, RestartReason)> {
         let stays = |leaf: &usize| {
-            let node = now.running[*leaf].map(|it| it.node);
+            let node = state.running[*leaf].map(|it| it.node);
             node.is_some() && self.starts[*leaf] && node == self.nodes[*leaf]
         };
         let stops = |leaf: &usize| {
-            now.running[*leaf].is_some() && (!stays(leaf) || restarts[*leaf].is_some())
+            state.running[*leaf].is_some() && (!stays(leaf) || restarts[*leaf].is_some())
         };
         let mut found = Vec::new();
-        for (at, order) in self.plan.orders.iter().enumerate() {
+        for (at, order) in self.model.orderings.iter().enumerate() {
             if order.then_action != OrderAction::Stop || !order.is_symmetrical {
                 continue;
             }
             let mut stopped = order.first.iter();
             let first = stopped.find_map(|(unit, action)| {
                 let is_stop = *action == OrderAction::Stop;
-                let mut leaves = self.plan.leaves(*unit).iter().copied().filter(|_| is_stop);
+                let mut leaves = self.model.leaves(*unit).iter().copied().filter(|_| is_stop);
                 leaves.find(stops)
             });
             if let Some(first) = first {
-                let then = self.plan.leaves(order.then).iter().copied();
+                let then = self.model.leaves(order.then).iter().copied();
                 let then = then.filter(|it| stays(it) && restarts[*it].is_none());
-                found.extend(then.map(|it| (it, Again::After { order: at, first })));
+                found.extend(then.map(|it| (it, RestartReason::Ordered { order: at, first })));
             }
         }
         found

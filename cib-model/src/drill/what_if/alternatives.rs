@@ -1,95 +1,112 @@
-//! What depends on promotion scores: agents give them, and none runs here.
+//! Finds the results that depend on promotion scores. Agents set these at run time, so the drill has to try several.
 
 use std::collections::BTreeSet;
 
-use super::promotion_scores::Opinion;
+use super::promotion_scores::AgentScores;
 use crate::drill::Drill;
-use crate::drill::events::Assumed;
-use crate::drill::model::{Kind, Plan};
+use crate::drill::events::Assumptions;
+use crate::drill::model::{Model, UnitKind};
 use crate::drill::outcome::{Alternative, Event, InstanceRole, NotKnown};
-use crate::drill::scheduler::trace::watched::Watched;
-use crate::drill::state::Situation;
+use crate::drill::scheduler::trace::watched::TracedResources;
+use crate::drill::state::ClusterState;
 use crate::drill::transition::Settled;
 
-/// Of more nodes not all are tried.
-const MOST_NODES: usize = 8;
-/// More clones are counted.
-const MOST_NAMES: usize = 3;
+/// The maximum number of nodes to try as promotion candidates.
+const MAX_NODES: usize = 8;
+/// The maximum number of clones to list by name. Beyond that, only the count is shown.
+const MAX_NAMES: usize = 3;
 
-/// How an event ends with other promotion scores.
-pub(in crate::drill) type Ending<'v> = (Assumed, Settled<'v>);
+/// A set of assumptions, and the settled state that an event reaches under them.
+pub(in crate::drill) type WhatIfResult<'v> = (Assumptions, Settled<'v>);
 
 impl<'v> Drill<'v, '_> {
-    /// The other ends that an event has with other promotion scores. Each opinion costs as much as the event.
-    pub(in crate::drill) fn other_endings(
+    /// Returns the distinct results that an event has with other promotion scores. Each set of scores costs one more
+    /// simulation.
+    pub(in crate::drill) fn what_if_results(
         &self,
-        plan: &Plan<'v>,
+        model: &Model<'v>,
         event: &Event<'v>,
         usual: &Settled<'v>,
-    ) -> Vec<Ending<'v>> {
-        let mut found: Vec<Ending<'v>> = Vec::new();
-        for opinion in self.opinions_on(plan, event, usual) {
-            let assumed = Assumed {
-                opinion: Some(opinion),
-                is_sticky: false,
+    ) -> Vec<WhatIfResult<'v>> {
+        let mut found: Vec<WhatIfResult<'v>> = Vec::new();
+        for agent_scores in self.agent_scores_to_try(model, event, usual) {
+            let assumptions = Assumptions {
+                agent_scores: Some(agent_scores),
+                force_stickiness: false,
             };
-            let Ok(other) = self.after_if(plan, event, &Watched::default(), assumed) else {
+            let Ok(other) =
+                self.simulate_with(model, event, &TracedResources::default(), assumptions)
+            else {
                 continue;
             };
-            let differs = |it: &Settled<'v>| it.now.running != other.now.running;
+            let differs = |it: &Settled<'v>| it.state.running != other.state.running;
             if differs(usual) && found.iter().all(|(_, it)| differs(it)) {
-                found.push((assumed, other));
+                found.push((assumptions, other));
             }
         }
         found
     }
 
-    /// The opinions that are worth a try.
-    fn opinions_on(&self, plan: &Plan<'v>, event: &Event<'v>, usual: &Settled<'v>) -> Vec<Opinion> {
-        let mut elected = usual.log.promoted(plan, &usual.now);
-        let started = match (event, self.started()) {
+    /// Returns the sets of promotion scores that could change the result of an event.
+    fn agent_scores_to_try(
+        &self,
+        model: &Model<'v>,
+        event: &Event<'v>,
+        usual: &Settled<'v>,
+    ) -> Vec<AgentScores> {
+        let mut elected = usual.log.promoted(model, &usual.state);
+        let initial_state = match (event, self.initial_state()) {
             (Event::Start, _) => {
-                let nodes = rivals(plan, &usual.now, &elected);
-                return nodes.map(Opinion::only_for).collect();
+                let nodes = promotion_candidates(model, &usual.state, &elected);
+                return nodes.map(AgentScores::favoring_only).collect();
             }
             (Event::Now, _) | (_, Err(_)) => return Vec::new(),
-            (_, Ok(started)) => started,
+            (_, Ok(initial_state)) => initial_state,
         };
-        // A node returns to the instance that was promoted when it failed.
-        elected.extend(promoted(plan, &usual.now).difference(&promoted(plan, started)));
-        let nodes = rivals(plan, &usual.now, &elected);
-        let partial = nodes.filter_map(|node| self.opinions.preferring(plan, started, node));
-        let impartial = self.opinions.impartial(plan, started).iter().copied();
-        impartial.chain(partial).collect()
+        // When a node returns, the promotion happened earlier, at its failure, so it is not in the log.
+        elected.extend(promoted(model, &usual.state).difference(&promoted(model, initial_state)));
+        let nodes = promotion_candidates(model, &usual.state, &elected);
+        let favoring = nodes.filter_map(|node| {
+            self.agent_scores_cache
+                .with_successor(model, initial_state, node)
+        });
+        let without_successor = self
+            .agent_scores_cache
+            .without_successor(model, initial_state)
+            .iter()
+            .copied();
+        without_successor.chain(favoring).collect()
     }
 }
 
-/// The nodes on which one of these primitives runs without being promoted.
-fn rivals(
-    plan: &Plan<'_>,
-    now: &Situation,
+/// Returns the nodes with an unpromoted instance of one of the `elected` primitives, up to the node limit.
+fn promotion_candidates(
+    model: &Model<'_>,
+    state: &ClusterState,
     elected: &[(&str, usize)],
 ) -> impl Iterator<Item = usize> + use<> {
-    let waiting = in_role(plan, now, InstanceRole::Unpromoted);
+    let waiting = instances_in_role(model, state, InstanceRole::Unpromoted);
     let waiting = waiting.filter(|(id, _)| elected.iter().any(|(it, _)| it == id));
     let nodes: BTreeSet<_> = waiting.map(|(_, node)| node).collect();
-    nodes.into_iter().take(MOST_NODES)
+    nodes.into_iter().take(MAX_NODES)
 }
 
-/// Where else each promoted primitive can be promoted, and what then runs or stops.
+/// Returns, for each promoted primitive, the other nodes where it could be promoted, and the resources that would then
+/// run or stop.
 pub(in crate::drill) fn alternatives<'v>(
-    plan: &Plan<'v>,
-    usual: &Situation,
-    others: &[Ending<'v>],
+    model: &Model<'v>,
+    usual: &ClusterState,
+    others: &[WhatIfResult<'v>],
 ) -> Vec<Alternative<'v>> {
     if others.is_empty() {
         return Vec::new();
     }
-    let summary = |now| (promoted(plan, now), running(plan, now));
+    let summary = |state| (promoted(model, state), running(model, state));
     let (chosen, runs) = summary(usual);
-    let others: Vec<_> = others.iter().map(|(_, it)| summary(&it.now)).collect();
-    let mut told = BTreeSet::new();
-    let first = in_role(plan, usual, InstanceRole::Promoted).filter(|(id, _)| told.insert(*id));
+    let others: Vec<_> = others.iter().map(|(_, it)| summary(&it.state)).collect();
+    let mut seen = BTreeSet::new();
+    let first =
+        instances_in_role(model, usual, InstanceRole::Promoted).filter(|(id, _)| seen.insert(*id));
     let found = first.filter_map(|(resource, node)| {
         let (mut nodes, mut stranded, mut rescued) =
             (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
@@ -103,8 +120,8 @@ pub(in crate::drill) fn alternatives<'v>(
         }
         (!nodes.is_empty()).then(|| Alternative {
             resource,
-            node: plan.nodes[node].name,
-            others: nodes.into_iter().map(|it| plan.nodes[it].name).collect(),
+            node: model.nodes[node].name,
+            others: nodes.into_iter().map(|it| model.nodes[it].name).collect(),
             stranded: stranded.into_iter().collect(),
             rescued: rescued.into_iter().collect(),
         })
@@ -112,21 +129,24 @@ pub(in crate::drill) fn alternatives<'v>(
     found.collect()
 }
 
-/// Whether it only matters which instance agents prefer, and not how high their scores are.
-pub(in crate::drill) fn is_election(others: &[Ending<'_>]) -> bool {
-    let mut opinions = others.iter().filter_map(|(assumed, _)| assumed.opinion);
-    opinions.all(Opinion::has_successor)
+/// Returns whether the results differ only by which instance the agents prefer, not by the size of their scores.
+pub(in crate::drill) fn only_preference_matters(others: &[WhatIfResult<'_>]) -> bool {
+    let mut score_sets = others
+        .iter()
+        .filter_map(|(assumptions, _)| assumptions.agent_scores);
+    score_sets.all(AgentScores::has_successor)
 }
 
-/// Whose agents decide between the ends of an event: those of the clones that differ, else of all promotable clones.
-pub(in crate::drill) fn doubt<'v>(
-    plan: &Plan<'v>,
-    usual: &Situation,
-    others: &[Ending<'v>],
+/// Explains which agents make the result uncertain: those of the promotable clones whose placement differs or, if none
+/// does, of all promotable clones.
+pub(in crate::drill) fn uncertainty_reason<'v>(
+    model: &Model<'v>,
+    usual: &ClusterState,
+    others: &[WhatIfResult<'v>],
 ) -> NotKnown<'v> {
     let (mut differing, mut all) = (Vec::new(), Vec::new());
-    for (at, unit) in plan.units.iter().enumerate() {
-        let Kind::Clone {
+    for (at, unit) in model.units.iter().enumerate() {
+        let UnitKind::Clone {
             instances,
             promoted: Some(_),
             ..
@@ -134,25 +154,25 @@ pub(in crate::drill) fn doubt<'v>(
         else {
             continue;
         };
-        let name = instances.first().map(|it| plan.units[*it].id);
+        let name = instances.first().map(|it| model.units[*it].id);
         let differs = |leaf: &usize| {
             let mut others = others.iter();
-            others.any(|(_, it)| it.now.running[*leaf] != usual.running[*leaf])
+            others.any(|(_, it)| it.state.running[*leaf] != usual.running[*leaf])
         };
-        differing.extend(name.filter(|_| plan.leaves(at).iter().any(differs)));
+        differing.extend(name.filter(|_| model.leaves(at).iter().any(differs)));
         all.extend(name);
     }
     let blamed = if differing.is_empty() { all } else { differing };
     let (who, s) = match &blamed[..] {
         [one] => (format!("agent of `{one}`"), "s"),
-        [first @ .., last] if blamed.len() <= MOST_NAMES => (
+        [first @ .., last] if blamed.len() <= MAX_NAMES => (
             format!("agents of `{}` and `{last}`", first.join("`, `")),
             "",
         ),
         many => (format!("agents of {} clones", many.len()), ""),
     };
     NotKnown {
-        reason: if is_election(others) {
+        reason: if only_preference_matters(others) {
             format!("the {who} choose{s} the instance to promote")
         } else {
             format!("it depends on the promotion scores that the {who} set{s}")
@@ -162,24 +182,24 @@ pub(in crate::drill) fn doubt<'v>(
     }
 }
 
-/// The primitives that run somewhere.
-fn running<'v>(plan: &Plan<'v>, now: &Situation) -> BTreeSet<&'v str> {
-    let units = now.running.iter().zip(&plan.units);
+/// Returns the ids of the primitives that run on any node.
+fn running<'v>(model: &Model<'v>, state: &ClusterState) -> BTreeSet<&'v str> {
+    let units = state.running.iter().zip(&model.units);
     let running = units.filter(|(running, _)| running.is_some());
     running.map(|(_, unit)| unit.id).collect()
 }
 
-fn promoted<'v>(plan: &Plan<'v>, now: &Situation) -> BTreeSet<(&'v str, usize)> {
-    in_role(plan, now, InstanceRole::Promoted).collect()
+fn promoted<'v>(model: &Model<'v>, state: &ClusterState) -> BTreeSet<(&'v str, usize)> {
+    instances_in_role(model, state, InstanceRole::Promoted).collect()
 }
 
-/// The primitives that have a role, each with its node.
-fn in_role<'v>(
-    plan: &Plan<'v>,
-    now: &Situation,
+/// Returns the id and node of each instance that runs in `role`.
+fn instances_in_role<'v>(
+    model: &Model<'v>,
+    state: &ClusterState,
     role: InstanceRole,
 ) -> impl Iterator<Item = (&'v str, usize)> {
-    let units = now.running.iter().zip(&plan.units);
+    let units = state.running.iter().zip(&model.units);
     units.filter_map(move |(running, unit)| {
         Some((unit.id, running.filter(|it| it.role == role)?.node))
     })

@@ -1,44 +1,46 @@
-//! What moves although nothing forces it.
+//! Finds resources that would have stayed in place with any positive stickiness.
 
 use crate::drill::Drill;
-use crate::drill::events::Assumed;
-use crate::drill::model::Plan;
+use crate::drill::events::Assumptions;
+use crate::drill::model::Model;
 use crate::drill::outcome::Event;
-use crate::drill::scheduler::trace::watched::Watched;
-use crate::drill::state::Situation;
+use crate::drill::scheduler::trace::watched::TracedResources;
+use crate::drill::state::ClusterState;
 use crate::drill::transition::Settled;
 
 impl<'v> Drill<'v, '_> {
-    /// The primitives that an event moves although they could stay: the least stickiness would keep them.
-    pub(in crate::drill) fn unforced(
+    /// Returns the primitives that an event moves, but that would have stayed with a stickiness of 1.
+    pub(in crate::drill) fn avoidable_moves(
         &self,
-        plan: &Plan<'v>,
+        model: &Model<'v>,
         event: &Event<'v>,
-        assumed: Assumed,
+        assumptions: Assumptions,
         after: &Settled<'v>,
     ) -> Vec<&'v str> {
-        let node = |now: &Situation, unit: usize| now.running[unit].map(|it| it.node);
+        let node = |state: &ClusterState, unit: usize| state.running[unit].map(|it| it.node);
         let old = |unit: usize| after.log.node_before(unit);
-        let single = (0..plan.units.len()).filter(|unit| plan.clone_of(*unit).is_none());
+        let single = (0..model.units.len()).filter(|unit| model.clone_of(*unit).is_none());
         let moved = single.filter(|unit| {
-            let could_stay = old(*unit)
-                .is_some_and(|it| after.now.is_up(it) && !after.now.failed.contains(&(*unit, it)));
-            let new = node(&after.now, *unit);
+            let could_stay = old(*unit).is_some_and(|it| {
+                after.state.is_up(it) && !after.state.failed.contains(&(*unit, it))
+            });
+            let new = node(&after.state, *unit);
             could_stay && new.is_some() && old(*unit) != new
         });
         let mut moved: Vec<_> = moved.collect();
-        // What the cluster does now, it has decided already.
+        // `Event::Now` only completes moves that the cluster has already decided on.
         if moved.is_empty() || *event == Event::Now {
             return Vec::new();
         }
-        let sticky = Assumed {
-            is_sticky: true,
-            ..assumed
+        let sticky = Assumptions {
+            force_stickiness: true,
+            ..assumptions
         };
-        let Ok(other) = self.after_if(plan, event, &Watched::default(), sticky) else {
+        let Ok(other) = self.simulate_with(model, event, &TracedResources::default(), sticky)
+        else {
             return Vec::new();
         };
-        moved.retain(|it| node(&other.now, *it) == old(*it));
-        moved.into_iter().map(|it| plan.units[it].id).collect()
+        moved.retain(|it| node(&other.state, *it) == old(*it));
+        moved.into_iter().map(|it| model.units[it].id).collect()
     }
 }

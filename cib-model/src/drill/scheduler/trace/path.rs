@@ -1,63 +1,63 @@
-//! Over which colocations a resource learns what others want.
+//! Records the chains of colocations along which scores are propagated.
 
 use crate::value::Score;
 
-/// What one resource adds to the score of another for a node.
+/// A node score that one resource propagated to another through colocations.
 #[derive(Debug, Clone, Copy)]
-pub(in crate::drill) struct Wish {
-    /// The resource that wants it.
+pub(in crate::drill) struct PropagatedScore {
+    /// The resource that the score comes from.
     pub(in crate::drill) from: usize,
-    /// Its own score for the node.
+    /// The source resource's own score on the node.
     pub(in crate::drill) own: Score,
-    /// The last step of the way to it: an index of [`Trail::steps`].
+    /// The last step of the path to the source, as an index into [`PropagationLog::steps`].
     step: usize,
 }
 
-/// A colocation on the way to a resource.
+/// One colocation in a propagation path, linked to the previous step.
 #[derive(Debug, Clone, Copy)]
-struct Step {
-    tie: usize,
+struct PathStep {
+    colocation: usize,
     before: Option<usize>,
 }
 
-/// The ways on which scores are passed on, while somebody wants to know them.
+/// Records propagated scores and their colocation paths while tracing is enabled.
 #[derive(Debug, Default)]
-pub(in crate::drill) struct Trail {
-    is_kept: bool,
-    steps: Vec<Step>,
+pub(in crate::drill) struct PropagationLog {
+    is_enabled: bool,
+    steps: Vec<PathStep>,
     at: Option<usize>,
-    wishes: Vec<(usize, Score, Wish)>,
+    propagated_scores: Vec<(usize, Score, PropagatedScore)>,
 }
 
-impl Trail {
-    /// Begins with a colocation of the resource that asks others.
-    pub(in crate::drill::scheduler) fn begin(&mut self, tie: usize, is_kept: bool) {
-        self.is_kept = is_kept;
+impl PropagationLog {
+    /// Starts a new path at a colocation of the resource that receives the scores.
+    pub(in crate::drill::scheduler) fn begin(&mut self, colocation: usize, is_enabled: bool) {
+        self.is_enabled = is_enabled;
         self.at = None;
-        self.wishes.clear();
-        self.enter(tie);
+        self.propagated_scores.clear();
+        self.enter(colocation);
     }
 
-    /// What others want: the node, what that adds, and who wants it.
-    pub(in crate::drill::scheduler) fn end(&mut self) -> Vec<(usize, Score, Wish)> {
-        self.is_kept = false;
-        std::mem::take(&mut self.wishes)
+    /// Stops recording, and returns the node, amount and origin of each propagated score.
+    pub(in crate::drill::scheduler) fn end(&mut self) -> Vec<(usize, Score, PropagatedScore)> {
+        self.is_enabled = false;
+        std::mem::take(&mut self.propagated_scores)
     }
 
-    pub(in crate::drill::scheduler) fn enter(&mut self, tie: usize) {
-        if self.is_kept {
+    pub(in crate::drill::scheduler) fn enter(&mut self, colocation: usize) {
+        if self.is_enabled {
             let before = self.at.replace(self.steps.len());
-            self.steps.push(Step { tie, before });
+            self.steps.push(PathStep { colocation, before });
         }
     }
 
     pub(in crate::drill::scheduler) fn leave(&mut self) {
-        if self.is_kept {
+        if self.is_enabled {
             self.at = self.at.and_then(|at| self.steps[at].before);
         }
     }
 
-    /// Somebody wants something. -INFINITY is also what leaves a node only the least score that there is.
+    /// Records a propagated score. `-INFINITY` is also recorded when a node's score is only reduced to 1.
     pub(in crate::drill::scheduler) fn add(
         &mut self,
         node: usize,
@@ -65,27 +65,28 @@ impl Trail {
         from: usize,
         own: Score,
     ) {
-        if let Some(step) = self.at.filter(|_| self.is_kept && score != Score::ZERO) {
-            self.wishes.push((node, score, Wish { from, own, step }));
+        if let Some(step) = self.at.filter(|_| self.is_enabled && score != Score::ZERO) {
+            self.propagated_scores
+                .push((node, score, PropagatedScore { from, own, step }));
         }
     }
 
-    /// How much is kept, for [`take_back`](Self::take_back).
+    /// Returns the number of recorded scores, for use with [`Self::truncate`].
     pub(in crate::drill::scheduler) fn len(&self) -> usize {
-        self.wishes.len()
+        self.propagated_scores.len()
     }
 
-    /// Forgets what does not count after all.
-    pub(in crate::drill::scheduler) fn take_back(&mut self, len: usize) {
-        self.wishes.truncate(len);
+    /// Discards all but the first `len` scores, when a propagation is reverted.
+    pub(in crate::drill::scheduler) fn truncate(&mut self, len: usize) {
+        self.propagated_scores.truncate(len);
     }
 
-    /// The colocations from the resource that learned of a wish to the one that has it.
-    pub(in crate::drill) fn way(&self, wish: &Wish) -> Vec<usize> {
-        let first = self.steps.get(wish.step);
+    /// Returns the colocations that lead from the receiving resource to the source of a propagated score.
+    pub(in crate::drill) fn colocation_path(&self, propagated: &PropagatedScore) -> Vec<usize> {
+        let first = self.steps.get(propagated.step);
         let steps = std::iter::successors(first, |step| self.steps.get(step.before?));
-        let mut ties: Vec<_> = steps.map(|step| step.tie).collect();
-        ties.reverse();
-        ties
+        let mut colocations: Vec<_> = steps.map(|step| step.colocation).collect();
+        colocations.reverse();
+        colocations
     }
 }

@@ -1,47 +1,53 @@
-//! The resources that somebody asks about, and those that have a say in where they go.
+//! Selects the resources to trace: the queried ones, and those that can influence their placement.
 
 use std::collections::VecDeque;
 
-use crate::drill::model::Plan;
+use crate::drill::model::Model;
 
-/// Of so many resources it is kept what moved their scores: the nearest of those that constraints and groups connect.
-const MOST_RELATED: usize = 1_000;
+/// The maximum number of traced resources. The closest ones, by colocations and group or clone membership, are chosen.
+const MAX_TRACED: usize = 1_000;
 
-/// Whose scores are to be explained. Nobody's by default: then nothing is kept.
+/// The set of resources whose score changes are recorded. The default is empty, which disables tracing.
 #[derive(Debug, Default)]
-pub(in crate::drill) struct Watched {
-    /// The primitives that somebody asks about.
-    pub(in crate::drill) asked: Vec<usize>,
-    /// These and the others whose reasons may explain them, in the order of their numbers.
+pub(in crate::drill) struct TracedResources {
+    /// The primitives whose placement is to be explained.
+    pub(in crate::drill) queried: Vec<usize>,
+    /// The queried primitives and the resources that may influence them, sorted by index.
     related: Vec<usize>,
 }
 
-impl Watched {
-    pub(in crate::drill) fn new(plan: &Plan<'_>, asked: Vec<usize>) -> Self {
-        let mut is_known = vec![false; plan.units.len()];
-        let mut queue: VecDeque<usize> = asked.iter().copied().collect();
+impl TracedResources {
+    pub(in crate::drill) fn new(model: &Model<'_>, queried: Vec<usize>) -> Self {
+        let mut is_known = vec![false; model.units.len()];
+        let mut queue: VecDeque<usize> = queried.iter().copied().collect();
         let mut related = Vec::new();
         while let Some(unit) = queue.pop_front() {
             if std::mem::replace(&mut is_known[unit], true) {
                 continue;
             }
             related.push(unit);
-            if related.len() >= MOST_RELATED {
+            if related.len() >= MAX_TRACED {
                 break;
             }
-            let of = &plan.units[unit];
-            let primaries = of.placed_by.iter().map(|tie| plan.ties[*tie].primary);
-            let dependents = of.places.iter().map(|tie| plan.ties[*tie].dependent);
-            queue.extend(of.parent);
+            let resource = &model.units[unit];
+            let primaries = resource
+                .as_dependent
+                .iter()
+                .map(|colocation| model.colocations[*colocation].primary);
+            let dependents = resource
+                .as_primary
+                .iter()
+                .map(|colocation| model.colocations[*colocation].dependent);
+            queue.extend(resource.parent);
             queue.extend(primaries.chain(dependents));
-            queue.extend(plan.children(unit));
+            queue.extend(model.children(unit));
         }
         related.sort_unstable();
-        Self { asked, related }
+        Self { queried, related }
     }
 
-    /// Whether it is to be kept what moves the scores of a resource.
-    pub(in crate::drill) fn has(&self, unit: usize) -> bool {
+    /// Returns whether the score changes of a resource are recorded.
+    pub(in crate::drill) fn contains(&self, unit: usize) -> bool {
         self.related.binary_search(&unit).is_ok()
     }
 }

@@ -1,98 +1,104 @@
-//! What ran on each node, by what was done to it there.
+//! Derives the running resources from the operation history of each node.
 
-use super::{place, unknown};
+use super::{node_index, unknown};
 use crate::cluster::{Cluster, History};
-use crate::drill::model::{Kind, Plan, PlanNode};
+use crate::drill::model::{Model, ModelNode, UnitKind};
 use crate::drill::on_fail::{self, Recovery};
 use crate::drill::outcome::{InstanceRole, NotKnown};
-use crate::drill::state::{NodeState, Running, Situation};
+use crate::drill::state::{ClusterState, NodeState, Running};
 
-/// Finds what runs where. Whether anything does.
-pub(super) fn find<'v>(
-    plan: &Plan<'v>,
+/// Records the node and role of each running resource. Returns whether any resource is running.
+pub(super) fn read_running_resources<'v>(
+    model: &Model<'v>,
     cluster: &'v Cluster<'_>,
-    now: &mut Situation,
+    state: &mut ClusterState,
 ) -> Result<bool, NotKnown<'v>> {
     let mut runs = false;
     for history in cluster.histories() {
-        let (Some(of), Some(node)) = (history.of, place(plan, history.node.name)) else {
+        let (Some(of), Some(node)) = (history.of, node_index(model, history.node.name)) else {
             continue;
         };
-        unknown::check(plan, cluster, now, (&history, of, node))?;
-        if !history.is_active() || now.nodes[node] == NodeState::Down {
+        unknown::check_resource_history(model, cluster, state, (&history, of, node))?;
+        if !history.is_active() || state.nodes[node] == NodeState::Down {
             continue;
         }
-        let Some(unit) = free_unit(plan, now, (&history, of.id(), node)) else {
+        let Some(unit) = unit_for_history(model, state, (&history, of.id(), node)) else {
             let reason = format!("`{}` runs more often than it should", of.id());
-            return Err(unknown::because(plan, Some(of.id()), reason));
+            return Err(unknown::not_known(model, Some(of.id()), reason));
         };
-        let role = match plan.clone_of(unit).map(|it| &plan.units[it].kind) {
-            Some(Kind::Clone {
+        let role = match model.clone_of(unit).map(|it| &model.units[it].kind) {
+            Some(UnitKind::Clone {
                 promoted: Some(_), ..
             }) if history.is_promoted() => InstanceRole::Promoted,
-            Some(Kind::Clone {
+            Some(UnitKind::Clone {
                 promoted: Some(_), ..
             }) => InstanceRole::Unpromoted,
             _ => InstanceRole::Started,
         };
         if history.is_broken() {
-            // The cluster starts it again: there, if it has not failed too often. A remote node is fenced.
-            let is_restarted = now.broken.is_none()
+            // Pacemaker restarts a failed resource, on the same node if it is below its migration threshold. A failed
+            // remote connection causes fencing instead.
+            let is_restarted = state.pending_failure.is_none()
                 && history.can_restart()
-                && plan.nodes.iter().all(|it| it.connection != Some(unit))
-                && plan.units[unit].is_managed
-                && on_fail::of(cluster, plan.units[unit].id, role, false) == Ok(Recovery::Leave);
+                && model.nodes.iter().all(|it| it.connection != Some(unit))
+                && model.units[unit].is_managed
+                && on_fail::recovery_for(cluster, model.units[unit].id, role, false)
+                    == Ok(Recovery::Ban);
             if !is_restarted {
                 let reason = format!(
                     "`{}` has failed on `{}`, and the cluster is not done with that",
                     of.id(),
                     history.node.name
                 );
-                return Err(unknown::because(plan, Some(of.id()), reason));
+                return Err(unknown::not_known(model, Some(of.id()), reason));
             }
-            now.broken = Some(unit);
+            state.pending_failure = Some(unit);
         }
-        now.running[unit] = Some(Running { node, role });
+        state.running[unit] = Some(Running { node, role });
         runs = true;
     }
     if cluster.fencing_enabled() != Some(true) {
-        forget_unreachable(plan, now);
+        clear_disconnected_remotes(model, state);
     }
     Ok(runs)
 }
 
-/// The instance that a history is of: any that is not known to run yet, where they do not differ.
-fn free_unit(
-    plan: &Plan<'_>,
-    now: &Situation,
+/// Returns the instance that a resource history belongs to. In an anonymous clone, this is the first instance not yet
+/// known to run.
+fn unit_for_history(
+    model: &Model<'_>,
+    state: &ClusterState,
     (history, id, node): (&History<'_, '_>, &str, usize),
 ) -> Option<usize> {
     let number = history.id.strip_prefix(id)?.strip_prefix(':');
     let number = number.and_then(|it| it.parse::<u32>().ok());
-    (0..plan.units.len()).find(|at| {
-        let unit = &plan.units[*at];
+    (0..model.units.len()).find(|at| {
+        let unit = &model.units[*at];
         let is_own = !unit.is_unique || number.is_none_or(|it| it == unit.number);
-        matches!(unit.kind, Kind::Primitive)
+        matches!(unit.kind, UnitKind::Primitive)
             && unit.id == id
             && is_own
-            && now.running[*at].is_none()
-            && is_with_others(plan, now, *at, node)
+            && state.running[*at].is_none()
+            && group_runs_on(model, state, *at, node)
     })
 }
 
-/// Whether the other members of a cloned group that run do so on that node.
-fn is_with_others(plan: &Plan<'_>, now: &Situation, unit: usize, node: usize) -> bool {
-    let group = plan.units[unit]
+/// Returns whether all running members of the unit's cloned group are on `node`. Always true outside a clone.
+fn group_runs_on(model: &Model<'_>, state: &ClusterState, unit: usize, node: usize) -> bool {
+    let group = model.units[unit]
         .parent
-        .filter(|_| plan.clone_of(unit).is_some());
-    group.is_none_or(|group| now.node_of(plan, group).is_none_or(|it| it == node))
+        .filter(|_| model.clone_of(unit).is_some());
+    group.is_none_or(|group| state.node_of(model, group).is_none_or(|it| it == node))
 }
 
-/// Where nobody fences, what ran on a remote node is stopped for the cluster once its connection is.
-fn forget_unreachable(plan: &Plan<'_>, now: &mut Situation) {
-    let is_lost = |node: &PlanNode<'_>| node.connection.is_some_and(|it| now.running[it].is_none());
-    let lost: Vec<_> = plan.nodes.iter().map(is_lost).collect();
-    for running in &mut now.running {
+/// Marks the resources on disconnected remote nodes as stopped, as Pacemaker does when fencing is disabled.
+fn clear_disconnected_remotes(model: &Model<'_>, state: &mut ClusterState) {
+    let is_lost = |node: &ModelNode<'_>| {
+        node.connection
+            .is_some_and(|it| state.running[it].is_none())
+    };
+    let lost: Vec<_> = model.nodes.iter().map(is_lost).collect();
+    for running in &mut state.running {
         running.take_if(|it| lost[it.node]);
     }
 }
