@@ -26,80 +26,80 @@ pub use commands::Commands;
 
 use crate::cib::{Attr, Operation, Scope, ScopedSet, SetKind};
 
-/// One thing to change.
+/// One change to a configuration, independent of the tool that applies it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Change {
-    /// A name gets this value; without one, the name goes.
+    /// Sets or removes a name-value pair.
     Value {
-        /// Where the name is.
+        /// The attribute set that contains the pair.
         among: ChangeTarget,
-        /// The name.
+        /// The name of the pair.
         name: String,
-        /// Its new value.
+        /// The new value, or `None` to remove the pair.
         value: Option<String>,
     },
-    /// An option of an operation gets this value.
+    /// Sets an option of an operation.
     Operation {
         /// The id of the operation.
         id: String,
-        /// The option, such as `timeout`.
+        /// The name of the option, such as `timeout`.
         name: &'static str,
-        /// Its new value.
+        /// The new value of the option.
         value: String,
     },
-    /// A resource gets a monitor.
+    /// Adds a monitor operation to a resource.
     Monitor {
         /// The id of the resource.
         resource: String,
-        /// The role in which the resource is monitored, if not in all.
+        /// The role to monitor, or `None` for all roles.
         role: Option<&'static str>,
-        /// How often.
+        /// The monitor interval.
         interval: String,
-        /// How long it may take, if the default does not do.
+        /// The monitor timeout, or `None` to use the default.
         timeout: Option<String>,
     },
-    /// Attributes of an element get these values.
+    /// Sets XML attributes of an element.
     Attributes {
-        /// The name of the element, such as `rsc_ticket`.
+        /// The tag name of the element, such as `rsc_ticket`.
         tag: &'static str,
-        /// Its id.
+        /// The id of the element.
         id: String,
-        /// The attributes, which have a value already or are optional.
+        /// The attribute names and new values. Each attribute is either already set or optional.
         attributes: Vec<(&'static str, String)>,
     },
-    /// A resource may run on a node, or not.
+    /// Adds a location constraint that allows or bans a resource on a node.
     Location {
         /// The id of the resource.
         resource: String,
         /// The name of the node.
         node: String,
-        /// Whether it may.
+        /// True to allow the node (score 0), false to ban it.
         allowed: bool,
     },
-    /// A resource goes, with the constraints that name it.
+    /// Removes a resource and the constraints that refer to it.
     RemoveResource {
-        /// Its id.
+        /// The id of the resource.
         id: String,
     },
-    /// A constraint goes.
+    /// Removes a constraint.
     RemoveConstraint {
-        /// Its id.
+        /// The id of the constraint.
         id: String,
     },
-    /// Primitives leave their group or their clone, which goes when it is empty.
+    /// Moves primitives out of their group or clone, which is removed if it becomes empty.
     Release {
-        /// The ids of the primitives, all of one container.
+        /// The ids of the primitives. All must be in the same group or clone.
         primitives: Vec<String>,
     },
-    /// A node gets a fence device. Its agent is an example, and its parameters are placeholders.
+    /// Adds a fence device for a node, with an example agent and placeholder parameters.
     FenceDevice {
         /// The name of the node.
         node: String,
     },
 }
 
-/// The names and values that a change is among. The ids are those of resources, the names those of nodes.
+/// The attribute set that a change applies to. The string is a resource id or, for node attributes, a node name.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 #[expect(missing_docs, reason = "the names are those of Pacemaker")]
 #[doc(alias = "Values")]
@@ -114,7 +114,7 @@ pub enum ChangeTarget {
 }
 
 impl Change {
-    /// A name gets a value.
+    /// Creates a change that sets a name-value pair.
     ///
     /// ```
     /// use cib_model::change::{Change, Commands, ChangeTarget};
@@ -137,7 +137,7 @@ impl Change {
         }
     }
 
-    /// A name goes.
+    /// Creates a change that removes a name-value pair.
     pub fn unset(among: ChangeTarget, name: impl Into<String>) -> Self {
         Self::Value {
             among,
@@ -146,12 +146,12 @@ impl Change {
         }
     }
 
-    /// A name gets a value that only the user knows: the command has a placeholder.
+    /// Creates a change that sets a name to a placeholder, for a value that the user must supply.
     pub fn fill(among: ChangeTarget, name: &str) -> Self {
         Self::set(among, name, commands::placeholder(name))
     }
 
-    /// An option of an operation gets a value.
+    /// Creates a change that sets an option of an operation.
     pub fn operation(
         operation: &Operation<'_>,
         name: &'static str,
@@ -166,7 +166,7 @@ impl Change {
 }
 
 impl ChangeTarget {
-    /// Those of a set. None for sets that no command changes.
+    /// Returns the target that corresponds to an attribute set, or `None` if no command can change that set.
     pub fn of(held: ScopedSet<'_>) -> Option<Self> {
         let id = || held.holder.id().to_owned();
         let values = match (held.holder, held.kind) {

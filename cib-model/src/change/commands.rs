@@ -1,8 +1,8 @@
-//! Changes as commands of the tool that a user has.
+//! Converts changes to shell commands for the user's configuration tool.
 
 use std::cell::OnceCell;
 
-use super::edited::Written;
+use super::edited::ConfigIndex;
 use super::{Change, ChangeTarget, crm, pcs};
 use crate::cib::{Attr, Operation, Primitive, Resource, Scope, ScopedSet};
 use crate::cluster::Cluster;
@@ -10,31 +10,31 @@ use crate::secrets::has_secret;
 use crate::text::hash::HashMap;
 use crate::text::{Edit, Language, is_printable, shell_word};
 
-/// Writes commands that change one configuration.
+/// Generates the crm or pcs commands that apply changes to one configuration.
 #[derive(Debug)]
 pub struct Commands<'v, 'c> {
     pub(super) cluster: &'v Cluster<'c>,
     language: Language,
-    written: OnceCell<Written<'c>>,
-    /// By the ids of their members.
+    index: OnceCell<ConfigIndex<'c>>,
+    /// The group or clone of each primitive, keyed by the primitive's id.
     containers: OnceCell<HashMap<&'c str, Container<'c>>>,
 }
 
-/// One command.
-pub(super) struct Line {
+/// One shell command with its arguments.
+pub(super) struct CommandLine {
     command: String,
     arguments: Vec<String>,
-    /// Whether it does several changes at once.
-    takes_more: bool,
+    /// Whether the arguments of a following identical command can be appended to this one.
+    is_mergeable: bool,
 }
 
-impl Line {
-    /// A command that changes as many values as it has arguments.
-    pub(super) fn with(command: String, argument: String) -> Self {
+impl CommandLine {
+    /// Creates a command that accepts several values, so that consecutive changes can be merged into it.
+    pub(super) fn mergeable(command: String, argument: String) -> Self {
         Self {
             command,
             arguments: vec![argument],
-            takes_more: true,
+            is_mergeable: true,
         }
     }
 
@@ -47,12 +47,12 @@ impl Line {
     }
 }
 
-impl From<String> for Line {
+impl From<String> for CommandLine {
     fn from(command: String) -> Self {
         Self {
             command,
             arguments: Vec::new(),
-            takes_more: false,
+            is_mergeable: false,
         }
     }
 }
@@ -60,33 +60,33 @@ impl From<String> for Line {
 /// The group or clone that a primitive is in.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Container<'c> {
-    /// With the number of its members.
+    /// The id of the group and its number of members.
     Group(&'c str, usize),
     Clone(&'c str),
 }
 
 impl<'v, 'c> Commands<'v, 'c> {
-    /// Commands in this language.
+    /// Creates a command generator for a cluster and a tool syntax.
     pub fn new(cluster: &'v Cluster<'c>, language: Language) -> Self {
         Self {
             cluster,
             language,
-            written: OnceCell::new(),
+            index: OnceCell::new(),
             containers: OnceCell::new(),
         }
     }
 
-    /// The language of the commands.
+    /// Returns the tool syntax of the generated commands.
     pub fn language(&self) -> Language {
         self.language
     }
 
-    /// The one line for a shell that makes all these changes. For [`Language::Xml`] the element to add, if there is one: people
-    /// who have XML see what else to change.
+    /// Returns one shell command line that applies all the changes. For [`Language::Xml`], returns only an element to
+    /// add, if there is one, because other changes are obvious in XML.
     ///
-    /// None where the tool cannot make all changes, or would change other values than those that count.
+    /// Returns `None` if the tool cannot make every change, or would change a value other than the effective one.
     pub fn of(&self, changes: &[Change]) -> Option<String> {
-        // If setting a value fails, the value that it replaces must still be there.
+        // Run removals last, so that the old value is kept if setting its replacement fails.
         let is_removal = |change: &&Change| matches!(change, Change::Value { value: None, .. });
         let (removals, others): (Vec<_>, Vec<_>) = changes.iter().partition(is_removal);
         // A command shows only a placeholder for a secret, so it cannot move one.
@@ -97,58 +97,66 @@ impl<'v, 'c> Commands<'v, 'c> {
             .into_iter()
             .chain(removals)
             .map(|change| match self.language {
-                Language::Xml => for_xml(change),
+                Language::Xml => xml_snippet(change),
                 Language::Crm => crm::command(self, change),
                 Language::Pcs => pcs::command(self, change),
             });
-        let mut lines: Vec<Line> = Vec::new();
+        let mut lines: Vec<CommandLine> = Vec::new();
         for line in commands.collect::<Option<Vec<_>>>()? {
             match lines.last_mut() {
-                Some(last) if last.takes_more && last.command == line.command => {
+                Some(last) if last.is_mergeable && last.command == line.command => {
                     last.arguments.extend(line.arguments);
                 }
                 _ => lines.push(line),
             }
         }
-        let texts = lines.into_iter().map(Line::into_text);
+        let texts = lines.into_iter().map(CommandLine::into_text);
         texts.reduce(|all, next| [&all, " && ", &next].concat())
     }
 
-    /// What edits of the text change. Empty where there is no [`Change`] for one of them.
+    /// Converts text edits of the XML to changes. Returns an empty list if any edit cannot be expressed as a
+    /// [`Change`].
     pub fn changes_by(&self, edits: &[Edit]) -> Vec<Change> {
-        self.written().changes(edits).unwrap_or_default()
+        self.index().changes(edits).unwrap_or_default()
     }
 
-    fn written(&self) -> &Written<'c> {
-        self.written.get_or_init(|| Written::new(self.cluster.cib))
+    fn index(&self) -> &ConfigIndex<'c> {
+        self.index
+            .get_or_init(|| ConfigIndex::new(self.cluster.cib))
     }
 
-    /// Whether the tools, which know neither rules nor several sets, change the value that counts: the name is once in the first
-    /// set, or in none where it is to come.
-    pub(super) fn finds(&self, among: &ChangeTarget, name: &str, is_to_go: bool) -> bool {
-        let times = |held: &ScopedSet<'_>| self.written().times(held, name);
-        let is_plain =
-            |held: &ScopedSet<'_>| held.set.rules.is_empty() && held.set.id_ref.is_none();
-        match self.written().sets(among) {
-            [] => !is_to_go,
+    /// Returns whether crm and pcs would change the effective value. They ignore rules and all but the first set, so
+    /// the name must occur only there and at most once. For a removal, it must exist.
+    pub(super) fn can_edit_effective_value(
+        &self,
+        among: &ChangeTarget,
+        name: &str,
+        is_removal: bool,
+    ) -> bool {
+        let occurrences = |scoped_set: &ScopedSet<'_>| self.index().occurrences(scoped_set, name);
+        let is_plain = |scoped_set: &ScopedSet<'_>| {
+            scoped_set.set.rules.is_empty() && scoped_set.set.id_ref.is_none()
+        };
+        match self.index().sets(among) {
+            [] => !is_removal,
             [first, others @ ..] => {
-                let there = times(first);
+                let there = occurrences(first);
                 is_plain(first)
                     && there <= 1
-                    && (there == 1 || !is_to_go)
-                    && others.iter().all(|held| times(held) == 0)
+                    && (there == 1 || !is_removal)
+                    && others.iter().all(|scoped_set| occurrences(scoped_set) == 0)
             }
         }
     }
 
-    /// The id of the set that has the name.
-    pub(super) fn set_of(&self, among: &ChangeTarget, name: &str) -> Option<&'c str> {
-        let mut sets = self.written().sets(among).iter();
-        let held = sets.find(|held| self.written().times(held, name) > 0)?;
-        held.set.id.as_ref().map(Attr::as_str)
+    /// Returns the id of the first attribute set that contains `name`.
+    pub(super) fn containing_set_id(&self, among: &ChangeTarget, name: &str) -> Option<&'c str> {
+        let mut sets = self.index().sets(among).iter();
+        let scoped_set = sets.find(|scoped_set| self.index().occurrences(scoped_set, name) > 0)?;
+        scoped_set.set.id.as_ref().map(Attr::as_str)
     }
 
-    /// Whether there is a resource of that id, which is no template.
+    /// Returns whether a resource with this id exists. Templates do not count.
     pub(super) fn has_resource(&self, id: &str) -> bool {
         self.cluster.resource(id).is_some()
     }
@@ -157,9 +165,10 @@ impl<'v, 'c> Commands<'v, 'c> {
         self.cluster.fence_device(id).is_some()
     }
 
-    /// An operation with the primitive that has it, and the other ones of the same action in it, the first first.
+    /// Returns the id of the primitive that has this operation, and all its operations with the same action, in
+    /// document order.
     pub(super) fn operation(&self, id: &str) -> Option<(&'c str, Vec<&'c Operation<'c>>)> {
-        let (holder, own) = self.written().operation(id).filter(|_| !id.is_empty())?;
+        let (holder, own) = self.index().operation(id).filter(|_| !id.is_empty())?;
         let Scope::Primitive(primitive) = holder else {
             return None;
         };
@@ -187,7 +196,7 @@ fn sets_secret(change: &Change) -> bool {
     matches!(change, Change::Value { name, value: Some(value), .. } if has_secret(name, value))
 }
 
-/// The primitives that are right in a group or clone.
+/// Returns the primitives directly inside a group or clone, and that container.
 fn members<'c>(resource: &'c Resource<'c>) -> Option<(&'c [Primitive<'c>], Container<'c>)> {
     let id = resource.id()?.as_str();
     match resource {
@@ -202,16 +211,16 @@ fn members<'c>(resource: &'c Resource<'c>) -> Option<(&'c [Primitive<'c>], Conta
     }
 }
 
-/// One word of a command. None where it could not be copied.
-pub(super) fn word(text: &str) -> Option<String> {
+/// Quotes text as one shell word. Returns `None` if it is empty, looks like an option, or cannot be copied safely.
+pub(super) fn quote_word(text: &str) -> Option<String> {
     let is_odd = |c: char| !is_printable(c) || c == '`';
     let is_word = !text.is_empty() && !text.starts_with('-') && !text.contains(is_odd);
     is_word.then(|| shell_word(text))
 }
 
-/// A value as a command may show it: a secret is a placeholder. None for one that the text hides, and for an empty one,
-/// which makes the tools remove the name.
-pub(super) fn open(name: &str, value: &str) -> Option<String> {
+/// Returns a value for use in a command, with a placeholder instead of a secret. Returns `None` for a masked value, and
+/// for an empty one, which would make the tools remove the pair.
+pub(super) fn displayable_value(name: &str, value: &str) -> Option<String> {
     if value.is_empty() || value.contains("****") {
         None
     } else if has_secret(name, value) {
@@ -221,18 +230,22 @@ pub(super) fn open(name: &str, value: &str) -> Option<String> {
     }
 }
 
-/// What stands for a value that only the user knows.
+/// Returns the placeholder for a value that the user must supply: the name in upper case, such as `PASSWORD`.
 pub(super) fn placeholder(name: &str) -> String {
     name.to_ascii_uppercase().replace(['-', '.'], "_")
 }
 
-/// `name=value` as one word.
-pub(super) fn pair(name: &str, value: &str) -> Option<String> {
-    word(&format!("{name}={}", open(name, value)?))
+/// Returns `name=value` as one shell word.
+pub(super) fn quote_pair(name: &str, value: &str) -> Option<String> {
+    quote_word(&format!("{name}={}", displayable_value(name, value)?))
 }
 
-/// The command for what neither crmsh nor pcs can change in one line.
-pub(super) fn modify(tag: &str, id: &str, attributes: &[(&'static str, String)]) -> Option<String> {
+/// Returns a `cibadmin --modify` command, for attributes that neither crmsh nor pcs can change with one command.
+pub(super) fn cibadmin_modify(
+    tag: &str,
+    id: &str,
+    attributes: &[(&'static str, String)],
+) -> Option<String> {
     let mut element = format!("<{tag} id=\"{id}\"");
     for (name, value) in attributes {
         element.extend([" ", name, "=\"", value, "\""]);
@@ -240,12 +253,12 @@ pub(super) fn modify(tag: &str, id: &str, attributes: &[(&'static str, String)])
     let is_plain = |text: &str| !text.contains(['"', '&', '<']);
     let is_safe =
         !id.is_empty() && is_plain(id) && attributes.iter().all(|(_, value)| is_plain(value));
-    let element = word(&(element + "/>")).filter(|_| is_safe)?;
+    let element = quote_word(&(element + "/>")).filter(|_| is_safe)?;
     Some(format!("cibadmin --modify --xml-text {element}"))
 }
 
-/// What a person needs who changes the XML itself, beyond the name of what is to change.
-fn for_xml(change: &Change) -> Option<Line> {
+/// Returns the `<op>` element for a new monitor. Users who edit the XML directly need no snippet for other changes.
+fn xml_snippet(change: &Change) -> Option<CommandLine> {
     let Change::Monitor {
         role,
         interval,

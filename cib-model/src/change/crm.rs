@@ -1,23 +1,25 @@
-//! Commands of the crm shell. (Tried with crmsh 4.4; what is older has all of them but `configure set` for operations.)
+//! Generates crmsh commands. Tested with crmsh 4.4; older versions support all of them except `configure set` for
+//! operations.
 
-use super::commands::{self, Commands, Container, Line, modify, open};
+use super::commands::{self, CommandLine, Commands, Container, cibadmin_modify, displayable_value};
 use super::{Change, ChangeTarget};
 use crate::cluster::BOOTSTRAP_OPTIONS;
 
-pub(super) fn command(to: &Commands<'_, '_>, change: &Change) -> Option<Line> {
+pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<CommandLine> {
     let command = match change {
         Change::Value { among, name, value } => {
-            if !to.finds(among, name, value.is_none()) {
+            if !commands.can_edit_effective_value(among, name, value.is_none()) {
                 return None;
             }
-            super::crm::value(to, among, name, value.as_deref())?
+            value_command(commands, among, name, value.as_deref())?
         }
         Change::Operation { id, name, value } => {
-            let (resource, same) = to.operation(id)?;
+            let (resource, same) = commands.operation(id)?;
             let action = match same.as_slice() {
                 [only] => only.action().to_owned(),
                 several => {
-                    // crmsh finds one of several by the id that it would give it.
+                    // If an action occurs several times, crmsh finds the operation only by the id that it would
+                    // generate itself.
                     let mut own = several.iter().filter(|operation| operation.id() == id);
                     let own = own.next()?;
                     let interval = own.interval.as_ref()?.as_str();
@@ -29,8 +31,8 @@ pub(super) fn command(to: &Commands<'_, '_>, change: &Change) -> Option<Line> {
             if resource.contains('.') {
                 return None;
             }
-            let path = word(&format!("{resource}.{action}.{name}"))?;
-            format!("crm configure set {path} {}", word(value)?)
+            let path = quote_word(&format!("{resource}.{action}.{name}"))?;
+            format!("crm configure set {path} {}", quote_word(value)?)
         }
         Change::Monitor {
             resource,
@@ -40,15 +42,16 @@ pub(super) fn command(to: &Commands<'_, '_>, change: &Change) -> Option<Line> {
         } => {
             let role = role.map_or(String::new(), |role| format!(":{role}"));
             let timeout = timeout.iter().map(|timeout| format!(":{timeout}"));
-            let resource = word(&format!("{resource}{role}")).filter(|_| to.has_resource(resource));
-            let often = word(&format!("{interval}{}", timeout.collect::<String>()))?;
+            let resource = quote_word(&format!("{resource}{role}"))
+                .filter(|_| commands.has_resource(resource));
+            let often = quote_word(&format!("{interval}{}", timeout.collect::<String>()))?;
             format!("crm configure monitor {} {often}", resource?)
         }
         Change::Attributes {
             tag,
             id,
             attributes,
-        } => modify(tag, id, attributes)?,
+        } => cibadmin_modify(tag, id, attributes)?,
         Change::Location {
             resource,
             node,
@@ -59,78 +62,95 @@ pub(super) fn command(to: &Commands<'_, '_>, change: &Change) -> Option<Line> {
             } else {
                 ("not-on", "-inf")
             };
-            let id = word(&format!("{resource}-{verb}-{node}"))?;
+            let id = quote_word(&format!("{resource}-{verb}-{node}"))?;
             format!(
                 "crm configure location {id} {} {score}: {}",
-                word(resource)?,
-                word(node)?
+                quote_word(resource)?,
+                quote_word(node)?
             )
         }
-        // It may run, which crmsh refuses otherwise.
-        Change::RemoveResource { id } => format!("crm --force configure delete {}", word(id)?),
-        Change::RemoveConstraint { id } => format!("crm configure delete {}", word(id)?),
-        Change::Release { primitives } => match to.container(primitives.first()?)? {
+        // The resource may be running, in which case crmsh requires `--force`.
+        Change::RemoveResource { id } => {
+            format!("crm --force configure delete {}", quote_word(id)?)
+        }
+        Change::RemoveConstraint { id } => format!("crm configure delete {}", quote_word(id)?),
+        Change::Release { primitives } => match commands.container(primitives.first()?)? {
             Container::Group(group, size) if size > primitives.len() => {
-                let group = word(group)?;
+                let group = quote_word(group)?;
                 let leave = |id: &String| {
                     Some(format!(
                         "crm configure modgroup {group} remove {}",
-                        word(id)?
+                        quote_word(id)?
                     ))
                 };
-                let commands: Vec<_> = primitives.iter().map(leave).collect::<Option<_>>()?;
-                commands.join(" && ")
+                let removals: Vec<_> = primitives.iter().map(leave).collect::<Option<_>>()?;
+                removals.join(" && ")
             }
-            // What is in it stays.
+            // Deleting a group or clone keeps its primitives.
             Container::Group(id, _) | Container::Clone(id) => {
-                format!("crm configure delete {}", word(id)?)
+                format!("crm configure delete {}", quote_word(id)?)
             }
         },
         Change::FenceDevice { node } => format!(
             "crm configure primitive {} stonith:fence_ipmilan params ip=ADDRESS username=USER \
              password=PASSWORD {} op monitor interval=60s",
-            word(&format!("fence-{node}"))?,
-            pair("pcmk_host_list", node)?
+            quote_word(&format!("fence-{node}"))?,
+            quote_pair("pcmk_host_list", node)?
         ),
     };
     Some(command.into())
 }
 
-/// Quotes a word for the shell. None if crmsh would reject or alter it: crmsh splits its arguments again, which removes quotes
-/// and backslashes, and crmsh 4.4 fails to set some values that are not ASCII.
-fn word(text: &str) -> Option<String> {
+/// Quotes a word for the shell. Returns `None` if crmsh would reject or alter it: crmsh splits its arguments again,
+/// which removes quotes and backslashes, and crmsh 4.4 fails to set some non-ASCII values.
+fn quote_word(text: &str) -> Option<String> {
     let is_kept = text.is_ascii() && !text.contains(['"', '\'', '\\']);
-    commands::word(text).filter(|_| is_kept)
+    commands::quote_word(text).filter(|_| is_kept)
 }
 
-/// Returns `name=value` as one word.
-fn pair(name: &str, value: &str) -> Option<String> {
-    word(&format!("{name}={}", open(name, value)?))
+/// Returns `name=value` as one shell word that crmsh accepts.
+fn quote_pair(name: &str, value: &str) -> Option<String> {
+    quote_word(&format!("{name}={}", displayable_value(name, value)?))
 }
 
-fn value(
-    to: &Commands<'_, '_>,
+fn value_command(
+    commands: &Commands<'_, '_>,
     among: &ChangeTarget,
     name: &str,
     value: Option<&str>,
 ) -> Option<String> {
     let of_resource = |kind: &str, id: &str| {
-        let id = word(id).filter(|_| to.has_resource(id))?;
+        let id = quote_word(id).filter(|_| commands.has_resource(id))?;
         Some(format!("resource {kind} {id}"))
     };
     let holder = match (among, name, value) {
-        // No command of crmsh takes an option out.
+        // crmsh has no command that removes a cluster option.
         (ChangeTarget::ClusterOptions, _, None) => {
-            return Some(format!("crm_attribute --name {} --delete", word(name)?));
+            return Some(format!(
+                "crm_attribute --name {} --delete",
+                quote_word(name)?
+            ));
         }
         (ChangeTarget::ClusterOptions, _, Some(value)) => {
-            return set(to, among, ["property", BOOTSTRAP_OPTIONS], name, value);
+            return set_option_command(
+                commands,
+                among,
+                ["property", BOOTSTRAP_OPTIONS],
+                name,
+                value,
+            );
         }
         (ChangeTarget::ResourceDefaults, _, Some(value)) => {
-            return set(to, among, ["rsc_defaults", "rsc-options"], name, value);
+            return set_option_command(
+                commands,
+                among,
+                ["rsc_defaults", "rsc-options"],
+                name,
+                value,
+            );
         }
         (ChangeTarget::OperationDefaults, _, Some(value)) => {
-            return set(to, among, ["op_defaults", "op-options"], name, value);
+            return set_option_command(commands, among, ["op_defaults", "op-options"], name, value);
         }
         (ChangeTarget::ResourceDefaults | ChangeTarget::OperationDefaults, _, None) => return None,
         (ChangeTarget::MetaAttributes(id), "target-role", None) => {
@@ -142,33 +162,36 @@ fn value(
         (ChangeTarget::MetaAttributes(id), ..) => of_resource("meta", id)?,
         (ChangeTarget::Parameters(id), ..) => of_resource("param", id)?,
         (ChangeTarget::Utilization(id), ..) => of_resource("utilization", id)?,
-        (ChangeTarget::NodeAttributes(node), ..) => format!("node attribute {}", word(node)?),
+        (ChangeTarget::NodeAttributes(node), ..) => format!("node attribute {}", quote_word(node)?),
     };
-    let name = (word(name)?, name);
+    let name = (quote_word(name)?, name);
     Some(match value {
         Some(value) => format!(
             "crm {holder} set {} {}",
             name.0,
-            word(&open(name.1, value)?)?
+            quote_word(&displayable_value(name.1, value)?)?
         ),
         None => format!("crm {holder} delete {}", name.0),
     })
 }
 
-/// Sets an option or a default. Without an id, crmsh writes into a set of the usual id, and adds that if there is none.
-fn set(
-    to: &Commands<'_, '_>,
+/// Returns the command that sets a cluster option or a default. Without a set id, crmsh writes to the set with its
+/// default id, and creates that set if necessary.
+fn set_option_command(
+    commands: &Commands<'_, '_>,
     among: &ChangeTarget,
     [command, usual_id]: [&str; 2],
     name: &str,
     value: &str,
 ) -> Option<String> {
-    let id = to.set_of(among, name).filter(|id| *id != usual_id);
-    let pair = pair(name, value)?;
+    let id = commands
+        .containing_set_id(among, name)
+        .filter(|id| *id != usual_id);
+    let pair = quote_pair(name, value)?;
     Some(match id {
         Some(id) => format!(
             "crm configure {command} {} {pair}",
-            word(&format!("{id}:"))?
+            quote_word(&format!("{id}:"))?
         ),
         None => format!("crm configure {command} {pair}"),
     })

@@ -1,5 +1,5 @@
-//! The names, values and operations of a configuration by their places and ids: what edits of its text change, which is the way
-//! from a fix, made for XML, to the commands of other tools.
+//! Indexes the name-value pairs and operations of a configuration by span and id. This converts the XML edits of a fix
+//! to changes, from which crm and pcs commands are generated.
 
 use std::collections::HashMap;
 
@@ -7,90 +7,101 @@ use super::{Change, ChangeTarget};
 use crate::cib::{Attr, Cib, NvPair, Operation, Scope, ScopedSet};
 use crate::text::{Edit, Span, apply_edits};
 
-/// What a configuration has.
+/// An index of the attribute sets, name-value pairs and operations in a configuration.
 #[derive(Debug)]
-pub(super) struct Written<'c> {
-    /// All names and values, in the order of the text.
-    pieces: Vec<Piece<'c>>,
+pub(super) struct ConfigIndex<'c> {
+    /// All name-value pairs, in document order.
+    indexed_pairs: Vec<IndexedPair<'c>>,
     sets: HashMap<ChangeTarget, Vec<ScopedSet<'c>>>,
-    /// How often each name is in each set, by the address of the set.
-    times: HashMap<(usize, &'c str), usize>,
+    /// The number of occurrences of each name in each set, keyed by the set's address and the name.
+    occurrences: HashMap<(usize, &'c str), usize>,
     operations: HashMap<&'c str, (Scope<'c>, &'c Operation<'c>)>,
 }
 
 #[derive(Debug)]
-struct Piece<'c> {
+struct IndexedPair<'c> {
     among: ChangeTarget,
     pair: &'c NvPair<'c>,
 }
 
-impl<'c> Written<'c> {
+impl<'c> ConfigIndex<'c> {
     pub(super) fn new(cib: &'c Cib<'c>) -> Self {
-        let mut pieces = Vec::new();
+        let mut indexed_pairs = Vec::new();
         let mut sets: HashMap<_, Vec<_>> = HashMap::new();
-        let mut times = HashMap::new();
-        for held in cib.held_sets() {
-            if let Some(among) = ChangeTarget::of(held) {
-                for name in held.set.pairs.iter().filter_map(|pair| pair.name.as_ref()) {
-                    *times.entry((address(&held), name.as_str())).or_default() += 1;
+        let mut occurrences = HashMap::new();
+        for scoped_set in cib.held_sets() {
+            if let Some(among) = ChangeTarget::of(scoped_set) {
+                for name in scoped_set
+                    .set
+                    .pairs
+                    .iter()
+                    .filter_map(|pair| pair.name.as_ref())
+                {
+                    *occurrences
+                        .entry((address(&scoped_set), name.as_str()))
+                        .or_default() += 1;
                 }
-                let pairs = held.set.pairs.iter();
-                pieces.extend(pairs.map(|pair| Piece {
+                let pairs = scoped_set.set.pairs.iter();
+                indexed_pairs.extend(pairs.map(|pair| IndexedPair {
                     among: among.clone(),
                     pair,
                 }));
-                sets.entry(among).or_default().push(held);
+                sets.entry(among).or_default().push(scoped_set);
             }
         }
-        pieces.sort_by_key(|piece| piece.pair.place.whole);
+        indexed_pairs.sort_by_key(|indexed_pair| indexed_pair.pair.place.whole);
         let operations = cib.held_operations();
         let operations = operations.map(|(holder, it)| (it.id(), (holder, it)));
         Self {
-            pieces,
+            indexed_pairs,
             sets,
-            times,
+            occurrences,
             operations: operations.collect(),
         }
     }
 
-    /// The sets that have these values, in the order of the text.
+    /// Returns the attribute sets of a target, in document order.
     pub(super) fn sets(&self, among: &ChangeTarget) -> &[ScopedSet<'c>] {
         self.sets.get(among).map_or(&[], Vec::as_slice)
     }
 
-    /// How many pairs of one of these sets have that name.
-    pub(super) fn times(&self, held: &ScopedSet<'_>, name: &str) -> usize {
-        self.times.get(&(address(held), name)).copied().unwrap_or(0)
+    /// Returns the number of pairs with this name in a set.
+    pub(super) fn occurrences(&self, scoped_set: &ScopedSet<'_>, name: &str) -> usize {
+        self.occurrences
+            .get(&(address(scoped_set), name))
+            .copied()
+            .unwrap_or(0)
     }
 
-    /// The operation of that id, and what it belongs to.
+    /// Returns the operation with this id, and the element that owns it.
     pub(super) fn operation(&self, id: &str) -> Option<(Scope<'c>, &'c Operation<'c>)> {
         self.operations.get(id).copied()
     }
 
-    /// None if one of the edits changes something else than names and values.
+    /// Converts text edits to changes. Returns `None` if an edit touches anything other than name-value pairs.
     pub(super) fn changes(&self, mut edits: &[Edit]) -> Option<Vec<Change>> {
         let mut changes = Vec::new();
         while let Some(first) = edits.first() {
-            let piece = self.at(first.span)?;
-            let end = piece.pair.place.whole.end();
+            let indexed_pair = self.pair_at(first.span)?;
+            let end = indexed_pair.pair.place.whole.end();
             let (own, later) = edits.split_at(edits.partition_point(|edit| edit.span.end() <= end));
-            changes.extend(piece.changes(own)?);
+            changes.extend(indexed_pair.changes(own)?);
             edits = later;
         }
         Some(changes)
     }
 
-    /// The pair that has this place, or is removed with it.
-    fn at(&self, span: Span) -> Option<&Piece<'c>> {
-        let starts_before = |piece: &Piece<'_>| piece.pair.place.whole.start() < span.end();
-        let behind = self.pieces.partition_point(starts_before);
-        let piece = self.pieces.get(behind.checked_sub(1)?)?;
-        (span.end() <= piece.pair.place.whole.end()).then_some(piece)
+    /// Returns the pair that contains `span`, or that an edit of `span` removes.
+    fn pair_at(&self, span: Span) -> Option<&IndexedPair<'c>> {
+        let starts_before =
+            |indexed_pair: &IndexedPair<'_>| indexed_pair.pair.place.whole.start() < span.end();
+        let behind = self.indexed_pairs.partition_point(starts_before);
+        let indexed_pair = self.indexed_pairs.get(behind.checked_sub(1)?)?;
+        (span.end() <= indexed_pair.pair.place.whole.end()).then_some(indexed_pair)
     }
 }
 
-impl Piece<'_> {
+impl IndexedPair<'_> {
     fn changes(&self, edits: &[Edit]) -> Option<Vec<Change>> {
         let Self { among, pair } = self;
         let name = pair.name.as_ref()?;
@@ -107,23 +118,24 @@ impl Piece<'_> {
         if !edits.iter().all(is_known) {
             return None;
         }
-        let (new_name, new_value) = (after(name, edits)?, after(value, edits)?);
-        let goes = (new_name != name.as_str()).then(unset);
-        let comes = Change::set(among.clone(), new_name, new_value);
-        Some(goes.into_iter().chain([comes]).collect())
+        let (new_name, new_value) = (edited_value(name, edits)?, edited_value(value, edits)?);
+        let removal = (new_name != name.as_str()).then(unset);
+        let addition = Change::set(among.clone(), new_name, new_value);
+        Some(removal.into_iter().chain([addition]).collect())
     }
 }
 
-fn address(held: &ScopedSet<'_>) -> usize {
-    std::ptr::from_ref(held.set).addr()
+fn address(scoped_set: &ScopedSet<'_>) -> usize {
+    std::ptr::from_ref(scoped_set.set).addr()
 }
 
 fn is_within(span: Span, place: Span) -> bool {
     place.start() <= span.start() && span.end() <= place.end()
 }
 
-/// The text of an attribute after those of the edits that are in it. None where it has escapes, which are XML's own.
-fn after<T>(attr: &Attr<'_, T>, edits: &[Edit]) -> Option<String> {
+/// Returns the value of an attribute after applying the edits inside it. Returns `None` if the edited value contains
+/// XML escapes.
+fn edited_value<T>(attr: &Attr<'_, T>, edits: &[Edit]) -> Option<String> {
     let place = attr.span();
     let own = edits.iter().filter(|edit| is_within(edit.span, place));
     let own = own.map(|edit| Edit {

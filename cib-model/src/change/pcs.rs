@@ -1,27 +1,27 @@
-//! Commands of pcs, in the words that 0.10.7 to 0.12 have in common. (Tried with 0.11.5.)
+//! Generates pcs commands, using the syntax common to pcs 0.10.7 through 0.12. Tested with 0.11.5.
 
-use super::commands::{Commands, Container, Line, modify, pair, word};
+use super::commands::{CommandLine, Commands, Container, cibadmin_modify, quote_pair, quote_word};
 use super::{Change, ChangeTarget};
 use crate::cib::{Attr, Operation};
 use crate::facts;
 
-pub(super) fn command(to: &Commands<'_, '_>, change: &Change) -> Option<Line> {
+pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<CommandLine> {
     let command = match change {
         Change::Value { among, name, value } => {
-            if !to.finds(among, name, value.is_none()) {
+            if !commands.can_edit_effective_value(among, name, value.is_none()) {
                 return None;
             }
-            return super::pcs::value(to, among, name, value.as_deref());
+            return value_command(commands, among, name, value.as_deref());
         }
         Change::Operation { id, name, value } => {
-            let (resource, same) = to.operation(id)?;
-            // pcs changes the first of an action.
+            let (resource, same) = commands.operation(id)?;
+            // pcs always updates the first operation with a given action.
             let own = same.first().filter(|operation| operation.id() == id)?;
-            let options = options(own, name, value)?;
+            let options = operation_options(own, name, value)?;
             format!(
                 "{} op {} {options}",
-                update(to, resource)?,
-                word(own.action())?
+                update_command(commands, resource)?,
+                quote_word(own.action())?
             )
         }
         Change::Monitor {
@@ -30,17 +30,20 @@ pub(super) fn command(to: &Commands<'_, '_>, change: &Change) -> Option<Line> {
             interval,
             timeout,
         } => {
-            let mut options = vec![pair("interval", interval)?];
+            let mut options = vec![quote_pair("interval", interval)?];
             if let Some(timeout) = timeout {
-                options.push(pair("timeout", timeout)?);
+                options.push(quote_pair("timeout", timeout)?);
             }
             options.extend(role.map(|role| format!("role={role}")));
             let options = options.join(" ");
-            if to.is_fence_device(resource) {
+            if commands.is_fence_device(resource) {
                 // `stonith op add` is new in 0.11, and `resource op add` refuses fence devices in 0.12.
-                format!("{} op monitor {options}", update(to, resource)?)
+                format!(
+                    "{} op monitor {options}",
+                    update_command(commands, resource)?
+                )
             } else {
-                let resource = word(resource).filter(|_| to.has_resource(resource))?;
+                let resource = quote_word(resource).filter(|_| commands.has_resource(resource))?;
                 format!("pcs resource op add {resource} monitor {options}")
             }
         }
@@ -48,70 +51,76 @@ pub(super) fn command(to: &Commands<'_, '_>, change: &Change) -> Option<Line> {
             tag,
             id,
             attributes,
-        } => modify(tag, id, attributes)?,
+        } => cibadmin_modify(tag, id, attributes)?,
         Change::Location {
             resource,
             node,
             allowed,
         } => {
-            let resource = word(resource)?;
+            let resource = quote_word(resource)?;
             if *allowed {
                 format!(
                     "pcs constraint location {resource} prefers {}",
-                    pair(node, "0")?
+                    quote_pair(node, "0")?
                 )
             } else {
-                format!("pcs constraint location {resource} avoids {}", word(node)?)
+                format!(
+                    "pcs constraint location {resource} avoids {}",
+                    quote_word(node)?
+                )
             }
         }
-        Change::RemoveResource { id } if to.is_fence_device(id) => {
-            format!("pcs stonith delete {}", word(id)?)
+        Change::RemoveResource { id } if commands.is_fence_device(id) => {
+            format!("pcs stonith delete {}", quote_word(id)?)
         }
-        Change::RemoveResource { id } => format!("pcs resource delete {}", word(id)?),
-        Change::RemoveConstraint { id } => format!("pcs constraint remove {}", word(id)?),
+        Change::RemoveResource { id } => format!("pcs resource delete {}", quote_word(id)?),
+        Change::RemoveConstraint { id } => format!("pcs constraint remove {}", quote_word(id)?),
         Change::Release { primitives } => {
             let first = primitives.first()?;
             let all: Vec<_> = primitives
                 .iter()
-                .map(|id| word(id))
+                .map(|id| quote_word(id))
                 .collect::<Option<_>>()?;
-            match to.container(first)? {
+            match commands.container(first)? {
                 Container::Group(group, _) => {
                     format!(
                         "pcs resource group remove {} {}",
-                        word(group)?,
+                        quote_word(group)?,
                         all.join(" ")
                     )
                 }
-                Container::Clone(_) => format!("pcs resource unclone {}", word(first)?),
+                Container::Clone(_) => format!("pcs resource unclone {}", quote_word(first)?),
             }
         }
         Change::FenceDevice { node } => format!(
             "pcs stonith create {} fence_ipmilan ip=ADDRESS username=USER password=PASSWORD {} \
              op monitor interval=60s",
-            word(&format!("fence-{node}"))?,
-            pair("pcmk_host_list", node)?
+            quote_word(&format!("fence-{node}"))?,
+            quote_pair("pcmk_host_list", node)?
         ),
     };
     Some(command.into())
 }
 
-fn value(
-    to: &Commands<'_, '_>,
+fn value_command(
+    commands: &Commands<'_, '_>,
     among: &ChangeTarget,
     name: &str,
     value: Option<&str>,
-) -> Option<Line> {
+) -> Option<CommandLine> {
     let of_resource = |verb: &str, id: &str| {
-        let id = word(id).filter(|_| to.has_resource(id))?;
+        let id = quote_word(id).filter(|_| commands.has_resource(id))?;
         Some(format!("pcs resource {verb} {id}"))
     };
     let command = match (among, name, value) {
-        (ChangeTarget::ClusterOptions, _, None) if is_clusters_own(name) => {
-            return Some(format!("crm_attribute --name {} --delete", word(name)?).into());
+        (ChangeTarget::ClusterOptions, _, None) if is_set_by_cluster(name) => {
+            return Some(format!("crm_attribute --name {} --delete", quote_word(name)?).into());
         }
         (ChangeTarget::ClusterOptions, _, None) => {
-            return Some(Line::with("pcs property unset".to_owned(), word(name)?));
+            return Some(CommandLine::mergeable(
+                "pcs property unset".to_owned(),
+                quote_word(name)?,
+            ));
         }
         (ChangeTarget::MetaAttributes(id), "target-role", None) => {
             return Some(of_resource("enable", id)?.into());
@@ -120,47 +129,50 @@ fn value(
             return Some(of_resource("manage", id)?.into());
         }
         (ChangeTarget::NodeAttributes(node), "standby", None) => {
-            return Some(format!("pcs node unstandby {}", word(node)?).into());
+            return Some(format!("pcs node unstandby {}", quote_word(node)?).into());
         }
         (ChangeTarget::NodeAttributes(node), "maintenance", None) => {
-            return Some(format!("pcs node unmaintenance {}", word(node)?).into());
+            return Some(format!("pcs node unmaintenance {}", quote_word(node)?).into());
         }
         (ChangeTarget::ClusterOptions, ..) => "pcs property set".to_owned(),
         (ChangeTarget::ResourceDefaults, ..) => "pcs resource defaults update".to_owned(),
         (ChangeTarget::OperationDefaults, ..) => "pcs resource op defaults update".to_owned(),
-        (ChangeTarget::MetaAttributes(id), ..) if to.is_fence_device(id) => {
-            format!("{} meta", update(to, id)?)
+        (ChangeTarget::MetaAttributes(id), ..) if commands.is_fence_device(id) => {
+            format!("{} meta", update_command(commands, id)?)
         }
         (ChangeTarget::MetaAttributes(id), ..) => of_resource("meta", id)?,
-        (ChangeTarget::Parameters(id), ..) => update(to, id)?,
+        (ChangeTarget::Parameters(id), ..) => update_command(commands, id)?,
         (ChangeTarget::Utilization(id), ..) => of_resource("utilization", id)?,
-        (ChangeTarget::NodeAttributes(node), ..) => format!("pcs node attribute {}", word(node)?),
+        (ChangeTarget::NodeAttributes(node), ..) => {
+            format!("pcs node attribute {}", quote_word(node)?)
+        }
     };
     let pair = match value {
-        Some(value) => pair(name, value)?,
-        None => word(&format!("{name}="))?,
+        Some(value) => quote_pair(name, value)?,
+        None => quote_word(&format!("{name}="))?,
     };
-    Some(Line::with(command, pair))
+    Some(CommandLine::mergeable(command, pair))
 }
 
-/// Whether the cluster sets the option itself: pcs refuses to touch it.
-fn is_clusters_own(name: &str) -> bool {
+/// Returns whether the cluster sets this option itself, in which case pcs refuses to change it.
+fn is_set_by_cluster(name: &str) -> bool {
     facts::cluster_option(name).is_some_and(|option| option.by_cluster)
 }
 
-/// The command that changes parameters and operations, which has another name for fence devices.
-fn update(to: &Commands<'_, '_>, id: &str) -> Option<String> {
-    let kind = if to.is_fence_device(id) {
+/// Returns `pcs resource update ID` or, for a fence device, `pcs stonith update ID`.
+fn update_command(commands: &Commands<'_, '_>, id: &str) -> Option<String> {
+    let kind = if commands.is_fence_device(id) {
         "stonith"
     } else {
         "resource"
     };
-    let id = word(id).filter(|_| to.has_resource(id))?;
+    let id = quote_word(id).filter(|_| commands.has_resource(id))?;
     Some(format!("pcs {kind} update {id}"))
 }
 
-/// All options of an operation, one of them with another value: pcs drops those that a command does not have.
-fn options(operation: &Operation<'_>, changed: &str, value: &str) -> Option<String> {
+/// Returns all options of an operation, with one value changed. All are needed because pcs drops the options that a
+/// command omits.
+fn operation_options(operation: &Operation<'_>, changed: &str, value: &str) -> Option<String> {
     fn text<T>(attr: Option<&Attr<'_, T>>) -> Option<String> {
         attr.map(|attr| attr.as_str().to_owned())
     }
@@ -185,6 +197,8 @@ fn options(operation: &Operation<'_>, changed: &str, value: &str) -> Option<Stri
     let given = options
         .into_iter()
         .filter_map(|(name, value)| Some((name, value?)));
-    let words: Option<Vec<_>> = given.map(|(name, value)| pair(name, &value)).collect();
+    let words: Option<Vec<_>> = given
+        .map(|(name, value)| quote_pair(name, &value))
+        .collect();
     words.map(|words| words.join(" "))
 }
