@@ -1,4 +1,4 @@
-//! Turns the tables in `facts/` into static ones, so that nothing is parsed when a program starts.
+//! Compiles the TOML files in `facts/` into static Rust tables, so that nothing is parsed at startup.
 
 #[path = "build/agents/mod.rs"]
 mod agents;
@@ -97,12 +97,12 @@ struct ValueSince {
 struct Versions {
     feature_set: Vec<FeatureSet>,
     schema: Vec<Schema>,
-    former: Vec<Former>,
+    former: Vec<FormerSchema>,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Former {
+struct FormerSchema {
     validate_with: String,
     read_until: Option<String>,
 }
@@ -139,14 +139,14 @@ struct Replacement {
 #[serde(deny_unknown_fields)]
 struct Libvirt {
     driver: Vec<Driver>,
-    direct: Vec<Direct>,
-    mistaken: Vec<Mistaken>,
+    direct: Vec<DirectDriver>,
+    mistaken: Vec<MistakenDriver>,
     transport: Vec<Transport>,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Direct {
+struct DirectDriver {
     name: String,
     port: u16,
     service: String,
@@ -155,7 +155,7 @@ struct Direct {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Mistaken {
+struct MistakenDriver {
     name: String,
     meant: String,
 }
@@ -272,18 +272,18 @@ fn main() -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-changed=facts");
     println!("cargo::rerun-if-changed=build");
     let mut code = String::new();
-    cluster_options(&mut code)?;
+    write_cluster_options(&mut code)?;
     meta::write(&mut code)?;
     platforms::write(&mut code)?;
-    versions(&mut code)?;
-    replacements(&mut code)?;
-    libvirt(&mut code)?;
+    write_versions(&mut code)?;
+    write_replacements(&mut code)?;
+    write_libvirt(&mut code)?;
     libvirtd::write(&mut code)?;
     connections::write(&mut code)?;
-    fence_agents(&mut code)?;
-    fence_parameters(&mut code)?;
-    secrets(&mut code)?;
-    alerts(&mut code)?;
+    write_fence_agents(&mut code)?;
+    write_fence_parameters(&mut code)?;
+    write_secrets(&mut code)?;
+    write_alerts(&mut code)?;
     operations::write(&mut code)?;
     upgrade::write(&mut code)?;
     constraints::write(&mut code)?;
@@ -295,28 +295,35 @@ fn main() -> Result<(), Box<dyn Error>> {
     rules::write(&mut code)?;
     let out = env::var_os("OUT_DIR").ok_or("cargo sets OUT_DIR")?;
     fs::write(Path::new(&out).join("facts.rs"), code)?;
-    fs::write(Path::new(&out).join("agents.rs"), agents::tables()?)?;
+    fs::write(
+        Path::new(&out).join("agents.rs"),
+        agents::generate_tables()?,
+    )?;
     let mut code = String::new();
     grammar::write(&mut code, &schema_names()?)?;
     fs::write(Path::new(&out).join("grammar.rs"), code)?;
     Ok(())
 }
 
-fn table<T: DeserializeOwned>(name: &str) -> Result<T, Box<dyn Error>> {
+fn read_table<T: DeserializeOwned>(name: &str) -> Result<T, Box<dyn Error>> {
     let root = env::var_os("CARGO_MANIFEST_DIR").ok_or("cargo sets CARGO_MANIFEST_DIR")?;
     let path = Path::new(&root).join("facts").join(name);
     let text = fs::read_to_string(&path)?;
     toml::from_str(&text).map_err(|error| format!("{}: {error}", path.display()).into())
 }
 
-fn cluster_options(code: &mut String) -> Result<(), Box<dyn Error>> {
-    let mut options = table::<Options>("cluster_options.toml")?.option;
+fn write_cluster_options(code: &mut String) -> Result<(), Box<dyn Error>> {
+    let mut options = read_table::<Options>("cluster_options.toml")?.option;
     options.sort_by(|a, b| a.name.cmp(&b.name));
     writeln!(code, "static CLUSTER_OPTIONS: &[ClusterOption] = &[")?;
     for option in options {
-        let values = enum_values(&option.values, &option.values_since, &option.since)?;
+        let values = enum_values_code(&option.values, &option.values_since, &option.since)?;
         let former_default = match &option.former_default {
-            Some(former) => format!("Some(({:?}, {}))", former.value, version(&former.until)?),
+            Some(former) => format!(
+                "Some(({:?}, {}))",
+                former.value,
+                version_code(&former.until)?
+            ),
             None => "None".to_owned(),
         };
         let needs = match &option.needs {
@@ -328,16 +335,16 @@ fn cluster_options(code: &mut String) -> Result<(), Box<dyn Error>> {
         };
         let mut backported = String::new();
         for release in &option.backported {
-            write!(backported, "{}, ", version(release)?)?;
+            write!(backported, "{}, ", version_code(release)?)?;
         }
         writeln!(
             code,
             "    ClusterOption {{ name: {:?}, kind: OptionKind::{}, default: {:?}, values: &[{values}], any_case: {}, since: {}, backported: &[{backported}], renamed_to: {:?}, former_default: {former_default}, min: {:?}, by_cluster: {}, internal: {}, needs: {needs} }},",
             option.name,
-            variant(&option.kind),
+            variant_name(&option.kind),
             option.default,
             option.any_case,
-            version(&option.since)?,
+            version_code(&option.since)?,
             option.renamed_to,
             option.min,
             option.by_cluster,
@@ -348,8 +355,8 @@ fn cluster_options(code: &mut String) -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-/// The values of an enum, with the releases that first knew them, to the code of their table.
-fn enum_values(
+/// Generates the `EnumValue` entries of an enum option, each with the first release that supports it.
+fn enum_values_code(
     values: &[String],
     later: &[ValueSince],
     since: &str,
@@ -357,17 +364,20 @@ fn enum_values(
     let mut code = String::new();
     for value in values {
         let later = later.iter().find(|later| &later.value == value);
-        let since = version(later.map_or(since, |later| &later.since))?;
+        let since = version_code(later.map_or(since, |later| &later.since))?;
         write!(code, "EnumValue {{ name: {value:?}, since: {since} }}, ")?;
     }
     Ok(code)
 }
 
-fn versions(code: &mut String) -> Result<(), Box<dyn Error>> {
-    let versions = table::<Versions>("versions.toml")?;
+fn write_versions(code: &mut String) -> Result<(), Box<dyn Error>> {
+    let versions = read_table::<Versions>("versions.toml")?;
     writeln!(code, "static FEATURE_SETS: &[FeatureSet] = &[")?;
     for row in versions.feature_set {
-        let (release, value) = (version(&row.release)?, version(&row.crm_feature_set)?);
+        let (release, value) = (
+            version_code(&row.release)?,
+            version_code(&row.crm_feature_set)?,
+        );
         writeln!(
             code,
             "    FeatureSet {{ release: {release}, value: {value} }},"
@@ -375,9 +385,9 @@ fn versions(code: &mut String) -> Result<(), Box<dyn Error>> {
     }
     writeln!(code, "];\nstatic SCHEMAS: &[Schema] = &[")?;
     for row in versions.schema {
-        let release = version(&row.release)?;
+        let release = version_code(&row.release)?;
         let number = row.validate_with.strip_prefix("pacemaker-");
-        let number = version(number.ok_or("a schema is called pacemaker-X.Y")?)?;
+        let number = version_code(number.ok_or("a schema is called pacemaker-X.Y")?)?;
         writeln!(
             code,
             "    Schema {{ validate_with: {:?}, version: {number}, release: {release} }},",
@@ -387,7 +397,7 @@ fn versions(code: &mut String) -> Result<(), Box<dyn Error>> {
     writeln!(code, "];\nstatic FORMER_SCHEMAS: &[FormerSchema] = &[")?;
     for row in versions.former {
         let end = match row.read_until {
-            Some(release) => format!("Some({})", version(&release)?),
+            Some(release) => format!("Some({})", version_code(&release)?),
             None => "None".to_owned(),
         };
         writeln!(
@@ -400,8 +410,8 @@ fn versions(code: &mut String) -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-fn replacements(code: &mut String) -> Result<(), Box<dyn Error>> {
-    let replacements = table::<Replacements>("replacements.toml")?.replacement;
+fn write_replacements(code: &mut String) -> Result<(), Box<dyn Error>> {
+    let replacements = read_table::<Replacements>("replacements.toml")?.replacement;
     writeln!(code, "static REPLACEMENTS: &[(&str, &str)] = &[")?;
     for replacement in replacements {
         writeln!(
@@ -415,12 +425,12 @@ fn replacements(code: &mut String) -> Result<(), Box<dyn Error>> {
 }
 
 fn schema_names() -> Result<Vec<String>, Box<dyn Error>> {
-    let schemas = table::<Versions>("versions.toml")?.schema.into_iter();
+    let schemas = read_table::<Versions>("versions.toml")?.schema.into_iter();
     Ok(schemas.map(|schema| schema.validate_with).collect())
 }
 
-fn libvirt(code: &mut String) -> Result<(), Box<dyn Error>> {
-    let libvirt = table::<Libvirt>("libvirt.toml")?;
+fn write_libvirt(code: &mut String) -> Result<(), Box<dyn Error>> {
+    let libvirt = read_table::<Libvirt>("libvirt.toml")?;
     writeln!(code, "static LIBVIRT_DRIVERS: &[LibvirtDriver] = &[")?;
     for driver in libvirt.driver {
         writeln!(
@@ -465,8 +475,8 @@ fn libvirt(code: &mut String) -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-fn fence_agents(code: &mut String) -> Result<(), Box<dyn Error>> {
-    let agents = table::<Agents>("fence_agents.toml")?.agent;
+fn write_fence_agents(code: &mut String) -> Result<(), Box<dyn Error>> {
+    let agents = read_table::<Agents>("fence_agents.toml")?.agent;
     let plugs = agents.iter();
     let plugs = plugs.filter_map(|agent| Some((&agent.name, agent.plug.as_ref()?)));
     let plugs: Vec<_> = plugs.collect();
@@ -479,13 +489,13 @@ fn fence_agents(code: &mut String) -> Result<(), Box<dyn Error>> {
         let targets = match (&agent.targets, &agent.syntax) {
             (Some(parameter), Some(syntax)) => format!(
                 "Some(TargetParameter {{ name: {parameter:?}, syntax: TargetSyntax::{} }})",
-                variant(syntax)
+                variant_name(syntax)
             ),
             (None, None) => "None".to_owned(),
             _ => return Err(format!("{}: targets and syntax go together", agent.name).into()),
         };
         let through = match &agent.through {
-            Some(through) => format!("Some(Through::{})", variant(through)),
+            Some(through) => format!("Some(Through::{})", variant_name(through)),
             None => "None".to_owned(),
         };
         for name in std::iter::once(&agent.name).chain(&agent.also) {
@@ -505,8 +515,8 @@ fn fence_agents(code: &mut String) -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-fn fence_parameters(code: &mut String) -> Result<(), Box<dyn Error>> {
-    let table = table::<FenceParameters>("fence_params.toml")?;
+fn write_fence_parameters(code: &mut String) -> Result<(), Box<dyn Error>> {
+    let table = read_table::<FenceParameters>("fence_params.toml")?;
     let mut names = table.parameters;
     for action in &table.actions {
         let parameters = table.action_parameters.iter();
@@ -528,9 +538,9 @@ fn fence_parameters(code: &mut String) -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-fn secrets(code: &mut String) -> Result<(), Box<dyn Error>> {
-    let secrets = table::<Secrets>("secrets.toml")?;
-    // As names are compared: without what separates their words.
+fn write_secrets(code: &mut String) -> Result<(), Box<dyn Error>> {
+    let secrets = read_table::<Secrets>("secrets.toml")?;
+    // Names are compared without separators, so strip them here too.
     let parts = secrets.contains.iter().map(|part| part.replace('_', ""));
     let options = secrets.options;
     writeln!(
@@ -559,28 +569,28 @@ fn secrets(code: &mut String) -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-fn alerts(code: &mut String) -> Result<(), Box<dyn Error>> {
-    let Alerts { options, writable } = table("alerts.toml")?;
+fn write_alerts(code: &mut String) -> Result<(), Box<dyn Error>> {
+    let Alerts { options, writable } = read_table("alerts.toml")?;
     writeln!(code, "static ALERT_OPTIONS: &[&str] = &{options:?};")?;
     writeln!(code, "static WRITABLE_FOLDERS: &[&str] = &{writable:?};")?;
     Ok(())
 }
 
-/// `2.1.5` to the code of a `Version`.
-fn version(text: &str) -> Result<String, Box<dyn Error>> {
+/// Converts a version such as `2.1.5` to a `Version::new` expression.
+fn version_code(text: &str) -> Result<String, Box<dyn Error>> {
     let numbers: Vec<u16> = text.split('.').map(str::parse).collect::<Result<_, _>>()?;
     let at = |index: usize| numbers.get(index).copied().unwrap_or(0);
     Ok(format!("Version::new({}, {}, {})", at(0), at(1), at(2)))
 }
 
-fn optional_version(text: Option<&str>) -> Result<String, Box<dyn Error>> {
+fn optional_version_code(text: Option<&str>) -> Result<String, Box<dyn Error>> {
     text.map_or(Ok("None".to_owned()), |text| {
-        Ok(format!("Some({})", version(text)?))
+        Ok(format!("Some({})", version_code(text)?))
     })
 }
 
-/// `host-domain` to the name of a variant, `HostDomain`.
-fn variant(name: &str) -> String {
+/// Converts a name such as `host-domain` to an enum variant name, `HostDomain`.
+fn variant_name(name: &str) -> String {
     let words = name.split(['-', '_']);
     words
         .map(|word| {

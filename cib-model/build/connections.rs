@@ -1,4 +1,4 @@
-//! `connections.toml` as static tables.
+//! Generates the tables of connection parameters and well-known ports from `facts/connections.toml`.
 
 use std::error::Error;
 use std::fmt::Write as _;
@@ -44,14 +44,14 @@ struct Service {
 }
 
 pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
-    let table = super::table::<Connections>("connections.toml")?;
+    let table = super::read_table::<Connections>("connections.toml")?;
     writeln!(code, "static URI_PARAMETERS: &[UriParameterFact] = &[")?;
     for row in table.uri_parameter {
         writeln!(
             code,
             "    UriParameterFact {{ name: {:?}, kind: UriValueType::{}, values: &{:?}, any_case: {}, transports: &{:?}, drivers: &{:?}, always_parsed: {}, harmless: {} }},",
             row.name,
-            super::variant(&row.kind),
+            super::variant_name(&row.kind),
             row.values,
             row.any_case,
             row.transports,
@@ -70,7 +70,7 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
             "    ConnectionParameter {{ names: &{:?}, agents: &{:?}, kind: ConnectionType::{} }},",
             row.names,
             row.agents,
-            super::variant(&row.kind),
+            super::variant_name(&row.kind),
         )?;
     }
     let services = table.service.into_iter();

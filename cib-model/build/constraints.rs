@@ -1,4 +1,4 @@
-//! `facts/constraints.toml` as code.
+//! Generates the tables of constraint id prefixes and resource set attributes from `facts/constraints.toml`.
 
 use std::error::Error;
 use std::fmt::Write as _;
@@ -8,13 +8,13 @@ use serde::Deserialize;
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Constraints {
-    left: Vec<Left>,
+    left: Vec<ToolConstraint>,
     set_attribute: Vec<SetAttribute>,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Left {
+struct ToolConstraint {
     prefix: String,
     by: String,
 }
@@ -27,7 +27,7 @@ struct SetAttribute {
 }
 
 pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
-    let constraints: Constraints = crate::table("constraints.toml")?;
+    let constraints: Constraints = crate::read_table("constraints.toml")?;
     writeln!(code, "static LEFT_BY_TOOLS: &[(&str, &str)] = &[")?;
     for left in constraints.left {
         writeln!(code, "    ({:?}, {:?}),", left.prefix, left.by)?;

@@ -1,11 +1,11 @@
-//! What may stand in corosync.conf, `facts/corosync.toml`, as a static table.
+//! Generates the table of valid `corosync.conf` sections and keys from `facts/corosync.toml`.
 
 use std::error::Error;
 use std::fmt::Write as _;
 
 use serde::Deserialize;
 
-use super::{table, variant, version};
+use super::{read_table, variant_name, version_code};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -44,17 +44,17 @@ struct Key {
 
 pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
     writeln!(code, "static COROSYNC_SECTIONS: &[CorosyncSection] = &[")?;
-    for section in table::<Corosync>("corosync.toml")?.section {
+    for section in read_table::<Corosync>("corosync.toml")?.section {
         let mut keys = String::new();
         for key in section.keys {
             write!(
                 keys,
                 "CorosyncKey {{ name: {:?}, kind: {}, default: {:?}, since: {}, until: {}, instead: {:?} }}, ",
                 key.name,
-                kind(&key)?,
+                value_type_code(&key)?,
                 key.default,
-                release(key.since.as_deref())?,
-                release(key.until.as_deref())?,
+                release_code(key.since.as_deref())?,
+                release_code(key.until.as_deref())?,
                 key.instead,
             )?;
         }
@@ -62,7 +62,7 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
             code,
             "    CorosyncSection {{ path: {:?}, until: {}, instead: {:?}, reader: {:?}, open: {}, keys: &[{keys}] }},",
             section.path,
-            release(section.until.as_deref())?,
+            release_code(section.until.as_deref())?,
             section.instead,
             section.reader,
             section.open,
@@ -72,7 +72,7 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-fn kind(key: &Key) -> Result<String, Box<dyn Error>> {
+fn value_type_code(key: &Key) -> Result<String, Box<dyn Error>> {
     let number = |range| format!("CorosyncValue::Number {{ {range} }}");
     Ok(match key.kind.as_str() {
         "u8" => number("least: 0, most: 255"),
@@ -83,7 +83,8 @@ fn kind(key: &Key) -> Result<String, Box<dyn Error>> {
         "text" => "CorosyncValue::Text".to_owned(),
         "choice" => {
             let otherwise = key.otherwise.as_deref();
-            let otherwise = variant(otherwise.ok_or("a choice says what becomes of other values")?);
+            let otherwise =
+                variant_name(otherwise.ok_or("a choice says what becomes of other values")?);
             format!(
                 "CorosyncValue::Choice {{ values: &{:?}, hidden: &{:?}, otherwise: Otherwise::{otherwise} }}",
                 key.values, key.hidden
@@ -93,9 +94,9 @@ fn kind(key: &Key) -> Result<String, Box<dyn Error>> {
     })
 }
 
-fn release(text: Option<&str>) -> Result<String, Box<dyn Error>> {
+fn release_code(text: Option<&str>) -> Result<String, Box<dyn Error>> {
     Ok(match text {
-        Some(text) => format!("Some({})", version(text)?),
+        Some(text) => format!("Some({})", version_code(text)?),
         None => "None".to_owned(),
     })
 }

@@ -1,4 +1,4 @@
-//! The grammar of all schema versions, `facts/elements.toml`, as static tables.
+//! Generates the grammar tables of all schema versions from `facts/elements.toml`.
 
 use std::collections::BTreeSet;
 use std::error::Error;
@@ -11,7 +11,7 @@ use serde::Deserialize;
 struct Grammar {
     versions: Vec<String>,
     element: Vec<Element>,
-    /// What Pacemaker writes into the status; no schema says anything of it.
+    /// The elements that Pacemaker writes to the status section, which no schema describes.
     #[serde(rename = "status_element")]
     _status: Vec<toml::Table>,
 }
@@ -86,26 +86,27 @@ struct Form {
     opt: Vec<String>,
     content: String,
     #[serde(default)]
-    when: Vec<Narrowed>,
+    when: Vec<AttributeRestriction>,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Narrowed {
+struct AttributeRestriction {
     attr: String,
     #[serde(flatten)]
     datatype: Datatype,
 }
 
-/// Writes the tables. `schemas` are the versions that the other facts know, oldest first.
+/// Appends the grammar tables to `code`. `schemas` lists the schemas of `versions.toml`, oldest first, and must match
+/// those of the grammar.
 pub(crate) fn write(code: &mut String, schemas: &[String]) -> Result<(), Box<dyn Error>> {
-    let grammar: Grammar = super::table("elements.toml")?;
+    let grammar: Grammar = super::read_table("elements.toml")?;
     let schemas_here = grammar.versions.iter().map(|v| format!("pacemaker-{v}"));
     if !schemas_here.eq(schemas.iter().cloned()) {
         return Err("elements.toml and versions.toml know different schemas".into());
     }
     let names: BTreeSet<&str> = grammar.element.iter().map(|e| e.name.as_str()).collect();
-    let tables = Tables {
+    let tables = GrammarWriter {
         versions: &grammar.versions,
         names: names.into_iter().collect(),
     };
@@ -116,33 +117,36 @@ pub(crate) fn write(code: &mut String, schemas: &[String]) -> Result<(), Box<dyn
     writeln!(code, "static ELEMENTS: &[Element] = &[")?;
     for name in &tables.names {
         for element in grammar.element.iter().filter(|e| e.name == *name) {
-            tables.element(code, element)?;
+            tables.write_element(code, element)?;
         }
     }
     writeln!(code, "];")?;
     Ok(())
 }
 
-struct Tables<'g> {
+struct GrammarWriter<'g> {
     versions: &'g [String],
     names: Vec<&'g str>,
 }
 
-impl Tables<'_> {
-    fn element(&self, code: &mut String, element: &Element) -> Result<(), Box<dyn Error>> {
+impl GrammarWriter<'_> {
+    fn write_element(&self, code: &mut String, element: &Element) -> Result<(), Box<dyn Error>> {
         let mut contexts = String::new();
         for context in element.contexts.iter().filter(|context| *context != "*") {
-            let tags: Result<Vec<_>, _> = context.split('/').map(|name| self.tag(name)).collect();
+            let tags: Result<Vec<_>, _> = context
+                .split('/')
+                .map(|name| self.tag_index(name))
+                .collect();
             write!(contexts, "&{:?}, ", tags?)?;
         }
         let mut revisions = String::new();
         for revision in &element.rev {
-            let text = self.revision(element, revision);
+            let text = self.revision_code(element, revision);
             revisions += &text.map_err(|error| format!("{}: {error}", element.name))?;
         }
         let mut attributes = String::new();
         for attribute in &element.attrs {
-            let span = self.span(&attribute.since, &attribute.removed)?;
+            let span = self.version_range_code(&attribute.since, &attribute.removed)?;
             let name = &attribute.name;
             write!(
                 attributes,
@@ -153,28 +157,32 @@ impl Tables<'_> {
             code,
             "    Element {{ name: {:?}, tag: {}, versions: {}, contexts: &[{contexts}], parents: &[{}], children: &[{}], attributes: &[{attributes}], revisions: &[{revisions}] }},",
             element.name,
-            self.tag(&element.name)?,
-            self.span(&element.since, &element.removed)?,
-            self.relatives(&element.parents)?,
-            self.relatives(&element.children)?,
+            self.tag_index(&element.name)?,
+            self.version_range_code(&element.since, &element.removed)?,
+            self.relatives_code(&element.parents)?,
+            self.relatives_code(&element.children)?,
         )?;
         Ok(())
     }
 
-    fn relatives(&self, relatives: &[Relative]) -> Result<String, Box<dyn Error>> {
+    fn relatives_code(&self, relatives: &[Relative]) -> Result<String, Box<dyn Error>> {
         relatives.iter().try_fold(String::new(), |code, relative| {
-            let tag = self.tag(&relative.name)?;
-            let span = self.span(&relative.since, &relative.removed)?;
+            let tag = self.tag_index(&relative.name)?;
+            let span = self.version_range_code(&relative.since, &relative.removed)?;
             Ok(code + &format!("Relative {{ tag: {tag}, versions: {span} }}, "))
         })
     }
 
-    fn revision(&self, element: &Element, revision: &Revision) -> Result<String, Box<dyn Error>> {
-        let first = self.index(&revision.since)?;
+    fn revision_code(
+        &self,
+        element: &Element,
+        revision: &Revision,
+    ) -> Result<String, Box<dyn Error>> {
+        let first = self.version_index(&revision.since)?;
         let mut attributes: Vec<&Attribute> = Vec::new();
         for attribute in &element.attrs {
-            let end = self.end(&attribute.removed)?;
-            if (self.index(&attribute.since)?..end).contains(&first) {
+            let end = self.end_index(&attribute.removed)?;
+            if (self.version_index(&attribute.since)?..end).contains(&first) {
                 attributes.push(attribute);
             }
         }
@@ -195,10 +203,10 @@ impl Tables<'_> {
             let allowed = [required.clone(), positions(&form.opt)?].concat();
             let mut narrowed = String::new();
             for when in &form.when {
-                let (at, datatype) = (position(&when.attr)?, datatype(&when.datatype)?);
+                let (at, datatype) = (position(&when.attr)?, datatype_code(&when.datatype)?);
                 write!(narrowed, "({at}, {datatype}), ")?;
             }
-            for content in self.contents(&form.content)? {
+            for content in self.content_alternatives(&form.content)? {
                 write!(
                     forms,
                     "Form {{ required: attributes(&{required:?}), allowed: attributes(&{allowed:?}), narrowed: &[{narrowed}], content: {content} }}, "
@@ -208,17 +216,17 @@ impl Tables<'_> {
         let rows = attributes
             .iter()
             .try_fold(String::new(), |code, attribute| {
-                let datatype = datatype(&attribute.datatype)?;
+                let datatype = datatype_code(&attribute.datatype)?;
                 Ok::<_, Box<dyn Error>>(code + &format!("({:?}, {datatype}), ", attribute.name))
             })?;
         Ok(format!(
             "Revision {{ versions: {}, attributes: &[{rows}], forms: &[{forms}] }}, ",
-            self.span(&revision.since, &revision.removed)?
+            self.version_range_code(&revision.since, &revision.removed)?
         ))
     }
 
-    /// A content model; several where they exclude each other.
-    fn contents(&self, text: &str) -> Result<Vec<String>, Box<dyn Error>> {
+    /// Generates the code for a content model, with one entry for each mutually exclusive alternative.
+    fn content_alternatives(&self, text: &str) -> Result<Vec<String>, Box<dyn Error>> {
         let content = Content::parse(text)?;
         match content {
             Content::Group {
@@ -227,24 +235,24 @@ impl Tables<'_> {
                 parts,
             } if !parts.iter().all(Content::is_name) => parts
                 .iter()
-                .map(|part| self.content(std::slice::from_ref(part), false))
+                .map(|part| self.content_code(std::slice::from_ref(part), false))
                 .collect(),
             Content::Group {
                 separator: separator @ (',' | '&'),
                 occurs: Occurs::ONCE,
                 parts,
-            } => Ok(vec![self.content(&parts, separator == ',')?]),
-            Content::Empty => Ok(vec![self.content(&[], false)?]),
-            part => Ok(vec![self.content(&[part], false)?]),
+            } => Ok(vec![self.content_code(&parts, separator == ',')?]),
+            Content::Empty => Ok(vec![self.content_code(&[], false)?]),
+            part => Ok(vec![self.content_code(&[part], false)?]),
         }
     }
 
-    fn content(&self, parts: &[Content], ordered: bool) -> Result<String, Box<dyn Error>> {
+    fn content_code(&self, parts: &[Content], ordered: bool) -> Result<String, Box<dyn Error>> {
         let particles = parts.iter().try_fold(String::new(), |code, part| {
             let (names, occurs) = part
                 .names()
                 .ok_or("a content model nests deeper than the tables can say")?;
-            let tags: Result<Vec<_>, _> = names.iter().map(|name| self.tag(name)).collect();
+            let tags: Result<Vec<_>, _> = names.iter().map(|name| self.tag_index(name)).collect();
             let tags = tags?;
             let Occurs { required, repeats } = occurs;
             Ok::<_, Box<dyn Error>>(
@@ -258,38 +266,38 @@ impl Tables<'_> {
         ))
     }
 
-    fn tag(&self, name: &str) -> Result<usize, Box<dyn Error>> {
+    fn tag_index(&self, name: &str) -> Result<usize, Box<dyn Error>> {
         self.names
             .iter()
             .position(|known| *known == name)
             .ok_or_else(|| format!("no element {name}").into())
     }
 
-    fn index(&self, version: &str) -> Result<usize, Box<dyn Error>> {
+    fn version_index(&self, version: &str) -> Result<usize, Box<dyn Error>> {
         self.versions
             .iter()
             .position(|known| known == version)
             .ok_or_else(|| format!("no version {version}").into())
     }
 
-    fn end(&self, version: &str) -> Result<usize, Box<dyn Error>> {
+    fn end_index(&self, version: &str) -> Result<usize, Box<dyn Error>> {
         if version.is_empty() {
             Ok(self.versions.len())
         } else {
-            self.index(version)
+            self.version_index(version)
         }
     }
 
-    fn span(&self, since: &str, removed: &str) -> Result<String, Box<dyn Error>> {
+    fn version_range_code(&self, since: &str, removed: &str) -> Result<String, Box<dyn Error>> {
         Ok(format!(
             "Versions {{ since: {}, end: {} }}",
-            self.index(since)?,
-            self.end(removed)?
+            self.version_index(since)?,
+            self.end_index(removed)?
         ))
     }
 }
 
-fn datatype(datatype: &Datatype) -> Result<String, Box<dyn Error>> {
+fn datatype_code(datatype: &Datatype) -> Result<String, Box<dyn Error>> {
     let text = match (datatype.kind.as_str(), datatype.pattern.as_deref()) {
         ("text", None) => "Text".to_owned(),
         ("string", None) => format!("NoneOf(&{:?})", datatype.not),
@@ -313,7 +321,7 @@ fn datatype(datatype: &Datatype) -> Result<String, Box<dyn Error>> {
     Ok(format!("Datatype::{text}"))
 }
 
-/// A content model, as in `((a | b)* & c?)`.
+/// A parsed content model, such as `((a | b)* & c?)`.
 enum Content {
     Empty,
     Name(String, Occurs),
@@ -343,7 +351,7 @@ impl Content {
             return Ok(Self::Empty);
         }
         let mut rest = text;
-        let content = Self::part(&mut rest)?;
+        let content = Self::parse_part(&mut rest)?;
         if rest.is_empty() {
             Ok(content)
         } else {
@@ -351,15 +359,15 @@ impl Content {
         }
     }
 
-    fn part(rest: &mut &str) -> Result<Self, Box<dyn Error>> {
+    fn parse_part(rest: &mut &str) -> Result<Self, Box<dyn Error>> {
         let Some(inner) = rest.strip_prefix('(') else {
             let end = rest.find(|c: char| !c.is_ascii_alphanumeric() && !matches!(c, '-' | '_'));
             let (name, behind) = rest.split_at(end.unwrap_or(rest.len()));
             *rest = behind;
-            return Ok(Self::Name(name.to_owned(), occurs(rest)));
+            return Ok(Self::Name(name.to_owned(), parse_occurs(rest)));
         };
         *rest = inner;
-        let mut parts = vec![Self::part(rest)?];
+        let mut parts = vec![Self::parse_part(rest)?];
         let mut separator = '|';
         loop {
             *rest = rest.trim_start();
@@ -370,11 +378,11 @@ impl Content {
                 '|' | ',' | '&' => separator = next,
                 other => return Err(format!("{other} in a content model").into()),
             }
-            parts.push(Self::part(rest)?);
+            parts.push(Self::parse_part(rest)?);
         }
         Ok(Self::Group {
             separator,
-            occurs: occurs(rest),
+            occurs: parse_occurs(rest),
             parts,
         })
     }
@@ -383,7 +391,8 @@ impl Content {
         matches!(self, Self::Name(_, Occurs::ONCE))
     }
 
-    /// The names of which one stands at this place, and how often.
+    /// Returns the element names allowed at this position, and how often they may occur. Returns `None` for a nested
+    /// group.
     fn names(&self) -> Option<(Vec<&str>, Occurs)> {
         match self {
             Self::Name(name, occurs) => Some((vec![name], *occurs)),
@@ -403,7 +412,7 @@ impl Content {
     }
 }
 
-fn occurs(rest: &mut &str) -> Occurs {
+fn parse_occurs(rest: &mut &str) -> Occurs {
     let (required, repeats) = match rest.chars().next() {
         Some('?') => (false, false),
         Some('*') => (false, true),

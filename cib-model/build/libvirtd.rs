@@ -1,11 +1,11 @@
-//! libvirt's daemons and domains, `facts/libvirtd.toml`, as static tables.
+//! Generates the tables of libvirt daemons, settings and domain types from `facts/libvirtd.toml`.
 
 use std::error::Error;
 use std::fmt::Write as _;
 
 use serde::Deserialize;
 
-use super::{table, variant};
+use super::{read_table, variant_name};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -50,7 +50,7 @@ struct DomainType {
 }
 
 pub(super) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
-    let facts = table::<Libvirtd>("libvirtd.toml")?;
+    let facts = read_table::<Libvirtd>("libvirtd.toml")?;
     writeln!(code, "static LIBVIRT_DAEMONS: &[LibvirtDaemon] = &[")?;
     for daemon in facts.daemon {
         writeln!(
@@ -65,7 +65,7 @@ pub(super) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
             code,
             "    DaemonSetting {{ name: {:?}, kind: DaemonSettingKind::{}, default: {:?}, values: &{:?}, port: {}, network: {}, tells: {} }},",
             setting.name,
-            variant(&setting.kind),
+            variant_name(&setting.kind),
             setting.default,
             setting.values,
             setting.port,

@@ -1,4 +1,4 @@
-//! The meta-attributes of resources, `facts/meta_attributes.toml`, as static tables.
+//! Generates the tables of resource meta-attributes from `facts/meta_attributes.toml`.
 
 use std::collections::BTreeMap;
 use std::error::Error;
@@ -6,14 +6,14 @@ use std::fmt::Write as _;
 
 use serde::Deserialize;
 
-use super::{ValueSince, enum_values, table, variant, version};
+use super::{ValueSince, enum_values_code, read_table, variant_name, version_code};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct MetaAttributes {
     of_operations: Vec<String>,
     meta: Vec<Meta>,
-    former: Vec<Former>,
+    former: Vec<FormerName>,
 }
 
 #[derive(Deserialize)]
@@ -42,39 +42,39 @@ struct Meta {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Former {
+struct FormerName {
     name: String,
     to: String,
 }
 
-/// Writes the tables into `code`.
+/// Appends the meta-attribute tables to `code`.
 pub(super) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
-    let mut table = table::<MetaAttributes>("meta_attributes.toml")?;
+    let mut table = read_table::<MetaAttributes>("meta_attributes.toml")?;
     table.meta.sort_by(|a, b| a.name.cmp(&b.name));
     writeln!(code, "static META_ATTRIBUTES: &[MetaAttribute] = &[")?;
     for meta in table.meta {
         let since = meta.since.as_deref().unwrap_or("0.6.0");
-        let values = enum_values(&meta.values, &meta.values_since, since)?;
+        let values = enum_values_code(&meta.values, &meta.values_since, since)?;
         let kinds = meta.kinds.iter().fold(String::new(), |code, kind| {
-            code + "MetaKind::" + &variant(kind) + ", "
+            code + "MetaKind::" + &variant_name(kind) + ", "
         });
         let defaults = meta.default_of.iter();
         let defaults = defaults.fold(String::new(), |code, (kind, value)| {
-            code + &format!("(MetaKind::{}, {value:?}), ", variant(kind))
+            code + &format!("(MetaKind::{}, {value:?}), ", variant_name(kind))
         });
         let removed = match &meta.removed {
-            Some(release) => format!("Some({})", version(release)?),
+            Some(release) => format!("Some({})", version_code(release)?),
             None => "None".to_owned(),
         };
         writeln!(
             code,
             "    MetaAttribute {{ name: {:?}, kinds: &[{kinds}], value: OptionKind::{}, default: {:?}, defaults: &[{defaults}], invalid: {:?}, values: &[{values}], any_case: {}, since: {}, removed: {removed}, needs: {:?}, by_cluster: {} }},",
             meta.name,
-            variant(&meta.value),
+            variant_name(&meta.value),
             meta.default,
             meta.invalid,
             meta.any_case,
-            version(since)?,
+            version_code(since)?,
             meta.needs,
             meta.by_cluster,
         )?;

@@ -1,4 +1,4 @@
-//! `facts/needs.toml` as code.
+//! Generates the tables of dependencies between agents from `facts/needs.toml`.
 
 use std::collections::BTreeMap;
 use std::error::Error;
@@ -94,7 +94,7 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
         thing,
         agent,
         others,
-    } = crate::table("needs.toml")?;
+    } = crate::read_table("needs.toml")?;
     let known = |name: &str| {
         let found = thing.iter().find(|it| it.name == name);
         found.ok_or_else(|| format!("needs.toml: there is no thing {name}"))
@@ -111,7 +111,7 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
     for (name, agent) in by_name {
         write!(code, "    AgentNeeds {{ agent: {name:?}, gives: &[")?;
         for it in &agent.gives {
-            let thing = source(
+            let thing = thing_source_code(
                 known(&it.thing)?,
                 it.value.as_deref(),
                 &it.when,
@@ -125,7 +125,7 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
         }
         write!(code, "], takes: &[")?;
         for it in &agent.takes {
-            let thing = source(
+            let thing = thing_source_code(
                 known(&it.thing)?,
                 it.value.as_deref(),
                 &it.when,
@@ -140,7 +140,7 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
         write!(code, "], sets: &[")?;
         for name in &agent.sets {
             write!(code, "&[")?;
-            write_pieces(code, name)?;
+            write_template(code, name)?;
             write!(code, "], ")?;
         }
         writeln!(code, "] }},")?;
@@ -149,7 +149,8 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
     write_others(code, &others)
 }
 
-/// What is known of agents that provide nothing.
+/// Generates the tables of the `[others]` section: node lists, wait options, reporters, accessories and local file
+/// systems.
 fn write_others(code: &mut String, others: &Others) -> Result<(), Box<dyn Error>> {
     writeln!(code, "static NODE_LISTS: &[NodeList] = &[")?;
     for list in &others.node_list {
@@ -178,8 +179,8 @@ fn write_others(code: &mut String, others: &Others) -> Result<(), Box<dyn Error>
     Ok(())
 }
 
-/// The code of a thing with its value, and when it counts.
-fn source(
+/// Returns the code of a `ThingSource`: the kind of dependency, its value template and its conditions.
+fn thing_source_code(
     thing: &Thing,
     value: Option<&str>,
     when: &BTreeMap<String, Vec<String>>,
@@ -189,7 +190,7 @@ fn source(
         "ThingSource {{ thing: Thing {{ name: {:?}, title: {:?}, nested: {} }}, value: &[",
         thing.name, thing.title, thing.nested
     );
-    write_pieces(&mut code, value.unwrap_or_default())?;
+    write_template(&mut code, value.unwrap_or_default())?;
     write!(code, "], when: &[")?;
     for (parameter, values) in when {
         write!(code, "({parameter:?}, &{values:?}), ")?;
@@ -198,8 +199,9 @@ fn source(
     Ok(code)
 }
 
-/// `/dev/{vgname}` as text and parameters.
-fn write_pieces(code: &mut String, mut value: &str) -> Result<(), Box<dyn Error>> {
+/// Splits a template such as `/dev/{vgname}` into literal text and parameter references, and writes them as `Piece`
+/// values.
+fn write_template(code: &mut String, mut value: &str) -> Result<(), Box<dyn Error>> {
     while let Some((text, rest)) = value.split_once('{') {
         let (name, rest) = rest.split_once('}').ok_or("needs.toml: a brace is open")?;
         if !text.is_empty() {

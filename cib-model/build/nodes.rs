@@ -1,4 +1,4 @@
-//! `node_attributes.toml` as static tables.
+//! Generates the tables of special node attributes and health agents from `facts/node_attributes.toml`.
 
 use std::error::Error;
 use std::fmt::Write as _;
@@ -32,7 +32,7 @@ struct HealthAgent {
 }
 
 pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
-    let table = super::table::<NodeAttributes>("node_attributes.toml")?;
+    let table = super::read_table::<NodeAttributes>("node_attributes.toml")?;
     writeln!(code, "static SPECIAL_ATTRIBUTES: &[SpecialAttribute] = &[")?;
     for row in table.attribute {
         writeln!(
@@ -40,7 +40,7 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
             "    SpecialAttribute {{ name: {:?}, is_prefix: {}, kind: SpecialAttributeKind::{}, effect: {:?}, idle: &{:?} }},",
             row.name,
             row.prefix,
-            super::variant(&row.kind),
+            super::variant_name(&row.kind),
             row.effect,
             row.idle,
         )?;

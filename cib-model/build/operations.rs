@@ -1,11 +1,11 @@
-//! Operations, clones, bundles and remote nodes, `facts/operations.toml`, as static tables.
+//! Generates the tables for operations, clones, bundles and remote nodes from `facts/operations.toml`.
 
 use std::error::Error;
 use std::fmt::Write as _;
 
 use serde::Deserialize;
 
-use super::table;
+use super::read_table;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -64,9 +64,9 @@ struct Remote {
     port: String,
 }
 
-/// Writes the tables into `code`.
+/// Appends the tables for operations, clones, bundles and remote nodes to `code`.
 pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
-    let tables = table::<Tables>("operations.toml")?;
+    let tables = read_table::<Tables>("operations.toml")?;
     writeln!(code, "static OPERATION_FACTS: &[OperationFact] = &[")?;
     for row in tables.option {
         writeln!(

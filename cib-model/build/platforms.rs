@@ -1,11 +1,12 @@
-//! Platforms and what became of agents, `facts/platforms.toml` and `facts/agents/replaced.toml`, as static tables.
+//! Generates the tables of platforms and of replaced agents from `facts/platforms.toml` and
+//! `facts/agents/replaced.toml`.
 
 use std::error::Error;
 use std::fmt::Write as _;
 
 use serde::Deserialize;
 
-use super::{optional_version, table, version, yes};
+use super::{optional_version_code, read_table, version_code, yes};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -48,11 +49,11 @@ struct Agent {
     gone: Vec<String>,
 }
 
-/// Writes the tables into `code`.
+/// Appends the tables of platforms and replaced agents to `code`.
 pub(super) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
-    let platforms = table::<Platforms>("platforms.toml")?.platform;
-    let mut agents = table::<Replaced>("agents/replaced.toml")?.agent;
-    // They are found by halves.
+    let platforms = read_table::<Platforms>("platforms.toml")?.platform;
+    let mut agents = read_table::<Replaced>("agents/replaced.toml")?.agent;
+    // The library looks them up by binary search.
     agents.sort_by(|one, other| one.name.cmp(&other.name));
     for agent in &agents {
         let unknown = |gone: &&String| platforms.iter().all(|it| it.name != **gone);
@@ -67,7 +68,7 @@ pub(super) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
             "    Platform {{ name: {:?}, title: {:?}, release: {}, runs_cluster_glue: {}, without_classes: &{:?}, without_filesystems: &{:?} }},",
             platform.name,
             platform.title,
-            version(&platform.release)?,
+            version_code(&platform.release)?,
             platform.cluster_glue,
             platform.without_classes,
             platform.without_filesystems,
@@ -77,7 +78,7 @@ pub(super) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
     writeln!(code, "static SUCCESSORS_SINCE: &[(&str, Version)] = &[")?;
     for agent in &agents {
         if let Some(since) = &agent.instead_since {
-            writeln!(code, "    ({:?}, {}),", agent.name, version(since)?)?;
+            writeln!(code, "    ({:?}, {}),", agent.name, version_code(since)?)?;
         }
     }
     writeln!(code, "];")?;
@@ -89,8 +90,8 @@ pub(super) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
             agent.name,
             agent.instead,
             agent.replaced,
-            optional_version(agent.deprecated.as_deref())?,
-            optional_version(agent.removed.as_deref())?,
+            optional_version_code(agent.deprecated.as_deref())?,
+            optional_version_code(agent.removed.as_deref())?,
             agent.gone,
         )?;
     }

@@ -1,11 +1,11 @@
-//! What vendors advise, `facts/profiles.toml`, as static tables.
+//! Generates the tables of vendor recommendations from `facts/profiles.toml`.
 
 use std::error::Error;
 use std::fmt::Write as _;
 
 use serde::Deserialize;
 
-use super::{table, variant};
+use super::{read_table, variant_name};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -82,7 +82,7 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
         profile: profiles,
         advice,
         constraint: constraints,
-    } = table("profiles.toml")?;
+    } = read_table("profiles.toml")?;
     let known = |names: &[String], other: Option<&String>| {
         let mut names = names.iter().chain(other);
         names
@@ -97,7 +97,7 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
             code,
             "    Profile {{ name: {:?}, layer: Layer::{}, summary: {:?} }},",
             profile.name,
-            variant(&profile.layer),
+            variant_name(&profile.layer),
             profile.summary
         )?;
     }
@@ -107,7 +107,7 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
         let field = row
             .field
             .as_ref()
-            .map(|field| format!("OperationField::{}", variant(field)));
+            .map(|field| format!("OperationField::{}", variant_name(field)));
         writeln!(
             code,
             "    Advice {{ given: Given {{ profiles: &{:?}, with: {:?}, when: &{:?}, unless: &{:?}, by: &[{}] }}, topic: Topic::{}, of: &{:?}, \
@@ -116,12 +116,12 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
             row.with,
             row.when,
             row.unless,
-            sources(&row.by)?,
-            variant(&row.topic),
+            advisors_code(&row.by)?,
+            variant_name(&row.topic),
             row.of,
             row.name,
             field.map_or("None".to_owned(), |field| format!("Some({field})")),
-            variant(&row.kind),
+            variant_name(&row.kind),
             row.is,
             row.least,
             row.most,
@@ -144,8 +144,8 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
             row.profiles,
             row.together_with,
             row.when,
-            sources(&row.by)?,
-            variant(&row.kind),
+            advisors_code(&row.by)?,
+            variant_name(&row.kind),
             row.rsc,
             row.with,
             row.with_role,
@@ -157,16 +157,16 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-/// Who says so, each with the page.
-fn sources(by: &[String]) -> Result<String, Box<dyn Error>> {
+/// Generates an `Advisor` entry, with its URL, for each source of a recommendation.
+fn advisors_code(by: &[String]) -> Result<String, Box<dyn Error>> {
     let mut code = String::new();
     for source in by {
         let page = match source.split_once(' ') {
             Some(("Trento", id)) => {
                 format!("https://github.com/trento-project/checks/blob/main/checks/{id}.yaml")
             }
-            Some(("Azure", "hana")) => azure("ha_db_hana"),
-            Some(("Azure", "scs")) => azure("ha_scs"),
+            Some(("Azure", "hana")) => azure_url("ha_db_hana"),
+            Some(("Azure", "scs")) => azure_url("ha_scs"),
             _ => return Err(format!("profiles.toml: who is {source}?").into()),
         };
         write!(code, "Advisor {{ name: {source:?}, page: {page:?} }}, ")?;
@@ -174,7 +174,7 @@ fn sources(by: &[String]) -> Result<String, Box<dyn Error>> {
     Ok(code)
 }
 
-fn azure(role: &str) -> String {
+fn azure_url(role: &str) -> String {
     format!(
         "https://github.com/Azure/sap-automation-qa/blob/main/src/roles/{role}/tasks/files/constants.yaml"
     )

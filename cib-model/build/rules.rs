@@ -1,11 +1,11 @@
-//! What the conditions of rules may compare, `facts/rules.toml`, as static tables.
+//! Generates the tables of `date_spec` fields and built-in node attributes from `facts/rules.toml`.
 
 use std::error::Error;
 use std::fmt::Write as _;
 
 use serde::Deserialize;
 
-use super::{table, version};
+use super::{read_table, version_code};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -33,7 +33,7 @@ struct NodeAttribute {
 }
 
 pub(super) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
-    let facts = table::<Rules>("rules.toml")?;
+    let facts = read_table::<Rules>("rules.toml")?;
     writeln!(code, "static DATE_PARTS: &[DatePart] = &[")?;
     for part in facts.date_part {
         writeln!(
@@ -42,13 +42,13 @@ pub(super) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
             part.name,
             part.low,
             part.high,
-            grouped(part.seconds)
+            with_digit_separators(part.seconds)
         )?;
     }
     writeln!(code, "];\nstatic NODE_ATTRIBUTES: &[NodeAttribute] = &[")?;
     for attribute in facts.node_attribute {
         let removed = match &attribute.removed {
-            Some(release) => format!("Some({})", version(release)?),
+            Some(release) => format!("Some({})", version_code(release)?),
             None => "None".to_owned(),
         };
         writeln!(
@@ -61,11 +61,15 @@ pub(super) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-/// A number as people write it in code: its digits in threes.
-fn grouped(number: i64) -> String {
+/// Formats a number with underscores as thousands separators, such as `86_400`.
+fn with_digit_separators(number: i64) -> String {
     if number < 1000 {
         number.to_string()
     } else {
-        format!("{}_{:03}", grouped(number / 1000), number % 1000)
+        format!(
+            "{}_{:03}",
+            with_digit_separators(number / 1000),
+            number % 1000
+        )
     }
 }

@@ -1,4 +1,4 @@
-//! The numbers in `<status>`: `facts/status.toml`.
+//! Generates the tables of exit codes and operation statuses from `facts/status.toml`.
 
 use std::error::Error;
 use std::fmt::Write as _;
@@ -7,20 +7,20 @@ use serde::Deserialize;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Numbers {
-    exit_status: Vec<Number>,
-    op_status: Vec<Number>,
+struct StatusCodes {
+    exit_status: Vec<StatusCode>,
+    op_status: Vec<StatusCode>,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Number {
+struct StatusCode {
     code: i64,
     words: String,
 }
 
 pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
-    let numbers = crate::table::<Numbers>("status.toml")?;
+    let numbers = crate::read_table::<StatusCodes>("status.toml")?;
     for (name, numbers) in [
         ("EXIT_STATUS", numbers.exit_status),
         ("OP_STATUS", numbers.op_status),

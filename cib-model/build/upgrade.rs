@@ -1,11 +1,11 @@
-//! What an upgrade takes away, `facts/upgrade_*.toml`, as static tables.
+//! Generates the tables of deprecated and removed names from `facts/upgrade_*.toml`.
 
 use std::error::Error;
 use std::fmt::Write as _;
 
 use serde::Deserialize;
 
-use super::{optional_version, table, variant, version};
+use super::{optional_version_code, read_table, variant_name, version_code};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -67,24 +67,24 @@ struct Retired {
     by_cluster: bool,
 }
 
-/// Writes the tables into `code`.
+/// Appends the tables of deprecated and removed names to `code`.
 pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
-    upgrade_meta(code)?;
-    upgrade_names(code)
+    write_old_meta(code)?;
+    write_retired_names(code)
 }
 
-fn upgrade_meta(code: &mut String) -> Result<(), Box<dyn Error>> {
-    let upgrade = table::<UpgradeMeta>("upgrade_meta.toml")?;
+fn write_old_meta(code: &mut String) -> Result<(), Box<dyn Error>> {
+    let upgrade = read_table::<UpgradeMeta>("upgrade_meta.toml")?;
     writeln!(code, "static OLD_META: &[OldMeta] = &[")?;
     for row in upgrade.meta {
         writeln!(
             code,
             "    OldMeta {{ name: {:?}, of: MetaOf::{}, to: {:?}, deprecated: {}, removed: {}, instead: {:?} }},",
             row.name,
-            variant(&row.of),
+            variant_name(&row.of),
             row.to,
-            version(&row.deprecated)?,
-            optional_version(row.removed.as_deref())?,
+            version_code(&row.deprecated)?,
+            optional_version_code(row.removed.as_deref())?,
             row.instead,
         )?;
     }
@@ -100,8 +100,8 @@ fn upgrade_meta(code: &mut String) -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-fn upgrade_names(code: &mut String) -> Result<(), Box<dyn Error>> {
-    let names = table::<UpgradeNames>("upgrade_names.toml")?;
+fn write_retired_names(code: &mut String) -> Result<(), Box<dyn Error>> {
+    let names = read_table::<UpgradeNames>("upgrade_names.toml")?;
     for (table, rows) in [
         ("RETIRED_OPTIONS", names.option),
         ("RETIRED_OPTION_VALUES", names.option_value),
@@ -119,9 +119,9 @@ fn upgrade_names(code: &mut String) -> Result<(), Box<dyn Error>> {
                 row.to,
                 row.section,
                 row.new_value,
-                optional_version(row.deprecated.as_deref())?,
-                optional_version(row.removed.as_deref())?,
-                optional_version(row.schema.as_deref())?,
+                optional_version_code(row.deprecated.as_deref())?,
+                optional_version_code(row.removed.as_deref())?,
+                optional_version_code(row.schema.as_deref())?,
                 row.instead,
                 row.by_cluster,
             )?;

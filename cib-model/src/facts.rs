@@ -86,130 +86,131 @@ struct FeatureSet {
     value: Version,
 }
 
-/// A schema that a document can be judged by.
+/// A version of Pacemaker's CIB schema.
 #[derive(Debug, Clone, Copy)]
 pub struct Schema {
     /// The value of `validate-with`.
     pub validate_with: &'static str,
-    /// Its number: 2.10.0 for `pacemaker-2.10`.
+    /// The schema version, such as 2.10.0 for `pacemaker-2.10`.
     pub version: Version,
-    /// The first release that knows it.
+    /// The first Pacemaker release that supports the schema.
     pub release: Version,
 }
 
-/// A value of `validate-with` that is no schema of today.
+/// A legacy value of `validate-with` that does not name a current schema.
 #[derive(Debug, Clone, Copy)]
 pub struct FormerSchema {
     /// The value of `validate-with`.
     pub validate_with: &'static str,
-    /// The first release that refuses a document with it.
+    /// The first Pacemaker release that rejects a document with this value.
     pub read_until: Option<Version>,
 }
 
-/// A driver of libvirt.
+/// A libvirt driver, such as `qemu`.
 #[derive(Debug, Clone, Copy)]
 pub struct LibvirtDriver {
-    /// As written in a URI.
+    /// The driver name in a URI.
     pub name: &'static str,
-    /// The paths of a system-wide connection; none where they are not known.
+    /// The URI paths of a system-wide connection. Empty if they are unknown.
     pub paths: &'static [&'static str],
     /// Further paths that newer releases of libvirt accept.
     pub late_paths: &'static [&'static str],
-    /// Paths that reach a user's own domains.
+    /// The URI paths of a per-user session connection.
     pub session: &'static [&'static str],
-    /// Whether it manages machines that could be fenced.
+    /// Whether the driver manages machines that can be fenced.
     pub hypervisor: bool,
-    /// Whether libvirt still has it.
+    /// Whether current libvirt still includes the driver.
     pub supported: bool,
-    /// Whether it is none of its own, and the daemon chooses one.
+    /// Whether the name is only a placeholder for a driver that the daemon chooses.
     pub pseudo: bool,
 }
 
-/// A way from libvirt's client to its daemon.
+/// A transport between libvirt's client and its daemon, such as `ssh` or `tls`.
 #[derive(Debug, Clone, Copy)]
 pub struct LibvirtTransport {
-    /// As written in a URI.
+    /// The transport name in a URI.
     pub name: &'static str,
-    /// Whether it reaches another host.
+    /// Whether the transport connects to another host.
     pub network: bool,
-    /// Whether what it sends can be neither read nor changed on the way.
+    /// Whether the traffic is protected against eavesdropping and tampering.
     pub encrypted: bool,
     /// The default port.
     pub port: Option<u16>,
 }
 
-/// A fence agent.
+/// The known properties of a fence agent.
 #[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own")]
 #[derive(Debug, Clone, Copy)]
 pub struct FenceAgent {
-    /// As in `<primitive type="...">`.
+    /// The agent name, as in `<primitive type="...">`.
     pub name: &'static str,
     /// The parameter that names the nodes which the agent can fence.
     pub targets: Option<TargetParameter>,
-    /// What sort of thing it fences through.
+    /// The kind of device or service that the agent uses for fencing.
     pub through: Option<Through>,
-    /// The parameters that say through which one.
+    /// The parameters that identify that device or service, such as its address.
     pub endpoint: &'static [&'static str],
-    /// Whether it fences domains of libvirt.
+    /// Whether the agent fences libvirt domains.
     pub libvirt: bool,
-    /// Whether it cuts a node off from its disks or its network and does not stop it.
+    /// Whether the agent cuts off a node's storage or network access instead of stopping the node.
     pub storage: bool,
-    /// Whether it needs the help of the node or of a person, or only pretends: nothing to rely on.
+    /// Whether the agent is unsuitable for production: it needs the target node or a person to cooperate, or only
+    /// pretends to fence.
     pub testing: bool,
-    /// Whether it stops nothing, and only finds something out or tells others.
+    /// Whether the agent only checks a condition or sends a notification, without stopping the node.
     pub heuristic: bool,
-    /// Whether it reports success only when it has found out that the node has stopped.
+    /// Whether the agent reports success only after confirming that the node has stopped.
     pub confirms: bool,
 }
 
 impl FenceAgent {
-    /// Whether it works through a management board in the node itself, which has no power when the node has none.
+    /// Returns whether the agent uses a management board in the node itself, which loses power together with the node.
     pub fn is_onboard(&self) -> bool {
         self.through == Some(Through::Board)
     }
 
-    /// Whether it leaves the node a message on a disk, which the node has to read to stop (SBD).
+    /// Returns whether the agent writes a message to a shared disk, which the node must read in order to stop (SBD).
     pub fn leaves_message(&self) -> bool {
         self.through == Some(Through::Disk) && !self.storage
     }
 }
 
-/// What sort of thing an agent fences through.
+/// The kind of device or service that a fence agent uses to fence a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Through {
-    /// The host that the node is a guest of.
+    /// The hypervisor that runs the node as a guest.
     Hypervisor,
     /// A management board in the node itself.
     Board,
-    /// A power distributor, a chassis or a switch.
+    /// A power distribution unit, a chassis or a switch.
     Switch,
     /// A server that manages many machines.
     Manager,
-    /// The service of a cloud.
+    /// The API of a cloud provider.
     Cloud,
     /// Disks that the nodes share.
     Disk,
-    /// Whoever listens to a multicast address.
+    /// A daemon that listens on a multicast address.
     Multicast,
 }
 
-/// What a fence agent is asked to do.
+/// An action of a fence agent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FenceAction {
-    /// Start the node, or let it in again.
+    /// Start the node, or restore its access (unfencing).
     On,
     /// Stop the node.
     Off,
     /// Stop the node and start it again.
     Reboot,
-    /// Say which nodes it can fence.
+    /// List the nodes that the device can fence.
     List,
-    /// Say whether a node runs.
+    /// Report whether a node is running.
     Status,
 }
 
 impl FenceAction {
-    /// As the metadata of agents has it.
+    /// Returns the action name used in agent metadata.
     pub fn name(self) -> &'static str {
         match self {
             Self::On => "on",
@@ -221,64 +222,64 @@ impl FenceAction {
     }
 }
 
-/// A parameter of fence devices that Pacemaker does not pass on.
+/// A fence device parameter that Pacemaker does not pass to the agent.
 #[derive(Debug, Clone, Copy)]
 pub struct IgnoredFenceParameter {
-    /// As written in an nvpair.
+    /// The parameter name.
     pub name: &'static str,
-    /// How the names of the agents begin for which that is so.
+    /// The name prefix of the agents to which this applies.
     agents: &'static str,
-    /// What to do instead, imperative.
+    /// The recommended alternative, as an imperative phrase.
     pub instead: &'static str,
 }
 
-/// A parameter that names nodes.
+/// A fence agent parameter that lists the target nodes.
 #[derive(Debug, Clone, Copy)]
 pub struct TargetParameter {
-    /// Its name.
+    /// The parameter name.
     pub name: &'static str,
-    /// How the agent reads it.
+    /// The syntax of the parameter's value.
     pub syntax: TargetSyntax,
 }
 
-/// How an agent reads its list of nodes.
+/// The syntax of a fence agent's list of target nodes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TargetSyntax {
-    /// One name.
+    /// A single host name.
     Host,
-    /// Names with blanks between.
+    /// Host names separated by spaces.
     Hosts,
-    /// `host[:domain]` with blanks or commas between.
+    /// `host[:domain]` entries separated by spaces or commas.
     HostDomain,
 }
 
-/// A meta-attribute that releases of Pacemaker no longer read, or will not read for ever.
+/// A deprecated or removed meta-attribute.
 #[derive(Debug, Clone, Copy)]
 pub struct OldMeta {
-    /// As written in an nvpair.
+    /// The name of the meta-attribute.
     pub name: &'static str,
-    /// Whose meta-attribute it is.
+    /// Whether it belongs to resources or to operations.
     pub of: MetaOf,
-    /// The name that takes its place.
+    /// The new name, if it was renamed.
     pub to: Option<&'static str>,
-    /// The first release that warns of it; with a new name, the first that reads that.
+    /// The first release that warns about it or, if it was renamed, that reads the new name.
     pub deprecated: Version,
-    /// The first release that does not read it.
+    /// The first release that no longer reads it.
     pub removed: Option<Version>,
-    /// What to do where there is no new name.
+    /// The recommended alternative if there is no new name.
     pub instead: Option<&'static str>,
 }
 
-/// Whose meta-attribute a name is.
+/// The kind of element that a meta-attribute belongs to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MetaOf {
-    /// Of resources, templates, and the defaults of them all.
+    /// Resources, templates and resource defaults.
     Resource,
-    /// Of operations, and the defaults of them all.
+    /// Operations and operation defaults.
     Operation,
 }
 
-/// The newest release of Pacemaker that the tables know.
+/// Returns the newest Pacemaker release in the tables.
 pub fn newest_release() -> Version {
     FEATURE_SETS
         .iter()
@@ -287,30 +288,31 @@ pub fn newest_release() -> Version {
         .unwrap_or(Version::new(0, 0, 0))
 }
 
-/// The newest release that has no higher feature set than `value`: what a `crm_feature_set` says of its writer.
+/// Returns the newest Pacemaker release whose feature set is at most `value`. This estimates which release wrote a
+/// `crm_feature_set`.
 pub fn release_of_feature_set(value: Version) -> Option<Version> {
     let known = FEATURE_SETS.iter().filter(|row| row.value <= value);
     known.map(|row| row.release).max()
 }
 
-/// The feature set of a release: that of the newest release known which is not later.
+/// Returns the feature set of a release, or that of the closest earlier release in the tables.
 pub fn feature_set(release: Version) -> Option<Version> {
     let known = FEATURE_SETS.iter().filter(|row| row.release <= release);
     known.max_by_key(|row| row.release).map(|row| row.value)
 }
 
-/// What took the place of an element or attribute that a later version of the schema does not have, in words.
+/// Describes the replacement for an element or attribute that a later schema version removed.
 pub fn replacement(name: &str) -> Option<&'static str> {
     let mut replacements = REPLACEMENTS.iter();
     replacements.find_map(|(old, new)| (*old == name).then_some(*new))
 }
 
-/// The schemas, oldest first.
+/// Returns all known schemas, oldest first.
 pub fn schemas() -> &'static [Schema] {
     SCHEMAS
 }
 
-/// The schema that a document names by this value of `validate-with`.
+/// Returns the schema with this `validate-with` value.
 ///
 /// ```
 /// use cib_model::{Version, facts};
@@ -324,63 +326,64 @@ pub fn schema(validate_with: &str) -> Option<&'static Schema> {
         .find(|schema| schema.validate_with == validate_with)
 }
 
-/// What a document may have in `validate-with` besides the name of a schema.
+/// Returns the legacy values of `validate-with` that do not name a current schema.
 pub fn former_schemas() -> &'static [FormerSchema] {
     FORMER_SCHEMAS
 }
 
-/// The newest schema that a release of Pacemaker knows; none before 1.0.
+/// Returns the newest schema that a Pacemaker release supports, or `None` for releases before 1.0.
 pub fn newest_schema(release: Version) -> Option<&'static Schema> {
     SCHEMAS.iter().rfind(|schema| schema.release <= release)
 }
 
-/// The libvirt driver of that name; case does not count.
+/// Returns the libvirt driver with this name, ignoring case.
 pub fn libvirt_driver(name: &str) -> Option<&'static LibvirtDriver> {
     LIBVIRT_DRIVERS
         .iter()
         .find(|driver| driver.name.eq_ignore_ascii_case(name))
 }
 
-/// All libvirt drivers.
+/// Returns all libvirt drivers.
 pub fn libvirt_drivers() -> &'static [LibvirtDriver] {
     LIBVIRT_DRIVERS
 }
 
-/// The driver that people mean who write a name that libvirt does not have: `qemu` for `kvm`. Case does not count.
+/// Returns the intended libvirt driver for a commonly mistaken name, such as `qemu` for `kvm`. Ignores case.
 pub fn libvirt_driver_meant(name: &str) -> Option<&'static str> {
     let mut mistaken = MISTAKEN_LIBVIRT_DRIVERS.iter();
     mistaken.find_map(|(written, meant)| written.eq_ignore_ascii_case(name).then_some(*meant))
 }
 
-/// Names that people take for drivers of libvirt, each with the driver that they mean.
+/// Returns the names commonly mistaken for libvirt drivers, each with the intended driver.
 pub fn mistaken_libvirt_drivers() -> &'static [(&'static str, &'static str)] {
     MISTAKEN_LIBVIRT_DRIVERS
 }
 
-/// The libvirt transport of that name; case does not count, as in libvirt.
+/// Returns the libvirt transport with this name, ignoring case as libvirt does.
 pub fn libvirt_transport(name: &str) -> Option<&'static LibvirtTransport> {
     LIBVIRT_TRANSPORTS
         .iter()
         .find(|transport| transport.name.eq_ignore_ascii_case(name))
 }
 
-/// All libvirt transports.
+/// Returns all libvirt transports.
 pub fn libvirt_transports() -> &'static [LibvirtTransport] {
     LIBVIRT_TRANSPORTS
 }
 
-/// The parameter of a fence agent that takes the place of `plug`, also of what Pacemaker supplies.
+/// Returns the parameter of a fence agent that overrides `plug`, including the value that Pacemaker supplies.
 pub fn plug_parameter(agent: &str) -> Option<&'static str> {
     let mut known = PLUG_PARAMETERS.iter();
     known.find(|(name, _)| *name == agent).map(|(_, it)| *it)
 }
 
-/// The fence agent of that name (`type` of a primitive of class `stonith`).
+/// Returns the fence agent with this name, which is the `type` of a `stonith` primitive.
 pub fn fence_agent(name: &str) -> Option<&'static FenceAgent> {
     FENCE_AGENTS.iter().find(|agent| agent.name == name)
 }
 
-/// What left a constraint of that id: the command of a tool, in a few words. None for the id of one that somebody wrote.
+/// Returns a short description of the tool command that creates constraints with this id, or `None` for a user-defined
+/// id.
 ///
 /// ```
 /// assert_eq!(cib_model::facts::left_by("cli-prefer-db"), Some("a move"));
@@ -392,7 +395,8 @@ pub fn left_by(id: &str) -> Option<&'static str> {
         .map(|(_, by)| *by)
 }
 
-/// The constraints in which an attribute of a `<resource_set>` has an effect; none for one that is not known.
+/// Returns the constraint elements in which an attribute of a `<resource_set>` has an effect. Empty for an unknown
+/// attribute.
 ///
 /// ```
 /// assert_eq!(cib_model::facts::set_attribute_used_in("kind"), ["rsc_order"]);
@@ -403,59 +407,59 @@ pub fn set_attribute_used_in(name: &str) -> &'static [&'static str] {
     known.map_or(&[], |(_, used_in)| used_in)
 }
 
-/// The meta-attributes of alerts that Pacemaker reads.
+/// Returns the alert meta-attributes that Pacemaker reads.
 pub fn alert_options() -> &'static [&'static str] {
     ALERT_OPTIONS
 }
 
-/// How paths begin that others than root may write to.
+/// Returns the path prefixes of directories that users other than root can write to.
 pub fn writable_folders() -> &'static [&'static str] {
     WRITABLE_FOLDERS
 }
 
-/// The parameters of fence devices that Pacemaker itself reads.
+/// Returns the fence device parameters that Pacemaker itself reads, such as `pcmk_host_list`.
 pub fn fence_parameters() -> &'static [&'static str] {
     FENCE_PARAMETERS
 }
 
-/// Whether a name looks like one of the parameters of fence devices that Pacemaker itself reads, right or not.
+/// Returns whether a name starts with `pcmk`, like Pacemaker's own fence device parameters. The name need not be valid.
 pub fn looks_like_fence_parameter(name: &str) -> bool {
     let start = name.get(.."pcmk".len());
     start.is_some_and(|start| start.eq_ignore_ascii_case("pcmk"))
 }
 
-/// The values of `pcmk_host_check`; case does not count.
+/// Returns the valid values of `pcmk_host_check`, which are case-insensitive.
 pub fn host_checks() -> &'static [&'static str] {
     HOST_CHECKS
 }
 
-/// Whether a node runs as before after an agent has done that. Agents do not look at case.
+/// Returns whether a fence action leaves the node running. Ignores case, as the agents do.
 pub fn leaves_node_running(action: &str) -> bool {
     LEAVE_RUNNING
         .iter()
         .any(|known| known.eq_ignore_ascii_case(action))
 }
 
-/// Whether an agent does that without asking what it fences through.
+/// Returns whether a fence agent completes this action without contacting its device.
 pub fn is_answered_by_agent(action: &str) -> bool {
     ANSWERED_BY_AGENT
         .iter()
         .any(|known| known.eq_ignore_ascii_case(action))
 }
 
-/// The parameter of that name, if Pacemaker does not pass it on to an agent of that name.
+/// Returns the entry for a parameter if Pacemaker does not pass it to this fence agent.
 pub fn ignored_fence_parameter(name: &str, agent: &str) -> Option<&'static IgnoredFenceParameter> {
     IGNORED_FENCE_PARAMETERS
         .iter()
         .find(|ignored| ignored.name == name && agent.starts_with(ignored.agents))
 }
 
-/// Whether the text of that element of a domain of libvirt may be shown.
+/// Returns whether the text of this libvirt domain element may be shown without redaction.
 pub(crate) fn is_shown_in_domains(element: &str) -> bool {
     SHOWN_IN_DOMAINS.contains(&element)
 }
 
-/// The old meta-attribute of that name.
+/// Returns the deprecated or removed meta-attribute with this name.
 ///
 /// ```
 /// use cib_model::facts::{self, MetaOf};
@@ -468,22 +472,22 @@ pub fn old_meta(of: MetaOf, name: &str) -> Option<&'static OldMeta> {
     OLD_META.iter().find(|old| old.of == of && old.name == name)
 }
 
-/// Whether releases before 2.0 read an option of the operation itself from an instance attribute of that name.
+/// Returns whether Pacemaker before 2.0 read this operation option from the operation's instance attributes.
 pub fn was_operation_option(name: &str) -> bool {
     OPERATION_OPTIONS.contains(&name)
 }
 
-/// Whether a meta-attribute of that name put a resource into a container in Pacemaker 1.1.
+/// Returns whether this meta-attribute ran a resource in a container in Pacemaker 1.1.
 pub fn was_isolation(name: &str) -> bool {
     ISOLATION.contains(&name)
 }
 
-/// Whether a meta-attribute of that name is what became `migration-threshold`.
+/// Returns whether this meta-attribute is a predecessor of `migration-threshold`.
 pub fn was_failure_stickiness(name: &str) -> bool {
     FAILURE_STICKINESS.contains(&name)
 }
 
-/// Whether a meta-attribute of that name takes the value `default` for not being set.
+/// Returns whether this meta-attribute treats the value `default` as unset.
 pub fn takes_default(name: &str) -> bool {
     TAKES_DEFAULT.contains(&name)
 }
@@ -493,7 +497,7 @@ mod tests {
     use super::{FENCE_AGENTS, fence_agent};
 
     #[test]
-    fn an_agent_is_listed_once() {
+    fn fence_agents_have_no_duplicates() {
         for (at, agent) in FENCE_AGENTS.iter().enumerate() {
             let earlier = &FENCE_AGENTS[..at];
             assert!(
@@ -505,7 +509,7 @@ mod tests {
     }
 
     #[test]
-    fn an_agent_has_what_is_true_of_its_kind() {
+    fn fence_agents_have_expected_flags() {
         let idrac = fence_agent("fence_idrac").unwrap();
         assert!(idrac.is_onboard());
         assert!(fence_agent("null").unwrap().testing);

@@ -1,4 +1,4 @@
-//! What is read whatever the agent, `facts/agents/any.toml`, as a static table.
+//! Generates the table of parameters that are valid for every agent of a class, from `facts/agents/any.toml`.
 
 use std::error::Error;
 use std::fmt::Write as _;
@@ -7,7 +7,7 @@ use serde::Deserialize;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Any {
+struct CommonParameters {
     parameter: Vec<Parameter>,
 }
 
@@ -25,13 +25,13 @@ struct Parameter {
     reason: String,
 }
 
-/// Writes the table into `code`.
+/// Appends the `READ_BY_ANY_AGENT` table to `code`.
 pub(super) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
     writeln!(
         code,
         "pub(super) static READ_BY_ANY_AGENT: &[ReadByAnyAgent] = &["
     )?;
-    for parameter in crate::table::<Any>("agents/any.toml")?.parameter {
+    for parameter in crate::read_table::<CommonParameters>("agents/any.toml")?.parameter {
         if parameter.reason.is_empty() {
             return Err(format!("{}: no reason", parameter.name).into());
         }

@@ -1,4 +1,4 @@
-//! Where the metadata of agents errs, `facts/agents/corrections/`, as a static table.
+//! Generates the table of corrections to agent metadata from `facts/agents/corrections/`.
 
 use std::error::Error;
 use std::fmt::Write as _;
@@ -11,7 +11,8 @@ struct Corrections {
     agent: Vec<Correction>,
 }
 
-/// The keys are explained in [`AgentCorrection`] of the library.
+/// One entry of a corrections file. The library's `AgentCorrection` documents the fields, and [`write_correction`] maps
+/// the keys to them.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, default)]
 #[derive(Default)]
@@ -45,28 +46,28 @@ struct Values {
     refused: bool,
 }
 
-/// Writes the table into `code`.
+/// Appends the `AGENT_CORRECTIONS` table to `code`.
 pub(super) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
     writeln!(
         code,
         "pub(super) static AGENT_CORRECTIONS: &[AgentCorrection] = &["
     )?;
-    for (path, file) in super::files::<Corrections>("corrections")? {
+    for (path, file) in super::read_folder::<Corrections>("corrections")? {
         for correction in file.agent {
             if correction.reason.is_empty() {
                 return Err(format!("{}: {}: no reason", path.display(), correction.name).into());
             }
-            row(code, correction)?;
+            write_correction(code, correction)?;
         }
     }
     writeln!(code, "];")?;
     Ok(())
 }
 
-fn row(code: &mut String, mut correction: Correction) -> Result<(), Box<dyn Error>> {
+fn write_correction(code: &mut String, mut correction: Correction) -> Result<(), Box<dyn Error>> {
     let mut agents = vec![correction.name];
     agents.append(&mut correction.also);
-    // What Pacemaker supplies need not be set.
+    // Parameters that Pacemaker supplies are optional too.
     let mut optional = correction.supplied;
     optional.append(&mut correction.optional);
     writeln!(
@@ -74,12 +75,12 @@ fn row(code: &mut String, mut correction: Correction) -> Result<(), Box<dyn Erro
         "    AgentCorrection {{ agents: &{agents:?}, optional: &{optional:?},"
     )?;
     for (key, names) in [
-        ("reads", &correction.reads),
-        ("free", &correction.free),
-        ("shared", &correction.shared),
-        ("lacks", &correction.lacks),
-        ("has", &correction.has),
-        ("untimed", &correction.untimed),
+        ("undocumented_parameters", &correction.reads),
+        ("free_form_parameters", &correction.free),
+        ("non_unique_parameters", &correction.shared),
+        ("unimplemented_actions", &correction.lacks),
+        ("unadvertised_actions", &correction.has),
+        ("untimed_actions", &correction.untimed),
     ] {
         writeln!(code, "        {key}: &{names:?},")?;
     }
@@ -99,7 +100,7 @@ fn row(code: &mut String, mut correction: Correction) -> Result<(), Box<dyn Erro
     for values in &correction.values {
         writeln!(
             code,
-            "            ValuesOfParameter {{ name: {:?}, any_of: &{:?}, otherwise: {:?}, refused: {} }},",
+            "            AllowedValues {{ name: {:?}, any_of: &{:?}, otherwise: {:?}, refused: {} }},",
             values.name, values.any_of, values.otherwise, values.refused
         )?;
     }

@@ -1,14 +1,14 @@
-//! What is true of an agent whichever of the versions that were read is installed.
+//! Merges the metadata of all imported versions of an agent into one description.
 //!
-//! A file does not say which version a cluster has. So what a rule may hold against somebody has to be so in all of them:
-//! a parameter is known if one version has it, and required if all versions ask for it.
+//! A CIB does not record which agent version is installed, so a finding must be valid for all of them. A parameter is
+//! therefore known if any version has it, and required only if all versions require it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error;
 
 use super::format::{ActionRow, AgentRow, Package, ParameterRow};
 
-/// An agent, as all versions have it.
+/// The metadata of an agent, merged across all versions.
 pub(super) struct Agent {
     pub(super) name: String,
     pub(super) packages: Vec<String>,
@@ -27,7 +27,7 @@ pub(super) struct Parameter {
     pub(super) replaced_by: Vec<String>,
 }
 
-/// Times are in milliseconds.
+/// An agent action, merged across all versions. Times are in milliseconds.
 pub(super) struct Action {
     pub(super) name: String,
     pub(super) role: Option<String>,
@@ -38,37 +38,39 @@ pub(super) struct Action {
     pub(super) automatic: bool,
 }
 
-/// A version of an agent: the numbers of its package and of the version in that, oldest first.
+/// An agent version: the index of its package, and the index of the version in that package (oldest first).
 type Version = (usize, usize);
 
-/// All that is said of one agent, with the versions that say so.
+/// All metadata rows of one agent, each with the versions to which it applies.
 #[derive(Default)]
-struct Said<'p> {
+struct VersionedRows<'p> {
     versions: BTreeSet<Version>,
     packages: BTreeSet<&'p str>,
     parameters: BTreeMap<&'p str, Vec<(BTreeSet<Version>, &'p ParameterRow)>>,
     actions: BTreeMap<ActionKey<'p>, Vec<(BTreeSet<Version>, &'p ActionRow)>>,
 }
 
-/// The name, role and depth.
+/// Identifies an action by its name, role and depth.
 type ActionKey<'p> = (&'p str, Option<&'p str>, Option<&'p str>);
 
-/// The agents of all packages, in the order of their names.
-pub(super) fn agents(packages: &[Package]) -> Result<Vec<Agent>, Box<dyn Error>> {
-    let mut said: BTreeMap<&str, Said<'_>> = BTreeMap::new();
+/// Returns the merged agents of all packages, sorted by name.
+pub(super) fn merge_agents(packages: &[Package]) -> Result<Vec<Agent>, Box<dyn Error>> {
+    let mut by_agent: BTreeMap<&str, VersionedRows<'_>> = BTreeMap::new();
     for (number, package) in packages.iter().enumerate() {
         for row in &package.agent {
-            said.entry(&row.name)
+            by_agent
+                .entry(&row.name)
                 .or_default()
                 .add(row, number, package)?;
         }
     }
-    said.into_iter()
-        .map(|(name, said)| said.merged(name))
+    by_agent
+        .into_iter()
+        .map(|(name, rows)| rows.merge(name))
         .collect()
 }
 
-impl<'p> Said<'p> {
+impl<'p> VersionedRows<'p> {
     fn add(
         &mut self,
         row: &'p AgentRow,
@@ -105,28 +107,30 @@ impl<'p> Said<'p> {
         Ok(())
     }
 
-    fn merged(self, name: &str) -> Result<Agent, Box<dyn Error>> {
+    fn merge(self, name: &str) -> Result<Agent, Box<dyn Error>> {
         let parameters = self.parameters.values();
-        let parameters: Vec<_> = parameters.map(|rows| self.parameter(rows)).collect();
+        let parameters: Vec<_> = parameters.map(|rows| self.merge_parameter(rows)).collect();
         let actions = self.actions.iter();
-        let actions: Result<_, _> = actions.map(|(key, rows)| self.action(*key, rows)).collect();
+        let actions: Result<_, _> = actions
+            .map(|(key, rows)| self.merge_action(*key, rows))
+            .collect();
         Ok(Agent {
             name: name.to_owned(),
             packages: self.packages.iter().map(|&name| name.to_owned()).collect(),
-            unique: self.unique(),
+            unique: self.unique_groups(),
             actions: actions?,
             parameters,
         })
     }
 
-    /// Whether all versions of the agent are among these.
-    fn is_in_all<T>(&self, rows: &[(BTreeSet<Version>, T)]) -> bool {
+    /// Returns whether the rows together cover every version of the agent.
+    fn covers_all_versions<T>(&self, rows: &[(BTreeSet<Version>, T)]) -> bool {
         let mut versions = self.versions.iter();
         versions.all(|version| rows.iter().any(|(of, _)| of.contains(version)))
     }
 
-    fn parameter(&self, rows: &[(BTreeSet<Version>, &ParameterRow)]) -> Parameter {
-        let newest = newest(rows);
+    fn merge_parameter(&self, rows: &[(BTreeSet<Version>, &ParameterRow)]) -> Parameter {
+        let newest = newest_row(rows);
         let first = rows
             .first()
             .map(|(_, row)| (&row.kind, row.values.is_empty()));
@@ -137,7 +141,7 @@ impl<'p> Said<'p> {
         let is_known = |name: &&String| {
             self.parameters
                 .get(name.as_str())
-                .is_some_and(|rows| self.is_in_all(rows))
+                .is_some_and(|rows| self.covers_all_versions(rows))
         };
         let replaced_by: Vec<_> = newest
             .replaced_by
@@ -154,19 +158,19 @@ impl<'p> Said<'p> {
             },
             values: values.into_iter().collect(),
             default: newest.default.clone(),
-            required: self.is_in_all(rows) && rows.iter().all(|(_, row)| row.required),
-            // Where the new name came later, the old one may be the only one that an installed version reads.
+            required: self.covers_all_versions(rows) && rows.iter().all(|(_, row)| row.required),
+            // If some versions lack the new name, the old one may be the only name that the installed version reads.
             deprecated: newest.deprecated
                 && (newest.replaced_by.is_empty() || !replaced_by.is_empty()),
             replaced_by,
         }
     }
 
-    fn unique(&self) -> Vec<Vec<String>> {
+    fn unique_groups(&self) -> Vec<Vec<String>> {
         let mut groups = BTreeSet::new();
         for rows in self.parameters.values() {
             if rows.iter().all(|(_, row)| row.unique) {
-                let newest = newest(rows);
+                let newest = newest_row(rows);
                 let mut group = newest.unique_with.clone();
                 group.push(newest.name.clone());
                 group.sort();
@@ -176,17 +180,17 @@ impl<'p> Said<'p> {
         groups.into_iter().collect()
     }
 
-    fn action(
+    fn merge_action(
         &self,
         key: ActionKey<'p>,
         rows: &[(BTreeSet<Version>, &ActionRow)],
     ) -> Result<Action, Box<dyn Error>> {
-        let newest = newest(rows);
-        // The least that any version asks for.
+        let newest = newest_row(rows);
+        // Use the lowest value that any version recommends.
         let least = |time: fn(&ActionRow) -> Option<&str>| {
             let versions = self.versions.iter();
             let asked = versions.flat_map(|version| self.advertised(*version, key));
-            let times = asked.map(|row| time(row).map(milliseconds).transpose());
+            let times = asked.map(|row| time(row).map(parse_milliseconds).transpose());
             let times: Result<Vec<_>, _> = times.collect();
             times.map(|times| times.into_iter().min().flatten())
         };
@@ -201,27 +205,28 @@ impl<'p> Said<'p> {
         })
     }
 
-    /// What a version says of such an action. One that has no entry for the role means that for any, and one that has none
-    /// for the depth that for all (`Agent::advertised`).
+    /// Returns the rows of one version that apply to an action. Without a row for the role, falls back to those for any
+    /// role; without one for the depth, to all depths. This mirrors `Agent::advertised` in the library.
     fn advertised(&self, version: Version, (name, role, depth): ActionKey<'p>) -> Vec<&ActionRow> {
         let rows = self.actions.iter().filter(|(key, _)| key.0 == name);
         let rows = rows.flat_map(|(_, rows)| rows);
         let rows = rows.filter(|(versions, _)| versions.contains(&version));
         let all: Vec<_> = rows.map(|(_, row)| *row).collect();
-        let is_for = |wanted| move |row: &ActionRow| present(row.role.as_deref()) == wanted;
+        let is_for =
+            |wanted| move |row: &ActionRow| current_role_name(row.role.as_deref()) == wanted;
         let depth_of = |depth: Option<&str>| depth.unwrap_or("0").to_owned();
-        let of_role = narrowed(all, is_for(present(role)));
-        let of_role = of_role.or_else(|all| narrowed(all, is_for(None)));
+        let of_role = filter_or_all(all, is_for(current_role_name(role)));
+        let of_role = of_role.or_else(|all| filter_or_all(all, is_for(None)));
         let of_role = of_role.unwrap_or_else(|all| all);
-        let of_depth = narrowed(of_role, |row| {
+        let of_depth = filter_or_all(of_role, |row| {
             depth_of(row.depth.as_deref()) == depth_of(depth)
         });
         of_depth.unwrap_or_else(|all| all)
     }
 }
 
-/// Those of which that is true; all, as an error, if there are none.
-fn narrowed(
+/// Returns the rows that match the predicate. If none does, returns all rows as `Err`.
+fn filter_or_all(
     all: Vec<&ActionRow>,
     is: impl Fn(&ActionRow) -> bool,
 ) -> Result<Vec<&ActionRow>, Vec<&ActionRow>> {
@@ -233,8 +238,8 @@ fn narrowed(
     }
 }
 
-/// The present name of a role.
-fn present(role: Option<&str>) -> Option<&str> {
+/// Maps the legacy role names `Master` and `Slave` to `Promoted` and `Unpromoted`.
+fn current_role_name(role: Option<&str>) -> Option<&str> {
     role.map(|role| match role {
         "Master" => "Promoted",
         "Slave" => "Unpromoted",
@@ -242,8 +247,8 @@ fn present(role: Option<&str>) -> Option<&str> {
     })
 }
 
-/// What the newest version says that says anything. There is no row of no version.
-fn newest<'r, R>(rows: &[(BTreeSet<Version>, &'r R)]) -> &'r R {
+/// Returns the row of the newest version. `rows` must not be empty.
+fn newest_row<'r, R>(rows: &[(BTreeSet<Version>, &'r R)]) -> &'r R {
     let newest = rows.iter().max_by_key(|(versions, _)| versions.last());
     newest.map_or_else(
         || unreachable!("a row is there for every name"),
@@ -251,7 +256,7 @@ fn newest<'r, R>(rows: &[(BTreeSet<Version>, &'r R)]) -> &'r R {
     )
 }
 
-fn milliseconds(text: &str) -> Result<u32, Box<dyn Error>> {
+fn parse_milliseconds(text: &str) -> Result<u32, Box<dyn Error>> {
     let (number, factor) = match text.strip_suffix("ms") {
         Some(number) => (number, 1),
         None => (text.strip_suffix('s').ok_or("a time without a unit")?, 1000),

@@ -1,7 +1,7 @@
-//! What is known of agents, `facts/agents/`, as static tables.
+//! Generates the static agent catalogue from `facts/agents/`.
 //!
-//! There are thousands of parameters, most of which many agents share. So texts and rows are there once and are referred
-//! to by number, which needs no work when a program is loaded, as pointers would.
+//! There are thousands of parameters, and most are shared by many agents. Strings and rows are therefore stored once
+//! and referenced by index. Unlike pointers, indexes need no relocation when the program is loaded.
 
 mod any;
 mod corrections;
@@ -18,22 +18,25 @@ use format::Package;
 use merged::{Action, Agent, Parameter};
 use serde::de::DeserializeOwned;
 
-/// The code of the tables.
-pub(super) fn tables() -> Result<String, Box<dyn Error>> {
+/// Returns the generated Rust code of all agent tables.
+pub(super) fn generate_tables() -> Result<String, Box<dyn Error>> {
     let mut code = String::new();
-    let mut tables = Tables::default();
-    let packages = files::<Package>("packages")?;
+    let mut tables = PackedTables::default();
+    let packages = read_folder::<Package>("packages")?;
     let packages: Vec<_> = packages.into_iter().map(|(_, package)| package).collect();
-    let agents = merged::agents(&packages)?;
-    let rows: Vec<_> = agents.iter().map(|agent| tables.agent(agent)).collect();
+    let agents = merged::merge_agents(&packages)?;
+    let rows: Vec<_> = agents
+        .iter()
+        .map(|agent| tables.pack_agent(agent))
+        .collect();
     tables.write(&mut code, &rows)?;
     any::write(&mut code)?;
     corrections::write(&mut code)?;
     Ok(code)
 }
 
-/// The files of a folder of `facts/agents/`, in the order of their names.
-fn files<T: DeserializeOwned>(folder: &str) -> Result<Vec<(PathBuf, T)>, Box<dyn Error>> {
+/// Parses all TOML files in a subfolder of `facts/agents/`, sorted by file name.
+fn read_folder<T: DeserializeOwned>(folder: &str) -> Result<Vec<(PathBuf, T)>, Box<dyn Error>> {
     let root = env::var_os("CARGO_MANIFEST_DIR").ok_or("cargo sets CARGO_MANIFEST_DIR")?;
     let folder = Path::new(&root).join("facts/agents").join(folder);
     let mut paths = Vec::new();
@@ -50,29 +53,29 @@ fn files<T: DeserializeOwned>(folder: &str) -> Result<Vec<(PathBuf, T)>, Box<dyn
     paths.into_iter().map(read).collect()
 }
 
-/// Everything that rows refer to by number. A range is a pair of numbers, the second behind its end.
+/// The deduplicated strings and rows that the packed agents refer to, by index or half-open range.
 #[derive(Default)]
-struct Tables {
+struct PackedTables {
     text: String,
     texts: BTreeMap<String, Range>,
     words: Vec<Range>,
     word_lists: BTreeMap<Vec<String>, Range>,
-    parameters: Rows,
-    actions: Rows,
+    parameters: InternedRows,
+    actions: InternedRows,
     lists: Vec<usize>,
 }
 
 type Range = (usize, usize);
 
-/// Rows that are there once each, in the order in which they came.
+/// A list of generated rows without duplicates, in insertion order.
 #[derive(Default)]
-struct Rows {
+struct InternedRows {
     rows: Vec<String>,
     known: BTreeMap<String, usize>,
 }
 
-impl Rows {
-    fn number(&mut self, row: String) -> usize {
+impl InternedRows {
+    fn intern(&mut self, row: String) -> usize {
         let next = self.rows.len();
         let number = *self.known.entry(row.clone()).or_insert(next);
         if number == next {
@@ -82,8 +85,8 @@ impl Rows {
     }
 }
 
-impl Tables {
-    fn text(&mut self, text: &str) -> Range {
+impl PackedTables {
+    fn intern_text(&mut self, text: &str) -> Range {
         if let Some(known) = self.texts.get(text) {
             return *known;
         }
@@ -93,13 +96,13 @@ impl Tables {
         (start, self.text.len())
     }
 
-    fn words(&mut self, words: &[String]) -> Range {
+    fn intern_words(&mut self, words: &[String]) -> Range {
         if let Some(known) = self.word_lists.get(words) {
             return *known;
         }
         let start = self.words.len();
         for word in words {
-            let word = self.text(word);
+            let word = self.intern_text(word);
             self.words.push(word);
         }
         let range = (start, self.words.len());
@@ -107,56 +110,56 @@ impl Tables {
         range
     }
 
-    fn list(&mut self, numbers: Vec<usize>) -> Range {
+    fn push_list(&mut self, numbers: Vec<usize>) -> Range {
         let start = self.lists.len();
         self.lists.extend(numbers);
         (start, self.lists.len())
     }
 
-    fn agent(&mut self, agent: &Agent) -> String {
+    fn pack_agent(&mut self, agent: &Agent) -> String {
         let mut numbers = Vec::new();
         for row in &agent.parameters {
-            numbers.push(self.parameter(row));
+            numbers.push(self.pack_parameter(row));
         }
-        let parameters = self.list(numbers);
+        let parameters = self.push_list(numbers);
         let mut numbers = Vec::new();
         for row in &agent.actions {
-            numbers.push(self.action(row));
+            numbers.push(self.pack_action(row));
         }
-        let actions = self.list(numbers);
-        let unique = agent.unique.iter().map(|names| self.words(names));
+        let actions = self.push_list(numbers);
+        let unique = agent.unique.iter().map(|names| self.intern_words(names));
         let unique: Vec<_> = unique.collect();
-        let name = self.text(&agent.name);
-        let packages = self.words(&agent.packages);
+        let name = self.intern_text(&agent.name);
+        let packages = self.intern_words(&agent.packages);
         format!(
             "PackedAgent {{ name: {name:?}, packages: {packages:?}, parameters: {parameters:?}, \
              actions: {actions:?}, unique: &{unique:?} }}"
         )
     }
 
-    fn parameter(&mut self, row: &Parameter) -> usize {
+    fn pack_parameter(&mut self, row: &Parameter) -> usize {
         let kind = match row.kind.as_str() {
             "integer" => "Integer".to_owned(),
             "boolean" => "Boolean".to_owned(),
             "seconds" => "Seconds".to_owned(),
             _ if row.values.is_empty() => "String".to_owned(),
-            _ => format!("Values({:?})", self.words(&row.values)),
+            _ => format!("Values({:?})", self.intern_words(&row.values)),
         };
-        let name = self.text(&row.name);
-        let default = row.default.as_deref().map(|text| self.text(text));
-        let replaced_by = self.words(&row.replaced_by);
-        self.parameters.number(format!(
+        let name = self.intern_text(&row.name);
+        let default = row.default.as_deref().map(|text| self.intern_text(text));
+        let replaced_by = self.intern_words(&row.replaced_by);
+        self.parameters.intern(format!(
             "PackedParameter {{ name: {name:?}, kind: PackedKind::{kind}, default: {default:?}, \
              required: {}, deprecated: {}, replaced_by: {replaced_by:?} }}",
             row.required, row.deprecated
         ))
     }
 
-    fn action(&mut self, row: &Action) -> usize {
-        let name = self.text(&row.name);
-        let role = row.role.as_deref().map(|text| self.text(text));
-        let depth = row.depth.as_deref().map(|text| self.text(text));
-        self.actions.number(format!(
+    fn pack_action(&mut self, row: &Action) -> usize {
+        let name = self.intern_text(&row.name);
+        let role = row.role.as_deref().map(|text| self.intern_text(text));
+        let depth = row.depth.as_deref().map(|text| self.intern_text(text));
+        self.actions.intern(format!(
             "PackedAction {{ name: {name:?}, role: {role:?}, depth: {depth:?}, timeout: {:?}, \
              interval: {:?}, on_target: {}, automatic: {} }}",
             row.timeout, row.interval, row.on_target, row.automatic

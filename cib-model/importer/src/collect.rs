@@ -1,4 +1,4 @@
-//! Asks the agents that are installed for their metadata.
+//! Collects the metadata of the agents installed on this machine.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::ffi::OsStr;
@@ -10,27 +10,29 @@ use std::time::Duration;
 
 use cib_lint::system::process;
 
-use crate::{ImportError, PACKAGES};
+use crate::{ImportError, PACKAGE_INDEX};
 
-/// Where agents of class `ocf` are, in every distribution.
-const OCF: &str = "/usr/lib/ocf/resource.d";
-/// Where fence agents are, beside other programs.
-const FENCE: &str = "/usr/sbin";
-/// Where cluster-glue has its plugins.
-const GLUE: &str = "/usr/lib/stonith/plugins";
+/// The directory of OCF agents, which is the same in all distributions.
+const OCF_DIR: &str = "/usr/lib/ocf/resource.d";
+/// The directory that contains fence agents, among other programs.
+const FENCE_AGENT_DIR: &str = "/usr/sbin";
+/// The directory of the cluster-glue STONITH plugins.
+const GLUE_PLUGIN_DIR: &str = "/usr/lib/stonith/plugins";
 
-/// An agent answers within a second or two; what takes longer than this hangs.
-const LIMIT: Duration = Duration::from_secs(600);
+/// The timeout after which a command is considered hung. An agent normally answers within a second or two.
+const COMMAND_TIMEOUT: Duration = Duration::from_secs(600);
 
-/// Begin like fence agents, and are none: a daemon, a question to a person, and what runs the plugins of cluster-glue.
-const NO_AGENTS: [&str; 3] = ["fence_virtd", "fence_ack_manual", "fence_legacy"];
+/// Programs named like fence agents that are not agents: a daemon, a manual confirmation tool, and the wrapper for
+/// cluster-glue plugins.
+const NON_AGENTS: [&str; 3] = ["fence_virtd", "fence_ack_manual", "fence_legacy"];
 
-/// Keeps what the installed agents of Debian's packages print, and whose each is. Says how many there are.
+/// Saves the metadata of all agents installed from Debian packages in `folder`, along with the package of each. Returns
+/// the number of agents.
 pub fn collect(folder: &Path) -> Result<usize, ImportError> {
     let installed = installed()?;
-    let packages = packages_of(&installed)?;
+    let packages = owning_packages(&installed)?;
     let next = AtomicUsize::new(0);
-    // Python agents take their time.
+    // Python agents start slowly, so query them in parallel.
     let asked: Result<Vec<_>, ImportError> = thread::scope(|scope| {
         let ask = || {
             let mut answers = Vec::new();
@@ -59,7 +61,7 @@ pub fn collect(folder: &Path) -> Result<usize, ImportError> {
         .iter()
         .map(|(path, package)| format!("{path}\t{package}\n"));
     let lines: String = lines.collect();
-    let path = folder.join(PACKAGES);
+    let path = folder.join(PACKAGE_INDEX);
     fs::write(&path, lines).map_err(|error| ImportError::File(path, error))?;
     Ok(list.len())
 }
@@ -70,41 +72,42 @@ fn join<T>(worker: ScopedJoinHandle<'_, T>) -> T {
         .unwrap_or_else(|panic| std::panic::resume_unwind(panic))
 }
 
-/// An agent that is installed, or a file beside agents.
+/// A file in an agent directory: either an installed agent or a helper file.
 pub struct Installed {
-    /// `class:provider:type`, or `class:type`.
+    /// The full agent name: `class:provider:type` or `class:type`.
     pub name: String,
     file: PathBuf,
 }
 
-/// What it prints as its metadata. What prints none is no agent: there are helpers of agents beside them.
+/// Returns the metadata XML of an agent, or `None` if the file prints none, as with the helper scripts in agent
+/// directories.
 pub fn metadata(agent: &Installed) -> Result<Option<String>, ImportError> {
     let (succeeded, printed) = run("crm_resource", ["--show-metadata", &agent.name])?;
     let is_metadata = succeeded && printed.contains("<resource-agent");
     Ok(is_metadata.then_some(printed))
 }
 
-/// All that are where agents are.
+/// Lists all OCF and fence agents that `crm_resource` finds.
 pub fn installed() -> Result<Vec<Installed>, ImportError> {
     let mut agents = Vec::new();
-    for provider in listed(&["--list-ocf-providers"])? {
-        for kind in listed(&["--list-agents", &format!("ocf:{provider}")])? {
-            let file = Path::new(OCF).join(&provider).join(&kind);
+    for provider in crm_resource_lines(&["--list-ocf-providers"])? {
+        for kind in crm_resource_lines(&["--list-agents", &format!("ocf:{provider}")])? {
+            let file = Path::new(OCF_DIR).join(&provider).join(&kind);
             agents.push(Installed {
                 name: format!("ocf:{provider}:{kind}"),
                 file,
             });
         }
     }
-    for kind in listed(&["--list-agents", "stonith"])? {
+    for kind in crm_resource_lines(&["--list-agents", "stonith"])? {
         let file = if kind.starts_with("fence_") {
-            Path::new(FENCE).join(&kind)
+            Path::new(FENCE_AGENT_DIR).join(&kind)
         } else if kind.starts_with("external/") {
-            Path::new(GLUE).join(&kind)
+            Path::new(GLUE_PLUGIN_DIR).join(&kind)
         } else {
-            Path::new(GLUE).join(format!("stonith2/{kind}.so"))
+            Path::new(GLUE_PLUGIN_DIR).join(format!("stonith2/{kind}.so"))
         };
-        if !NO_AGENTS.contains(&kind.as_str()) {
+        if !NON_AGENTS.contains(&kind.as_str()) {
             agents.push(Installed {
                 name: format!("stonith:{kind}"),
                 file,
@@ -114,29 +117,29 @@ pub fn installed() -> Result<Vec<Installed>, ImportError> {
     Ok(agents)
 }
 
-fn listed(arguments: &[&str]) -> Result<Vec<String>, ImportError> {
+fn crm_resource_lines(arguments: &[&str]) -> Result<Vec<String>, ImportError> {
     let (_, printed) = run("crm_resource", arguments)?;
     Ok(printed.lines().map(|line| line.trim().to_owned()).collect())
 }
 
-/// Whether a program succeeds, and what it prints.
+/// Runs a program, and returns whether it succeeded and its standard output.
 fn run<A: AsRef<OsStr>>(
     name: &str,
     arguments: impl IntoIterator<Item = A>,
 ) -> Result<(bool, String), ImportError> {
-    let answer = process::run_as_daemon(name, arguments, b"", LIMIT);
+    let answer = process::run_as_daemon(name, arguments, b"", COMMAND_TIMEOUT);
     let answer = answer.map_err(|error| ImportError::Run(name.to_owned(), error))?;
     let answer = answer.ok_or_else(|| ImportError::Endless(name.to_owned()))?;
     let printed = String::from_utf8_lossy(&answer.stdout).into_owned();
     Ok((answer.status.success(), printed))
 }
 
-/// Whose the files are: the binary package, its source package and that one's version, with tabs between. A file that is
-/// of no package is not there.
-fn packages_of(agents: &[Installed]) -> Result<HashMap<PathBuf, String>, ImportError> {
+/// Maps each agent file to its binary package, source package and source version, separated by tabs. Files that belong
+/// to no package are omitted.
+fn owning_packages(agents: &[Installed]) -> Result<HashMap<PathBuf, String>, ImportError> {
     let mut search = vec![OsStr::new("--search")];
     search.extend(agents.iter().map(|agent| agent.file.as_os_str()));
-    // It says whose some are, and fails for the others.
+    // Ignore the exit status: `dpkg-query` fails if any file has no package, but still lists the others.
     let (_, found) = run("dpkg-query", search)?;
     let owners: HashMap<_, _> = found
         .lines()
@@ -153,7 +156,7 @@ fn packages_of(agents: &[Installed]) -> Result<HashMap<PathBuf, String>, ImportE
         .filter_map(|line| line.split_once('\t'))
         .collect();
     let package = |(file, owner): (PathBuf, &str)| {
-        // Of packages for one architecture alone dpkg leaves that out.
+        // Both queries use the same package name: dpkg omits the architecture for single-architecture packages.
         let package = packages.get(owner);
         Some((file, (*package?).to_owned()))
     };

@@ -1,14 +1,14 @@
-//! How `facts/agents/*.toml` are written: for the build script, which reads them, and for the import, which writes them.
+//! The file format of `facts/agents/packages/*.toml`. The importer writes these files, and the build script reads them.
 
 use serde::{Deserialize, Serialize};
 
-/// What the agents of one source package say of themselves, in every version that was read: a file in `facts/agents/`.
+/// The agent metadata of one source package across all imported versions. Each package has one file.
 #[derive(Debug, Default, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Package {
-    /// The source package.
+    /// The name of the source package.
     pub(crate) source: String,
-    /// The versions that were read, oldest first.
+    /// The imported package versions, oldest first.
     pub(crate) versions: Vec<String>,
     #[serde(default)]
     pub(crate) agent: Vec<AgentRow>,
@@ -17,11 +17,11 @@ pub(crate) struct Package {
 #[derive(Debug, Default, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct AgentRow {
-    /// `class:provider:type`
+    /// The full agent name, `class:provider:type`.
     pub(crate) name: String,
-    /// The binary packages that have it.
+    /// The binary packages that contain the agent.
     pub(crate) packages: Vec<String>,
-    /// The versions that have it.
+    /// The package versions that contain the agent. Empty means all of them.
     #[serde(default, rename = "in")]
     pub(crate) versions: Vec<String>,
     #[serde(default)]
@@ -34,10 +34,10 @@ pub(crate) struct AgentRow {
 #[serde(deny_unknown_fields)]
 pub(crate) struct ParameterRow {
     pub(crate) name: String,
-    /// `integer`, `boolean`, `seconds`; any text where it is absent.
+    /// The value type: `integer`, `boolean` or `seconds`. Empty means any text.
     #[serde(default, rename = "type", skip_serializing_if = "String::is_empty")]
     pub(crate) kind: String,
-    /// All that it takes.
+    /// The allowed values, if the parameter is an enum.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) values: Vec<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -46,14 +46,14 @@ pub(crate) struct ParameterRow {
     pub(crate) required: bool,
     #[serde(default, skip_serializing_if = "is_not")]
     pub(crate) unique: bool,
-    /// The others of its unique group.
+    /// The other parameters in the same unique group.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) unique_with: Vec<String>,
     #[serde(default, skip_serializing_if = "is_not")]
     pub(crate) deprecated: bool,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) replaced_by: Vec<String>,
-    /// The versions of which this is true, where it is not all that have the agent.
+    /// The package versions to which this row applies. Empty means all versions that contain the agent.
     #[serde(default, rename = "in", skip_serializing_if = "Vec::is_empty")]
     pub(crate) versions: Vec<String>,
 }
@@ -66,7 +66,7 @@ pub(crate) struct ActionRow {
     pub(crate) role: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) depth: Option<String>,
-    /// As Pacemaker writes it: `20s`.
+    /// The recommended timeout in Pacemaker's notation, such as `20s`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) timeout: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]

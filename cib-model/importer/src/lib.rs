@@ -1,8 +1,8 @@
-//! The catalogue of agents: from what agents print as their metadata to `cib-model/facts/agents/packages/`.
+//! Imports agent metadata into the agent catalogue in `cib-model/facts/agents/packages/`.
 //!
-//! Two steps, so that agents of another machine or release can be read: [`collect`](collect::collect) asks the agents that
-//! are installed and keeps what they print in a folder; [`import`] makes facts of such a folder. Descriptions are left out:
-//! they are the agents' own words.
+//! The import has two steps, so that it can use agents from another machine or release: [`collect`](collect::collect)
+//! saves the metadata of the installed agents in a folder, and [`import`] converts that metadata to catalogue files.
+//! Descriptions are omitted, because they are the agent authors' own text.
 
 pub mod collect;
 mod format;
@@ -18,64 +18,64 @@ use cib_model::{SourceFile, XmlError};
 use format::Package;
 use serde::Deserialize;
 
-/// The file of a folder of metadata that says whose each other file is.
-const PACKAGES: &str = "packages.tsv";
+/// The index file of a metadata folder, which maps each metadata file to its package.
+const PACKAGE_INDEX: &str = "packages.tsv";
 
-/// Where the facts are.
+/// Returns the directory of the catalogue files.
 pub fn facts() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../facts/agents/packages")
 }
 
-/// What every file of facts begins with.
-const WRITTEN_BY: &str = "\
+/// The header comment of every generated catalogue file.
+const FILE_HEADER: &str = "\
 # Written from the agents' own metadata by `cargo run -p agents-importer -- import FOLDER`; not to be edited.
 # Where a row is not so in every version that has the agent, `in` says in which.
 ";
 
-/// Why metadata did not become facts.
+/// An error while collecting or importing agent metadata.
 #[derive(Debug, thiserror::Error)]
 pub enum ImportError {
     /// A file cannot be read or written.
     #[error("{0}: {1}")]
     File(PathBuf, #[source] io::Error),
-    /// A file is no text.
+    /// A metadata file cannot be decoded as text.
     #[error("{0}: {1}")]
     Text(PathBuf, #[source] SourceError),
-    /// A file is not XML.
+    /// A metadata file is not valid agent XML.
     #[error("{0}: {1}")]
     Xml(PathBuf, #[source] XmlError),
-    /// The facts that are there cannot be read.
+    /// An existing catalogue file cannot be parsed.
     #[error("{0}: {1}")]
     Facts(PathBuf, #[source] toml::de::Error),
-    /// A row cannot be written.
+    /// A row cannot be serialized as TOML.
     #[error("a row cannot be written: {0}")]
     Row(#[from] toml::ser::Error),
-    /// A line of the list of packages is not understood.
-    #[error("{PACKAGES}: {0:?} is not FILE, PACKAGE, SOURCE PACKAGE and VERSION")]
+    /// A line of the package index is malformed.
+    #[error("{PACKAGE_INDEX}: {0:?} is not FILE, PACKAGE, SOURCE PACKAGE and VERSION")]
     Line(String),
-    /// A program that knows agents cannot be run.
+    /// `crm_resource` or `dpkg-query` cannot be started.
     #[error("cannot run {0}: {1}")]
     Run(String, #[source] io::Error),
-    /// It was ended.
+    /// A program exceeded its timeout and was killed.
     #[error("{0} does not come to its end")]
     Endless(String),
 }
 
-/// The agents of one version of a source package, as they describe themselves.
+/// The agent metadata of one version of a source package.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Release {
-    /// The source package.
+    /// The name of the source package.
     pub source: String,
-    /// Its version.
+    /// The version of the source package.
     pub version: String,
     /// The agents, each with its binary package.
     pub agents: Vec<(String, Agent)>,
 }
 
-/// Agents with defaults that are no facts: `facts/agents/unstable.toml`.
+/// The parameters whose defaults vary and must not be imported, from `facts/agents/unstable.toml`.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Unstable {
+struct UnstableDefaults {
     agent: Vec<UnstableAgent>,
 }
 
@@ -86,7 +86,7 @@ struct UnstableAgent {
     defaults: Vec<String>,
 }
 
-impl Unstable {
+impl UnstableDefaults {
     fn read() -> Result<Self, ImportError> {
         let path = facts().join("../unstable.toml");
         let text = fs::read_to_string(&path);
@@ -94,8 +94,8 @@ impl Unstable {
         toml::from_str(&text).map_err(|error| ImportError::Facts(path, error))
     }
 
-    /// Takes out what depends on the machine that was asked, or on the name of the resource.
-    fn take_out(&self, agent: &mut Agent) {
+    /// Removes the defaults that depend on the collecting machine or on the resource name.
+    fn remove_from(&self, agent: &mut Agent) {
         let entries = self.agent.iter().filter(|entry| entry.name == agent.name);
         for entry in entries {
             for parameter in &mut agent.parameters {
@@ -107,19 +107,19 @@ impl Unstable {
     }
 }
 
-/// What stands in a folder of metadata.
+/// Reads a metadata folder, and groups its agents by source package and version.
 pub fn releases(folder: &Path) -> Result<Vec<Release>, ImportError> {
-    let path = folder.join(PACKAGES);
+    let path = folder.join(PACKAGE_INDEX);
     let list = fs::read_to_string(&path).map_err(|error| ImportError::File(path, error))?;
-    let unstable = Unstable::read()?;
+    let unstable = UnstableDefaults::read()?;
     let mut releases: BTreeMap<(&str, &str), Vec<(String, Agent)>> = BTreeMap::new();
     for line in list.lines() {
         let fields: Vec<_> = line.split('\t').collect();
         let [file, package, source, version] = fields[..] else {
             return Err(ImportError::Line(line.to_owned()));
         };
-        // The file is read below the folder, and the source names the file that is written.
-        if !is_package(source) || file.split('/').any(|part| matches!(part, "" | "..")) {
+        // Prevent path traversal: `file` is read relative to the folder, and `source` names the output file.
+        if !is_valid_package_name(source) || file.split('/').any(|part| matches!(part, "" | "..")) {
             return Err(ImportError::Line(line.to_owned()));
         }
         let name = Agent::name_of_file(Path::new(file));
@@ -130,7 +130,7 @@ pub fn releases(folder: &Path) -> Result<Vec<Release>, ImportError> {
         let printed = printed.map_err(|error| ImportError::Text(path.clone(), error))?;
         let agent = Agent::from_metadata(&name, &printed);
         let mut agent = agent.map_err(|error| ImportError::Xml(path, error))?;
-        unstable.take_out(&mut agent);
+        unstable.remove_from(&mut agent);
         let release = releases.entry((source, version)).or_default();
         release.push((package.to_owned(), agent));
     }
@@ -144,14 +144,14 @@ pub fn releases(folder: &Path) -> Result<Vec<Release>, ImportError> {
         .collect())
 }
 
-/// Whether that may be the name of a package: none that leads out of a folder.
-fn is_package(name: &str) -> bool {
+/// Returns whether `name` is a plausible package name, which is then also safe as a file name.
+fn is_valid_package_name(name: &str) -> bool {
     let fit = |c: char| c.is_ascii_alphanumeric() || matches!(c, '+' | '-' | '.' | '_');
     name.starts_with(|c: char| c.is_ascii_alphanumeric()) && name.chars().all(fit)
 }
 
-/// The text of the facts about a package when agents of a release have been added, or read anew. Others of the release
-/// stay.
+/// Returns the path and new contents of a package's catalogue file after adding or updating the agents in `release`.
+/// Agents of that version that are not in `release` are kept.
 pub fn import(facts: &Path, release: &Release) -> Result<(PathBuf, String), ImportError> {
     let path = facts.join(format!("{}.toml", release.source));
     let mut package = match fs::read_to_string(&path) {
@@ -166,39 +166,39 @@ pub fn import(facts: &Path, release: &Release) -> Result<(PathBuf, String), Impo
     };
     rows::remove(&mut package, release);
     rows::add(&mut package, release);
-    let text = written(&package)?;
+    let text = to_toml(&package)?;
     Ok((path, text))
 }
 
-/// A line a row, so that a change of one is a change of one line.
-fn written(package: &Package) -> Result<String, ImportError> {
+/// Serializes a package as TOML with one row per line, which keeps diffs small.
+fn to_toml(package: &Package) -> Result<String, ImportError> {
     let mut lines = vec![
-        WRITTEN_BY.to_owned(),
-        format!("source = {}", value(&package.source)?),
-        format!("versions = {}", value(&package.versions)?),
+        FILE_HEADER.to_owned(),
+        format!("source = {}", toml_value(&package.source)?),
+        format!("versions = {}", toml_value(&package.versions)?),
     ];
     for agent in &package.agent {
-        lines.push(format!("\n[[agent]]\nname = {}", value(&agent.name)?));
-        lines.push(format!("packages = {}", value(&agent.packages)?));
+        lines.push(format!("\n[[agent]]\nname = {}", toml_value(&agent.name)?));
+        lines.push(format!("packages = {}", toml_value(&agent.packages)?));
         if !agent.versions.is_empty() {
-            lines.push(format!("in = {}", value(&agent.versions)?));
+            lines.push(format!("in = {}", toml_value(&agent.versions)?));
         }
-        lines.push(format!("parameters = {}", list(&agent.parameters)?));
-        lines.push(format!("actions = {}", list(&agent.actions)?));
+        lines.push(format!("parameters = {}", toml_array(&agent.parameters)?));
+        lines.push(format!("actions = {}", toml_array(&agent.actions)?));
     }
     lines.push(String::new());
     Ok(lines.join("\n"))
 }
 
-fn list(rows: &[impl serde::Serialize]) -> Result<String, ImportError> {
+fn toml_array(rows: &[impl serde::Serialize]) -> Result<String, ImportError> {
     if rows.is_empty() {
         return Ok("[]".to_owned());
     }
-    let rows: Result<Vec<_>, _> = rows.iter().map(value).collect();
+    let rows: Result<Vec<_>, _> = rows.iter().map(toml_value).collect();
     Ok(format!("[\n  {},\n]", rows?.join(",\n  ")))
 }
 
-fn value(value: &impl serde::Serialize) -> Result<String, toml::ser::Error> {
+fn toml_value(value: &impl serde::Serialize) -> Result<String, toml::ser::Error> {
     let mut text = String::new();
     value.serialize(toml::ser::ValueSerializer::new(&mut text))?;
     Ok(text)

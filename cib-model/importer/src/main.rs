@@ -1,4 +1,5 @@
-//! Keeps the catalogue of agents: `collect` asks the agents that are installed here, `import` makes facts of the answers.
+//! Maintains the agent catalogue: `collect` saves the metadata of the installed agents, and `import` adds it to the
+//! catalogue.
 #![expect(clippy::print_stderr, reason = "a command says what it did")]
 
 use std::path::{Path, PathBuf};

@@ -1,4 +1,4 @@
-//! Rows of facts: what several versions say, each thing once.
+//! Updates the rows of a catalogue file. Identical rows from different package versions are stored once.
 
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
@@ -8,11 +8,11 @@ use cib_model::facts::{Agent, AgentAction, AgentParameter, ParameterKind};
 use crate::Release;
 use crate::format::{ActionRow, AgentRow, Package, ParameterRow};
 
-/// A row that says in which versions it is so.
+/// A row that lists the package versions to which it applies.
 trait Versioned: Clone + PartialEq {
     fn versions(&mut self) -> &mut Vec<String>;
 
-    /// What rows are in the order of.
+    /// Returns the sort key of the row.
     fn key(&self) -> (String, String);
 }
 
@@ -37,9 +37,9 @@ impl Versioned for ActionRow {
     }
 }
 
-/// Takes out what is known of the agents of a release in its version.
+/// Removes the existing data for the agents in `release`, for that version only.
 pub(super) fn remove(package: &mut Package, release: &Release) {
-    lengthen(package);
+    expand_versions(package);
     let version = &release.version;
     package.agent.retain_mut(|row| {
         if release
@@ -53,7 +53,7 @@ pub(super) fn remove(package: &mut Package, release: &Release) {
         }
         !row.versions.is_empty()
     });
-    shorten(package);
+    compact_versions(package);
 }
 
 fn remove_rows<R: Versioned>(rows: &mut Vec<R>, version: &str) {
@@ -63,11 +63,11 @@ fn remove_rows<R: Versioned>(rows: &mut Vec<R>, version: &str) {
     });
 }
 
-/// Adds what a version says, of which nothing is known yet.
+/// Adds the agents of a release. Any earlier data for them in that version must be removed first.
 pub(super) fn add(package: &mut Package, release: &Release) {
-    lengthen(package);
+    expand_versions(package);
     package.versions.push(release.version.clone());
-    package.versions.sort_by(|a, b| compare(a, b));
+    package.versions.sort_by(|a, b| compare_versions(a, b));
     package.versions.dedup();
     for (binary, agent) in &release.agents {
         let mut known = package.agent.iter();
@@ -90,17 +90,17 @@ pub(super) fn add(package: &mut Package, release: &Release) {
         add_rows(&mut row.actions, actions, &release.version);
     }
     package.agent.sort_by(|a, b| a.name.cmp(&b.name));
-    shorten(package);
+    compact_versions(package);
 }
 
 fn add_rows<R: Versioned>(rows: &mut Vec<R>, new: Vec<R>, version: &str) {
     for mut row in new {
-        let says_same = |known: &&mut R| {
+        let is_same_row = |known: &&mut R| {
             let mut known = R::clone(known);
             known.versions().clear();
             known == row
         };
-        if let Some(known) = rows.iter_mut().find(says_same) {
+        if let Some(known) = rows.iter_mut().find(is_same_row) {
             known.versions().push(version.to_owned());
         } else {
             row.versions().push(version.to_owned());
@@ -109,8 +109,8 @@ fn add_rows<R: Versioned>(rows: &mut Vec<R>, new: Vec<R>, version: &str) {
     }
 }
 
-/// Writes the versions of every row out.
-fn lengthen(package: &mut Package) {
+/// Replaces each empty version list, which means all versions, with the explicit list.
+fn expand_versions(package: &mut Package) {
     for agent in &mut package.agent {
         if agent.versions.is_empty() {
             agent.versions.clone_from(&package.versions);
@@ -124,18 +124,18 @@ fn lengthen(package: &mut Package) {
     }
 }
 
-/// Leaves out the versions of the rows that hold for all that have the agent, and puts everything in order.
-fn shorten(package: &mut Package) {
+/// Clears the version lists that cover all versions, and sorts the rows.
+fn compact_versions(package: &mut Package) {
     for agent in &mut package.agent {
-        shorten_rows(&mut agent.parameters, &agent.versions);
-        shorten_rows(&mut agent.actions, &agent.versions);
-        tidy(&mut agent.versions, &package.versions);
+        compact_rows(&mut agent.parameters, &agent.versions);
+        compact_rows(&mut agent.actions, &agent.versions);
+        compact_version_list(&mut agent.versions, &package.versions);
     }
 }
 
-fn shorten_rows<R: Versioned>(rows: &mut [R], all: &[String]) {
+fn compact_rows<R: Versioned>(rows: &mut [R], all: &[String]) {
     for row in &mut *rows {
-        tidy(row.versions(), all);
+        compact_version_list(row.versions(), all);
     }
     rows.sort_by_cached_key(|row| {
         let versions = row.clone().versions().clone();
@@ -143,8 +143,8 @@ fn shorten_rows<R: Versioned>(rows: &mut [R], all: &[String]) {
     });
 }
 
-fn tidy(versions: &mut Vec<String>, all: &[String]) {
-    versions.sort_by(|a, b| compare(a, b));
+fn compact_version_list(versions: &mut Vec<String>, all: &[String]) {
+    versions.sort_by(|a, b| compare_versions(a, b));
     versions.dedup();
     let all: BTreeSet<_> = all.iter().collect();
     if versions.iter().collect::<BTreeSet<_>>() == all {
@@ -201,8 +201,8 @@ fn action_row(action: &AgentAction) -> ActionRow {
     }
 }
 
-/// The order of versions, numbers in them as numbers.
-fn compare(a: &str, b: &str) -> Ordering {
+/// Compares two package versions, treating runs of digits as numbers.
+fn compare_versions(a: &str, b: &str) -> Ordering {
     let parts = |version: &str| -> Vec<(u64, String)> {
         let mut parts = Vec::new();
         for part in version.split_inclusive(|c: char| !c.is_ascii_digit()) {
@@ -222,9 +222,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn versions_are_in_the_order_of_their_numbers() {
-        assert_eq!(compare("1:4.12.0-2", "1:4.7.0-1"), Ordering::Greater);
-        assert_eq!(compare("4.12.1-1", "4.16.0-3"), Ordering::Less);
-        assert_eq!(compare("2.1.5-1+deb12u1", "3.0.0-2"), Ordering::Less);
+    fn compares_versions_numerically() {
+        assert_eq!(
+            compare_versions("1:4.12.0-2", "1:4.7.0-1"),
+            Ordering::Greater
+        );
+        assert_eq!(compare_versions("4.12.1-1", "4.16.0-3"), Ordering::Less);
+        assert_eq!(
+            compare_versions("2.1.5-1+deb12u1", "3.0.0-2"),
+            Ordering::Less
+        );
     }
 }

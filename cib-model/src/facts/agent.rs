@@ -1,4 +1,4 @@
-//! Agents: which parameters they read, what they can do, and how long they ask to be given for it.
+//! Agent metadata: parameters, supported actions, and recommended timeouts and intervals.
 
 pub(super) mod catalogue;
 mod corrections;
@@ -15,86 +15,87 @@ pub use values::{ParameterValueError, ReadBoolean};
 
 use crate::value::{Duration, Role, Scalar as _};
 
-/// What is known of an agent.
+/// The parameters and actions of a resource agent or fence agent.
 ///
-/// It is what the agent's metadata says ([`Agent::from_metadata`]); [`Agent::corrected`] adds what has been found out
-/// where that errs. [`facts::agent`](crate::facts::agent) has the agents of Debian's packages, corrected.
+/// [`Agent::from_metadata`] reads them from the agent's metadata, and [`Agent::corrected`] fixes known errors in it.
+/// [`facts::agent`](crate::facts::agent) returns the corrected agents of Debian's packages.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Agent {
-    /// `class:provider:type`, or `class:type` for classes without providers: `ocf:heartbeat:IPaddr2`,
-    /// `stonith:fence_virsh`.
+    /// The full name: `class:provider:type`, or `class:type` for classes without providers. Examples:
+    /// `ocf:heartbeat:IPaddr2`, `stonith:fence_virsh`.
     pub name: Cow<'static, str>,
-    /// All that it reads, but for what every agent of its class does.
+    /// The agent's parameters, except those common to all agents of its class.
     pub parameters: Vec<AgentParameter>,
-    /// Groups of parameters of which at least one must be set, whatever is required besides.
+    /// Groups of parameters of which at least one must be set, in addition to the required parameters.
     pub one_of: Vec<Vec<Cow<'static, str>>>,
-    /// Groups of parameters whose values, taken together, only one resource can have.
+    /// Groups of parameters whose combined values must be unique among resources.
     pub unique: Vec<Vec<Cow<'static, str>>>,
-    /// What it can be told to do. One of a name may be there for several roles and depths.
+    /// The supported actions. An action can appear several times, for different roles and depths.
     pub actions: Vec<AgentAction>,
-    /// Whether it may be left without a monitor operation, or has to be.
+    /// Whether the agent does not need, or must not have, a monitor operation.
     pub unmonitored: bool,
 }
 
 /// A parameter of an agent.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct AgentParameter {
-    /// As in an nvpair.
+    /// The parameter name.
     pub name: Cow<'static, str>,
-    /// What it takes.
+    /// The type of the value.
     pub kind: ParameterKind,
-    /// What holds where it is not set.
+    /// The value that applies if the parameter is not set.
     pub default: Option<Cow<'static, str>>,
-    /// Whether the agent does not work without it.
+    /// Whether the parameter must be set.
     pub required: bool,
-    /// Whether the agent's metadata advises against it.
+    /// Whether the parameter is deprecated.
     pub deprecated: bool,
-    /// The names that took its place.
+    /// The parameters that replace this one.
     pub replaced_by: Vec<Cow<'static, str>>,
-    /// What becomes of a value that it does not take, in a few words.
+    /// A short description of how the agent treats an invalid value.
     pub otherwise: Option<Cow<'static, str>>,
-    /// Whether the agent does not do its work with such a value.
+    /// Whether the agent fails on an invalid value.
     pub refuses: bool,
 }
 
-/// What a parameter takes.
+/// The value type of an agent parameter.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub enum ParameterKind {
-    /// Any text, as far as is known.
+    /// Any text, or an unknown type.
     #[default]
     String,
-    /// A whole number.
+    /// An integer.
     Integer,
-    /// Yes or no; in which words is the agent's affair.
+    /// A boolean. The accepted words depend on the agent.
     Boolean,
-    /// A time in seconds.
+    /// A duration in seconds.
     Seconds,
-    /// One of these words.
+    /// One of the listed values.
     Values(Vec<Cow<'static, str>>),
 }
 
-/// Something that an agent can be told to do.
+/// An action that an agent supports, with its recommended timeout and interval.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct AgentAction {
-    /// As in `<op name="...">`.
+    /// The action name, as in `<op name="...">`.
     pub name: Cow<'static, str>,
-    /// The role that it is for, as written.
+    /// The role to which the entry applies, as written in the metadata.
     pub role: Option<Cow<'static, str>>,
-    /// How closely a monitor looks (`OCF_CHECK_LEVEL`).
+    /// The depth of a monitor's check (`OCF_CHECK_LEVEL`).
     pub depth: Option<Cow<'static, str>>,
-    /// How long it should be given at least.
+    /// The recommended minimum timeout.
     pub timeout: Option<Duration>,
-    /// How often it should be done at most.
+    /// The recommended minimum interval.
     pub interval: Option<Duration>,
-    /// Whether the node that is unfenced does it itself (fence agents, `on`).
+    /// Whether the action must run on the target node itself. Used for the `on` action of fence agents.
     pub on_target: bool,
-    /// Whether the cluster does it by itself when a node joins (fence agents, `on`): unfencing.
+    /// Whether the cluster runs the action automatically when a node joins (unfencing). Used for the `on` action of
+    /// fence agents.
     pub automatic: bool,
 }
 
 impl Agent {
-    /// The name of the agent that such a file is, or has the metadata of: the path is that of Pacemaker's directories of
-    /// agents, or the same below any other folder, with or without `.xml` at its end.
+    /// Derives the full agent name from the path of an agent or of its metadata file. The path must follow the layout
+    /// of Pacemaker's agent directories, under any root, and may end in `.xml`.
     ///
     /// ```
     /// use std::path::Path;
@@ -128,43 +129,43 @@ impl Agent {
         }
     }
 
-    /// The class: `ocf`, `stonith`, ...
+    /// Returns the agent class, such as `ocf` or `stonith`.
     pub fn class(&self) -> &str {
         self.name.split(':').next().unwrap_or_default()
     }
 
-    /// The provider, in classes that have them.
+    /// Returns the provider, if the agent's class has providers.
     pub fn provider(&self) -> Option<&str> {
         let mut parts = self.name.split(':').skip(1);
         let provider = parts.next();
         parts.next().and(provider)
     }
 
-    /// The type: what stands behind the last colon.
+    /// Returns the agent type, which is the part of the name after the last colon.
     pub fn kind(&self) -> &str {
         self.name.rsplit(':').next().unwrap_or_default()
     }
 
-    /// The parameter of that name; case counts.
+    /// Returns the parameter with this name, which is case-sensitive.
     pub fn parameter(&self, name: &str) -> Option<&AgentParameter> {
         self.parameters
             .iter()
             .find(|parameter| parameter.name == name)
     }
 
-    /// Whether it can be told to do that, as far as its metadata says.
+    /// Returns whether the agent supports an action, according to its metadata.
     pub fn can(&self, action: &str) -> bool {
         self.actions_called(action).next().is_some()
     }
 
-    /// Everything that is advertised for an action.
+    /// Returns all entries for the action with this name.
     pub fn actions_called(&self, name: &str) -> impl Iterator<Item = &AgentAction> {
         self.actions
             .iter()
             .filter(move |action| action.name == name)
     }
 
-    /// The shortest time that it asks to be given for an action, in that role and at that depth (`OCF_CHECK_LEVEL`).
+    /// Returns the recommended minimum timeout of an action for a role and a depth (`OCF_CHECK_LEVEL`).
     pub fn advised_timeout(
         &self,
         action: &str,
@@ -175,14 +176,14 @@ impl Agent {
         meant.map(|action| action.timeout).min().flatten()
     }
 
-    /// The shortest time between two monitors that it asks for, in that role and at that depth.
+    /// Returns the recommended minimum monitor interval for a role and a depth.
     pub fn advised_interval(&self, role: Option<Role>, depth: Option<&str>) -> Option<Duration> {
         let meant = self.advertised("monitor", role, depth);
         meant.map(|action| action.interval).min().flatten()
     }
 
-    /// What is advertised for an action, role and depth: the entries for just that role, else those for any, else all;
-    /// of these those for that depth, the least where none is given, else all.
+    /// Returns the entries that best match an action, role and depth. Prefers the exact role, then entries for any
+    /// role; among those, prefers the exact depth (0 by default).
     fn advertised(
         &self,
         action: &str,
@@ -192,7 +193,7 @@ impl Agent {
         let role = role.filter(|role| !matches!(role, Role::Started | Role::Stopped));
         let depth = depth.unwrap_or("0");
         let distance = move |entry: &AgentAction| {
-            let own = entry.for_role();
+            let own = entry.parsed_role();
             let is_of_role = role.is_some() && own == role;
             let is_of_any = entry.role.is_none() || role.is_none() && own == Some(Role::Unpromoted);
             let is_as_deep = entry.depth.as_deref().unwrap_or("0") == depth;
@@ -203,15 +204,15 @@ impl Agent {
         all.filter(move |entry| Some(distance(entry)) == least)
     }
 
-    /// Whether the cluster asks it to let nodes in when they join.
+    /// Returns whether the agent requires unfencing when a node joins the cluster.
     pub fn unfences(&self) -> bool {
         self.actions_called("on").any(|on| on.automatic)
     }
 }
 
 impl AgentAction {
-    /// The role that it is for, if that is one that Pacemaker knows.
-    fn for_role(&self) -> Option<Role> {
+    /// Returns the parsed role, or `None` if it is missing or invalid.
+    fn parsed_role(&self) -> Option<Role> {
         Role::read(self.role.as_deref()?).ok()
     }
 }
@@ -222,7 +223,7 @@ mod tests {
     use crate::value::{Duration, Role};
 
     #[test]
-    fn a_role_or_a_depth_of_its_own_has_times_of_its_own() {
+    fn recommended_times_depend_on_role_and_depth() {
         let seconds = |seconds| Some(Duration::from_seconds(seconds));
         let galera = facts::agent("ocf:heartbeat:galera").unwrap();
         assert_eq!(galera.advised_interval(None, None), seconds(20));
@@ -230,7 +231,7 @@ mod tests {
             galera.advised_interval(Some(Role::Promoted), None),
             seconds(10)
         );
-        // An agent that has entries for roles alone.
+        // This agent has monitor entries only for specific roles.
         let drbd = facts::agent("ocf:linbit:drbd").unwrap();
         assert_eq!(drbd.advised_interval(None, None), seconds(20));
         assert_eq!(drbd.advised_timeout("start", None, None), seconds(240));
@@ -247,12 +248,12 @@ mod tests {
     }
 
     #[test]
-    fn times_are_advised_by_every_version() {
-        // Releases after 4.12 advise nothing of their own for this role, and 20s for any.
+    fn recommended_times_are_merged_across_versions() {
+        // Releases after 4.12 have no entry for this role, and recommend 20s for any role.
         let galera = facts::agent("ocf:heartbeat:galera").unwrap();
         let interval = galera.advised_interval(Some(Role::Unpromoted), None);
         assert_eq!(interval, Some(Duration::from_seconds(20)));
-        // The role has another name since 4.12, and the same times.
+        // The role was renamed in 4.12, but kept its times.
         let mysql = facts::agent("ocf:heartbeat:mysql").unwrap();
         let interval = mysql.advised_interval(Some(Role::Promoted), None);
         assert_eq!(interval, Some(Duration::from_seconds(10)));

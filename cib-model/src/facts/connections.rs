@@ -1,4 +1,4 @@
-//! The types of the parameters with which fence agents connect. `facts/connections.toml` describes the fields.
+//! The value types of fence agents' connection parameters. `facts/connections.toml` describes the fields.
 
 use super::{CONNECTION_PARAMETERS, SERVICES, URI_PARAMETERS};
 
@@ -25,7 +25,7 @@ pub(crate) enum UriValueType {
     Text,
 }
 
-/// Parameters of fence agents that have the same type.
+/// A group of fence agent parameters that share a value type.
 #[derive(Debug)]
 pub(crate) struct ConnectionParameter {
     pub(crate) names: &'static [&'static str],
@@ -48,7 +48,7 @@ pub(crate) enum ConnectionType {
     Text,
 }
 
-/// Returns the URI parameters of a driver that connects without a daemon, or with `None` those of all other drivers.
+/// Returns the URI parameters of a driver that connects without a daemon or, for `None`, those of all other drivers.
 pub(crate) fn uri_parameters(
     direct_driver: Option<&str>,
 ) -> impl Iterator<Item = &'static UriParameterFact> + Clone {

@@ -1,4 +1,4 @@
-//! What may stand in corosync.conf.
+//! The valid sections and keys of `corosync.conf`.
 
 use super::COROSYNC_SECTIONS;
 use crate::value::Version;
@@ -6,73 +6,73 @@ use crate::value::Version;
 /// A section of corosync.conf.
 #[derive(Debug, Clone, Copy)]
 pub struct CorosyncSection {
-    /// Its name behind those of the sections that it is in: `totem.interface`. Empty for the file itself.
+    /// The dotted path of the section, such as `totem.interface`. Empty for the top level.
     pub path: &'static str,
-    /// The first release of corosync that does not read it.
+    /// The first corosync release that no longer reads the section.
     pub until: Option<Version>,
-    /// What takes its place, in the imperative.
+    /// The recommended replacement, as an imperative phrase.
     pub instead: Option<&'static str>,
-    /// The program that reads it, where that is not corosync itself, so that `corosync -t` says nothing of its values.
+    /// The program that reads the section, if it is not corosync. `corosync -t` does not check such values.
     pub reader: Option<&'static str>,
-    /// Whether it may have keys and sections that are not listed here.
+    /// Whether the section may contain keys and subsections that are not listed here.
     pub open: bool,
-    /// Its keys.
+    /// The known keys of the section.
     pub keys: &'static [CorosyncKey],
 }
 
-/// A key of a section.
+/// A key in a section of `corosync.conf`.
 #[derive(Debug, Clone, Copy)]
 pub struct CorosyncKey {
-    /// Its name; one with `*` at its end is every name that begins so.
+    /// The key name. A trailing `*` matches any suffix.
     pub name: &'static str,
-    /// What corosync makes of the value.
+    /// The type of the value.
     pub kind: CorosyncValue,
-    /// What holds where the key is absent.
+    /// The value that applies if the key is absent.
     pub default: Option<&'static str>,
-    /// The first release of corosync that reads it, if it did not always.
+    /// The first corosync release that reads the key, or `None` if all earlier releases do.
     pub since: Option<Version>,
-    /// The first release that does not.
+    /// The first corosync release that no longer reads the key.
     pub until: Option<Version>,
-    /// What takes its place, in the imperative.
+    /// The recommended replacement, as an imperative phrase.
     pub instead: Option<&'static str>,
 }
 
-/// What corosync makes of a value.
+/// The value type of a key in `corosync.conf`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum CorosyncValue {
-    /// A whole number; corosync does not start with anything else.
+    /// An integer in a range. Corosync does not start with any other value.
     Number {
-        /// The smallest.
+        /// The minimum value.
         least: i64,
-        /// The largest.
+        /// The maximum value.
         most: u64,
     },
-    /// One of several words, whose case counts.
+    /// One of several case-sensitive words.
     Choice {
-        /// Those to offer.
+        /// The values to suggest to the user.
         values: &'static [&'static str],
-        /// Those that are read as well.
+        /// Further values that are accepted but not suggested.
         hidden: &'static [&'static str],
-        /// What becomes of others.
+        /// The effect of any other value.
         otherwise: Otherwise,
     },
     /// Any text.
     Text,
 }
 
-/// What becomes of a value that is none of the known ones.
+/// The effect of an unrecognized value in `corosync.conf`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Otherwise {
-    /// The program that reads it does not start.
+    /// The program rejects the value and does not start.
     Refused,
-    /// Nor does it, but only later: `corosync -t` does not notice.
+    /// The program fails later during startup; `corosync -t` does not detect the error.
     Fails,
-    /// It counts as if the key were not there, without a word.
+    /// The value is silently ignored, as if the key were absent.
     Default,
 }
 
 impl CorosyncSection {
-    /// The key of that name, whatever the release.
+    /// Returns the key with this name, from any corosync release.
     pub fn key(&self, name: &str) -> Option<&'static CorosyncKey> {
         self.keys
             .iter()
@@ -84,9 +84,9 @@ impl CorosyncSection {
 }
 
 impl CorosyncValue {
-    /// Whether a value is one that corosync takes.
+    /// Returns whether corosync accepts the value.
     ///
-    /// Numbers are read as `strtoll` does: in base ten, with a sign, after blanks.
+    /// Numbers are parsed as by `strtoll`: in base ten, with an optional sign, after any whitespace.
     pub fn allows(&self, value: &str) -> bool {
         match self {
             Self::Number { least, most } => {
@@ -102,7 +102,7 @@ impl CorosyncValue {
     }
 }
 
-/// The section at a path such as `totem.interface`, whatever the release.
+/// Returns the section with a path such as `totem.interface`, from any corosync release.
 ///
 /// ```
 /// use cib_model::facts;
@@ -117,7 +117,7 @@ pub fn corosync_section(path: &str) -> Option<&'static CorosyncSection> {
         .find(|section| section.path == path)
 }
 
-/// All sections of corosync.conf that some release reads.
+/// Returns all sections of `corosync.conf` that any release reads.
 pub fn corosync_sections() -> &'static [CorosyncSection] {
     COROSYNC_SECTIONS
 }

@@ -1,80 +1,80 @@
-//! What agents provide for others, and what they do not work without.
+//! Dependencies between agents: what each provides to other resources, and what it requires from them.
 
 use super::{ACCESSORIES, AGENT_NEEDS, LOCAL_FILESYSTEMS, NODE_LISTS, REPORTERS, WAITS};
 
-/// What an agent provides for others, and what it does not work without.
+/// The dependencies that an agent provides to other resources, and those that it requires.
 #[derive(Debug)]
 pub struct AgentNeeds {
     pub(super) agent: &'static str,
-    /// What it provides.
+    /// The dependencies that the agent provides.
     pub gives: &'static [Provision],
-    /// What it needs.
+    /// The dependencies that the agent requires.
     pub takes: &'static [Requirement],
-    /// The names of the node attributes that it sets; one that ends in `*` stands for all that begin so.
+    /// The name templates of the node attributes that the agent sets. A trailing `*` matches any suffix.
     pub sets: &'static [&'static [Piece]],
 }
 
-/// A sort of thing that a resource can provide.
+/// A kind of dependency that a resource can provide, such as a lock manager.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Thing {
-    /// Its name in the table.
+    /// The identifier in `facts/needs.toml`.
     pub name: &'static str,
-    /// What it is called in a sentence, with `{}` for the value that is needed, or `{provided}` for that of the provider.
+    /// The description for messages. `{}` is replaced by the required value, and `{provided}` by the provider's value.
     pub title: &'static str,
-    /// Whether values are paths, and one provides all below it.
+    /// Whether the values are paths, so that providing one also provides everything below it.
     pub nested: bool,
 }
 
-/// Something that an agent provides.
+/// A dependency that an agent provides.
 #[derive(Debug)]
 pub struct Provision {
-    /// What, and when.
+    /// The provided dependency, and the conditions under which it applies.
     pub source: ThingSource,
     /// Whether only the promoted instance provides it.
     pub promoted: bool,
 }
 
-/// Something that an agent needs.
+/// A dependency that an agent requires.
 #[derive(Debug)]
 pub struct Requirement {
-    /// What, and when.
+    /// The required dependency, and the conditions under which it applies.
     pub source: ThingSource,
-    /// Whether another node may provide it.
+    /// Whether the provider may run on another node.
     pub anywhere: bool,
-    /// Whether it must go on while the resource migrates.
+    /// Whether the provider must keep running while the resource migrates.
     pub in_migration: bool,
 }
 
-/// A thing as the parameters of an agent name it.
+/// A dependency, described in terms of an agent's parameters.
 #[derive(Debug)]
 pub struct ThingSource {
-    /// The sort of thing.
+    /// The kind of dependency.
     pub thing: Thing,
-    /// Which one; empty where a cluster has one.
+    /// The template of the value that identifies the dependency. Empty if a cluster has only one of this kind.
     pub value: &'static [Piece],
-    /// The parameters that must have one of these values.
+    /// Conditions: each of these parameters must have one of the listed values.
     pub when: &'static [(&'static str, &'static [&'static str])],
     /// The parameter that must not be set.
     pub unless: Option<&'static str>,
 }
 
-/// A piece of a value.
+/// One part of a value template such as `/dev/{vgname}`.
 #[derive(Debug)]
 pub enum Piece {
-    /// The text itself.
+    /// Literal text.
     Text(&'static str),
     /// The value of a parameter.
     Parameter(&'static str),
-    /// A part of it, between underscores.
+    /// The underscore-separated field of a parameter's value with this index.
     Part(&'static str, usize),
-    /// Each word of it.
+    /// Each word in a parameter's value.
     EachOf(&'static str),
-    /// The value of a parameter, or this where it is not set.
+    /// The value of a parameter, or the given fallback if it is not set.
     OrElse(&'static str, &'static str),
 }
 
 impl Piece {
-    /// The parameter that it refers to.
+    /// Returns the name of the parameter that this part refers to, if any.
     pub fn parameter(&self) -> Option<&'static str> {
         match self {
             Self::Text(_) => None,
@@ -86,32 +86,32 @@ impl Piece {
     }
 }
 
-/// A parameter with the names of the nodes on which an agent works.
+/// An agent parameter that lists the nodes on which the agent works.
 #[derive(Debug)]
 pub struct NodeList {
     pub(super) agents: &'static [&'static str],
-    /// Its name.
+    /// The parameter name.
     pub parameter: &'static str,
-    /// The parameter that says what a node is called there: `node:name;node:name`.
+    /// The parameter that maps node names to the names in the list, as `node:name;node:name`.
     pub map: Option<&'static str>,
 }
 
-/// An agent that can start before what it needs.
+/// An option that lets an agent start before its dependency and wait for it.
 #[derive(Debug)]
 pub(crate) struct Waits {
     pub(super) agent: &'static str,
-    /// The parameter that tells it to wait.
+    /// The parameter that contains the option.
     pub(crate) parameter: &'static str,
-    /// The words in it that do so, with commas between words, and maybe a value behind `=`.
+    /// The words that enable waiting. The parameter is a comma-separated list of `word` or `word=value` items.
     pub(crate) words: &'static [&'static str],
 }
 
-/// How an agent (`class:provider:type`) is told to wait for what it needs.
+/// Returns the option that makes an agent (`class:provider:type`) wait for its dependency.
 pub(crate) fn waits(agent: &str) -> Option<&'static Waits> {
     WAITS.iter().find(|it| it.agent == agent)
 }
 
-/// What the agent of that name (`class:provider:type`) provides and needs, as far as that is known.
+/// Returns the known dependencies that an agent (`class:provider:type`) provides and requires.
 ///
 /// ```
 /// use cib_model::facts::agent_needs;
@@ -125,12 +125,12 @@ pub fn agent_needs(agent: &str) -> Option<&'static AgentNeeds> {
     AGENT_NEEDS.get(at.ok()?)
 }
 
-/// The parameter in which an agent (`class:provider:type`) is told its nodes.
+/// Returns the parameter that lists the nodes of an agent (`class:provider:type`).
 pub fn node_list(agent: &str) -> Option<&'static NodeList> {
     NODE_LISTS.iter().find(|it| it.agents.contains(&agent))
 }
 
-/// Whether an agent or service only reports on others, as its name says.
+/// Returns whether the name of an agent or service suggests that it only monitors or reports on other services.
 ///
 /// ```
 /// use cib_model::facts::is_reporter;
@@ -142,8 +142,8 @@ pub fn is_reporter(name: &str) -> bool {
     REPORTERS.iter().any(|part| name.contains(part))
 }
 
-/// Whether people can do without an agent or service for a while, as its name says: it reports on others, or backs them up, or
-/// shows them.
+/// Returns whether the name of an agent or service suggests an auxiliary one, such as monitoring, backup or a console,
+/// whose brief outage is tolerable.
 ///
 /// ```
 /// use cib_model::facts::is_accessory;
@@ -156,7 +156,7 @@ pub fn is_accessory(name: &str) -> bool {
     is_reporter(name) || ACCESSORIES.iter().any(|part| name.contains(part))
 }
 
-/// Whether a file system of that type may be mounted on one node at a time only.
+/// Returns whether this file system type may be mounted on only one node at a time.
 pub fn is_local_filesystem(kind: &str) -> bool {
     LOCAL_FILESYSTEMS.contains(&kind)
 }

@@ -1,31 +1,31 @@
-//! Platforms that a cluster can be upgraded to, and what became of agents.
+//! The platforms that a cluster can be upgraded to, and the agents that were replaced or removed.
 
 use super::{FORMER_AGENTS, PLATFORMS, SUCCESSORS_SINCE};
 use crate::value::Version;
 
-/// A distribution in one of its major releases.
+/// A major release of a Linux distribution.
 #[derive(Debug, Clone, Copy)]
 pub struct Platform {
-    /// As a person types it: `sles-16`.
+    /// The identifier on the command line, such as `sles-16`.
     pub name: &'static str,
-    /// As a message says it: `SLES 16`.
+    /// The display name, such as `SLES 16`.
     pub title: &'static str,
-    /// The Pacemaker that its newest minor release ships.
+    /// The Pacemaker release in the platform's newest minor release.
     pub release: Version,
-    /// Whether Pacemaker can run fence agents of cluster-glue there.
+    /// Whether Pacemaker can run cluster-glue fence agents on this platform.
     pub runs_cluster_glue: bool,
-    /// Classes of agents that it does not support, although an earlier release did.
+    /// The agent classes that an earlier release supported, but this one does not.
     pub without_classes: &'static [&'static str],
-    /// Types of file systems that it does not support, although an earlier release did.
+    /// The file system types that an earlier release supported, but this one does not.
     pub without_filesystems: &'static [&'static str],
 }
 
-/// All platforms that are known, those of one distribution together.
+/// Returns all known platforms, grouped by distribution.
 pub fn platforms() -> &'static [Platform] {
     PLATFORMS
 }
 
-/// The platform of that name. Case does not count.
+/// Returns the platform with this name, ignoring case.
 ///
 /// ```
 /// let platform = cib_model::facts::platform("sles-16").unwrap();
@@ -40,33 +40,34 @@ pub fn platform(name: &str) -> Option<&'static Platform> {
 /// An agent that another one replaced, or that a platform does not ship.
 #[derive(Debug, Clone, Copy)]
 pub struct FormerAgent {
-    /// The agent in full: `ocf:heartbeat:IPaddr`, `stonith:fence_amt`.
+    /// The full agent name, such as `ocf:heartbeat:IPaddr` or `stonith:fence_amt`.
     pub name: &'static str,
-    /// What does the same today, the nearest first.
+    /// The replacement agents, closest match first.
     pub instead: &'static [&'static str],
-    /// Whether it is replaced on every platform, even where it is still shipped.
+    /// Whether the agent is superseded on every platform, even where it is still shipped.
     pub is_replaced: bool,
-    /// The first release of Pacemaker that warns of it, if it is Pacemaker's own.
+    /// The first Pacemaker release that warns about the agent. Set only for Pacemaker's own agents.
     pub deprecated: Option<Version>,
-    /// The first release of Pacemaker that lacks it, if it is Pacemaker's own.
+    /// The first Pacemaker release without the agent. Set only for Pacemaker's own agents.
     pub removed: Option<Version>,
-    /// The names of the platforms whose packages do not have it.
+    /// The names of the platforms that do not ship the agent.
     pub gone: &'static [&'static str],
 }
 
 impl FormerAgent {
-    /// Whether the packages of the platform do not have it.
+    /// Returns whether the platform does not ship the agent.
     pub fn is_gone_from(&self, platform: &Platform) -> bool {
         self.gone.contains(&platform.name)
     }
 
-    /// Returns the release of Pacemaker that came out with the successor. None if all releases can have it.
+    /// Returns the Pacemaker release that came out with the successor, or `None` if the successor is available with all
+    /// releases.
     pub fn successor_since(&self) -> Option<Version> {
         let known = SUCCESSORS_SINCE.iter().find(|(name, _)| *name == self.name);
         known.map(|(_, since)| *since)
     }
 
-    /// What does the same, of that what the platform has.
+    /// Returns the replacement agents that the platform ships, or all of them for `None`.
     pub fn instead_on(&self, platform: Option<&Platform>) -> impl Iterator<Item = &'static str> {
         self.instead.iter().copied().filter(move |name| {
             let gone = |platform| former_agent(name).is_some_and(|it| it.is_gone_from(platform));
@@ -75,12 +76,12 @@ impl FormerAgent {
     }
 }
 
-/// All agents of which something became, by their names.
+/// Returns all replaced or removed agents, sorted by name.
 pub fn former_agents() -> &'static [FormerAgent] {
     FORMER_AGENTS
 }
 
-/// What became of the agent with that full name; nothing where it is as it ever was, and of agents that are not known.
+/// Returns the replaced or removed agent with this full name, or `None` for a current or unknown agent.
 ///
 /// ```
 /// use cib_model::facts::{former_agent, platform};

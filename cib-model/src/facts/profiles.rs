@@ -1,31 +1,31 @@
-//! What vendors advise for a kind of cluster.
+//! Vendor recommendations, grouped into profiles for kinds of cluster.
 
 use super::{ADVICE, ADVISED_CONSTRAINTS, PROFILES};
 
-/// A kind of cluster that somebody gives advice for.
+/// A named set of vendor recommendations for one kind of cluster.
 #[derive(Debug)]
 pub struct Profile {
-    /// The name.
+    /// The profile name, as given to `--profile`.
     pub name: &'static str,
-    /// What it is about.
+    /// The aspect of the cluster that the profile covers.
     pub layer: Layer,
-    /// Of which clusters it is, in words.
+    /// A description of the clusters to which the profile applies.
     pub summary: &'static str,
 }
 
-/// What a profile is about. Where two say something about the same thing, the later one wins.
+/// The aspect of a cluster that a profile covers. If recommendations conflict, the later variant takes precedence.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Layer {
-    /// How nodes are fenced.
+    /// The fencing method.
     Fencing,
-    /// What the cluster is for.
+    /// The application that the cluster runs.
     Workload,
-    /// Where the nodes run.
+    /// The infrastructure that the nodes run on.
     Platform,
 }
 
 impl Layer {
-    /// The name in lower case.
+    /// Returns the name of the layer in lower case.
     pub fn name(self) -> &'static str {
         match self {
             Self::Fencing => "fencing",
@@ -35,62 +35,62 @@ impl Layer {
     }
 }
 
-/// Who advises something, to whom, and when.
+/// The sources of a recommendation, and the conditions under which it applies.
 #[derive(Debug)]
 pub struct Given {
-    /// The profiles that have it.
+    /// The profiles that include the recommendation.
     pub profiles: &'static [&'static str],
-    /// A profile that has to be asked for as well.
+    /// Another profile that must also be selected.
     pub with: Option<&'static str>,
-    /// Agents (`class:type`) of which all are used, or `two-nodes`.
+    /// Conditions that must all be met: an agent (`class:type`) that is in use, or `two-nodes`.
     pub when: &'static [&'static str],
-    /// Agents of which none is used.
+    /// The recommendation does not apply if any of these agents is in use.
     pub unless: &'static [&'static str],
-    /// Who says so.
+    /// The sources of the recommendation.
     pub by: &'static [Advisor],
 }
 
-/// Who advises something.
+/// The source of a recommendation.
 #[derive(Debug)]
 pub struct Advisor {
-    /// The vendor and its name for it.
+    /// The vendor and its identifier for the recommendation.
     pub name: &'static str,
-    /// Where it stands.
+    /// The URL of the recommendation.
     pub page: &'static str,
 }
 
-/// What a name should have for a value.
+/// A vendor's recommendation for the value of one setting.
 #[derive(Debug)]
 pub struct Advice {
-    /// Who says so, and when.
+    /// The sources and conditions of the recommendation.
     pub given: Given,
-    /// What the name is.
+    /// The kind of setting.
     pub topic: Topic,
-    /// Whose it is: `class:type`, `clone of class:type`, `ascs`, `ers`, `ascs group`.
+    /// The resources to which it applies: `class:type`, `clone of class:type`, `ascs`, `ers` or `ascs group`.
     pub of: &'static [&'static str],
-    /// The name.
+    /// The name of the setting, operation or agent.
     pub name: &'static str,
-    /// Of an operation, what of it.
+    /// For an operation, the attribute that the recommendation covers.
     pub field: Option<OperationField>,
-    /// How values are compared.
+    /// The type used to compare values.
     pub kind: AdvisedKind,
-    /// The values that are right.
+    /// The recommended values, any of which is acceptable.
     pub is: &'static [&'static str],
-    /// The least value that is right.
+    /// The recommended minimum.
     pub least: Option<&'static str>,
-    /// The largest value that is right.
+    /// The recommended maximum.
     pub most: Option<&'static str>,
-    /// Whether it is not to be there at all.
+    /// Whether the setting should be absent.
     pub unset: bool,
-    /// The types of the members of a group, in order.
+    /// For a group, the agent types of its members in the recommended order.
     pub order: &'static [&'static str],
-    /// Whether it is a mistake not to set it.
+    /// Whether leaving the setting unset also violates the recommendation.
     pub required: bool,
-    /// What holds where it is not set.
+    /// The value that applies if the setting is unset.
     pub default: Option<&'static str>,
 }
 
-/// What the name of an advice is.
+/// The kind of setting that a recommendation covers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[expect(missing_docs, reason = "the names are those of the topics")]
 pub enum Topic {
@@ -100,7 +100,7 @@ pub enum Topic {
     Parameter,
     MetaAttribute,
     Operation,
-    /// How many resources use an agent.
+    /// The number of resources that use an agent.
     Agent,
     /// The order of the members of a group.
     GroupOrder,
@@ -108,7 +108,7 @@ pub enum Topic {
     Corosync,
 }
 
-/// What of an operation.
+/// The attribute of an operation that a recommendation covers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[expect(missing_docs, reason = "the names are those of the attributes")]
 pub enum OperationField {
@@ -117,7 +117,7 @@ pub enum OperationField {
 }
 
 impl OperationField {
-    /// The name of the attribute.
+    /// Returns the name of the XML attribute.
     pub fn name(self) -> &'static str {
         match self {
             Self::Timeout => "timeout",
@@ -126,7 +126,7 @@ impl OperationField {
     }
 }
 
-/// How the values of an advice are compared.
+/// The type used to compare actual and recommended values.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[expect(missing_docs, reason = "the names say it")]
 pub enum AdvisedKind {
@@ -136,26 +136,27 @@ pub enum AdvisedKind {
     Word,
 }
 
-/// A constraint that should be there.
+/// A vendor's recommendation for a constraint.
 #[derive(Debug)]
 pub struct AdvisedConstraint {
-    /// Who says so, and when.
+    /// The sources and conditions of the recommendation.
     pub given: Given,
-    /// What sort of constraint.
+    /// The kind of constraint.
     pub kind: ConstraintKind,
-    /// For whom, as in [`Advice::of`].
+    /// The constrained resources, in the notation of [`Advice::of`].
     pub rsc: &'static [&'static str],
-    /// With whom, as in [`Advice::of`]; of a location, how the attribute begins that its rule is about.
+    /// The other resources, in the notation of [`Advice::of`]. For a location constraint, the prefix of the node
+    /// attribute that its rule uses.
     pub with: &'static [&'static str],
-    /// The role of the other.
+    /// The role of the other resource.
     pub with_role: Option<&'static str>,
-    /// The scores that are right; of an order, its kind.
+    /// The recommended scores or, for an order constraint, the recommended `kind`.
     pub score: &'static [&'static str],
-    /// Whether it is not to be there at all.
+    /// Whether the constraint should be absent.
     pub unset: bool,
 }
 
-/// What sort of constraint.
+/// The kind of a recommended constraint.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[expect(missing_docs, reason = "the names are those of the elements")]
 pub enum ConstraintKind {
@@ -164,12 +165,12 @@ pub enum ConstraintKind {
     Location,
 }
 
-/// All profiles, layer by layer.
+/// Returns all profiles, sorted by layer.
 pub fn profiles() -> &'static [Profile] {
     PROFILES
 }
 
-/// The profile of that name.
+/// Returns the profile with this name.
 ///
 /// ```
 /// use cib_model::facts::{self, Layer};
@@ -181,12 +182,12 @@ pub fn profile(name: &str) -> Option<&'static Profile> {
     PROFILES.iter().find(|profile| profile.name == name)
 }
 
-/// All advice, whoever gives it.
+/// Returns the recommended settings of all profiles.
 pub fn advice() -> &'static [Advice] {
     ADVICE
 }
 
-/// All constraints that somebody advises.
+/// Returns the recommended constraints of all profiles.
 pub fn advised_constraints() -> &'static [AdvisedConstraint] {
     ADVISED_CONSTRAINTS
 }
@@ -196,7 +197,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_advice_says_what_is_right() {
+    fn every_recommendation_has_a_value_and_a_source() {
         for advice in advice() {
             let says = !advice.is.is_empty()
                 || advice.least.is_some()
@@ -208,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn profiles_stand_in_the_order_of_their_layers() {
+    fn profiles_are_sorted_by_layer() {
         let layers: Vec<_> = profiles().iter().map(|profile| profile.layer).collect();
         assert!(layers.is_sorted());
     }

@@ -1,4 +1,4 @@
-//! Which names are those of secrets.
+//! Recognizes the names of parameters and options whose values are secrets.
 
 use super::{
     AUTHORIZATION_SCHEMES, LOGIN_OPTIONS, PASSWORD_OPTIONS, SECRET_ENDS, SECRET_EXCEPTIONS,
@@ -6,8 +6,7 @@ use super::{
     SECRET_WORDS,
 };
 
-/// Whether the value of a parameter of that name is a secret, also where the name is misspelt. Case does not count, nor
-/// what separates the words.
+/// Returns whether a parameter name, even a misspelled one, indicates a secret value. Ignores case and word separators.
 ///
 /// ```
 /// assert!(cib_model::facts::is_secret("passwd"));
@@ -18,35 +17,37 @@ use super::{
 pub fn is_secret(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
     let name = Word::new(&name);
-    let whole = joined(name.text);
+    let whole = without_separators(name.text);
     let numbered = whole.trim_end_matches(|c: char| c.is_ascii_digit());
     let whole_word = Word::new(&whole);
-    let sounds_so = SECRET_NAMES.iter().any(|known| is_same(known, numbered))
+    let looks_secret = SECRET_NAMES
+        .iter()
+        .any(|known| equals_ignoring_separators(known, numbered))
         || SECRET_ENDS.iter().any(|end| numbered.ends_with(end))
-        || SECRET_PARTS.iter().any(|part| whole_word.has(part))
-        || SECRET_WORD_PARTS.iter().any(|part| name.has(part))
-        || is_slip_of_secret(name.text, &whole);
-    sounds_so && !is_exception(&whole)
+        || SECRET_PARTS.iter().any(|part| whole_word.contains(part))
+        || SECRET_WORD_PARTS.iter().any(|part| name.contains(part))
+        || is_typo_of_secret(name.text, &whole);
+    looks_secret && !has_non_secret_suffix(&whole)
 }
 
-/// Whether the value of that name in `corosync.conf`, or in the file of a daemon of libvirt, is a secret.
+/// Returns whether a setting in `corosync.conf` or in a libvirt daemon's configuration has a secret value.
 pub(crate) fn is_secret_setting(name: &str) -> bool {
-    let name = joined(&name.to_ascii_lowercase());
+    let name = without_separators(&name.to_ascii_lowercase());
     let word = Word::new(&name);
-    SECRET_SETTINGS.iter().any(|known| word.is_slip_of(known))
+    SECRET_SETTINGS.iter().any(|known| word.is_typo_of(known))
         || SECRET_SETTING_PARTS.iter().any(|part| name.contains(part))
 }
 
-/// An option by which a program takes a password.
+/// A command-line option that takes a password.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) struct PasswordOption {
-    /// With its hyphens.
+    /// The option name, including its leading hyphens.
     pub(crate) name: &'static str,
-    /// What stands between a user and the password, where both are one value.
+    /// The separator before the password, if the value contains both a user name and a password.
     pub(crate) behind: Option<&'static str>,
 }
 
-/// The options by which a program of that name takes a password; without a name, those of all programs.
+/// Returns the password options of a program. An empty name returns only the options common to all programs.
 pub(crate) fn password_options(program: &str) -> impl Iterator<Item = PasswordOption> {
     let alone = PASSWORD_OPTIONS.iter().map(|(own, name)| (own, name, None));
     let logins = LOGIN_OPTIONS.iter();
@@ -57,7 +58,7 @@ pub(crate) fn password_options(program: &str) -> impl Iterator<Item = PasswordOp
     own.map(|(_, name, behind)| PasswordOption { name, behind })
 }
 
-/// The secret in the value of the header `Authorization`.
+/// Returns the credentials in the value of an `Authorization` header, without a known scheme prefix.
 pub(crate) fn behind_authorization_scheme(value: &str) -> &str {
     let Some((scheme, secret)) = value.split_once(' ') else {
         return value;
@@ -71,69 +72,75 @@ fn is_separator(c: char) -> bool {
     !c.is_alphanumeric()
 }
 
-fn joined(name: &str) -> String {
+fn without_separators(name: &str) -> String {
     name.chars().filter(|c| !is_separator(*c)).collect()
 }
 
-/// Whether a known name is this one, in which nothing separates the words.
-fn is_same(known: &str, whole: &str) -> bool {
+/// Returns whether `known`, without its separators, equals `whole`.
+fn equals_ignoring_separators(known: &str, whole: &str) -> bool {
     known
         .chars()
         .filter(|c| !is_separator(*c))
         .eq(whole.chars())
 }
 
-/// Whether a name says where a secret is, or what is done with it.
-fn is_exception(whole: &str) -> bool {
+/// Returns whether a name describes the location or handling of a secret, like `password_script`, rather than the
+/// secret itself.
+fn has_non_secret_suffix(whole: &str) -> bool {
     let mut ends = SECRET_EXCEPTIONS.iter();
-    ends.any(|end| whole.ends_with(&*joined(end)))
+    ends.any(|end| whole.ends_with(&*without_separators(end)))
 }
 
-/// Whether a name in small letters, or a word of it, is a slip of the name of a secret.
-fn is_slip_of_secret(name: &str, whole: &str) -> bool {
-    // A separator may be the slip.
+/// Returns whether a lower-case name, or one of its words, is a misspelling of a secret's name.
+fn is_typo_of_secret(name: &str, whole: &str) -> bool {
+    // Also check the name without separators, because a stray separator may be the typo.
     let whole = (whole != name).then_some(whole);
     let mut words = name.split(is_separator).chain(whole);
     words.any(|word| {
         let word = Word::new(word);
-        SECRET_WORDS.iter().any(|secret| word.is_slip_of(secret))
+        SECRET_WORDS.iter().any(|secret| word.is_typo_of(secret))
     })
 }
 
-/// A word with its letters, by which nearly all words are told apart at once: all of a text is gone through.
+/// A word with a bitmask of its letters. The mask rules out most comparisons quickly, which matters because every word
+/// of the input is checked.
 struct Word<'t> {
     text: &'t str,
-    /// A bit for each; some share theirs.
+    /// One bit for each byte value modulo 32, so different characters can share a bit.
     letters: u32,
 }
 
 impl<'t> Word<'t> {
     fn new(text: &'t str) -> Self {
-        let letters = text.bytes().fold(0, |letters, byte| letters | bit(byte));
+        let letters = text
+            .bytes()
+            .fold(0, |letters, byte| letters | letter_bit(byte));
         Self { text, letters }
     }
 
-    /// Whether more letters than so many of another word are not in this one.
-    fn lacks(&self, more_than: usize, of: &str) -> bool {
-        let mut lacking = of.bytes().filter(|byte| self.letters & bit(*byte) == 0);
+    /// Returns whether more than `more_than` letters of `other` are missing from this word.
+    fn lacks_letters(&self, more_than: usize, other: &str) -> bool {
+        let mut lacking = other
+            .bytes()
+            .filter(|byte| self.letters & letter_bit(*byte) == 0);
         lacking.nth(more_than).is_some()
     }
 
-    fn has(&self, part: &str) -> bool {
-        !self.lacks(0, part) && self.text.contains(part)
+    fn contains(&self, part: &str) -> bool {
+        !self.lacks_letters(0, part) && self.text.contains(part)
     }
 
-    /// Whether somebody may have meant `known` who wrote this: one change, in long words two.
-    fn is_slip_of(&self, known: &str) -> bool {
-        let slips = if known.len() < 8 { 1 } else { 2 };
-        self.text.len().abs_diff(known.len()) <= slips
-            && !self.lacks(slips, known)
-            && !Word::new(known).lacks(slips, self.text)
-            && strsim::damerau_levenshtein(self.text, known) <= slips
+    /// Returns whether this word is a likely typo of `known`: at most one edit away, or two for long words.
+    fn is_typo_of(&self, known: &str) -> bool {
+        let max_edits = if known.len() < 8 { 1 } else { 2 };
+        self.text.len().abs_diff(known.len()) <= max_edits
+            && !self.lacks_letters(max_edits, known)
+            && !Word::new(known).lacks_letters(max_edits, self.text)
+            && strsim::damerau_levenshtein(self.text, known) <= max_edits
     }
 }
 
-fn bit(byte: u8) -> u32 {
+fn letter_bit(byte: u8) -> u32 {
     1 << (byte % 32)
 }
 
@@ -145,7 +152,7 @@ mod tests {
     use crate::facts;
 
     #[test]
-    fn a_misspelt_password_is_secret_and_what_only_sounds_like_one_is_not() {
+    fn detects_misspelt_secrets_but_not_similar_words() {
         for name in [
             "passowrd",
             "passord",
@@ -179,9 +186,9 @@ mod tests {
         }
     }
 
-    /// What tells words apart at once must not tell apart what is a slip.
+    /// The bitmask shortcut must never reject a real typo.
     #[test]
-    fn letters_rule_out_no_slip() {
+    fn letter_mask_never_rejects_a_typo() {
         for known in SECRET_WORDS {
             let letters: Vec<_> = "apswdy7-".chars().collect();
             for at in 0..known.len() {
@@ -192,7 +199,7 @@ mod tests {
                         format!("{before}{letter}{}", &behind[1..]),
                         format!("{before}{}", &behind[1..]),
                     ] {
-                        assert!(Word::new(&slip).is_slip_of(known), "{slip}");
+                        assert!(Word::new(&slip).is_typo_of(known), "{slip}");
                     }
                 }
             }
@@ -200,7 +207,7 @@ mod tests {
     }
 
     #[test]
-    fn neither_case_nor_separators_count() {
+    fn ignores_case_and_separators() {
         for name in [
             "access-key",
             "Access Key",
@@ -225,9 +232,9 @@ mod tests {
         assert!(!is_secret_setting("token"));
     }
 
-    /// A name that sounds like a secret without being one is hidden from whoever has to understand a finding.
+    /// Guards against false positives: a harmless value that is masked makes findings harder to understand.
     #[test]
-    fn of_all_agents_these_parameters_are_secrets() {
+    fn catalogue_has_exactly_the_expected_secret_parameters() {
         let agents = facts::agent_names().filter_map(facts::agent);
         let names = agents.flat_map(|agent| agent.parameters);
         let names = names.map(|parameter| parameter.name.into_owned());

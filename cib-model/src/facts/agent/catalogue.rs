@@ -1,4 +1,4 @@
-//! The agents that distributions package, and what their metadata gets wrong.
+//! The built-in catalogue of packaged agents, and the corrections to their metadata.
 
 use std::borrow::Cow;
 
@@ -10,18 +10,18 @@ use tables::{
 use crate::facts::agent::{Agent, AgentAction, AgentParameter, ParameterKind};
 use crate::value::Duration;
 
-/// What the build script makes of `facts/agents/`.
+/// The tables that the build script generates from `facts/agents/`.
 #[expect(clippy::unreadable_literal, reason = "nobody reads it")]
 mod tables {
     use super::{
-        AgentCorrection, PackedAction, PackedAgent, PackedKind, PackedParameter, PackedRange,
-        ReadByAnyAgent, ValuesOfParameter,
+        AgentCorrection, AllowedValues, PackedAction, PackedAgent, PackedKind, PackedParameter,
+        PackedRange, ReadByAnyAgent,
     };
 
     include!(concat!(env!("OUT_DIR"), "/agents.rs"));
 }
 
-/// Numbers from the first to behind the last.
+/// A half-open range of indexes into one of the generated tables.
 type PackedRange = (u32, u32);
 
 struct PackedAgent {
@@ -49,7 +49,7 @@ enum PackedKind {
     Values(PackedRange),
 }
 
-/// Times are in milliseconds.
+/// An action in the generated tables. Times are in milliseconds.
 struct PackedAction {
     name: PackedRange,
     role: Option<PackedRange>,
@@ -60,64 +60,64 @@ struct PackedAction {
     automatic: bool,
 }
 
-/// What has been found out about an agent where its metadata errs.
+/// Corrections for known errors in the metadata of agents.
 #[derive(Debug)]
 pub(crate) struct AgentCorrection {
-    /// The agents that it is true of.
+    /// The agents to which the corrections apply.
     agents: &'static [&'static str],
-    /// Called required, but Pacemaker supplies it, or the agent works without.
+    /// Parameters marked as required, although Pacemaker supplies them or the agent works without them.
     pub(crate) optional: &'static [&'static str],
-    /// Of each group one must be set.
+    /// Groups of parameters of which at least one must be set.
     pub(crate) one_of: &'static [&'static [&'static str]],
-    /// Read, and not in the metadata.
-    pub(crate) reads: &'static [&'static str],
-    /// Old names that are still read, each with the name that took its place.
+    /// Parameters that the agent reads but the metadata omits.
+    pub(crate) undocumented_parameters: &'static [&'static str],
+    /// Old parameter names that the agent still reads, each with its new name.
     pub(crate) renamed: &'static [(&'static str, &'static str)],
-    /// The only words that a parameter takes.
-    pub(crate) values: &'static [ValuesOfParameter],
-    /// Takes more than the type or the values that the metadata gives.
-    pub(crate) free: &'static [&'static str],
-    /// Called unique, but several resources may well have the same value.
-    pub(crate) shared: &'static [&'static str],
-    /// Only one resource can have the same values of these.
+    /// Parameters that accept only a fixed list of values.
+    pub(crate) values: &'static [AllowedValues],
+    /// Parameters that accept more than the type or values given in the metadata.
+    pub(crate) free_form_parameters: &'static [&'static str],
+    /// Parameters marked as unique, although several resources may have the same value.
+    pub(crate) non_unique_parameters: &'static [&'static str],
+    /// Groups of parameters whose combined values must be unique among resources.
     pub(crate) unique: &'static [&'static [&'static str]],
-    /// Advertised, and not done.
-    pub(crate) lacks: &'static [&'static str],
-    /// Done, and not advertised.
-    pub(crate) has: &'static [&'static str],
-    /// Actions whose advised times are not to be held against anybody.
-    pub(crate) untimed: &'static [&'static str],
-    /// Monitors may be repeated more often than is advised.
+    /// Actions that the metadata lists but the agent does not implement.
+    pub(crate) unimplemented_actions: &'static [&'static str],
+    /// Actions that the agent implements but the metadata omits.
+    pub(crate) unadvertised_actions: &'static [&'static str],
+    /// Actions whose recommended timeout and interval must not cause findings.
+    pub(crate) untimed_actions: &'static [&'static str],
+    /// Whether monitors may run more often than the metadata recommends.
     pub(crate) unpaced: bool,
-    /// May be left without a monitor operation, or has to be.
+    /// Whether the agent does not need, or must not have, a monitor operation.
     pub(crate) unmonitored: bool,
 }
 
-/// The only words that a parameter takes.
+/// The fixed list of values that a parameter accepts.
 #[derive(Debug)]
-pub(crate) struct ValuesOfParameter {
+pub(crate) struct AllowedValues {
     pub(crate) name: &'static str,
     pub(crate) any_of: &'static [&'static str],
-    /// What becomes of another value.
+    /// A short description of how the agent treats any other value.
     pub(crate) otherwise: Option<&'static str>,
-    /// Whether the agent does not do its work then.
+    /// Whether the agent fails on any other value.
     pub(crate) refused: bool,
 }
 
-/// A parameter that is read whatever the agent: by Pacemaker, or by the library that agents of a class are made with.
+/// A parameter that is valid for every agent of a class, because Pacemaker or the agents' shared library reads it.
 #[derive(Debug, Clone, Copy)]
 pub struct ReadByAnyAgent {
-    /// As in an nvpair; or how it begins.
+    /// The parameter name, or a prefix of such names.
     pub name: &'static str,
     prefix: bool,
     classes: &'static [&'static str],
-    /// Whether Pacemaker sets it where the configuration does not.
+    /// Whether Pacemaker supplies a value if the configuration has none.
     pub supplied: bool,
-    /// All that it takes; none where that is any text.
+    /// The allowed values. Empty if any text is allowed.
     pub values: &'static [&'static str],
 }
 
-/// The parameter of that name, if it is read whatever the agent of that class.
+/// Returns the parameter with this name if it is valid for every agent of the class.
 ///
 /// ```
 /// use cib_model::facts;
@@ -137,10 +137,10 @@ pub fn read_by_any_agent(class: &str, name: &str) -> Option<&'static ReadByAnyAg
     })
 }
 
-/// The agent of that name (`class:provider:type`, or `class:type`), as far as it is so in every version that is known,
-/// and corrected where its metadata errs.
+/// Looks up an agent (`class:provider:type` or `class:type`) in the catalogue. The result is merged across all known
+/// versions, and includes the corrections to its metadata.
 ///
-/// Source: the metadata of the agents in Debian's packages of several releases, and of others (`facts/agents/`).
+/// Source: the agent metadata in the packages of several Debian releases, and in some other packages (`facts/agents/`).
 ///
 /// ```
 /// use cib_model::facts;
@@ -151,33 +151,41 @@ pub fn read_by_any_agent(class: &str, name: &str) -> Option<&'static ReadByAnyAg
 /// assert!(facts::agent("ocf:heartbeat:IPadr2").is_none());
 /// ```
 pub fn agent(name: &str) -> Option<Agent> {
-    let at = AGENTS.binary_search_by(|agent| text(agent.name).cmp(name));
+    let at = AGENTS.binary_search_by(|agent| unpack_text(agent.name).cmp(name));
     let packed = AGENTS.get(at.ok()?)?;
     let agent = Agent {
-        name: Cow::Borrowed(text(packed.name)),
-        parameters: rows(packed.parameters, AGENT_PARAMETERS)
-            .map(parameter)
+        name: Cow::Borrowed(unpack_text(packed.name)),
+        parameters: unpack_rows(packed.parameters, AGENT_PARAMETERS)
+            .map(unpack_parameter)
             .collect(),
-        unique: packed.unique.iter().map(|names| words(*names)).collect(),
-        actions: rows(packed.actions, AGENT_ACTIONS).map(action).collect(),
+        unique: packed
+            .unique
+            .iter()
+            .map(|names| unpack_words(*names))
+            .collect(),
+        actions: unpack_rows(packed.actions, AGENT_ACTIONS)
+            .map(unpack_action)
+            .collect(),
         ..Agent::default()
     };
     Some(agent.corrected())
 }
 
-/// The names of all agents that are known, sorted.
+/// Returns the sorted names of all agents in the catalogue.
 pub fn agent_names() -> impl ExactSizeIterator<Item = &'static str> {
-    AGENTS.iter().map(|agent| text(agent.name))
+    AGENTS.iter().map(|agent| unpack_text(agent.name))
 }
 
-/// Debian's packages that have the agent of that name; none for an agent that is not known.
+/// Returns the Debian packages that contain an agent. Empty for an unknown agent.
 pub fn packages_of_agent(name: &str) -> impl Iterator<Item = &'static str> {
-    let agent = AGENTS.iter().find(|agent| text(agent.name) == name);
+    let agent = AGENTS.iter().find(|agent| unpack_text(agent.name) == name);
     let packages = agent.map_or((0, 0), |agent| agent.packages);
-    slice(packages, AGENT_WORDS).iter().map(|word| text(*word))
+    slice(packages, AGENT_WORDS)
+        .iter()
+        .map(|word| unpack_text(*word))
 }
 
-/// What has been found out about the agent of that name.
+/// Returns the metadata corrections for an agent.
 pub(crate) fn agent_corrections(name: &str) -> Vec<&'static AgentCorrection> {
     let corrections = AGENT_CORRECTIONS.iter();
     corrections
@@ -185,31 +193,33 @@ pub(crate) fn agent_corrections(name: &str) -> Vec<&'static AgentCorrection> {
         .collect()
 }
 
-fn parameter(packed: &PackedParameter) -> AgentParameter {
+fn unpack_parameter(packed: &PackedParameter) -> AgentParameter {
     AgentParameter {
-        name: Cow::Borrowed(text(packed.name)),
+        name: Cow::Borrowed(unpack_text(packed.name)),
         kind: match packed.kind {
             PackedKind::String => ParameterKind::String,
             PackedKind::Integer => ParameterKind::Integer,
             PackedKind::Boolean => ParameterKind::Boolean,
             PackedKind::Seconds => ParameterKind::Seconds,
-            PackedKind::Values(values) => ParameterKind::Values(words(values)),
+            PackedKind::Values(values) => ParameterKind::Values(unpack_words(values)),
         },
-        default: packed.default.map(|default| Cow::Borrowed(text(default))),
+        default: packed
+            .default
+            .map(|default| Cow::Borrowed(unpack_text(default))),
         required: packed.required,
         deprecated: packed.deprecated,
-        replaced_by: words(packed.replaced_by),
+        replaced_by: unpack_words(packed.replaced_by),
         otherwise: None,
         refuses: false,
     }
 }
 
-fn action(packed: &PackedAction) -> AgentAction {
+fn unpack_action(packed: &PackedAction) -> AgentAction {
     let time = |time: Option<u32>| time.map(|time| Duration::from_milliseconds(time.into()));
     AgentAction {
-        name: Cow::Borrowed(text(packed.name)),
-        role: packed.role.map(|role| Cow::Borrowed(text(role))),
-        depth: packed.depth.map(|depth| Cow::Borrowed(text(depth))),
+        name: Cow::Borrowed(unpack_text(packed.name)),
+        role: packed.role.map(|role| Cow::Borrowed(unpack_text(role))),
+        depth: packed.depth.map(|depth| Cow::Borrowed(unpack_text(depth))),
         timeout: time(packed.timeout),
         interval: time(packed.interval),
         on_target: packed.on_target,
@@ -217,22 +227,24 @@ fn action(packed: &PackedAction) -> AgentAction {
     }
 }
 
-fn text((start, end): PackedRange) -> &'static str {
+fn unpack_text((start, end): PackedRange) -> &'static str {
     AGENT_TEXT
         .get(start as usize..end as usize)
         .unwrap_or_default()
 }
 
-fn words(range: PackedRange) -> Vec<Cow<'static, str>> {
+fn unpack_words(range: PackedRange) -> Vec<Cow<'static, str>> {
     let words = slice(range, AGENT_WORDS).iter();
-    words.map(|word| Cow::Borrowed(text(*word))).collect()
+    words
+        .map(|word| Cow::Borrowed(unpack_text(*word)))
+        .collect()
 }
 
-fn rows<T>(range: PackedRange, rows: &'static [T]) -> impl Iterator<Item = &'static T> {
+fn unpack_rows<T>(range: PackedRange, rows: &'static [T]) -> impl Iterator<Item = &'static T> {
     let numbers = slice(range, AGENT_LISTS).iter();
     numbers.filter_map(|number| rows.get(*number as usize))
 }
 
-fn slice<T>((start, end): PackedRange, of: &'static [T]) -> &'static [T] {
-    of.get(start as usize..end as usize).unwrap_or_default()
+fn slice<T>((start, end): PackedRange, table: &'static [T]) -> &'static [T] {
+    table.get(start as usize..end as usize).unwrap_or_default()
 }

@@ -1,4 +1,4 @@
-//! What has been found out about agents where their metadata errs.
+//! Applies corrections for known errors in agent metadata.
 
 use std::borrow::Cow;
 
@@ -6,11 +6,11 @@ use super::{Agent, AgentAction, AgentParameter, ParameterKind};
 use crate::facts::{self, AgentCorrection};
 
 impl Agent {
-    /// The same agent, with what its metadata should say instead, as far as that is known.
+    /// Returns the agent with all known corrections applied to its metadata.
     #[must_use]
     pub fn corrected(mut self) -> Self {
         for correction in facts::agent_corrections(&self.name) {
-            self.correct(correction);
+            self.apply_correction(correction);
         }
         let class = self.class().to_owned();
         for parameter in &mut self.parameters {
@@ -20,22 +20,30 @@ impl Agent {
         self
     }
 
-    /// Whether its metadata has that action, even where it is known not to do it ([`Agent::can`]).
+    /// Returns whether the metadata lists an action. Unlike [`Agent::can`], this includes actions known to be
+    /// unimplemented.
     pub fn advertises(&self, action: &str) -> bool {
         let corrections = facts::agent_corrections(&self.name);
-        let mut lacking = corrections.iter().flat_map(|correction| correction.lacks);
+        let mut lacking = corrections
+            .iter()
+            .flat_map(|correction| correction.unimplemented_actions);
         self.can(action) || lacking.any(|lacking| *lacking == action)
     }
 
-    fn correct(&mut self, correction: &AgentCorrection) {
+    fn apply_correction(&mut self, correction: &AgentCorrection) {
         let limited = correction.values.iter().map(|values| values.name);
-        for name in correction.reads.iter().copied().chain(limited) {
-            self.add_parameter(name);
+        for name in correction
+            .undocumented_parameters
+            .iter()
+            .copied()
+            .chain(limited)
+        {
+            self.get_or_add_parameter(name);
         }
         for (old, new) in correction.renamed {
-            // A release may be older than the new name.
+            // This version of the agent may predate the new name.
             let is_renamed = self.parameter(new).is_some();
-            let old = self.add_parameter(old);
+            let old = self.get_or_add_parameter(old);
             if is_renamed {
                 old.deprecated = true;
                 old.replaced_by = vec![Cow::Borrowed(new)];
@@ -46,7 +54,7 @@ impl Agent {
             if correction.optional.contains(&name) {
                 parameter.required = false;
             }
-            if correction.free.contains(&name) {
+            if correction.free_form_parameters.contains(&name) {
                 parameter.kind = ParameterKind::String;
             }
             let mut values = correction.values.iter();
@@ -57,18 +65,18 @@ impl Agent {
                 parameter.refuses = values.refused;
             }
         }
-        self.one_of.extend(correction.one_of.iter().map(owned));
+        self.one_of.extend(correction.one_of.iter().map(to_cow_vec));
         self.unique.retain(|group| {
             let mut names = group.iter();
-            !names.any(|name| correction.shared.contains(&name.as_ref()))
+            !names.any(|name| correction.non_unique_parameters.contains(&name.as_ref()))
         });
-        self.unique.extend(correction.unique.iter().map(owned));
+        self.unique.extend(correction.unique.iter().map(to_cow_vec));
         self.unmonitored |= correction.unmonitored;
         self.correct_actions(correction);
     }
 
-    /// The parameter of that name, which is there afterwards.
-    fn add_parameter(&mut self, name: &'static str) -> &mut AgentParameter {
+    /// Returns the parameter with this name, adding it first if necessary.
+    fn get_or_add_parameter(&mut self, name: &'static str) -> &mut AgentParameter {
         let mut known = self.parameters.iter();
         let at = known.position(|parameter| parameter.name == name);
         let at = at.unwrap_or_else(|| {
@@ -82,17 +90,20 @@ impl Agent {
     }
 
     fn correct_actions(&mut self, correction: &AgentCorrection) {
-        self.actions
-            .retain(|action| !correction.lacks.contains(&action.name.as_ref()));
+        self.actions.retain(|action| {
+            !correction
+                .unimplemented_actions
+                .contains(&action.name.as_ref())
+        });
         for action in &mut self.actions {
             if correction.unpaced {
                 action.interval = None;
             }
-            if correction.untimed.contains(&action.name.as_ref()) {
+            if correction.untimed_actions.contains(&action.name.as_ref()) {
                 (action.timeout, action.interval) = (None, None);
             }
         }
-        for name in correction.has {
+        for name in correction.unadvertised_actions {
             if !self.can(name) {
                 self.actions.push(AgentAction {
                     name: Cow::Borrowed(name),
@@ -103,7 +114,7 @@ impl Agent {
     }
 }
 
-fn owned(group: &&'static [&'static str]) -> Vec<Cow<'static, str>> {
+fn to_cow_vec(group: &&'static [&'static str]) -> Vec<Cow<'static, str>> {
     group.iter().copied().map(Cow::Borrowed).collect()
 }
 
@@ -114,14 +125,14 @@ mod tests {
     use crate::text::SourceFile;
 
     #[test]
-    fn what_an_agent_says_that_it_does_and_does_not_is_both_known() {
+    fn distinguishes_advertised_from_implemented_actions() {
         let agent = facts::agent("ocf:heartbeat:nfsnotify").unwrap();
         assert!(agent.advertises("reload") && !agent.can("reload"));
         assert!(agent.advertises("start") && !agent.advertises("promote"));
     }
 
     #[test]
-    fn what_the_metadata_of_an_agent_says_wrongly_is_known_of_any_release_of_it() {
+    fn corrections_apply_to_parsed_metadata() {
         let printed = SourceFile::new(
             "fence_virsh.xml",
             r#"<resource-agent><parameters>
@@ -137,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn an_old_name_is_the_present_one_of_a_release_that_has_no_other() {
+    fn old_name_is_not_deprecated_without_its_replacement() {
         let text =
             r#"<resource-agent><parameters><parameter name="ip"/></parameters></resource-agent>"#;
         let printed = SourceFile::new("IPaddr2.xml", text);

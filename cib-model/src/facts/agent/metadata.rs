@@ -1,4 +1,4 @@
-//! The XML that an agent prints when it is asked for its metadata.
+//! Parses the metadata XML of an agent.
 //!
 //! Sources: the Open Cluster Framework's Resource Agent API 1.1 (`unique-group`, `deprecated`, `replaced-with`), and
 //! `fencing.py` of fence-agents (`obsoletes`, `automatic`, `on_target`).
@@ -12,13 +12,13 @@ use crate::text::{SourceFile, Span};
 use crate::value::{Boolean, Duration, Scalar as _};
 use crate::xml::{Content, Document, Node, XmlError};
 
-/// The metadata of the most talkative agents takes less than a tenth of it. What is longer is something else, and may be
-/// made to cost whoever reads it much time.
-const LONGEST: usize = 1 << 20;
+/// The maximum size of agent metadata in bytes. The largest real metadata is under a tenth of this; larger input could
+/// be crafted to make parsing slow.
+const MAX_METADATA_BYTES: usize = 1 << 20;
 
 impl Agent {
-    /// Reads what an agent of that name (`class:provider:type`) prints as its metadata. What is not known in there is
-    /// passed over; descriptions are.
+    /// Parses the metadata XML of the agent `name` (`class:provider:type`). Descriptions and unknown elements are
+    /// ignored.
     ///
     /// ```
     /// use cib_model::facts::Agent;
@@ -38,11 +38,13 @@ impl Agent {
     ///
     /// # Errors
     ///
-    /// [`XmlError`] says where it is not well-formed, or that it is XML of something else.
+    /// Returns [`XmlError`] if the XML is too large, is not well-formed, or is not agent metadata.
     pub fn from_metadata(name: &str, printed: &SourceFile) -> Result<Self, XmlError> {
-        if printed.text().len() > LONGEST {
+        if printed.text().len() > MAX_METADATA_BYTES {
             return Err(XmlError {
-                message: format!("more than {LONGEST} bytes, and no agent says so much of itself"),
+                message: format!(
+                    "more than {MAX_METADATA_BYTES} bytes, and no agent says so much of itself"
+                ),
                 span: Span::new(0, 0),
             });
         }
@@ -62,7 +64,7 @@ impl Agent {
         };
         let mut groups = Vec::new();
         let mut places = HashMap::new();
-        for node in children_of(root, "parameters", "parameter") {
+        for node in grandchildren(root, "parameters", "parameter") {
             let Some(name) = attribute(node, "name") else {
                 continue;
             };
@@ -71,14 +73,15 @@ impl Agent {
                 Entry::Vacant(free) => free.insert(agent.parameters.len()),
             };
             let group = attribute(node, "unique-group");
-            if group.is_some() || is_set(node, "unique") {
-                // A group of its own has the name of no other.
+            if group.is_some() || is_true_attribute(node, "unique") {
+                // A parameter that is unique by itself forms its own group. The NUL prefix avoids clashes with named
+                // groups.
                 groups.push((group.unwrap_or_else(|| format!("\0{name}")), name.clone()));
             }
-            agent.parameters.push(parameter(node, name));
+            agent.parameters.push(parse_parameter(node, name));
         }
-        agent.unique = together(groups);
-        for node in children_of(root, "parameters", "parameter") {
+        agent.unique = collect_unique_groups(groups);
+        for node in grandchildren(root, "parameters", "parameter") {
             if let (Some(new), Some(old)) = (attribute(node, "name"), attribute(node, "obsoletes"))
             {
                 let old = places
@@ -89,14 +92,14 @@ impl Agent {
                 }
             }
         }
-        let actions = children_of(root, "actions", "action");
-        agent.actions = actions.filter_map(action).collect();
+        let actions = grandchildren(root, "actions", "action");
+        agent.actions = actions.filter_map(parse_action).collect();
         Ok(agent)
     }
 }
 
-/// The names of each group, the groups in the order in which they begin.
-fn together(members: Vec<(String, String)>) -> Vec<Vec<Cow<'static, str>>> {
+/// Groups parameter names by their unique group, in order of first appearance.
+fn collect_unique_groups(members: Vec<(String, String)>) -> Vec<Vec<Cow<'static, str>>> {
     let mut groups: Vec<(String, Vec<_>)> = Vec::new();
     for (group, name) in members {
         match groups.iter_mut().find(|(known, _)| *known == group) {
@@ -107,7 +110,7 @@ fn together(members: Vec<(String, String)>) -> Vec<Vec<Cow<'static, str>>> {
     groups.into_iter().map(|(_, names)| names).collect()
 }
 
-fn parameter(node: Node<'_, '_>, name: String) -> AgentParameter {
+fn parse_parameter(node: Node<'_, '_>, name: String) -> AgentParameter {
     let content = children(node, "content").next();
     let deprecated = children(node, "deprecated").next();
     let replaced = deprecated.into_iter();
@@ -115,20 +118,20 @@ fn parameter(node: Node<'_, '_>, name: String) -> AgentParameter {
     let replaced = replaced.filter_map(|node| attribute(node, "name"));
     AgentParameter {
         name: Cow::Owned(name),
-        kind: content.map(kind).unwrap_or_default(),
+        kind: content.map(parse_kind).unwrap_or_default(),
         default: content
             .and_then(|content| attribute(content, "default"))
             .filter(|default| !default.is_empty())
             .map(Cow::Owned),
-        required: is_set(node, "required"),
-        deprecated: deprecated.is_some() || is_set(node, "deprecated"),
+        required: is_true_attribute(node, "required"),
+        deprecated: deprecated.is_some() || is_true_attribute(node, "deprecated"),
         replaced_by: replaced.map(Cow::Owned).collect(),
         otherwise: None,
         refuses: false,
     }
 }
 
-fn kind(content: Node<'_, '_>) -> ParameterKind {
+fn parse_kind(content: Node<'_, '_>) -> ParameterKind {
     let options = children(content, "option").filter_map(|option| attribute(option, "value"));
     let options: Vec<_> = options.map(Cow::Owned).collect();
     match attribute(content, "type").as_deref() {
@@ -140,7 +143,7 @@ fn kind(content: Node<'_, '_>) -> ParameterKind {
     }
 }
 
-fn action(node: Node<'_, '_>) -> Option<AgentAction> {
+fn parse_action(node: Node<'_, '_>) -> Option<AgentAction> {
     let time = |name| Duration::read(&attribute(node, name)?).ok();
     let text = |name| attribute(node, name).map(Cow::Owned);
     Some(AgentAction {
@@ -149,13 +152,13 @@ fn action(node: Node<'_, '_>) -> Option<AgentAction> {
         depth: text("depth"),
         timeout: time("timeout"),
         interval: time("interval"),
-        on_target: is_set(node, "on_target"),
-        automatic: is_set(node, "automatic"),
+        on_target: is_true_attribute(node, "on_target"),
+        automatic: is_true_attribute(node, "automatic"),
     })
 }
 
-/// The elements of one name in the elements of another in the root.
-fn children_of<'d, 'a>(
+/// Returns the `name` elements inside the root's `list` elements, such as `parameters/parameter`.
+fn grandchildren<'d, 'a>(
     root: Node<'d, 'a>,
     list: &'static str,
     name: &'static str,
@@ -176,6 +179,6 @@ fn attribute(node: Node<'_, '_>, name: &str) -> Option<String> {
     Some(found.value.into_owned())
 }
 
-fn is_set(node: Node<'_, '_>, name: &str) -> bool {
+fn is_true_attribute(node: Node<'_, '_>, name: &str) -> bool {
     attribute(node, name).is_some_and(|value| Boolean::read(value.trim()) == Ok(true))
 }

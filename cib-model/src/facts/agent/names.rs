@@ -1,4 +1,4 @@
-//! By which names an agent knows its parameters, and which of them it needs.
+//! Resolves parameter names: aliases, renamed parameters, missing required ones and typos.
 
 use std::cell::LazyCell;
 
@@ -8,8 +8,8 @@ use crate::text::suggest;
 use crate::text::suggest::Outline;
 
 impl Agent {
-    /// The parameter that the agent takes a name for. Case counts. Agents that are made with the library of fence-agents
-    /// take minus signs for underscores (`fencing.py`, `_parse_input_stdin`; tried).
+    /// Returns the parameter that the agent reads under `name`, which is case-sensitive. Agents built on the
+    /// fence-agents library also accept hyphens for underscores (`fencing.py`, `_parse_input_stdin`; tested).
     ///
     /// ```
     /// use cib_model::facts;
@@ -20,12 +20,12 @@ impl Agent {
     /// ```
     pub fn parameter_for(&self, name: &str) -> Option<&AgentParameter> {
         self.parameter(name).or_else(|| {
-            let is_other_spelling = self.is_made_with_fencing_library() && name.contains('-');
+            let is_other_spelling = self.uses_fencing_library() && name.contains('-');
             is_other_spelling.then(|| self.parameter(&name.replace('-', "_")))?
         })
     }
 
-    /// The names that a parameter goes by: its own, and those that took its place, the newest last.
+    /// Returns the name of a parameter, followed by the names that replaced it, newest last.
     pub fn names_for(&self, name: &str) -> Vec<&str> {
         let Some(written) = self.parameter_for(name) else {
             return Vec::new();
@@ -46,7 +46,7 @@ impl Agent {
         names
     }
 
-    /// The parameter that a parameter is called by now: itself, where nothing took its place.
+    /// Returns the newest replacement of a parameter, or the parameter itself if it was never renamed.
     pub(crate) fn present<'a>(&'a self, written: &'a AgentParameter) -> &'a AgentParameter {
         if written.replaced_by.is_empty() {
             return written;
@@ -56,7 +56,8 @@ impl Agent {
         newest.unwrap_or(written)
     }
 
-    /// The groups of parameters of which it needs one, where none of these names is one of them; the new names.
+    /// Returns the required parameters that `given` lacks, under their current names. Each entry is a group of
+    /// alternatives, of which one must be set.
     ///
     /// ```
     /// use cib_model::facts;
@@ -67,13 +68,13 @@ impl Agent {
     /// ```
     pub fn missing<'n>(&self, given: impl Iterator<Item = &'n str>) -> Vec<Vec<&str>> {
         let given: Vec<_> = given.collect();
-        // Most are given by the names that they have now.
+        // Computed lazily, because most parameters are given under their current names.
         let renamed = LazyCell::new(|| -> Vec<_> {
             given.iter().flat_map(|name| self.names_for(name)).collect()
         });
         let is_given = |name: &str| given.contains(&name) && self.parameter(name).is_some();
         let is_missing = |name: &str| !is_given(name) && !renamed.contains(&name);
-        // Where the metadata requires an old name, it requires the new one as well.
+        // Skip old names: if the metadata requires one, it also requires the new name.
         let required = self.parameters.iter();
         let required = required.filter(|it| it.required && it.replaced_by.is_empty());
         let required = required.filter(|it| is_missing(&it.name));
@@ -84,8 +85,9 @@ impl Agent {
         required.chain(groups).collect()
     }
 
-    /// The parameter that a name which is none was probably meant to be, of the agent's own or of those that the cluster
-    /// reads for it; under its present name. None for what is the name of something else.
+    /// Suggests the intended parameter for an unknown name, from the agent's own parameters and Pacemaker's fence
+    /// device parameters. Returns the current name of the match, or `None` if `name` is a meta-attribute or an
+    /// operation option.
     ///
     /// ```
     /// use cib_model::facts;
@@ -106,7 +108,8 @@ impl Agent {
                 .iter()
                 .map(|parameter| parameter.name.as_ref())
         };
-        // Agents of cluster-glue name hosts in parameters of their own; for others Pacemaker reads them.
+        // cluster-glue agents have their own host list parameters; for other agents, Pacemaker reads the `pcmk_`
+        // equivalents.
         let of_cluster = || {
             let all = (self.class() == "stonith").then(facts::fence_parameters);
             let all = all.into_iter().flatten();
@@ -124,54 +127,55 @@ impl Agent {
             return None;
         }
         let lower_name = name.to_lowercase();
-        let written: String = letters(&lower_name).collect();
-        let is_same = |own: &str| has_letters(own, &written);
+        let written: String = normalized_chars(&lower_name).collect();
+        let is_same = |own: &str| equals_normalized(own, &written);
         if let Some(same) = own().find(|own| is_same(own)) {
-            return self.present_name(same);
+            return self.current_name(same);
         }
         if let Some((same, _)) = of_cluster().find(|(_, end)| is_same(end)) {
             return Some(same);
         }
         let lower = own().map(str::to_lowercase);
         let lower: Vec<_> = lower
-            .filter(|own| is_one_word_off(&lower_name, own))
+            .filter(|own| is_likely_typo(&lower_name, own))
             .collect();
         let near = suggest(name, lower.iter().map(String::as_str))?;
         let same = own().find(|own| own.to_lowercase() == near)?;
-        self.present_name(same)
+        self.current_name(same)
     }
 
-    /// What a parameter is called now.
-    fn present_name(&self, name: &str) -> Option<&str> {
+    /// Returns the current name of a parameter that may have been renamed.
+    fn current_name(&self, name: &str) -> Option<&str> {
         let written = self.parameter_for(name)?;
         Some(self.present(written).name.as_ref())
     }
 
-    /// Whether it is one of the agents that have `fencing.py` read their parameters, and not one that is written in C.
-    fn is_made_with_fencing_library(&self) -> bool {
-        // A parameter of the library: all agents have it that are made with it.
+    /// Returns whether the agent parses its parameters with `fencing.py`, unlike the fence agents written in C.
+    fn uses_fencing_library(&self) -> bool {
+        // The library defines this parameter for every agent that uses it.
         self.class() == "stonith" && self.parameter("power_timeout").is_some()
     }
 }
 
-/// The letters of a name in lower case, without dashes.
-fn letters(name: &str) -> impl Iterator<Item = char> {
-    let letters = name.chars().filter(|letter| !matches!(letter, '-' | '_'));
-    letters.flat_map(char::to_lowercase)
+/// Returns the characters of a name in lower case, without hyphens and underscores.
+fn normalized_chars(name: &str) -> impl Iterator<Item = char> {
+    let normalized_chars = name.chars().filter(|letter| !matches!(letter, '-' | '_'));
+    normalized_chars.flat_map(char::to_lowercase)
 }
 
-/// Whether these are the [`letters`] of a name.
-fn has_letters(name: &str, these: &str) -> bool {
+/// Returns whether the [`normalized_chars`] of `name` equal `normalized`.
+fn equals_normalized(name: &str, normalized: &str) -> bool {
     if !name.is_ascii() {
-        return letters(name).eq(these.chars());
+        return normalized_chars(name).eq(normalized.chars());
     }
     let own = name.bytes().filter(|byte| !matches!(byte, b'-' | b'_'));
-    own.map(|byte| byte.to_ascii_lowercase()).eq(these.bytes())
+    own.map(|byte| byte.to_ascii_lowercase())
+        .eq(normalized.bytes())
 }
 
-/// Whether a slip may have made one of the other: the words that both begin with say nothing of the rest, so that
-/// `disk_zone` is not `disk_name`. The rest may be a part of the other's.
-fn is_one_word_off(written: &str, known: &str) -> bool {
+/// Returns whether `written` is a likely typo of `known`. Common leading words are skipped, so that `disk_zone` does
+/// not match `disk_name`. The remainders must be similar, or one must contain the other.
+fn is_likely_typo(written: &str, known: &str) -> bool {
     let is_dash = |letter: char| matches!(letter, '-' | '_');
     let mut written_words = written.split(is_dash).peekable();
     let mut known_words = known.split(is_dash).peekable();

@@ -1,35 +1,35 @@
-//! What an agent that is not known was probably meant to be.
+//! Suggests the intended agent for an unknown agent name.
 
 use crate::facts;
 use crate::text::suggest::distance_up_to;
 
-/// Longer than the name of any agent, so that a name of any length costs nothing.
-const LONGEST: usize = 64;
+/// The maximum length of a name to check. It exceeds all real agent names, and bounds the cost for very long input.
+const MAX_NAME_LEN: usize = 64;
 
-/// The family of fence agents that fence-agents has, and that others write agents for, too.
-const FENCE: &str = "fence_";
-/// The family of fence agents that cluster-glue has.
-const GLUE: &str = "external/";
+/// The name prefix used by fence-agents and by third-party fence agents.
+const FENCE_PREFIX: &str = "fence_";
+/// The name prefix of the fence agents in cluster-glue.
+const GLUE_PREFIX: &str = "external/";
 
-/// What an agent that is not known was probably meant to be: names of agents that are, with class and provider.
+/// The known agents that an unknown agent name probably refers to, as full names with class and provider.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[doc(alias = "AgentMeant")]
 pub enum AgentSuggestion {
-    /// The type is a slip of this one's, or the provider is.
+    /// The type or the provider is a misspelling of this agent's.
     Misspelt(&'static str),
-    /// A fence agent is missing the beginning of its name, or has that of cluster-glue's by mistake.
+    /// The fence agent's name lacks its prefix, or has cluster-glue's prefix by mistake.
     Incomplete(Vec<&'static str>),
-    /// The type is exactly that of agents of other providers or another class.
+    /// Agents of exactly this type exist under another provider or class.
     Elsewhere(Vec<&'static str>),
 }
 
 impl AgentSuggestion {
-    /// What the name of an agent (`class:provider:type`, or `class:type`) was probably meant to be, if it is not in the
-    /// catalogue ([`facts::agent_names`]), and was not there before ([`facts::former_agent`]).
+    /// Suggests agents for a name (`class:provider:type` or `class:type`) that is neither in the catalogue
+    /// ([`facts::agent_names`]) nor a former agent ([`facts::former_agent`]).
     ///
-    /// Most names that are not in there are right: everybody may write agents, and put them beside those of packages.
-    /// So it has to be a slip. A number more, less or other is none: `fence_ilo6` may be newer than the catalogue. And of
-    /// a provider that no package has, nothing is said.
+    /// Most unknown names are correct, because anyone can install custom agents next to the packaged ones. So only
+    /// likely typos get a suggestion. A difference in digits is not a typo: `fence_ilo6` may be newer than the
+    /// catalogue. Agents of a custom provider are not checked.
     ///
     /// ```
     /// use cib_model::facts::AgentSuggestion;
@@ -45,37 +45,38 @@ impl AgentSuggestion {
     /// ```
     pub fn by(name: &str) -> Option<Self> {
         let is_known = || facts::agent_names().any(|known| known == name);
-        if name.len() > LONGEST || is_known() || facts::former_agent(name).is_some() {
+        if name.len() > MAX_NAME_LEN || is_known() || facts::former_agent(name).is_some() {
             return None;
         }
-        let written = Name::new(name);
-        let known = || facts::agent_names().map(|name| (name, Name::new(name)));
-        let all = |is_meant: &dyn Fn(Name<'_>) -> bool| -> Option<Vec<_>> {
+        let written = AgentName::new(name);
+        let known = || facts::agent_names().map(|name| (name, AgentName::new(name)));
+        let all = |is_meant: &dyn Fn(AgentName<'_>) -> bool| -> Option<Vec<_>> {
             let meant = known().filter(|(_, known)| is_meant(*known));
             let meant: Vec<_> = meant.map(|(name, _)| name).collect();
             (!meant.is_empty()).then_some(meant)
         };
-        let is_packaged = || known().any(|(_, known)| known.home() == written.home());
+        let is_packaged =
+            || known().any(|(_, known)| known.class_and_provider() == written.class_and_provider());
         match written.class {
             "ocf" if is_packaged() => {
                 let elsewhere = all(&|known| known.kind == written.kind);
                 elsewhere
                     .map(Self::Elsewhere)
-                    .or_else(|| written.nearest(known()))
+                    .or_else(|| written.closest_match(known()))
             }
-            "ocf" => written.nearest(known()),
-            // The class once more, as crmsh and pcs write it before a name.
+            "ocf" => written.closest_match(known()),
+            // The class is repeated, because crmsh and pcs write it before the agent name.
             "stonith" if written.provider == "stonith" => {
                 let mut same = known()
                     .filter(|(_, known)| known.class == "stonith" && known.kind == written.kind);
                 same.next().map(|(name, _)| Self::Misspelt(name))
             }
-            "stonith" => written.nearest(known()).or_else(|| {
-                let (family, stem) = written.stem();
-                let is_stem = |known: Name<'_>| {
-                    family != FENCE
+            "stonith" => written.closest_match(known()).or_else(|| {
+                let (family, stem) = written.split_family();
+                let is_stem = |known: AgentName<'_>| {
+                    family != FENCE_PREFIX
                         && known.class == written.class
-                        && known.stem().1 == stem
+                        && known.split_family().1 == stem
                         && !facts::fence_agent(known.kind).is_some_and(|agent| agent.testing)
                 };
                 all(&is_stem).map(Self::Incomplete)
@@ -85,15 +86,15 @@ impl AgentSuggestion {
     }
 }
 
-/// A name in its parts.
+/// An agent name split into class, provider and type.
 #[derive(Clone, Copy)]
-struct Name<'n> {
+struct AgentName<'n> {
     class: &'n str,
     provider: &'n str,
     kind: &'n str,
 }
 
-impl<'n> Name<'n> {
+impl<'n> AgentName<'n> {
     fn new(name: &'n str) -> Self {
         let (class, rest) = name.split_once(':').unwrap_or((name, ""));
         let (provider, kind) = rest.split_once(':').unwrap_or(("", rest));
@@ -104,14 +105,18 @@ impl<'n> Name<'n> {
         }
     }
 
-    /// Where its agent is looked for.
-    fn home(self) -> (&'n str, &'n str) {
+    /// Returns the class and provider, which determine where Pacemaker looks for the agent.
+    fn class_and_provider(self) -> (&'n str, &'n str) {
         (self.class, self.provider)
     }
 
-    /// The family of a fence agent, and what stands behind that.
-    fn stem(self) -> (&'static str, &'n str) {
-        let families = [("fence_", FENCE), ("fence-", FENCE), ("external/", GLUE)];
+    /// Splits the type of a fence agent into its family prefix and the rest.
+    fn split_family(self) -> (&'static str, &'n str) {
+        let families = [
+            ("fence_", FENCE_PREFIX),
+            ("fence-", FENCE_PREFIX),
+            ("external/", GLUE_PREFIX),
+        ];
         let mut stems = families.into_iter().filter_map(|(start, family)| {
             let stem = self.kind.strip_prefix(start)?;
             Some((family, stem))
@@ -119,26 +124,30 @@ impl<'n> Name<'n> {
         stems.next().unwrap_or(("", self.kind))
     }
 
-    /// The agent that differs by a slip of the type or of the provider; by the slightest, where there are several.
-    fn nearest(self, known: impl Iterator<Item = (&'static str, Self)>) -> Option<AgentSuggestion> {
+    /// Returns the closest agent whose type or provider differs only by a typo.
+    fn closest_match(
+        self,
+        known: impl Iterator<Item = (&'static str, Self)>,
+    ) -> Option<AgentSuggestion> {
         let near = known.filter_map(|(name, known)| {
-            let slips = if known.home() == self.home() && known.stem().0 == self.stem().0 {
-                slips(self.stem().1, known.stem().1)?
+            let distance = if known.class_and_provider() == self.class_and_provider()
+                && known.split_family().0 == self.split_family().0
+            {
+                typo_distance(self.split_family().1, known.split_family().1)?
             } else if (known.class, known.kind) == (self.class, self.kind) {
-                slips(self.provider, known.provider)?
+                typo_distance(self.provider, known.provider)?
             } else {
                 return None;
             };
-            Some((slips, name))
+            Some((distance, name))
         });
-        let (_, name) = near.min_by_key(|(slips, _)| *slips)?;
+        let (_, name) = near.min_by_key(|(distance, _)| *distance)?;
         Some(AgentSuggestion::Misspelt(name))
     }
 }
 
-/// How many letters are wrong, missing, too many or swapped, if that are so few that it is a slip. Case does not count,
-/// and neither does which dash it is.
-fn slips(written: &str, known: &str) -> Option<usize> {
+/// Returns the edit distance if it is small enough to be a typo. Ignores case, and treats `-` and `_` as equal.
+fn typo_distance(written: &str, known: &str) -> Option<usize> {
     let digits = |word| str::bytes(word).filter(u8::is_ascii_digit);
     if !digits(written).eq(digits(known)) {
         return None;
@@ -158,7 +167,7 @@ mod tests {
     use super::*;
 
     #[track_caller]
-    fn misspelt(written: &str, meant: &str) {
+    fn assert_misspelt(written: &str, meant: &str) {
         let found = AgentSuggestion::by(written);
         assert!(
             matches!(found, Some(AgentSuggestion::Misspelt(name)) if name == meant),
@@ -167,20 +176,20 @@ mod tests {
     }
 
     #[test]
-    fn slips_are_recognised() {
-        misspelt("ocf:heartbeat:ipaddr2", "ocf:heartbeat:IPaddr2");
-        misspelt("ocf:heartbeat:LVM_activate", "ocf:heartbeat:LVM-activate");
-        misspelt("ocf:heartbeat:Filesytem", "ocf:heartbeat:Filesystem");
-        misspelt("ocf:heartbeat:VirtualDomian", "ocf:heartbeat:VirtualDomain");
-        misspelt("ocf:heartbeat:nfs-server", "ocf:heartbeat:nfsserver");
-        misspelt("ocf:hearbeat:IPaddr2", "ocf:heartbeat:IPaddr2");
-        misspelt("stonith:fence_ipmlan", "stonith:fence_ipmilan");
-        misspelt("stonith:fence-virsh", "stonith:fence_virsh");
-        misspelt("stonith:external/libvrit", "stonith:external/libvirt");
+    fn suggests_agent_for_typos() {
+        assert_misspelt("ocf:heartbeat:ipaddr2", "ocf:heartbeat:IPaddr2");
+        assert_misspelt("ocf:heartbeat:LVM_activate", "ocf:heartbeat:LVM-activate");
+        assert_misspelt("ocf:heartbeat:Filesytem", "ocf:heartbeat:Filesystem");
+        assert_misspelt("ocf:heartbeat:VirtualDomian", "ocf:heartbeat:VirtualDomain");
+        assert_misspelt("ocf:heartbeat:nfs-server", "ocf:heartbeat:nfsserver");
+        assert_misspelt("ocf:hearbeat:IPaddr2", "ocf:heartbeat:IPaddr2");
+        assert_misspelt("stonith:fence_ipmlan", "stonith:fence_ipmilan");
+        assert_misspelt("stonith:fence-virsh", "stonith:fence_virsh");
+        assert_misspelt("stonith:external/libvrit", "stonith:external/libvirt");
     }
 
     #[test]
-    fn what_has_another_provider_or_class_is_found_there() {
+    fn finds_agent_under_another_provider_or_class() {
         let elsewhere = |name: &str| match AgentSuggestion::by(name) {
             Some(AgentSuggestion::Elsewhere(names) | AgentSuggestion::Incomplete(names)) => names,
             other => panic!("{name}: {other:?}"),
@@ -201,7 +210,7 @@ mod tests {
     }
 
     #[test]
-    fn names_of_ones_own_are_let_alone() {
+    fn makes_no_suggestion_for_custom_agents() {
         for name in [
             "ocf:heartbeat:IPaddr2",
             "ocf:heartbeat:IPaddr3",

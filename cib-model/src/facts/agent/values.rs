@@ -1,35 +1,35 @@
-//! What agents make of the values of their parameters.
+//! Checks parameter values the way that agents interpret them.
 
 use super::{Agent, AgentParameter, ParameterKind};
 
-/// How an agent reads the value of a parameter that is yes or no.
+/// An agent's interpretation of a value for a boolean parameter.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ReadBoolean {
-    /// As what it says.
+    /// The agent reads the value as intended.
     AsWritten,
-    /// As no, though it may say yes.
+    /// The agent reads the value as false, even if true was intended.
     No,
-    /// Not at all: as if the parameter were not set.
+    /// The agent ignores the value, as if the parameter were not set.
     Unset,
 }
 
-/// What is wrong with a value.
+/// The reason why a value is invalid for an agent parameter.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[doc(alias = "Unfit")]
 pub enum ParameterValueError {
-    /// It is none of the words that the parameter takes.
+    /// The value is not one of the allowed values.
     Word,
-    /// It is no whole number.
+    /// The value is not an integer.
     Number,
-    /// It is no number of seconds.
+    /// The value is not a number of seconds.
     Seconds,
-    /// It is neither yes nor no in the words of the agent, which takes it so.
+    /// The agent does not recognize the value as a boolean, and treats it as the payload describes.
     Boolean(ReadBoolean),
 }
 
 impl Agent {
-    /// What is wrong with a value of one of its parameters, as far as that can be told: an agent may take more than its
-    /// metadata says. An empty value is taken for none.
+    /// Checks a value against the type of a parameter, and returns the error, if any. The check is best effort, because
+    /// an agent may accept more than its metadata declares. An empty value counts as unset.
     ///
     /// ```
     /// use cib_model::facts::{ParameterValueError, self};
@@ -46,15 +46,15 @@ impl Agent {
         if value.is_empty() {
             return None;
         }
-        let unfit = self.misfit(parameter, value)?;
-        // Metadata whose own default is none of its type is not to be believed.
+        let unfit = self.type_error(parameter, value)?;
+        // Do not trust the declared type if the parameter's own default violates it.
         let default = parameter.default.as_deref();
-        let is_true = default.is_none_or(|default| self.misfit(parameter, default).is_none());
+        let is_true = default.is_none_or(|default| self.type_error(parameter, default).is_none());
         is_true.then_some(unfit)
     }
 
-    /// Whether the agent refuses to work if a parameter has such a value. All fence agents check numbers and words
-    /// (`fencing.py`, `_validate_input`; tried, also with those in C).
+    /// Returns whether the agent fails if a parameter has this kind of invalid value. All fence agents validate numbers
+    /// and enums (`fencing.py`, `_validate_input`; tested, including the agents written in C).
     pub fn refuses(&self, parameter: &AgentParameter, unfit: ParameterValueError) -> bool {
         let is_checked = match unfit {
             ParameterValueError::Number | ParameterValueError::Seconds => true,
@@ -64,7 +64,7 @@ impl Agent {
         parameter.refuses || is_checked && self.kind().starts_with("fence_")
     }
 
-    fn misfit(&self, parameter: &AgentParameter, value: &str) -> Option<ParameterValueError> {
+    fn type_error(&self, parameter: &AgentParameter, value: &str) -> Option<ParameterValueError> {
         match &parameter.kind {
             ParameterKind::String => None,
             ParameterKind::Boolean => match self.read_boolean(value) {
@@ -78,7 +78,7 @@ impl Agent {
                 (!self.is_number(value)).then_some(ParameterValueError::Seconds)
             }
             ParameterKind::Values(words) => {
-                // The library of fence-agents compares capitals (`_get_opts_with_invalid_choices`; tried).
+                // The fence-agents library compares values in upper case (`_get_opts_with_invalid_choices`; tested).
                 let is_fence_agent = self.kind().starts_with("fence_");
                 let is = |word: &str| {
                     word == value || is_fence_agent && word.eq_ignore_ascii_case(value)
@@ -88,8 +88,8 @@ impl Agent {
         }
     }
 
-    /// Whether the agent can take a value for a number. Fence agents want digits alone (`_get_opts_with_invalid_types`;
-    /// tried); what others do with a unit behind it is their own affair.
+    /// Returns whether the agent can read a value as a number. Fence agents accept only digits
+    /// (`_get_opts_with_invalid_types`; tested); other agents may accept a unit suffix.
     fn is_number(&self, value: &str) -> bool {
         let unsigned = value.strip_prefix(['-', '+']).unwrap_or(value);
         let is_digit = |c: char| c.is_ascii_digit();
@@ -100,11 +100,11 @@ impl Agent {
         }
     }
 
-    /// How the agent reads yes and no.
+    /// Returns how the agent interprets a value as a boolean.
     ///
-    /// Shell agents know a few words for yes, in which case counts, and take all others for no (`ocf-shellfuncs`,
-    /// `ocf_is_true`). Fence agents know words for both, in any case, and pass over others (`fencing.py`,
-    /// `_parse_input_stdin`). Both tried.
+    /// Shell agents accept a few case-sensitive words as true, and treat all others as false (`ocf-shellfuncs`,
+    /// `ocf_is_true`). Fence agents accept case-insensitive words for both, and ignore all others (`fencing.py`,
+    /// `_parse_input_stdin`). Both were tested.
     pub fn read_boolean(&self, value: &str) -> ReadBoolean {
         let lower = value.to_ascii_lowercase();
         let is_no = matches!(lower.as_str(), "0" | "no" | "off" | "false");

@@ -1,62 +1,63 @@
-//! libvirt's daemons, the settings in their files, and the types of domains.
+//! libvirt's daemons, their configuration settings, and the domain types.
 
 use crate::facts::{DAEMON_SETTINGS, DOMAIN_TYPES, LIBVIRT_DAEMONS};
 
-/// A daemon of libvirt.
+/// A libvirt daemon, such as `libvirtd` or `virtproxyd`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct LibvirtDaemon {
-    /// Its name; its configuration file is called by it.
+    /// The daemon name. Its configuration file is `NAME.conf`.
     pub name: &'static str,
-    /// Whether it can listen on the network.
+    /// Whether the daemon can listen on the network.
     pub network: bool,
-    /// The drivers of a URI that it alone serves.
+    /// The URI drivers that this modular daemon serves.
     pub drivers: &'static [&'static str],
 }
 
-/// A setting of libvirt's daemons.
+/// A setting in the configuration file of a libvirt daemon.
 #[derive(Debug, Clone, Copy)]
 pub struct DaemonSetting {
-    /// As written.
+    /// The name of the setting.
     pub name: &'static str,
-    /// What its value has to be.
+    /// The required type of the value.
     pub kind: DaemonSettingKind,
-    /// What holds where it is absent.
+    /// The value that applies if the setting is absent.
     pub default: Option<&'static str>,
-    /// The texts that are understood, where the daemon refuses all others.
+    /// The allowed values, if the daemon rejects all others.
     pub values: &'static [&'static str],
-    /// Whether the text is the number of a port.
+    /// Whether the value is a port number.
     pub port: bool,
-    /// Whether it is about the network, and so nothing to a daemon that never listens there.
+    /// Whether this is a network setting, which daemons that never listen on the network ignore.
     pub network: bool,
-    /// Whether only the files of daemons that people connect to have it.
+    /// Whether the setting identifies a file as the configuration of a daemon that clients connect to. No other libvirt
+    /// file has it.
     pub tells: bool,
 }
 
-/// What the value of a setting has to be, or the daemon does not start.
+/// The value type of a libvirt daemon setting. The daemon does not start if a value has another type.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DaemonSettingKind {
     /// 0 or 1.
     Flag,
-    /// A number without a minus.
+    /// A non-negative integer.
     Unsigned,
-    /// A number.
+    /// A signed integer.
     Integer,
-    /// Quoted text.
+    /// A quoted string.
     Text,
-    /// Quoted texts in brackets.
+    /// A list of quoted strings in brackets.
     List,
 }
 
-/// A type of domains, as in `<domain type="...">`.
+/// A libvirt domain type, as in `<domain type="...">`.
 #[derive(Debug, Clone, Copy)]
 pub struct DomainType {
-    /// As written.
+    /// The value of the `type` attribute.
     pub name: &'static str,
-    /// The drivers of a URI that manage such domains; none where nothing does any more.
+    /// The URI drivers that manage such domains. Empty if no driver supports the type any more.
     pub drivers: &'static [&'static str],
 }
 
-/// The daemon that reads a file of that name, a path or its last part.
+/// Returns the daemon that reads the configuration file with this path or file name.
 ///
 /// ```
 /// use cib_model::facts;
@@ -70,7 +71,7 @@ pub fn libvirt_daemon(path: &str) -> Option<&'static LibvirtDaemon> {
     LIBVIRT_DAEMONS.iter().find(|daemon| daemon.name == name)
 }
 
-/// The daemon that serves the driver alone, where each driver has a daemon of its own.
+/// Returns the modular daemon that serves a driver.
 ///
 /// ```
 /// use cib_model::facts;
@@ -83,27 +84,27 @@ pub fn daemon_of_driver(driver: &str) -> Option<&'static LibvirtDaemon> {
     daemons.find(|daemon| daemon.drivers.contains(&driver))
 }
 
-/// All daemons of libvirt.
+/// Returns all libvirt daemons.
 pub fn libvirt_daemons() -> &'static [LibvirtDaemon] {
     LIBVIRT_DAEMONS
 }
 
-/// The setting of that name; case counts, as for the daemon.
+/// Returns the daemon setting with this name, which is case-sensitive as in libvirt.
 pub fn daemon_setting(name: &str) -> Option<&'static DaemonSetting> {
     DAEMON_SETTINGS.iter().find(|setting| setting.name == name)
 }
 
-/// All settings of libvirt's daemons.
+/// Returns all settings of the libvirt daemons.
 pub fn daemon_settings() -> &'static [DaemonSetting] {
     DAEMON_SETTINGS
 }
 
-/// The type of domains of that name; case counts, as for libvirt.
+/// Returns the domain type with this name, which is case-sensitive as in libvirt.
 pub fn domain_type(name: &str) -> Option<&'static DomainType> {
     DOMAIN_TYPES.iter().find(|kind| kind.name == name)
 }
 
-/// All types of domains.
+/// Returns all libvirt domain types.
 pub fn domain_types() -> &'static [DomainType] {
     DOMAIN_TYPES
 }
@@ -114,7 +115,7 @@ mod tests {
     use crate::facts::libvirt_driver;
 
     #[test]
-    fn every_driver_of_a_type_and_of_a_daemon_is_one_of_libvirt() {
+    fn domain_types_and_daemons_use_known_drivers() {
         for driver in DOMAIN_TYPES.iter().flat_map(|kind| kind.drivers) {
             assert!(libvirt_driver(driver).is_some(), "{driver}");
         }

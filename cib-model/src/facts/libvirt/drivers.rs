@@ -1,22 +1,23 @@
-//! The drivers of libvirt that connect to their hosts themselves.
+//! The libvirt drivers that connect to a hypervisor directly, without a libvirt daemon.
 
 use crate::facts::DIRECT_DRIVERS;
 
-/// How a driver of libvirt reaches a host without libvirt's daemon there: by HTTPS, with a user and a password.
+/// A libvirt driver that connects to its host over HTTPS with a user name and password, instead of through a libvirt
+/// daemon.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct DirectDriver {
-    /// As written in a URI.
+    /// The driver name in a URI.
     pub name: &'static str,
     /// The default port.
     pub port: u16,
-    /// What libvirt's `auth.conf` calls the service, in `[auth-SERVICE-HOST]`.
+    /// The service name in libvirt's `auth.conf`, as in `[auth-SERVICE-HOST]`.
     pub service: &'static str,
-    /// The agent of fence-agents that fences machines of such a host.
+    /// The agent from fence-agents that can fence the guests of such a host.
     pub agent: Option<&'static str>,
 }
 
-/// How the driver of that name reaches its hosts, where it does so itself; case does not count.
+/// Returns the driver with this name if it connects without a daemon. Ignores case.
 ///
 /// ```
 /// use cib_model::facts;

@@ -8,36 +8,36 @@ use crate::value::Version;
 /// A meta-attribute of resources.
 #[derive(Debug, Clone, Copy)]
 pub struct MetaAttribute {
-    /// As written in an nvpair.
+    /// The name of the meta-attribute.
     pub name: &'static str,
-    /// On what it means something; nothing where the cluster sets it itself.
+    /// The kinds of resource on which it has an effect. Empty if the cluster sets it itself.
     pub kinds: &'static [MetaKind],
-    /// How Pacemaker reads the value.
+    /// The type of the value.
     pub value: OptionKind,
-    /// What holds when it is absent, unless `defaults` says otherwise; none where it is worked out.
+    /// The default, unless `defaults` overrides it. `None` if Pacemaker computes the default.
     pub(in crate::facts) default: Option<&'static str>,
-    /// What holds when it is absent on resources of a kind.
+    /// The defaults for specific kinds of resource.
     pub(in crate::facts) defaults: &'static [(MetaKind, &'static str)],
-    /// What holds when the value is not what it must be; none where that is the default.
+    /// The value that Pacemaker uses instead of an invalid one. `None` if that is the default.
     pub(in crate::facts) invalid: Option<&'static str>,
-    /// The values of an enum.
+    /// The allowed values, if the type is an enum.
     pub values: &'static [EnumValue],
     /// Whether Pacemaker ignores case in the values of the enum.
     pub any_case: bool,
     /// The first release that reads it.
     pub since: Version,
-    /// The first release that does not read it any more.
+    /// The first release that no longer reads it.
     pub removed: Option<Version>,
-    /// The meta-attribute without which it means nothing.
+    /// Another meta-attribute without which this one has no effect.
     pub needs: Option<&'static str>,
     /// Whether the cluster sets it itself.
     pub by_cluster: bool,
 }
 
-/// On what a meta-attribute means something.
+/// A kind of resource on which a meta-attribute can have an effect.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MetaKind {
-    /// A primitive, or a template of some.
+    /// A primitive or a resource template.
     Primitive,
     /// A primitive of the class `stonith`.
     FenceDevice,
@@ -52,24 +52,25 @@ pub enum MetaKind {
 }
 
 impl MetaAttribute {
-    /// What holds on a resource of that kind when the meta-attribute is absent; none where it is worked out.
+    /// Returns the default for a kind of resource, or `None` if Pacemaker computes it.
     pub fn default_of(&self, kind: MetaKind) -> Option<&'static str> {
         let own = self.defaults.iter().find(|(of, _)| *of == kind);
         own.map(|(_, value)| *value).or(self.default)
     }
 
-    /// What holds on a resource of that kind when the value is not what it must be; none where it is worked out.
+    /// Returns the value that Pacemaker uses instead of an invalid one for a kind of resource, or `None` if Pacemaker
+    /// computes it.
     pub fn otherwise(&self, kind: MetaKind) -> Option<&'static str> {
         self.invalid.or_else(|| self.default_of(kind))
     }
 
-    /// Whether a release reads it.
+    /// Returns whether a Pacemaker release reads the meta-attribute.
     pub fn is_read_by(&self, version: Version) -> bool {
         self.since <= version && self.removed.is_none_or(|removed| version < removed)
     }
 }
 
-/// The meta-attribute of that name.
+/// Returns the resource meta-attribute with this name.
 ///
 /// ```
 /// use cib_model::facts::{self, MetaKind};
@@ -86,24 +87,25 @@ pub fn meta_attribute(name: &str) -> Option<&'static MetaAttribute> {
     META_ATTRIBUTES.get(at)
 }
 
-/// All meta-attributes of resources, by name.
+/// Returns all resource meta-attributes, sorted by name.
 pub fn meta_attributes() -> &'static [MetaAttribute] {
     META_ATTRIBUTES
 }
 
-/// The name of today of a meta-attribute that Pacemaker 0.6 wrote with underscores. None for a name that is in use.
+/// Returns the current name of a meta-attribute that Pacemaker 0.6 spelled with underscores, or `None` for any other
+/// name.
 pub fn former_meta_attribute(name: &str) -> Option<&'static str> {
     let mut former = FORMER_META_ATTRIBUTES.iter();
     former.find_map(|(old, new)| (*old == name).then_some(*new))
 }
 
-/// Whether a name is that of a meta-attribute and cannot be a parameter: OCF agents get these as variables of a shell, which
-/// have no minus sign.
+/// Returns whether a name can only be a meta-attribute and not a parameter. OCF agents receive parameters as shell
+/// variables, whose names cannot contain a hyphen.
 pub fn is_meta_attribute_alone(name: &str) -> bool {
     name.contains('-') && meta_attribute(name).is_some_and(|known| !known.by_cluster)
 }
 
-/// Whether people take an option of operations of that name for a meta-attribute of the resource.
+/// Returns whether a name is an operation option that is commonly mistaken for a resource meta-attribute.
 pub fn is_option_of_operations(name: &str) -> bool {
     OPTIONS_OF_OPERATIONS.contains(&name)
 }

@@ -1,33 +1,33 @@
-//! Attributes of nodes that mean something to Pacemaker itself.
+//! Node attributes with a special meaning in Pacemaker.
 
 use crate::facts::{HEALTH_AGENTS, SPECIAL_ATTRIBUTES};
 
-/// A node attribute that means something to Pacemaker itself.
+/// A node attribute with a special meaning in Pacemaker, such as `standby`.
 #[derive(Debug)]
 pub struct SpecialAttribute {
-    /// The name, or how the names begin.
+    /// The attribute name, or a prefix of such names.
     pub name: &'static str,
     pub(in crate::facts) is_prefix: bool,
-    /// Who sets it, and what to.
+    /// The category, which determines the attribute's writer and value type.
     pub kind: SpecialAttributeKind,
-    /// What one does that was set by hand; empty where people set it.
+    /// The effect of setting the attribute by hand. Empty if administrators are meant to set it.
     pub effect: &'static str,
     pub(in crate::facts) idle: &'static [&'static str],
 }
 
-/// Who sets a node attribute, and what to.
+/// The category of a special node attribute, by its writer and value type.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SpecialAttributeKind {
-    /// Administrators, to a boolean.
+    /// A boolean that administrators set.
     Switch,
-    /// Agents that watch the node, to red, yellow, green or a score.
+    /// A node health value that health agents set: `red`, `yellow`, `green` or a score.
     Health,
-    /// The cluster itself.
+    /// An internal value that the cluster maintains.
     Kept,
 }
 
 impl SpecialAttribute {
-    /// Whether the attribute does nothing with that value.
+    /// Returns whether the attribute has no effect with this value.
     pub fn is_idle(&self, value: &str) -> bool {
         self.idle
             .iter()
@@ -35,14 +35,14 @@ impl SpecialAttribute {
     }
 }
 
-/// The attribute of that name, if it means something to Pacemaker itself.
+/// Returns the node attribute with this name if it has a special meaning in Pacemaker.
 pub fn special_attribute(name: &str) -> Option<&'static SpecialAttribute> {
     SPECIAL_ATTRIBUTES
         .iter()
         .find(|known| name == known.name || known.is_prefix && name.starts_with(known.name))
 }
 
-/// Whether an agent of `ocf:pacemaker` measures how healthy its node is.
+/// Returns whether an `ocf:pacemaker` agent reports node health.
 pub fn is_health_agent(name: &str) -> bool {
     HEALTH_AGENTS.contains(&name)
 }

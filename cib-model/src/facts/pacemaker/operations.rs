@@ -1,64 +1,64 @@
-//! Operations, clones, bundles and remote nodes.
+//! Facts about operations, clones, bundles and remote nodes.
 
 use crate::facts::{
     ACTIONS, CONTROL_PORT, NOTIFIED_AGENTS, ON_FAIL_VALUES, OPERATION_FACTS, REMOTE_ADDRESSES,
     REMOTE_PORT, RESERVED_DIRS,
 };
 
-/// An option of operations.
+/// An option of an operation, such as `timeout`.
 #[derive(Debug, Clone, Copy)]
 pub struct OperationFact {
-    /// As written, as an attribute or in an nvpair.
+    /// The option name, as an XML attribute or in an nvpair.
     pub name: &'static str,
-    /// Whether it counts as an attribute of the operation alone, and not as a meta-attribute.
+    /// Whether the option works only as an XML attribute of `<op>`, and not as a meta-attribute.
     pub only_attribute: bool,
-    /// What holds where it is not set, in words.
+    /// A description of the behavior when the option is not set.
     pub unset: Option<&'static str>,
 }
 
-/// An action that Pacemaker or the OCF standard names.
+/// An action defined by Pacemaker or by the OCF standard.
 #[derive(Debug, Clone, Copy)]
 pub struct Action {
-    /// As written; case counts.
+    /// The action name, which is case-sensitive.
     pub name: &'static str,
-    /// Whether Pacemaker takes an operation of that name with an interval.
+    /// Whether Pacemaker accepts the action as a recurring operation.
     pub recurs: bool,
 }
 
-/// What may follow a failure.
+/// A valid value of `on-fail`.
 #[derive(Debug, Clone, Copy)]
 pub struct OnFailValue {
-    /// As written; case does not count.
+    /// The value, which is case-insensitive.
     pub name: &'static str,
-    /// Another word for it, which the schema does not know.
+    /// A synonym that Pacemaker accepts but the schema does not.
     pub(in crate::facts) also: Option<&'static str>,
-    /// The actions that it is not allowed for.
+    /// The actions for which the value is not allowed.
     pub(in crate::facts) not_for: &'static [&'static str],
 }
 
 impl OnFailValue {
-    /// Whether it is not allowed for an action, whatever its interval and role.
+    /// Returns whether Pacemaker rejects this value for an action, regardless of interval and role.
     pub fn is_refused_for(&self, action: &str) -> bool {
         self.not_for.contains(&action)
     }
 }
 
-/// The options of operations.
+/// Returns all operation options.
 pub fn operation_options() -> &'static [OperationFact] {
     OPERATION_FACTS
 }
 
-/// The option of operations of that name.
+/// Returns the operation option with this name.
 pub fn operation_option(name: &str) -> Option<&'static OperationFact> {
     OPERATION_FACTS.iter().find(|option| option.name == name)
 }
 
-/// The actions that have a meaning of their own. An agent may have others.
+/// Returns the standard actions. An agent may define others.
 pub fn actions() -> &'static [Action] {
     ACTIONS
 }
 
-/// The action of that name.
+/// Returns the standard action with this name.
 ///
 /// ```
 /// assert!(!cib_model::facts::action("start").unwrap().recurs);
@@ -68,12 +68,12 @@ pub fn action(name: &str) -> Option<&'static Action> {
     ACTIONS.iter().find(|action| action.name == name)
 }
 
-/// What may follow a failure, as the documentation names it.
+/// Returns the documented values of `on-fail`.
 pub fn on_fail_values() -> &'static [OnFailValue] {
     ON_FAIL_VALUES
 }
 
-/// What that value of `on-fail` means; case does not count.
+/// Looks up a value of `on-fail` or its synonym, ignoring case.
 pub fn on_fail_value(text: &str) -> Option<&'static OnFailValue> {
     ON_FAIL_VALUES.iter().find(|value| {
         let also = value.also.unwrap_or(value.name);
@@ -81,27 +81,27 @@ pub fn on_fail_value(text: &str) -> Option<&'static OnFailValue> {
     })
 }
 
-/// Whether an agent (`class:provider:type`) works in a clone only if that has `notify=true`.
+/// Returns whether an agent (`class:provider:type`) needs `notify=true` on its clone.
 pub fn needs_notify(agent: &str) -> bool {
     NOTIFIED_AGENTS.contains(&agent)
 }
 
-/// The port that a remote node, and the container of a bundle, listens on unless told otherwise.
+/// Returns the default port of remote nodes and bundle containers.
 pub fn control_port() -> u16 {
     CONTROL_PORT
 }
 
-/// The directories and files that Pacemaker itself puts into the container of a bundle.
+/// Returns the directories and files that Pacemaker itself puts into the container of a bundle.
 pub fn reserved_dirs() -> &'static [&'static str] {
     RESERVED_DIRS
 }
 
-/// The parameters of `ocf:pacemaker:remote` that name the host, the one that wins first.
+/// Returns the parameters of `ocf:pacemaker:remote` that specify the host, in order of precedence.
 pub fn remote_addresses() -> &'static [&'static str] {
     REMOTE_ADDRESSES
 }
 
-/// The parameter of `ocf:pacemaker:remote` with the port.
+/// Returns the name of the `ocf:pacemaker:remote` parameter that specifies the port.
 pub fn remote_port() -> &'static str {
     REMOTE_PORT
 }

@@ -1,4 +1,4 @@
-//! The cluster options.
+//! Pacemaker's cluster options, with their types, defaults and releases.
 
 use crate::facts::CLUSTER_OPTIONS;
 use crate::value::Version;
@@ -6,30 +6,30 @@ use crate::value::Version;
 /// A cluster option.
 #[derive(Debug, Clone, Copy)]
 pub struct ClusterOption {
-    /// As written in an nvpair.
+    /// The option name.
     pub name: &'static str,
-    /// How Pacemaker reads the value.
+    /// The type of the value.
     pub kind: OptionKind,
-    /// What holds when the option is absent or its value invalid.
+    /// The value that applies if the option is absent or invalid.
     pub(in crate::facts) default: Option<&'static str>,
-    /// The values of an enum.
+    /// The allowed values, if the type is an enum.
     pub values: &'static [EnumValue],
     /// Whether Pacemaker ignores case in the values of the enum.
     pub any_case: bool,
     /// The first release that reads it.
     pub since: Version,
-    /// Later releases of older branches that read it, too.
+    /// The first release of each older branch to which the option was backported.
     pub(in crate::facts) backported: &'static [Version],
-    /// The name that wins where both are set.
+    /// The new name of the option, which takes precedence if both are set.
     pub renamed_to: Option<&'static str>,
-    /// The default before a release.
+    /// The earlier default, and the release that changed it.
     pub(in crate::facts) former_default: Option<(&'static str, Version)>,
     pub(in crate::facts) min: Option<i64>,
-    /// Whether the cluster writes it itself.
+    /// Whether the cluster sets the option itself.
     pub by_cluster: bool,
-    /// Whether its page says that a need to change it is the sign of a bug.
+    /// Whether Pacemaker's documentation states that a need to change the option indicates a bug.
     pub internal: bool,
-    /// What another option must be for this one to have an effect.
+    /// The condition on another option without which this one has no effect.
     pub needs: Option<Needs>,
 }
 
@@ -38,12 +38,12 @@ pub struct ClusterOption {
 pub struct Needs {
     /// The name of the other option.
     pub option: &'static str,
-    /// The values of which it must have one.
+    /// The other option must have one of these values.
     pub values: &'static [&'static str],
 }
 
 impl ClusterOption {
-    /// What holds in a release when the option is absent or its value invalid.
+    /// Returns the value that a release uses if the option is absent or invalid.
     pub fn default_in(&self, release: Version) -> Option<&'static str> {
         match self.former_default {
             Some((former, until)) if release < until => Some(former),
@@ -51,12 +51,13 @@ impl ClusterOption {
         }
     }
 
-    /// The lowest number that is taken.
+    /// Returns the minimum value, if there is one.
     pub fn lowest(&self) -> Option<i64> {
         self.min
     }
 
-    /// Whether a release reads it, unless it was removed since.
+    /// Returns whether the option was introduced in or before a release, including backports. Does not consider
+    /// removal.
     pub fn is_known_to(&self, release: Version) -> bool {
         let branch = |version: Version| (version.major, version.minor);
         let mut backported = self.backported.iter();
@@ -65,7 +66,7 @@ impl ClusterOption {
     }
 }
 
-/// How Pacemaker reads the value of a cluster option.
+/// The value type of a cluster option or meta-attribute.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[expect(missing_docs, reason = "the names are those of the types in `value`")]
 pub enum OptionKind {
@@ -81,16 +82,16 @@ pub enum OptionKind {
     Version,
 }
 
-/// One value of an enum.
+/// One allowed value of an enum option.
 #[derive(Debug, Clone, Copy)]
 pub struct EnumValue {
-    /// As written.
+    /// The value as written in the CIB.
     pub name: &'static str,
-    /// The first release that knows it.
+    /// The first release that supports the value.
     pub since: Version,
 }
 
-/// The cluster option of that name.
+/// Returns the cluster option with this name.
 ///
 /// ```
 /// let option = cib_model::facts::cluster_option("stonith-enabled").unwrap();
@@ -103,7 +104,7 @@ pub fn cluster_option(name: &str) -> Option<&'static ClusterOption> {
     CLUSTER_OPTIONS.get(at)
 }
 
-/// The names of a cluster option that `version` reads, the one that wins first.
+/// Returns the new and old names of a cluster option that `version` reads, in order of precedence.
 pub fn spellings(name: &str, version: Version) -> impl Iterator<Item = &'static ClusterOption> {
     let option = cluster_option(name);
     let new = option
@@ -118,7 +119,7 @@ pub fn spellings(name: &str, version: Version) -> impl Iterator<Item = &'static 
         .filter(move |option| option.is_known_to(version))
 }
 
-/// All cluster options of all releases, by name.
+/// Returns the cluster options of all releases, sorted by name.
 pub fn cluster_options() -> &'static [ClusterOption] {
     CLUSTER_OPTIONS
 }

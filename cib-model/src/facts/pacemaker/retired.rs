@@ -1,66 +1,67 @@
-//! What upgrades of Pacemaker rename, move, drop or deprecate.
+//! The names and values that Pacemaker upgrades rename, move, remove or deprecate.
 
 use crate::facts::{
     RETIRED_AGENT_CLASSES, RETIRED_FENCE_PARAMETERS, RETIRED_OPTION_VALUES, RETIRED_OPTIONS,
 };
 use crate::value::Version;
 
-/// A name that some release of Pacemaker no longer wants.
+/// An option, fence parameter or agent class that a Pacemaker release deprecated or removed.
 #[derive(Debug, Clone, Copy)]
 pub struct Retired {
-    /// As written.
+    /// The retired name.
     pub name: &'static str,
-    /// The values that it is retired with; none where the value does not matter.
+    /// The values to which the entry applies. Empty if it applies to all values.
     pub values: &'static [&'static str],
-    /// What a value must begin with so that the upgrade keeps what follows.
+    /// A prefix that the upgrade strips from the value. Values without this prefix are dropped.
     pub value_prefix: Option<&'static str>,
-    /// The name that takes its place.
+    /// The new name, if it was renamed.
     pub to: Option<&'static str>,
-    /// The section that the upgrade moves it to.
+    /// The CIB section to which the upgrade moves the setting.
     pub section: Option<&'static str>,
-    /// The value that takes its place.
+    /// The replacement value.
     pub new_value: Option<&'static str>,
-    /// The first release that warns of it.
+    /// The first release that warns about it.
     pub deprecated: Option<Version>,
-    /// The first release that does not read it.
+    /// The first release that no longer reads it.
     pub removed: Option<Version>,
-    /// The schema on the way to which it is rewritten.
+    /// The schema version whose upgrade step rewrites it.
     pub schema: Option<Version>,
-    /// What a person would do instead, in the imperative, where it is not [`to`](Self::to).
+    /// The recommended alternative, as an imperative phrase, if that differs from [`to`](Self::to).
     pub instead: Option<&'static str>,
-    /// Whether the cluster writes it itself, so that nobody misses it.
+    /// Whether the cluster sets it itself, so that its removal does not affect users.
     pub by_cluster: bool,
 }
 
 impl Retired {
-    fn has(&self, name: &str, value: &str) -> bool {
+    fn matches(&self, name: &str, value: &str) -> bool {
         self.name == name && (self.values.is_empty() || self.values.contains(&value))
     }
 }
 
-/// What becomes of a cluster option with that value.
+/// Returns the retirement entry for a cluster option with this name and value, if any.
 ///
 /// ```
 /// let retired = cib_model::facts::retired_option("dc_deadtime", "20s").unwrap();
 /// assert_eq!(retired.to, Some("dc-deadtime"));
 /// ```
 pub fn retired_option(name: &str, value: &str) -> Option<&'static Retired> {
-    RETIRED_OPTIONS.iter().find(|row| row.has(name, value))
+    RETIRED_OPTIONS.iter().find(|row| row.matches(name, value))
 }
 
-/// What becomes of the value of a cluster option, whatever becomes of its name. Case counts.
+/// Returns the retirement entry for the value of a cluster option, regardless of whether its name is retired.
+/// Case-sensitive.
 pub fn retired_option_value(name: &str, value: &str) -> Option<&'static Retired> {
     RETIRED_OPTION_VALUES
         .iter()
-        .find(|row| row.has(name, value))
+        .find(|row| row.matches(name, value))
 }
 
-/// What becomes of a parameter that the fencer reads.
+/// Returns the retirement entry for one of Pacemaker's own fence device parameters, if any.
 pub fn retired_fence_parameter(name: &str) -> Option<&'static Retired> {
     RETIRED_FENCE_PARAMETERS.iter().find(|row| row.name == name)
 }
 
-/// What becomes of a class of agents. Case does not count, as in the upgrade.
+/// Returns the retirement entry for an agent class, if any. Ignores case, as the schema upgrade does.
 pub fn retired_agent_class(class: &str) -> Option<&'static Retired> {
     RETIRED_AGENT_CLASSES
         .iter()

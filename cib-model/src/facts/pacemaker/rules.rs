@@ -1,38 +1,38 @@
-//! What the conditions of rules may compare.
+//! The date fields and built-in node attributes that rule expressions can test.
 
 use crate::facts::{DATE_PARTS, NODE_ATTRIBUTES};
 use crate::value::Version;
 
-/// A part of a `<date_spec>`.
+/// A field of a `<date_spec>`, such as `hours`.
 #[derive(Debug, Clone, Copy)]
 pub struct DatePart {
-    /// The attribute.
+    /// The name of the XML attribute.
     pub name: &'static str,
-    /// The lowest value that any time has.
+    /// The lowest valid value.
     pub low: i64,
-    /// The highest value that any time has; years have none.
+    /// The highest valid value, or `None` for years.
     pub high: Option<i64>,
-    /// How many seconds one of them has at least.
+    /// The minimum length of one unit, in seconds.
     pub seconds: i64,
 }
 
-/// A node attribute that every node has without anybody setting it.
+/// A built-in node attribute, such as `#uname`, which Pacemaker defines for every node.
 #[derive(Debug, Clone, Copy)]
 pub struct NodeAttribute {
-    /// Its name.
+    /// The attribute name.
     pub name: &'static str,
-    /// The first release that does not have it.
+    /// The first release that no longer defines the attribute.
     pub removed: Option<Version>,
-    /// What people write for it.
+    /// Incorrect names that users commonly write for the attribute.
     pub mistaken: &'static [&'static str],
 }
 
-/// The parts of a `<date_spec>`, from the longest to the shortest.
+/// Returns the fields of a `<date_spec>`, from the longest unit to the shortest.
 pub fn date_parts() -> &'static [DatePart] {
     DATE_PARTS
 }
 
-/// The node attributes that every node has.
+/// Returns the built-in node attributes.
 pub fn node_attributes() -> &'static [NodeAttribute] {
     NODE_ATTRIBUTES
 }

@@ -1,8 +1,8 @@
-//! What the numbers in `<status>` mean.
+//! Descriptions of the exit codes and operation statuses in `<status>`.
 
 use crate::facts::{EXIT_STATUS, OP_STATUS};
 
-/// What an agent says with that exit status, in a few words.
+/// Returns a short description of an agent's exit status.
 ///
 /// ```
 /// assert_eq!(cib_model::facts::exit_status(5), Some("not installed"));
@@ -12,8 +12,8 @@ pub fn exit_status(code: i64) -> Option<&'static str> {
     known.find_map(|(number, words)| (*number == code).then_some(*words))
 }
 
-/// How an operation with that `op-status` ended, in a few words; empty where only the exit status tells. None where
-/// Pacemaker knows no such status.
+/// Returns a short description of an `op-status` code. It is empty if only the exit status matters, and `None` for an
+/// unknown code.
 pub fn op_status(code: i64) -> Option<&'static str> {
     let mut known = OP_STATUS.iter();
     known.find_map(|(number, words)| (*number == code).then_some(*words))
