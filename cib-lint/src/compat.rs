@@ -21,3 +21,14 @@ pub use crate::system::signals as interrupt;
 #[cfg(feature = "live")]
 #[doc(hidden)]
 pub use crate::system::{cibadmin as live, crm_resource as installed, process as program};
+
+#[cfg(feature = "fencing")]
+impl crate::fencing::FencingReport {
+    #[doc(hidden)]
+    pub fn to_be_shown(
+        cluster: &cib_model::Cluster<'_>,
+        companions: &cib_model::input::Companions<'_>,
+    ) -> Option<Self> {
+        Self::for_display(cluster, companions)
+    }
+}

@@ -37,7 +37,7 @@ pub fn markdown(rule: &'static Rule) -> String {
         "| {} | {} | {} | {} |",
         rule.severity, rule.category, rule.area, rule.since
     );
-    if rule.is_of_profiles() {
+    if rule.requires_profile() {
         page.push_str("\nThis rule runs only with a [profile](../profiles.md) (`--profile`).\n");
     }
     for section in sections(rule) {

@@ -166,8 +166,8 @@ pub struct Cluster<'c> {
     is_symmetric: OnceLock<Option<bool>>,
     // The nodes that could run a resource, for each `NodeRequirement`.
     candidates: OnceLock<[Candidates; 3]>,
-    held_sets: Vec<ScopedSet<'c>>,
-    held_rules: Vec<ScopedRule<'c>>,
+    scoped_sets: Vec<ScopedSet<'c>>,
+    scoped_rules: Vec<ScopedRule<'c>>,
     // Each operation in use, with the index of the first primitive that has it.
     operations_in_use: Vec<(usize, &'c Operation<'c>)>,
     operation_kinds: OnceLock<index::operations::OperationKinds>,
@@ -243,8 +243,8 @@ impl<'c> Cluster<'c> {
             has_health_strategy: OnceLock::new(),
             is_symmetric: OnceLock::new(),
             candidates: OnceLock::new(),
-            held_rules: layout.held_rules,
-            held_sets: layout.held_sets,
+            scoped_rules: layout.scoped_rules,
+            scoped_sets: layout.scoped_sets,
             operations_in_use: Vec::new(),
             operation_kinds: OnceLock::new(),
             resource_defaults: resources::defaults(cib, &references),
@@ -336,19 +336,19 @@ impl<'c> Cluster<'c> {
         self.referred_ids.get_or_init(referred).contains(id)
     }
 
-    /// Returns the cached result of [`Cib::held_sets`].
-    pub fn held_sets(&self) -> impl Iterator<Item = ScopedSet<'c>> + Clone {
-        self.held_sets.iter().copied()
+    /// Returns the cached result of [`Cib::scoped_sets`].
+    pub fn scoped_sets(&self) -> impl Iterator<Item = ScopedSet<'c>> + Clone {
+        self.scoped_sets.iter().copied()
     }
 
-    /// Returns the result of [`Cib::held_metas`], computed from the cached attribute sets.
-    pub fn held_metas(&self) -> impl Iterator<Item = ScopedMeta<'c>> {
-        scopes::metas_in(self.held_sets())
+    /// Returns the result of [`Cib::scoped_metas`], computed from the cached attribute sets.
+    pub fn scoped_metas(&self) -> impl Iterator<Item = ScopedMeta<'c>> {
+        scopes::metas_in(self.scoped_sets())
     }
 
-    /// Returns the cached result of [`Cib::held_rules`].
-    pub fn held_rules(&self) -> impl Iterator<Item = ScopedRule<'c>> + Clone {
-        self.held_rules.iter().copied()
+    /// Returns the cached result of [`Cib::scoped_rules`].
+    pub fn scoped_rules(&self) -> impl Iterator<Item = ScopedRule<'c>> + Clone {
+        self.scoped_rules.iter().copied()
     }
 
     /// Returns all primitives, with the settings that they inherit from templates and parent resources.

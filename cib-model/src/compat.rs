@@ -1,5 +1,7 @@
 //! Paths that earlier versions exported. Do not use them inside the workspace.
 
+mod methods;
+
 #[doc(hidden)]
 pub use crate::change::{Change, ChangeTarget as Values, Commands};
 #[doc(hidden)]

@@ -73,7 +73,7 @@ pub use profiles::{
 };
 pub use secrets::is_secret;
 pub(crate) use secrets::{
-    PasswordOption, behind_authorization_scheme, is_secret_setting, password_options,
+    PasswordOption, is_secret_setting, password_options, strip_authorization_scheme,
 };
 
 use crate::value::Version;
@@ -455,7 +455,7 @@ pub fn ignored_fence_parameter(name: &str, agent: &str) -> Option<&'static Ignor
 }
 
 /// Returns whether the text of this libvirt domain element may be shown without redaction.
-pub(crate) fn is_shown_in_domains(element: &str) -> bool {
+pub(crate) fn is_safe_domain_element(element: &str) -> bool {
     SHOWN_IN_DOMAINS.contains(&element)
 }
 

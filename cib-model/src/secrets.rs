@@ -14,6 +14,7 @@
 
 mod cache;
 mod domain;
+mod heuristics;
 mod hidden;
 mod keywords;
 mod lines;
@@ -25,18 +26,17 @@ mod tag;
 mod translated;
 mod uri;
 mod withheld;
-mod words;
 
 use std::borrow::Cow;
 use std::collections::HashSet;
 use std::ops::Range;
 
 use cache::CheckCache;
+use heuristics::{has_secret_as_value, has_secret_word, is_between_lines, looks_like_nvpair};
 pub use hidden::is_line_withheld;
 pub use messages::Secrets;
 use prefilter::may_contain_secret;
 use tag::{Attribute, Tag};
-use words::{has_secret_as_value, has_secret_word, is_between_lines, looks_like_nvpair};
 
 use crate::facts;
 use crate::input::FileKind;

@@ -21,7 +21,7 @@ mod tree;
 pub(crate) mod xpath;
 
 pub use comment::Comment;
-pub(crate) use error::Malformed;
+pub(crate) use error::RawXmlError;
 pub use error::XmlError;
 pub(crate) use node::{Content, Node, RawAttr};
 pub use recovery::XmlRecovery;
@@ -35,17 +35,17 @@ use crate::text::{SourceFile, Span, limits};
 const NAMESPACE: &str = "xmlns";
 
 /// The whitespace characters of XML. A no-break space is not one of them.
-pub(crate) const BLANKS: [char; 4] = [' ', '\t', '\r', '\n'];
+pub(crate) const XML_WHITESPACE: [char; 4] = [' ', '\t', '\r', '\n'];
 
 impl<'a> Document<'a> {
     /// Parses `source`. A document type declaration is rejected, so that no entity is ever expanded.
-    pub(crate) fn parse(source: &'a SourceFile) -> Result<Self, Malformed> {
+    pub(crate) fn parse(source: &'a SourceFile) -> Result<Self, RawXmlError> {
         Self::parse_with(source, roxmltree::ParsingOptions::default())
             .map(|it| Self::new(source, &it))
     }
 
     /// Checks that `source` is well-formed, and returns the name of its root element.
-    pub(crate) fn check(source: &'a SourceFile) -> Result<&'a str, Malformed> {
+    pub(crate) fn check(source: &'a SourceFile) -> Result<&'a str, RawXmlError> {
         Self::parse(source).map(|document| document.root().tag())
     }
 
@@ -70,7 +70,7 @@ impl<'a> Document<'a> {
     fn parse_with(
         source: &'a SourceFile,
         options: roxmltree::ParsingOptions<'a>,
-    ) -> Result<roxmltree::Document<'a>, Malformed> {
+    ) -> Result<roxmltree::Document<'a>, RawXmlError> {
         let text = source.text();
         let mut namespaces = memchr::memmem::find_iter(text.as_bytes(), NAMESPACE);
         let document = if namespaces.nth(limits::NAMESPACES).is_some() {
@@ -78,11 +78,11 @@ impl<'a> Document<'a> {
         } else {
             roxmltree::Document::parse_with_options(text, options)
         };
-        document.map_err(|error| Malformed::new(source, error))
+        document.map_err(|error| RawXmlError::new(source, error))
     }
 
     /// Parses `source` and returns its XML comments.
-    pub(crate) fn comments(source: &'a SourceFile) -> Result<Vec<Comment<'a>>, Malformed> {
+    pub(crate) fn comments(source: &'a SourceFile) -> Result<Vec<Comment<'a>>, RawXmlError> {
         let text = source.text();
         let parsed = Self::parse_with(source, roxmltree::ParsingOptions::default())?;
         let comments = parsed
@@ -104,7 +104,7 @@ impl<'a> Document<'a> {
     }
 }
 
-/// Returns whether a byte is XML whitespace ([`BLANKS`]).
+/// Returns whether a byte is XML whitespace ([`XML_WHITESPACE`]).
 pub(crate) fn is_blank(byte: u8) -> bool {
     matches!(byte, b' ' | b'\t' | b'\r' | b'\n')
 }

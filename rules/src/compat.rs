@@ -137,3 +137,10 @@ impl Context<'_> {
             && find(rule.id).is_some_and(|own| std::ptr::eq(own, rule))
     }
 }
+
+impl Rule {
+    #[doc(hidden)]
+    pub fn is_of_profiles(&self) -> bool {
+        self.requires_profile()
+    }
+}

@@ -31,9 +31,9 @@ pub struct Context<'c> {
     /// The profiles whose vendor recommendations are checked.
     pub profiles: &'c [&'static Profile],
     /// Whether rules simulate failures even in large clusters.
-    pub drills_all: bool,
+    pub simulates_large_clusters: bool,
     /// Whether the output uses more of a finding than its span, severity and message. If not, rules may omit the rest.
-    pub advises: bool,
+    pub wants_details: bool,
     /// Whether the help shows crmsh or pcs commands. If not, rules may omit [`Finding::changes`].
     pub shows_commands: bool,
     findings: Vec<Finding>,
@@ -55,8 +55,8 @@ impl<'c> Context<'c> {
             upgrade: None,
             now: None,
             profiles: &[],
-            drills_all: false,
-            advises: true,
+            simulates_large_clusters: false,
+            wants_details: true,
             shows_commands: true,
             findings: Vec::new(),
             cache: Arc::default(),
@@ -80,12 +80,12 @@ impl<'c> Context<'c> {
 
     /// Records a finding, and calls `add_details` for its related locations, help and fix only if the output uses them.
     /// This saves time in rules that may report every element of a large configuration.
-    pub(crate) fn report_advised(
+    pub(crate) fn report_with_details(
         &mut self,
         finding: Finding,
         add_details: impl FnOnce(Finding) -> Finding,
     ) {
-        let finding = if self.advises {
+        let finding = if self.wants_details {
             add_details(finding)
         } else {
             finding

@@ -41,7 +41,7 @@ pub struct Rule {
 
 impl Rule {
     /// Returns whether the rule reports findings only if a profile is selected.
-    pub fn is_of_profiles(&self) -> bool {
+    pub fn requires_profile(&self) -> bool {
         self.bad.iter().all(|example| !example.profiles.is_empty())
     }
 }

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use tempfile::NamedTempFile;
 
-use crate::run::{Invocation, Ran, RunError};
+use crate::run::{Invocation, RunError, RunOutput};
 use crate::tools::file_with;
 
 /// A temporary CIB file that `cibadmin` reads and changes instead of a live cluster.
@@ -27,7 +27,11 @@ impl CibFile {
     }
 
     /// Runs `CIB_file=... cibadmin ARGS`.
-    pub fn cibadmin(&self, args: &[&str], stdin: impl Into<Vec<u8>>) -> Result<Ran, RunError> {
+    pub fn cibadmin(
+        &self,
+        args: &[&str],
+        stdin: impl Into<Vec<u8>>,
+    ) -> Result<RunOutput, RunError> {
         Invocation::new("cibadmin")
             .env("CIB_file", self.0.path())
             .args(args)
@@ -38,13 +42,13 @@ impl CibFile {
     /// Runs `cibadmin --replace --xml-pipe`, as users do with a generated configuration.
     ///
     /// Exit codes: 0 replaced, 103 older than the current CIB, 78 invalid, 76 written for a newer Pacemaker.
-    pub fn replace(&self, cib: impl Into<Vec<u8>>) -> Result<Ran, RunError> {
+    pub fn replace(&self, cib: impl Into<Vec<u8>>) -> Result<RunOutput, RunError> {
         self.cibadmin(&["--replace", "--xml-pipe"], cib)
     }
 
     /// Runs `cibadmin --upgrade --force` to upgrade to the newest installed schema. Also exits with 0 if there is
     /// nothing to do.
-    pub fn upgrade(&self) -> Result<Ran, RunError> {
+    pub fn upgrade(&self) -> Result<RunOutput, RunError> {
         self.cibadmin(&["--upgrade", "--force"], "")
     }
 

@@ -24,7 +24,7 @@ pub use containers::{Containers, NODES, Site, companions};
 use node::Node;
 
 use crate::cib_file::CibFile;
-use crate::run::{Invocation, Ran, RunError, poll};
+use crate::run::{Invocation, RunError, RunOutput, poll};
 use crate::skip;
 
 /// The name of the single node, regardless of the host name.
@@ -80,19 +80,19 @@ impl OneNodeCluster {
 
     /// Calls [`start`](Self::start) for a test, or returns `None` if the machine cannot run a cluster.
     ///
-    /// `what` completes the sentence "not checked: ...", see [`skip::unless_required`].
+    /// `what` completes the sentence "not checked: ...", see [`skip::skip_unless_required`].
     ///
     /// # Panics
     ///
     /// If the cluster fails to start on a machine that can run one, or is required to.
     pub fn require(what: &str, seed_cib: Option<&str>) -> Option<Self> {
-        if !skip::are_tools_asked() {
+        if !skip::real_tools_enabled() {
             return None;
         }
         match Self::start(seed_cib) {
             Ok(cluster) => Some(cluster),
             Err(ClusterError::Unavailable(needs)) => {
-                skip::unless_required(what, &needs);
+                skip::skip_unless_required(what, &needs);
                 None
             }
             Err(error) => fail(&error),
@@ -105,7 +105,7 @@ impl OneNodeCluster {
         program: impl AsRef<OsStr>,
         args: &[&str],
         stdin: impl Into<Vec<u8>>,
-    ) -> Result<Ran, RunError> {
+    ) -> Result<RunOutput, RunError> {
         self.invocation(program).args(args).stdin(stdin).run()
     }
 

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use crate::run::{Invocation, RunError, SEARCH_PATH};
-use crate::skip::are_tools_asked;
+use crate::skip::real_tools_enabled;
 
 /// The programs to check. Any other word in a text is either not a command or a standard system command.
 const PROGRAMS: [&str; 16] = [
@@ -55,7 +55,7 @@ pub fn complaints(line: &str) -> Result<Vec<String>, RunError> {
 
 fn is_available(program: &str) -> bool {
     let mut folders = SEARCH_PATH.split(':');
-    are_tools_asked() && folders.any(|folder| Path::new(folder).join(program).exists())
+    real_tools_enabled() && folders.any(|folder| Path::new(folder).join(program).exists())
 }
 
 fn unknown_option(program: &str, arguments: &[&str]) -> Result<Option<String>, RunError> {

@@ -24,7 +24,7 @@ const MIN_TIME: Duration = Duration::from_millis(20);
 ///
 /// If in every attempt the time grows much faster than the size, or so little that the input is too small to tell.
 #[track_caller]
-pub fn assert_follows_size(size: usize, mut work: impl FnMut(usize)) {
+pub fn assert_linear_time(size: usize, mut work: impl FnMut(usize)) {
     #[cfg(target_os = "linux")]
     let _pinned = one_processor::pin();
     let small = size / TIMES;
@@ -105,7 +105,7 @@ mod tests {
     use std::panic;
     use std::time::Duration;
 
-    use super::{assert_follows_size, processor_time};
+    use super::{assert_linear_time, processor_time};
 
     /// Burns a fixed amount of CPU time, regardless of the machine's speed.
     fn work(time: Duration) {
@@ -116,16 +116,16 @@ mod tests {
     #[test]
     fn detects_quadratic_work() {
         let micros = |size: usize| Duration::from_micros(size.try_into().unwrap_or(u64::MAX));
-        assert_follows_size(4000, |size| work(micros(size) * 25));
+        assert_linear_time(4000, |size| work(micros(size) * 25));
         let squared = |size: usize| work(micros(size * size) / 40);
-        let noticed = panic::catch_unwind(|| assert_follows_size(2000, squared));
+        let noticed = panic::catch_unwind(|| assert_linear_time(2000, squared));
         assert!(noticed.is_err());
     }
 
     #[test]
     #[should_panic(expected = "grows faster")]
     fn detects_short_quadratic_work() {
-        assert_follows_size(100, |size| {
+        assert_linear_time(100, |size| {
             work(Duration::from_micros((size * size) as u64));
         });
     }
@@ -133,6 +133,6 @@ mod tests {
     #[test]
     #[should_panic(expected = "too small")]
     fn rejects_input_too_small_to_measure() {
-        assert_follows_size(100, |_| work(Duration::from_millis(5)));
+        assert_linear_time(100, |_| work(Duration::from_millis(5)));
     }
 }

@@ -12,7 +12,7 @@ use std::{fs, io, thread};
 use tempfile::TempDir;
 
 use crate::cluster::{ClusterError, enclosure};
-use crate::run::{Invocation, Ran, RunError};
+use crate::run::{Invocation, RunError, RunOutput};
 use crate::skip;
 use crate::tools::{Tool, file_with};
 
@@ -52,7 +52,7 @@ pub fn require(what: &str) -> bool {
 
 /// Starts the daemon with this configuration and these options, and connects once. The exit code is 0 if the client is
 /// admitted, 1 if not, and 9 if the daemon exits by itself.
-pub fn connect(conf: &str, options: &[&str], uri: &str) -> Result<Ran, RunError> {
+pub fn connect(conf: &str, options: &[&str], uri: &str) -> Result<RunOutput, RunError> {
     let file = file_with(conf.as_bytes())?;
     unshare()
         .args(["-c", SCRIPT, "libvirt_host.sh"])
@@ -135,7 +135,7 @@ impl LibvirtHost {
     }
 
     /// Runs `virsh -c lxc:///` on the host.
-    pub fn virsh(&self, args: &[&str]) -> Result<Ran, RunError> {
+    pub fn virsh(&self, args: &[&str]) -> Result<RunOutput, RunError> {
         self.invocation("virsh")
             .args(["--quiet", "--connect", "lxc:///"])
             .args(args)
@@ -143,7 +143,7 @@ impl LibvirtHost {
     }
 
     /// Stops the daemon with `SIGSTOP`, so that connections are accepted but never answered.
-    pub fn freeze(&self) -> Result<Ran, RunError> {
+    pub fn freeze(&self) -> Result<RunOutput, RunError> {
         let script = "kill -STOP \"$(cat /run/libvirtd.pid)\"";
         self.invocation("sh").args(["-c", script]).run()
     }
@@ -176,7 +176,7 @@ impl Login {
 impl LibvirtHost {
     /// Performs one step of the SSH setup. Each step needs the previous one. After the first, root's home is
     /// `/run/home`, and virsh defaults to `lxc:///`.
-    pub fn login(&self, step: Login) -> Result<Ran, RunError> {
+    pub fn login(&self, step: Login) -> Result<RunOutput, RunError> {
         self.invocation("sh")
             .args(["-c", SSHD, "sshd.sh", step.name()])
             .run()

@@ -20,7 +20,7 @@ pub const LIMIT: Duration = Duration::from_secs(600);
 
 /// The exit code and output of a finished program.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Ran {
+pub struct RunOutput {
     /// The exit code, or 128 plus the signal number if a signal ended the program, as in a shell.
     pub code: i32,
     /// The complete stdout, with invalid UTF-8 replaced by U+FFFD.
@@ -128,7 +128,7 @@ impl Invocation {
     }
 
     /// Runs the program and waits for it to exit.
-    pub fn run(mut self) -> Result<Ran, RunError> {
+    pub fn run(mut self) -> Result<RunOutput, RunError> {
         self.run_with_files().map_err(|source| RunError::Io {
             program: self.program.clone(),
             source,
@@ -137,7 +137,7 @@ impl Invocation {
 
     /// Runs the program with files instead of pipes for all three streams, so that nothing blocks and no grandchild can
     /// keep a pipe open.
-    fn run_with_files(&mut self) -> io::Result<Result<Ran, RunError>> {
+    fn run_with_files(&mut self) -> io::Result<Result<RunOutput, RunError>> {
         let mut stdout = tempfile::tempfile()?;
         let mut stderr = tempfile::tempfile()?;
         let mut child = self
@@ -152,7 +152,7 @@ impl Invocation {
         }
         let (stdout, stderr) = (read_lossy(&mut stdout)?, read_lossy(&mut stderr)?);
         Ok(match ended {
-            Some(status) => Ok(Ran {
+            Some(status) => Ok(RunOutput {
                 code: exit_code(status),
                 stdout,
                 stderr,

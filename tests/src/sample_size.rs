@@ -14,7 +14,7 @@ pub fn is_full() -> bool {
 }
 
 /// Returns `usual` in a normal run, and `full` if [`FULL`] is set.
-pub fn usual_or<T>(usual: T, full: T) -> T {
+pub fn sample_or_full<T>(usual: T, full: T) -> T {
     if is_full() { full } else { usual }
 }
 

@@ -25,7 +25,7 @@ pub const COLLECTED_IN: &str = "CIB_NOT_CHECKED_FILE";
 
 /// Returns whether tests may run real tools. If not, prints a notice once, and the test must return immediately.
 #[must_use = "a test that may not ask has to return"]
-pub fn are_tools_asked() -> bool {
+pub fn real_tools_enabled() -> bool {
     static NOTIFIED: Once = Once::new();
     let is_set = |name| env::var_os(name).is_some_and(|value| value == "1");
     let asked = is_set(ASKED) || is_set(REQUIRED);
@@ -45,7 +45,7 @@ pub fn are_tools_asked() -> bool {
 /// If a tool is missing and [`REQUIRED`] is `1`.
 #[must_use = "a test without its tools has to return"]
 pub fn require(what: &str, tools: &[Tool]) -> bool {
-    if !are_tools_asked() {
+    if !real_tools_enabled() {
         return false;
     }
     let missing: Vec<&str> = tools
@@ -56,7 +56,7 @@ pub fn require(what: &str, tools: &[Tool]) -> bool {
     if missing.is_empty() {
         return true;
     }
-    unless_required(what, &package_list(missing));
+    skip_unless_required(what, &package_list(missing));
     false
 }
 
@@ -66,7 +66,7 @@ pub fn require(what: &str, tools: &[Tool]) -> bool {
 /// # Panics
 ///
 /// If [`REQUIRED`] is `1`.
-pub fn unless_required(what: &str, needs: &str) {
+pub fn skip_unless_required(what: &str, needs: &str) {
     announce(what, needs);
     if env::var_os(REQUIRED).is_some_and(|value| value == "1") {
         fail(what, needs);
@@ -75,7 +75,7 @@ pub fn unless_required(what: &str, needs: &str) {
 
 /// Reports that `what` was not checked because the machine lacks `needs`. Use it for things that are always optional.
 pub fn announce(what: &str, needs: &str) {
-    if !are_tools_asked() {
+    if !real_tools_enabled() {
         return;
     }
     let line = notice_line(what, needs);

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use tempfile::NamedTempFile;
 
-use crate::run::{Invocation, Ran, RunError, SEARCH_PATH};
+use crate::run::{Invocation, RunError, RunOutput, SEARCH_PATH};
 
 /// The folder of Pacemaker's schemas, in Debian and in Pacemaker's default build.
 pub const SCHEMAS: &str = "/usr/share/pacemaker";
@@ -160,7 +160,7 @@ impl Tool {
 /// Validates a CIB with `crm_verify -V -p`. Exit codes: 0 valid, 78 errors or warnings, 1 not XML.
 ///
 /// Truncated XML gives 78, because Pacemaker 2.1 lets libxml2 recover what it can.
-pub fn crm_verify(cib: impl Into<Vec<u8>>) -> Result<Ran, RunError> {
+pub fn crm_verify(cib: impl Into<Vec<u8>>) -> Result<RunOutput, RunError> {
     Invocation::new("crm_verify")
         .args(["-V", "-p"])
         .stdin(cib)
@@ -168,7 +168,7 @@ pub fn crm_verify(cib: impl Into<Vec<u8>>) -> Result<Ran, RunError> {
 }
 
 /// Validates a CIB file with `crm_verify -V -x PATH`.
-pub fn crm_verify_file(path: &Path) -> Result<Ran, RunError> {
+pub fn crm_verify_file(path: &Path) -> Result<RunOutput, RunError> {
     Invocation::new("crm_verify")
         .args(["-V", "-x"])
         .arg(path)
@@ -178,7 +178,7 @@ pub fn crm_verify_file(path: &Path) -> Result<Ran, RunError> {
 /// Runs `crm_simulate -S -p` with further options, to show what Pacemaker would do with this CIB.
 ///
 /// Without a status section no node is up; `--quorum 1 --node-up NAME` brings one up.
-pub fn crm_simulate(cib: impl Into<Vec<u8>>, options: &[&str]) -> Result<Ran, RunError> {
+pub fn crm_simulate(cib: impl Into<Vec<u8>>, options: &[&str]) -> Result<RunOutput, RunError> {
     Invocation::new("crm_simulate")
         .args(["-S", "-p"])
         .args(options)
@@ -187,7 +187,7 @@ pub fn crm_simulate(cib: impl Into<Vec<u8>>, options: &[&str]) -> Result<Ran, Ru
 }
 
 /// Runs `crm_resource --meta --get-parameter NAME`, which prints a resource's meta-attribute if it is set.
-pub fn resource_meta(cib: &str, resource: &str, name: &str) -> Result<Ran, RunError> {
+pub fn resource_meta(cib: &str, resource: &str, name: &str) -> Result<RunOutput, RunError> {
     let file = file_with(cib.as_bytes())?;
     Invocation::new("crm_resource")
         .env("CIB_file", file.path())
@@ -197,7 +197,7 @@ pub fn resource_meta(cib: &str, resource: &str, name: &str) -> Result<Ran, RunEr
 
 /// Runs `iso8601 --date TEXT` in a time zone `hours_ahead` of UTC. If Pacemaker can parse the date, prints it in UTC
 /// and exits with 0.
-pub fn iso8601(date: &str, hours_ahead: i8) -> Result<Ran, RunError> {
+pub fn iso8601(date: &str, hours_ahead: i8) -> Result<RunOutput, RunError> {
     // POSIX time zone offsets are positive to the west.
     Invocation::new("iso8601")
         .env("TZ", format!("LOCAL{}", -i16::from(hours_ahead)))
@@ -206,7 +206,7 @@ pub fn iso8601(date: &str, hours_ahead: i8) -> Result<Ran, RunError> {
 }
 
 /// Runs `crm_diff`, which prints the patch from one CIB to another. Exits with 0 if they are equal, and 1 if not.
-pub fn crm_diff(original: &[u8], new: &[u8]) -> Result<Ran, RunError> {
+pub fn crm_diff(original: &[u8], new: &[u8]) -> Result<RunOutput, RunError> {
     let original = file_with(original)?;
     let new = file_with(new)?;
     Invocation::new("crm_diff")
@@ -218,7 +218,7 @@ pub fn crm_diff(original: &[u8], new: &[u8]) -> Result<Ran, RunError> {
 }
 
 /// Runs `cibadmin --query --show-access`, which annotates a CIB with the access that the ACLs give a local user.
-pub fn show_access(cib: &str, user: &str) -> Result<Ran, RunError> {
+pub fn show_access(cib: &str, user: &str) -> Result<RunOutput, RunError> {
     let file = file_with(cib.as_bytes())?;
     Invocation::new("cibadmin")
         .args(["--query", "--show-access=text", "--user", user])
@@ -228,7 +228,7 @@ pub fn show_access(cib: &str, user: &str) -> Result<Ran, RunError> {
 
 /// Validates a CIB with `xmllint --relaxng` against a schema such as `pacemaker-3.9`. Exit codes: 0 valid, 3 invalid, 1
 /// not XML, 5 no such schema in [`SCHEMAS`].
-pub fn relax_ng(cib: impl Into<Vec<u8>>, schema: &str) -> Result<Ran, RunError> {
+pub fn relax_ng(cib: impl Into<Vec<u8>>, schema: &str) -> Result<RunOutput, RunError> {
     Invocation::new("xmllint")
         .args(["--noout", "--nonet", "--relaxng"])
         .arg(schema_file(schema))
@@ -241,7 +241,11 @@ pub fn relax_ng(cib: impl Into<Vec<u8>>, schema: &str) -> Result<Ran, RunError> 
 /// valid, and 3 if not.
 ///
 /// For each file, stderr has its errors, followed by `FILE validates` or `FILE fails to validate`.
-pub fn relax_ng_files(folder: &Path, files: &[String], schema: &str) -> Result<Ran, RunError> {
+pub fn relax_ng_files(
+    folder: &Path,
+    files: &[String],
+    schema: &str,
+) -> Result<RunOutput, RunError> {
     Invocation::new("xmllint")
         .args(["--noout", "--nonet", "--relaxng"])
         .arg(schema_file(schema))
@@ -254,7 +258,7 @@ pub fn relax_ng_files(folder: &Path, files: &[String], schema: &str) -> Result<R
 /// Codes 7 and 8 mean no, as does signal 6, a failed assertion.
 ///
 /// corosync looks for this machine's name or address in the node list, and reads the cluster key.
-pub fn corosync_test(conf: &[u8]) -> Result<Ran, RunError> {
+pub fn corosync_test(conf: &[u8]) -> Result<RunOutput, RunError> {
     let file = file_with(conf)?;
     Invocation::new("corosync")
         .args(["-t", "-c"])
@@ -265,7 +269,11 @@ pub fn corosync_test(conf: &[u8]) -> Result<Ran, RunError> {
 /// Runs a cluster-glue fence agent as the fencer does: `stonith -t AGENT NAME=VALUE... ACTION...`.
 ///
 /// The actions `-l` (list the targets) and `-S` (status) change nothing; `-l` of `external/libvirt` contacts no host.
-pub fn stonith(agent: &str, params: &[(&str, &str)], action: &[&str]) -> Result<Ran, RunError> {
+pub fn stonith(
+    agent: &str,
+    params: &[(&str, &str)],
+    action: &[&str],
+) -> Result<RunOutput, RunError> {
     Invocation::new("stonith")
         .args(["-t", agent])
         .args(params.iter().map(|(name, value)| format!("{name}={value}")))
@@ -277,7 +285,7 @@ pub fn stonith(agent: &str, params: &[(&str, &str)], action: &[&str]) -> Result<
 ///
 /// An added first line puts the sockets into a folder that does not exist, so the daemon exits immediately. stderr has
 /// `Failed to bind socket` if it accepted the file, and `Can't load config file` if not.
-pub fn libvirtd(conf: &str) -> Result<Ran, RunError> {
+pub fn libvirtd(conf: &str) -> Result<RunOutput, RunError> {
     let file = file_with(format!("unix_sock_dir = \"/nonexistent\"\n{conf}").as_bytes())?;
     let pid = NamedTempFile::new().map_err(input_file_error)?;
     Invocation::new("libvirtd")
@@ -289,7 +297,7 @@ pub fn libvirtd(conf: &str) -> Result<Ran, RunError> {
 }
 
 /// Runs `virsh define` with the test driver, which needs no daemon. Exits with 0 if libvirt accepts the domain.
-pub fn define_domain(xml: &str) -> Result<Ran, RunError> {
+pub fn define_domain(xml: &str) -> Result<RunOutput, RunError> {
     let file = file_with(xml.as_bytes())?;
     Invocation::new("virsh")
         .args(["--quiet", "--connect", "test:///default", "define"])

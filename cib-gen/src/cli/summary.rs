@@ -90,7 +90,7 @@ fn report(generated: &Generated, corosync: Option<&SourceFile>) -> Option<Fencin
     let parsed = parse(&source).ok()?;
     let cluster = Cluster::new(&parsed, Some(generated.plan.version));
     let companions = Companions::read(corosync.map_or(&[], std::slice::from_ref));
-    FencingReport::to_be_shown(&cluster, &companions)
+    FencingReport::for_display(&cluster, &companions)
 }
 
 /// Returns the result with the guests as its nodes, if it lists none.

@@ -8,8 +8,8 @@
 use cib_gen::{ClusterContext, Encryption, Spec, generate};
 use cib_model::{SourceFile, Version, facts, parse, schema};
 use cib_tests::cib_file::CibFile;
-use cib_tests::run::{Invocation, Ran};
-use cib_tests::sample_size::usual_or;
+use cib_tests::run::{Invocation, RunOutput};
+use cib_tests::sample_size::sample_or_full;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 use proptest::collection::vec;
@@ -28,7 +28,7 @@ fn base() -> String {
     cib([ON, &nodes(&["a", "b"]), dlm, ""])
 }
 
-fn run(args: &[&str], stdin: impl Into<Vec<u8>>) -> Ran {
+fn run(args: &[&str], stdin: impl Into<Vec<u8>>) -> RunOutput {
     let invocation = Invocation::new(CIB_GEN).args(args).stdin(stdin);
     invocation.run().unwrap()
 }
@@ -237,7 +237,7 @@ fn damaged(text: String) -> impl Strategy<Value = String> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(usual_or(100, 2_000)))]
+    #![proptest_config(ProptestConfig::with_cases(sample_or_full(100, 2_000)))]
 
     #[test]
     fn what_is_printed_for_a_damaged_base_is_valid_for_cibadmin(base in damaged(base())) {

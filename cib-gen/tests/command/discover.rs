@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use cib_tests::cluster::{Containers, Site};
 use cib_tests::libvirt_host::LibvirtHost;
-use cib_tests::run::Ran;
+use cib_tests::run::RunOutput;
 
 use crate::common::{CIB_GEN, cib_gen, refused};
 
@@ -19,7 +19,7 @@ const HOST: &str = "lxc+tcp://192.0.2.1/";
 /// The same host by its other address.
 const AGAIN: &str = "lxc+tcp://192.0.2.2/";
 
-fn discover(host: &LibvirtHost, args: &[&str]) -> Ran {
+fn discover(host: &LibvirtHost, args: &[&str]) -> RunOutput {
     let command = host.invocation(CIB_GEN).arg("--allow-insecure").args(args);
     command.run().unwrap()
 }

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use cib_gen::{ClusterContext, Encryption, Spec, generate};
 use cib_lint::{Config, Linter, Severity};
 use cib_model::SourceFile;
-use cib_tests::run::Ran;
+use cib_tests::run::RunOutput;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
@@ -24,7 +24,7 @@ fn base(options: &str, more: &str, monitor: &str, constraints: &str, defaults: &
     )
 }
 
-fn merge(base: &str) -> Ran {
+fn merge(base: &str) -> RunOutput {
     cib_gen(&["--base", "-", "--uri", URI, "a", "b"], base)
 }
 

@@ -11,13 +11,13 @@ use std::os::unix::fs::{PermissionsExt as _, symlink};
 use std::path::Path;
 
 use cib_tests::cib_file::CibFile;
-use cib_tests::run::Ran;
+use cib_tests::run::RunOutput;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 use crate::common::{URI, cib_gen, generated};
 
-fn run(args: &[&str], path: &Path) -> Ran {
+fn run(args: &[&str], path: &Path) -> RunOutput {
     let path = path.to_str().unwrap();
     let args = [&["--uri", URI], args, &["--output", path, "a", "b"]].concat();
     cib_gen(&args, "")

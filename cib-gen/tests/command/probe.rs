@@ -11,7 +11,7 @@ use std::time::Duration;
 use cib_gen::probe::{self, Reply, Subject};
 use cib_gen::{ClusterContext, Encryption, Spec, checklist, plan};
 use cib_tests::libvirt_host::{LibvirtHost, Login};
-use cib_tests::run::{Invocation, Ran};
+use cib_tests::run::{Invocation, RunOutput};
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
@@ -22,7 +22,7 @@ fn hypervisor(uri: &str, guests: &str) -> String {
     format!("[[hypervisor]]\nuri = \"{uri}\"\nguests = [{guests}]\n")
 }
 
-fn probe(host: &LibvirtHost, spec: &str) -> Ran {
+fn probe(host: &LibvirtHost, spec: &str) -> RunOutput {
     let probe = host.invocation(CIB_GEN);
     let probe = probe.args(["probe", "--allow-insecure", "-"]).stdin(spec);
     probe.limit(Duration::from_secs(1000)).run().unwrap()
@@ -30,7 +30,7 @@ fn probe(host: &LibvirtHost, spec: &str) -> Ran {
 
 /// The line of a node, from its verdict on.
 #[track_caller]
-fn verdict<'t>(ran: &'t Ran, node: &str) -> &'t str {
+fn verdict<'t>(ran: &'t RunOutput, node: &str) -> &'t str {
     let mut lines = ran.stdout.lines();
     let line = lines.find(|line| line.split_whitespace().next() == Some(node));
     let line = line.unwrap_or_default().trim_end();

@@ -9,7 +9,7 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 
-use cib_tests::run::{Invocation, Ran, SEARCH_PATH};
+use cib_tests::run::{Invocation, RunOutput, SEARCH_PATH};
 use tempfile::TempDir;
 
 use crate::common::{CIB_GEN, URI, refused};
@@ -51,7 +51,7 @@ fn folder(files: &[(&str, &str)]) -> TempDir {
 }
 
 /// `cib-gen` in a folder.
-fn run(folder: &Path, args: &[&str]) -> Ran {
+fn run(folder: &Path, args: &[&str]) -> RunOutput {
     let path = format!("{}:{SEARCH_PATH}", folder.display());
     Invocation::new(CIB_GEN)
         .args(args)
@@ -63,7 +63,7 @@ fn run(folder: &Path, args: &[&str]) -> Ran {
 
 /// The values of a parameter in what was printed, in order.
 #[track_caller]
-fn values<'r>(ran: &'r Ran, name: &str) -> Vec<&'r str> {
+fn values<'r>(ran: &'r RunOutput, name: &str) -> Vec<&'r str> {
     assert_eq!(ran.code, 0, "{ran:?}");
     let name = format!("name=\"{name}\" value=\"");
     let behind = ran.stdout.split(&name).skip(1);

@@ -5,7 +5,7 @@
     reason = "every test program has this module, and none needs all of it"
 )]
 
-use cib_tests::run::{Invocation, Ran};
+use cib_tests::run::{Invocation, RunOutput};
 
 /// The command.
 pub(crate) const CIB_GEN: &str = env!("CARGO_BIN_EXE_cib-gen");
@@ -14,10 +14,10 @@ pub(crate) const CIB_GEN: &str = env!("CARGO_BIN_EXE_cib-gen");
 pub(crate) const URI: &str = "lxc+ssh://root@192.168.122.1/";
 
 /// Runs `cib-gen ARGS`, fed with `stdin`.
-pub(crate) fn cib_gen(args: &[&str], stdin: &str) -> Ran {
+pub(crate) fn cib_gen(args: &[&str], stdin: &str) -> RunOutput {
     match Invocation::new(CIB_GEN).args(args).stdin(stdin).run() {
         Ok(ran) => ran,
-        Err(error) => Ran {
+        Err(error) => RunOutput {
             code: -1,
             stdout: String::new(),
             stderr: error.to_string(),
@@ -36,7 +36,7 @@ pub(crate) fn generated(args: &[&str], base: &str) -> String {
 
 /// Refused: exit status 2, nothing on stdout, and these on stderr.
 #[track_caller]
-pub(crate) fn refused(ran: &Ran, reasons: &[&str]) {
+pub(crate) fn refused(ran: &RunOutput, reasons: &[&str]) {
     assert_eq!((ran.code, &*ran.stdout), (2, ""), "{ran:?}");
     for reason in reasons {
         assert!(ran.stderr.contains(reason), "{reason}: {}", ran.stderr);

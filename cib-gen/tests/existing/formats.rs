@@ -17,7 +17,7 @@ mod versions;
 use cib_gen::{ClusterContext, Encryption, Format, Generated, Problem, Spec, emit, generate};
 use cib_model::SourceFile;
 use cib_tests::cib_file::CibFile;
-use cib_tests::run::{Invocation, Ran};
+use cib_tests::run::{Invocation, RunOutput};
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 use said::{said, steps};
@@ -40,11 +40,11 @@ pub(crate) fn way(before: &str, after: &str, format: Format) -> Result<String, P
     emit(&between(after), Some(&base), format).map_err(|error| error.problem)
 }
 
-pub(crate) fn patched(file: &CibFile, patch: &str) -> Ran {
+pub(crate) fn patched(file: &CibFile, patch: &str) -> RunOutput {
     file.cibadmin(&["--patch", "--xml-pipe"], patch).unwrap()
 }
 
-pub(crate) fn by_crmsh(file: &CibFile, definitions: &str) -> Ran {
+pub(crate) fn by_crmsh(file: &CibFile, definitions: &str) -> RunOutput {
     let home = tempfile::tempdir().unwrap();
     Invocation::new("crm")
         .args(["configure", "load", "update", "-"])
@@ -55,7 +55,7 @@ pub(crate) fn by_crmsh(file: &CibFile, definitions: &str) -> Ran {
         .unwrap()
 }
 
-pub(crate) fn by_pcs(file: &CibFile, script: &str) -> Ran {
+pub(crate) fn by_pcs(file: &CibFile, script: &str) -> RunOutput {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("script");
     std::fs::write(&path, script).unwrap();
@@ -172,7 +172,7 @@ fn what_is_pruned_goes_by_patch_and_by_pcs() {
     let expected = said(&two.document);
     assert!(!two.document.contains("fence-c"), "{}", two.document);
     for (format, run) in [
-        (Format::Patch, patched as fn(&CibFile, &str) -> Ran),
+        (Format::Patch, patched as fn(&CibFile, &str) -> RunOutput),
         (Format::Pcs, by_pcs),
     ] {
         let text = emit(&two, Some(&source), format).unwrap();

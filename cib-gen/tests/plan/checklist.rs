@@ -14,7 +14,7 @@ use cib_gen::{
 use cib_lint::{Config, Linter, Severity};
 use cib_model::SourceFile;
 use cib_tests::run::Invocation;
-use cib_tests::skip::{require, unless_required};
+use cib_tests::skip::{require, skip_unless_required};
 use cib_tests::tools::{self, Tool};
 
 /// What differs in the checklist differs by these.
@@ -349,7 +349,7 @@ fn the_certificate_of_a_host_is_judged_by_its_name() {
         Invocation::new("sh").args(["-c", &script]).run().unwrap()
     };
     if run("command -v openssl").code != 0 {
-        unless_required("the certificates of hosts", "openssl");
+        skip_unless_required("the certificates of hosts", "openssl");
         return;
     }
     let made = run(CERTIFICATES);

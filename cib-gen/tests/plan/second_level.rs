@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 use cib_gen::{ClusterContext, Encryption, Spec, generate};
 use cib_tests::cib_file::CibFile;
 use cib_tests::cluster::OneNodeCluster;
-use cib_tests::run::Ran;
+use cib_tests::run::RunOutput;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
@@ -96,7 +96,7 @@ fn the_second_level_takes_over_when_the_host_is_down() {
     else {
         return;
     };
-    let fence = |node: &str| -> (Ran, Duration) {
+    let fence = |node: &str| -> (RunOutput, Duration) {
         let start = Instant::now();
         let args = ["--reboot", node, "--timeout", "12"];
         let ran = cluster

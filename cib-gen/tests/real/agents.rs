@@ -14,7 +14,7 @@ use std::time::Duration;
 use cib_gen::{ClusterContext, Encryption, Generated, Spec, generate};
 use cib_model::SourceFile;
 use cib_tests::cluster::{Containers, NODES};
-use cib_tests::run::Ran;
+use cib_tests::run::RunOutput;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 use tempfile::TempDir;
@@ -78,7 +78,7 @@ impl Place {
     }
 
     /// Whether the device that fences `node2` is started, and what came of a fencing.
-    fn fence(&self, cib: &str, device: &str) -> (bool, Ran, bool) {
+    fn fence(&self, cib: &str, device: &str) -> (bool, RunOutput, bool) {
         self.cluster.configure(cib).unwrap();
         self.cluster.settle().unwrap();
         let status = self.cluster.status(NODES[0]).unwrap();

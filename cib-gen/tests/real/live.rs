@@ -10,7 +10,7 @@
 use std::time::Duration;
 
 use cib_tests::cluster::{NODE, OneNodeCluster};
-use cib_tests::run::{Invocation, Ran};
+use cib_tests::run::{Invocation, RunOutput};
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
@@ -25,7 +25,7 @@ const CRM: &str = "mkdir -p /var/log/crmsh && HOME=/run crm configure load updat
 const THEIRS: &str = r#"<crm_config><cluster_property_set id="somebody">
   <nvpair id="somebody-theirs" name="theirs" value="x"/></cluster_property_set></crm_config>"#;
 
-fn gen_live(cluster: &OneNodeCluster) -> Ran {
+fn gen_live(cluster: &OneNodeCluster) -> RunOutput {
     let ran = cluster
         .run(CIB_GEN, &["--live", "--uri", URI, NODE], "")
         .unwrap();

@@ -14,7 +14,7 @@ mod specs;
 
 use std::thread;
 
-use cib_tests::sample_size::usual_or;
+use cib_tests::sample_size::sample_or_full;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 use documents::Documents;
@@ -34,7 +34,7 @@ fn specifications_and_bases_of_chance_give_what_real_tools_take() {
     if !require("merges of chance with the real tools", &tools) {
         return;
     }
-    let cases = usual_or(200, 1000);
+    let cases = sample_or_full(200, 1000);
     let work = |seed| {
         let config = Config {
             // The same in every run, unless the environment asks for another (`PROPTEST_RNG_SEED`).

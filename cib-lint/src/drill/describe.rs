@@ -6,7 +6,7 @@ mod changes;
 pub(super) mod label;
 pub(super) mod members;
 pub(super) mod node_event;
-mod places;
+mod placement_index;
 pub(super) mod possible;
 pub(super) mod resource_event;
 mod restart_nodes;

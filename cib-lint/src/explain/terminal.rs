@@ -22,7 +22,7 @@ pub fn terminal(rule: &'static Rule, color: bool, width: usize) -> String {
         rule.category,
         rule.area,
         rule.since,
-        if rule.is_of_profiles() {
+        if rule.requires_profile() {
             "; only with --profile"
         } else {
             ""

@@ -34,7 +34,7 @@ impl FencingReport {
 
     /// Builds the report for a table or picture. It shortens the lists of nodes that can run a device, which are
     /// quadratic in the size of the cluster.
-    pub fn to_be_shown(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Option<Self> {
+    pub fn for_display(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Option<Self> {
         Self::build(cluster, companions, ListDetail::Short)
     }
 
@@ -128,7 +128,7 @@ fn build_way<'c>(
     Way {
         level: step.index,
         // A level that reports success without stopping the node does not work.
-        works: if step.only_pretends() {
+        works: if step.may_report_false_success() {
             Some(false)
         } else {
             step.works()

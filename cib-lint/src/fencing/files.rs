@@ -20,7 +20,7 @@ pub(crate) fn display_reports(
     sources: &[SourceFile],
     pacemaker: Option<Version>,
 ) -> Vec<Option<FencingReport>> {
-    build_reports(sources, pacemaker, FencingReport::to_be_shown)
+    build_reports(sources, pacemaker, FencingReport::for_display)
 }
 
 fn build_reports(

@@ -2,12 +2,12 @@
 //! The file is self-contained, and follows the reader's light or dark theme.
 
 mod canvas;
-mod foot;
+mod footer;
 mod layout;
 mod text;
 
 use canvas::{Canvas, TextStyle};
-use foot::Footer;
+use footer::Footer;
 use layout::{Layout, Span};
 
 use super::graph::{DeviceBox, Edge, EndpointBox, Graph};

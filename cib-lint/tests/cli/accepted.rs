@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::place::{RunResult, Sandbox};
+use crate::sandbox::{RunResult, Sandbox};
 
 const CIB: &str = r#"<configuration>
   <crm_config>

@@ -3,7 +3,7 @@
 use std::fs;
 use std::os::unix::fs::{PermissionsExt as _, symlink};
 
-use crate::place::{RunResult, Sandbox};
+use crate::sandbox::{RunResult, Sandbox};
 
 /// A resource with an unknown agent whose name resembles that of a known one.
 const CIB: &[u8] = br#"<resources>

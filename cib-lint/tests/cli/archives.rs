@@ -13,7 +13,7 @@ use layouts::{
 };
 
 use crate::encodings::{bzip2, gzip};
-use crate::place::{RunResult, Sandbox};
+use crate::sandbox::{RunResult, Sandbox};
 
 /// Returns the findings without their file names and positions.
 fn findings(stdout: &str) -> Vec<&str> {

@@ -11,7 +11,7 @@ use std::process::Command;
 use cib_tests::skip;
 
 use crate::fix::device;
-use crate::place::{RunResult, Sandbox};
+use crate::sandbox::{RunResult, Sandbox};
 
 const ACCESS: &str = "system.posix_acl_access";
 const DEFAULT: &str = "system.posix_acl_default";

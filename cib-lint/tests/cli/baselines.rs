@@ -6,8 +6,8 @@ use std::path::Path;
 use serde_json::Value;
 
 use crate::encodings::gzip;
-use crate::place::{RunResult, Sandbox};
 use crate::sample::{healthy, tar, unfenced, with_other_nodes, zip};
+use crate::sandbox::{RunResult, Sandbox};
 
 /// Creates a sandbox with the saved configurations and their reports from version 0.1.0.
 fn sandbox_with_saved_reports() -> Sandbox {

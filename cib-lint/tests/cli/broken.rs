@@ -1,6 +1,6 @@
 //! Malformed files: the cause is reported, and the readable part is linted.
 
-use crate::place::Sandbox;
+use crate::sandbox::Sandbox;
 
 /// Well-formed XML with one invalid value and one secret.
 const WELL_FORMED: &str = r#"<configuration>

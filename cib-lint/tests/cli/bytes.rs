@@ -2,7 +2,7 @@
 
 use cib_lint::{Area, Config, Linter, input, render};
 
-use crate::place::Sandbox;
+use crate::sandbox::Sandbox;
 
 /// Asserts that the library and the command report the same findings and notes for these files.
 pub(crate) fn assert_library_matches_command(files: &[(&str, &[u8])]) {

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use crate::BROKEN;
-use crate::place::Sandbox;
+use crate::sandbox::Sandbox;
 
 #[test]
 fn explain_prints_the_page_of_a_rule() {

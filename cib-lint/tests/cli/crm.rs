@@ -1,6 +1,6 @@
 //! Running the command on configurations in crmsh syntax.
 
-use super::place::Sandbox;
+use super::sandbox::Sandbox;
 
 const TEXT: &[u8] = b"node 1: a
 node 2: b

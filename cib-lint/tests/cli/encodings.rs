@@ -4,7 +4,7 @@ use std::fs;
 use std::io::Write as _;
 use std::process::{Command, Stdio};
 
-use crate::place::{RunResult, Sandbox};
+use crate::sandbox::{RunResult, Sandbox};
 
 /// Returns a fence device with the given host list. A duplicate entry in the list has a safe fix.
 fn device(declaration: &str, hosts: &str) -> String {

@@ -1,6 +1,6 @@
 //! The exit code for each kind of input, with one test for each row of the documented table.
 
-use crate::place::{RunResult, Sandbox};
+use crate::sandbox::{RunResult, Sandbox};
 use crate::{BROKEN, CLEAN};
 
 /// Lints one file with this content.

@@ -1,6 +1,6 @@
 //! Linting several files and directories.
 
-use crate::place::Sandbox;
+use crate::sandbox::Sandbox;
 use crate::{BROKEN, CLEAN};
 
 const COROSYNC: &str = "quorum {\n    provider: corosync_votequorum\n}\n";

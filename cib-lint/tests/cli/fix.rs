@@ -4,7 +4,7 @@ use std::fs;
 use std::os::unix::fs::{MetadataExt as _, PermissionsExt as _, symlink};
 use std::process::Stdio;
 
-use crate::place::{RunResult, Sandbox};
+use crate::sandbox::{RunResult, Sandbox};
 use crate::{BROKEN, CLEAN};
 
 /// Returns a fence device with the given host list, a password, and one mistake that has no fix.

@@ -1,7 +1,7 @@
 //! Checks which files in a folder are linted, which are mentioned in a note, and which are skipped.
 
 use crate::encodings::gzip;
-use crate::place::{RunResult, Sandbox};
+use crate::sandbox::{RunResult, Sandbox};
 
 const COROSYNC: &str = "totem {
   version: 2

@@ -1,7 +1,7 @@
 //! Checks that all output formats report the same findings, whatever characters the input contains.
 
-use crate::place::Sandbox;
-use crate::told::{FORMATS, ParsedFinding};
+use crate::parsed_output::{FORMATS, ParsedFinding};
+use crate::sandbox::Sandbox;
 
 /// XML-escaped strings that have a special meaning in some output format or its viewer.
 const SPECIAL_STRINGS: &[&str] = &[

@@ -31,14 +31,14 @@ mod not_checked;
 mod old_cluster;
 mod output;
 mod packaged;
-mod place;
+mod parsed_output;
 mod readme;
 mod real_cluster;
 mod repository;
 mod sample;
+mod sandbox;
 mod selection;
 mod settings;
-mod told;
 
 const CLEAN: &str = "<resources/>\n";
 const BROKEN: &str = "<resources>\n  <primitive>\n</resources>\n";

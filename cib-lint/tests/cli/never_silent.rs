@@ -7,8 +7,8 @@ use proptest::sample::{Index, select};
 use proptest::test_runner::{Config, RngSeed};
 
 use crate::encodings::{bzip2, gzip};
-use crate::place::{RunResult, Sandbox};
 use crate::sample::{ha_text, healthy, tar, unfenced, with_other_nodes, zip, zstd};
+use crate::sandbox::{RunResult, Sandbox};
 
 type Files = Vec<(String, Vec<u8>)>;
 

@@ -2,9 +2,9 @@
 
 use serde_json::Value;
 
-use crate::place::Sandbox;
+use crate::parsed_output::FORMATS;
 use crate::sample::{healthy, unfenced};
-use crate::told::FORMATS;
+use crate::sandbox::Sandbox;
 
 fn truncated() -> String {
     unfenced().split("<resources>").next().unwrap().to_owned()

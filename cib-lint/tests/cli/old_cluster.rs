@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use crate::place::Sandbox;
-use crate::told::FORMATS;
+use crate::parsed_output::FORMATS;
+use crate::sandbox::Sandbox;
 
 /// A healthy cluster, based on a more recent guide.
 const GUIDE: &str = include_str!("../../../tests/fixtures/healthy/postgresql-pgsql.xml");

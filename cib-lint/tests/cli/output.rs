@@ -5,7 +5,7 @@ use std::io::Read as _;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use crate::place::{RunResult, Sandbox};
+use crate::sandbox::{RunResult, Sandbox};
 use crate::{BROKEN, CLEAN};
 
 #[test]

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use crate::place::{RunResult, Sandbox};
+use crate::sandbox::{RunResult, Sandbox};
 
 /// Makes bash complete a command line, as if the user pressed Tab after the last word.
 const COMPLETE: &str = r#"

@@ -1,8 +1,8 @@
 //! Discovery of several clusters in a folder tree, and the settings that apply to each.
 
 use crate::encodings::{bzip2, gzip};
-use crate::place::{RunResult, Sandbox};
 use crate::sample::{healthy, tar, unfenced, zip};
+use crate::sandbox::{RunResult, Sandbox};
 
 const ALLOW: &[u8] = b"[[allow]]\nrule = \"fencing-disabled\"\nsubject = \"*\"\nreason = \"lab\"\n";
 

@@ -1,6 +1,6 @@
 //! Rule and schema selection: `--category`, `--schema` and `--target`.
 
-use crate::place::{RunResult, Sandbox};
+use crate::sandbox::{RunResult, Sandbox};
 
 /// Valid under schema 3.9. Fencing is disabled, and the bundle needs schema 2.8 or later.
 const VALID: &str = r#"<cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0">

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::place::{RunResult, Sandbox};
+use crate::sandbox::{RunResult, Sandbox};
 
 const CIB: &str = r#"<crm_config>
   <cluster_property_set id="cib-bootstrap-options">

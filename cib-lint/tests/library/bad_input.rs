@@ -10,8 +10,8 @@ use cib_lint::system::diff;
 use cib_lint::{Config, Linter, Report, Safety};
 use cib_model::SourceFile;
 use cib_tests::corpus;
-use cib_tests::growth::assert_follows_size;
-use cib_tests::sample_size::usual_or;
+use cib_tests::growth::assert_linear_time;
+use cib_tests::sample_size::sample_or_full;
 use proptest::prelude::*;
 
 const MARKER: &str = "hunter2";
@@ -59,7 +59,7 @@ fn lint_and_render(text: &str) -> String {
 /// Asserts that linting work is proportional to the input size, and that the report stays short.
 #[track_caller]
 fn assert_scales(size: usize, text: impl Fn(usize) -> String) {
-    assert_follows_size(size, |size| {
+    assert_linear_time(size, |size| {
         let report = lint_and_render(&text(size));
         assert!(report.len() < 1_000_000, "{}", report.len());
     });
@@ -149,7 +149,7 @@ fn inserted_byte_never_leaks_secret() {
     for (number, (at, _)) in WITH_SECRETS.char_indices().enumerate() {
         // Normally one stray character per position, in rotation. The exhaustive run tries all of them everywhere.
         let usual = [strays[number % strays.len()]];
-        for stray in usual_or(&usual[..], &strays) {
+        for stray in sample_or_full(&usual[..], &strays) {
             let text = [&WITH_SECRETS[..at], stray, &WITH_SECRETS[at..]].concat();
             let report = lint_and_render(&text);
             let halves = [MARKER, "hunte", "unter2"];

@@ -29,7 +29,7 @@ impl<'c> ConfigIndex<'c> {
         let mut indexed_pairs = Vec::new();
         let mut sets: HashMap<_, Vec<_>> = HashMap::new();
         let mut occurrences = HashMap::new();
-        for scoped_set in cib.held_sets() {
+        for scoped_set in cib.scoped_sets() {
             if let Some(among) = ChangeTarget::of(scoped_set) {
                 for name in scoped_set
                     .set
@@ -50,7 +50,7 @@ impl<'c> ConfigIndex<'c> {
             }
         }
         indexed_pairs.sort_by_key(|indexed_pair| indexed_pair.pair.place.whole);
-        let operations = cib.held_operations();
+        let operations = cib.scoped_operations();
         let operations = operations.map(|(holder, it)| (it.id(), (holder, it)));
         Self {
             indexed_pairs,

@@ -274,7 +274,7 @@ fn unclear_constraints(cluster: &Cluster<'_>) -> HashMap<usize, HashSet<usize>> 
     for (number, (names, is_limited)) in orders.chain(colocations).enumerate() {
         let meant: Vec<ConstraintTarget<'_, '_>> = names
             .into_iter()
-            .filter_map(|name| cluster.meaning_of(name))
+            .filter_map(|name| cluster.resolve_constraint_target(name))
             .collect();
         let resources = || meant.iter().flat_map(ConstraintTarget::resources);
         if is_limited || resources().any(|it| cluster.is_instance(it)) {

@@ -4,7 +4,7 @@ use super::Drill;
 use super::model::{Model, Unit};
 use super::on_fail::{self, Recovery};
 use super::outcome::{Event, Instance, InstanceRole, NotKnown, Placement};
-use super::scheduler::trace::watched::TracedResources;
+use super::scheduler::trace::selection::TracedResources;
 use super::state::{ClusterState, NodeState, history};
 use super::transition::{SettleError, Settled, settle};
 use super::what_if::promotion_scores::AgentScores;

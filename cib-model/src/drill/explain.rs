@@ -3,18 +3,18 @@
 mod answer;
 mod blocked;
 mod names;
+mod phrases;
 mod reasons;
-mod words;
 
 use answer::Explainer;
 pub(super) use blocked::remark;
+pub(super) use phrases::parenthesized_names;
 use reasons::Reasons;
-pub(super) use words::parenthesized_names;
 
 use super::Drill;
 use super::model::{Model, UnitKind};
 use super::outcome::{Event, NodeScore, NotKnown, Possibility, ScorePart};
-use super::scheduler::trace::watched::TracedResources;
+use super::scheduler::trace::selection::TracedResources;
 use super::state::NodeState;
 use super::what_if::alternatives::alternatives;
 use crate::value::Score;

@@ -5,7 +5,7 @@ use super::events::{Assumptions, placement};
 use super::model::Model;
 use super::on_fail::{self, Recovery};
 use super::outcome::{Event, NotKnown, Outcome, Placement, Possibility, Restart};
-use super::scheduler::trace::watched::TracedResources;
+use super::scheduler::trace::selection::TracedResources;
 use super::transition::Settled;
 use super::transition::restart_cause::RestartCause;
 use super::what_if::alternatives;
@@ -137,7 +137,7 @@ impl<'v> Drill<'v, '_> {
             FencingVerdict::Covered => fencing.tried_first().unwrap_or_default(),
             // Only the agent knows the targets of such a device, as with a shared disk. The drill assumes that fencing
             // works, so a sole candidate must be the one that fences.
-            FencingVerdict::Undecided => fencing.expected_first(),
+            FencingVerdict::Undecided => fencing.assumed_first_devices(),
             _ => Vec::new(),
         };
         let is_clear = fencing.verdict == FencingVerdict::Covered || devices.len() == 1;

@@ -3,16 +3,16 @@
 mod capacity;
 mod clone;
 mod colocation;
+mod inherited_colocations;
 mod primitive;
 mod promotion;
 mod propagate;
 pub(super) mod scores;
-mod ties;
 pub(super) mod trace;
 
 use scores::Scores;
 pub(super) use trace::path::PropagatedScore;
-use trace::watched::TracedResources;
+use trace::selection::TracedResources;
 pub(super) use trace::{Cause, ScoreChange, ScoreTrace, TieBreaker};
 
 use super::model::{DynamicLocation, Model, TargetRole, UnitKind};

@@ -11,7 +11,7 @@ pub(super) use restarts::RestartReason;
 
 use super::model::{Model, ModelOrdering, UnitKind};
 use super::outcome::InstanceRole;
-use super::scheduler::trace::watched::TracedResources;
+use super::scheduler::trace::selection::TracedResources;
 use super::scheduler::{Decision, schedule};
 use super::state::{ClusterState, Running};
 use crate::cluster::OrderAction;

@@ -59,7 +59,7 @@ pub(crate) fn password_options(program: &str) -> impl Iterator<Item = PasswordOp
 }
 
 /// Returns the credentials in the value of an `Authorization` header, without a known scheme prefix.
-pub(crate) fn behind_authorization_scheme(value: &str) -> &str {
+pub(crate) fn strip_authorization_scheme(value: &str) -> &str {
     let Some((scheme, secret)) = value.split_once(' ') else {
         return value;
     };

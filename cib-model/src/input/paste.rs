@@ -2,7 +2,7 @@
 
 mod entities;
 mod fences;
-mod marks;
+mod prefixes;
 mod terminal;
 mod wrapped;
 
@@ -69,7 +69,7 @@ pub(crate) fn clean_lines<'t>(
     repairs: &'t mut Repairs,
 ) -> impl Iterator<Item = SpannedText> + 't {
     let has_entities = entities::is_html_escaped(text);
-    let mark = marks::common_prefix(text);
+    let mark = prefixes::common_prefix(text);
     let mut start = 0;
     // A shell prints `> ` while it waits for the rest of a command. That is not damage, so it is not reported.
     let mut awaits_continuation = false;
@@ -77,10 +77,10 @@ pub(crate) fn clean_lines<'t>(
         let line = SpannedText::verbatim(raw.trim_end_matches(['\n', '\r']), start);
         start += raw.len();
         let mut line = terminal::strip_controls(&line);
-        let quoted = marks::quote_prefix_length(line.text());
+        let quoted = prefixes::quote_prefix_length(line.text());
         let marked = match mark {
             Some(mark) => mark.length(line.text()),
-            None if awaits_continuation => marks::continuation_prompt_length(line.text()),
+            None if awaits_continuation => prefixes::continuation_prompt_length(line.text()),
             None => quoted,
         };
         if quoted == 0 {

@@ -2,7 +2,7 @@
 
 use crate::facts;
 use crate::value::is_ncname;
-use crate::xml::{BLANKS, is_blank};
+use crate::xml::{XML_WHITESPACE, is_blank};
 
 /// The datatype of an attribute value in Pacemaker's schemas.
 ///
@@ -92,7 +92,7 @@ pub(super) fn trim_xml_whitespace(value: &str) -> &str {
     if !ends.into_iter().flatten().any(|byte| is_blank(*byte)) {
         return value;
     }
-    value.trim_matches(BLANKS)
+    value.trim_matches(XML_WHITESPACE)
 }
 
 /// Compares two texts after normalizing whitespace.
@@ -101,7 +101,7 @@ fn eq_ignoring_whitespace(one: &str, other: &str) -> bool {
     if !other.bytes().any(is_blank) {
         return one == other;
     }
-    let words = |text| str::split(text, BLANKS).filter(|word| !word.is_empty());
+    let words = |text| str::split(text, XML_WHITESPACE).filter(|word| !word.is_empty());
     words(one).eq(words(other))
 }
 

@@ -54,7 +54,7 @@ fn scan_chunk(text: &str, chunk: Range<usize>, found: &mut Vec<Range<usize>>) {
         let values = tag.attributes.iter();
         found.extend(values.map(|attribute| attribute.value.clone()));
     }
-    if !facts::is_shown_in_domains(name) && !text[tag.end..chunk.end].trim().is_empty() {
+    if !facts::is_safe_domain_element(name) && !text[tag.end..chunk.end].trim().is_empty() {
         found.push(tag.end..chunk.end);
     }
 }

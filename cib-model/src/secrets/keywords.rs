@@ -70,7 +70,7 @@ fn value_start_after(
     }
     let value = rest.trim_start();
     if let Some(value) = value.strip_prefix(':') {
-        let value = facts::behind_authorization_scheme(value.trim_start());
+        let value = facts::strip_authorization_scheme(value.trim_start());
         let is_value = !value.is_empty() && !value.starts_with([':', '/']);
         return is_value.then_some(text.len() - value.len());
     }

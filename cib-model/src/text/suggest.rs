@@ -18,8 +18,12 @@ pub fn suggest<'c>(word: &str, candidates: impl Iterator<Item = &'c str>) -> Opt
         return None;
     }
     let word = word.to_lowercase();
-    let distances = candidates
-        .filter_map(|candidate| Some((distance_up_to(MAX_TYPOS, &word, candidate)?, candidate)));
+    let distances = candidates.filter_map(|candidate| {
+        Some((
+            bounded_edit_distance(MAX_TYPOS, &word, candidate)?,
+            candidate,
+        ))
+    });
     let (distance, candidate) = distances.min_by_key(|(distance, _)| *distance)?;
     (distance <= max_typos_for_length(candidate.chars().count())).then_some(candidate)
 }
@@ -31,13 +35,13 @@ fn max_typos_for_length(length: usize) -> usize {
 
 /// A summary of a word for fast comparisons: its set of letters and its length, ignoring case, `-` and `_`.
 #[derive(Clone, Copy)]
-pub(crate) struct Outline {
+pub(crate) struct WordSummary {
     letters: u64,
     length: usize,
     max_typos: usize,
 }
 
-impl Outline {
+impl WordSummary {
     /// Summarizes a word. Returns `None` if it is not ASCII.
     pub(crate) fn of(word: &str) -> Option<Self> {
         let (mut letters, mut length) = (0, 0);
@@ -69,7 +73,7 @@ fn letter_difference(one: u64, other: u64) -> usize {
 }
 
 /// Returns the Damerau-Levenshtein distance between two words, or `None` if it exceeds `max`.
-pub(crate) fn distance_up_to(max: usize, one: &str, other: &str) -> Option<usize> {
+pub(crate) fn bounded_edit_distance(max: usize, one: &str, other: &str) -> Option<usize> {
     // Comparing the letter sets rules out nearly all words, and is much faster than computing the distance.
     let letters = |word: &str| {
         let bits = word.chars().map(|letter| 1 << (u32::from(letter) % 64));
@@ -85,7 +89,7 @@ pub(crate) fn distance_up_to(max: usize, one: &str, other: &str) -> Option<usize
 
 #[cfg(test)]
 mod tests {
-    use super::{Outline, distance_up_to, suggest};
+    use super::{WordSummary, bounded_edit_distance, suggest};
 
     #[test]
     fn letter_filter_keeps_all_close_words() {
@@ -96,7 +100,11 @@ mod tests {
             let distance = strsim::damerau_levenshtein(one, other);
             for max in 0..4 {
                 let expected = (distance <= max).then_some(distance);
-                assert_eq!(distance_up_to(max, one, other), expected, "{one} {other}");
+                assert_eq!(
+                    bounded_edit_distance(max, one, other),
+                    expected,
+                    "{one} {other}"
+                );
             }
         }
     }
@@ -124,7 +132,7 @@ mod tests {
             "POWERTIMEOUT",
         ];
         let is_far = |word, known| {
-            let (word, known) = Outline::of(word).zip(Outline::of(known)).unwrap();
+            let (word, known) = WordSummary::of(word).zip(WordSummary::of(known)).unwrap();
             word.is_far_from(known)
         };
         let bare = |word: &str| word.to_lowercase().replace(['-', '_'], "");

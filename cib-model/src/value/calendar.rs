@@ -24,7 +24,7 @@ impl DateTime {
 
     /// Returns midnight UTC at the start of the given day.
     pub const fn utc(year: i64, month: u8, day: u8) -> Self {
-        Self(days_to(year, month as i64, day as i64) * DAY)
+        Self(days_since_epoch(year, month as i64, day as i64) * DAY)
     }
 
     /// Returns the Unix timestamp.
@@ -129,9 +129,9 @@ impl CalendarDay {
             year,
             month,
             monthday,
-            yearday: days - days_to(year, 1, 1) + 1,
+            yearday: days - days_since_epoch(year, 1, 1) + 1,
             weekyear,
-            week: (thursday - days_to(weekyear, 1, 1)) / 7 + 1,
+            week: (thursday - days_since_epoch(weekyear, 1, 1)) / 7 + 1,
             weekday,
         }
     }
@@ -140,7 +140,7 @@ impl CalendarDay {
 /// Returns the number of days from 1970-01-01 to a date. A `day` beyond the end of the month carries into the next.
 ///
 /// The computation starts each year in March, so that the leap day comes last. An era of 400 years has 146,097 days.
-pub(crate) const fn days_to(year: i64, month: i64, day: i64) -> i64 {
+pub(crate) const fn days_since_epoch(year: i64, month: i64, day: i64) -> i64 {
     let year = if month <= 2 { year - 1 } else { year };
     let era = year.div_euclid(400);
     let of_era = year.rem_euclid(400);
@@ -167,13 +167,13 @@ pub(crate) const fn days_in_month(year: i64, month: i64) -> i64 {
     if month == 12 {
         31
     } else {
-        days_to(year, month + 1, 1) - days_to(year, month, 1)
+        days_since_epoch(year, month + 1, 1) - days_since_epoch(year, month, 1)
     }
 }
 
 /// Returns the number of days in a year.
 pub(crate) const fn days_in_year(year: i64) -> i64 {
-    days_to(year + 1, 1, 1) - days_to(year, 1, 1)
+    days_since_epoch(year + 1, 1, 1) - days_since_epoch(year, 1, 1)
 }
 
 #[cfg(test)]
@@ -182,7 +182,7 @@ mod tests {
 
     #[test]
     fn computes_calendar_and_iso_week_fields() {
-        let of = |year, month, day| CalendarDay::new(days_to(year, month, day));
+        let of = |year, month, day| CalendarDay::new(days_since_epoch(year, month, day));
         let new_year = of(2027, 1, 1);
         assert_eq!(
             (new_year.weekyear, new_year.week, new_year.weekday),
@@ -194,7 +194,7 @@ mod tests {
         assert_eq!((days_in_month(2026, 12), days_in_year(2000)), (31, 366));
         for days in -800_000..800_000 {
             let (year, month, day) = date_from_days(days);
-            assert_eq!(days_to(year, month, day), days);
+            assert_eq!(days_since_epoch(year, month, day), days);
         }
     }
 

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::calendar::{DAY, DateTime, days_in_month, days_in_year, days_to};
+use super::calendar::{DAY, DateTime, days_in_month, days_in_year, days_since_epoch};
 use super::{CalendarDay, InvalidValue, Scalar};
 
 /// A date with optional time and zone, in the ISO 8601 forms that Pacemaker accepts.
@@ -109,11 +109,11 @@ impl WrittenDate {
             month,
             monthday,
             ..
-        } = CalendarDay::new(days_to(year + length.years, 1, 1) + yearday - 1);
+        } = CalendarDay::new(days_since_epoch(year + length.years, 1, 1) + yearday - 1);
         let month = year * 12 + month - 1 + length.months;
         let (year, month) = (month.div_euclid(12), month.rem_euclid(12) + 1);
         let monthday = monthday.min(days_in_month(year, month));
-        let days = days_to(year, month, monthday) + length.days;
+        let days = days_since_epoch(year, month, monthday) + length.days;
         let second = self.second + length.seconds;
         Self {
             day: Some(days + second.div_euclid(DAY)),
@@ -246,15 +246,15 @@ fn parse_day(text: &str) -> Option<i64> {
     match rest {
         DateForm::Month(month, day) => {
             let fits = (1..=12).contains(&month) && (1..=days_in_month(year, month)).contains(&day);
-            fits.then(|| days_to(year, month, day))
+            fits.then(|| days_since_epoch(year, month, day))
         }
         DateForm::Year(day) => {
             let fits = (1..=days_in_year(year)).contains(&day);
-            fits.then(|| days_to(year, 1, day))
+            fits.then(|| days_since_epoch(year, 1, day))
         }
         DateForm::Week(week, day) => {
             // January 4 is always in ISO week 1.
-            let fourth = days_to(year, 1, 4);
+            let fourth = days_since_epoch(year, 1, 4);
             let monday = fourth + 1 - CalendarDay::new(fourth).weekday;
             let found = monday + (week - 1) * 7 + day - 1;
             let fits = (1..=53).contains(&week)

@@ -44,7 +44,7 @@ pub(crate) fn placeholder_length(text: &str) -> Option<usize> {
 
 /// Like [`placeholder_length`], but also accepts a command in backticks if `is_value` is set. Elsewhere, backticks
 /// quote names in prose.
-pub(crate) fn filled_in_length(text: &str, is_value: bool) -> Option<usize> {
+pub(crate) fn placeholder_or_command_length(text: &str, is_value: bool) -> Option<usize> {
     let command = || backtick_command_length(text).filter(|_| is_value);
     placeholder_length(text).or_else(command)
 }

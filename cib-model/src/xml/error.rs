@@ -17,12 +17,12 @@ pub struct XmlError {
 
 /// A parser error with its span, before it is turned into a message.
 #[derive(Debug)]
-pub(crate) struct Malformed {
+pub(crate) struct RawXmlError {
     error: roxmltree::Error,
     pub(crate) span: Span,
 }
 
-impl Malformed {
+impl RawXmlError {
     pub(super) fn new(source: &SourceFile, error: roxmltree::Error) -> Self {
         let span = error_span(source, &error);
         Self { error, span }

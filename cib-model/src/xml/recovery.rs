@@ -22,7 +22,7 @@ use repair::Repair;
 
 use crate::text::{SourceFile, Span, SyntaxError};
 use crate::xml::root::{Root, is_page};
-use crate::xml::{Document, Malformed, XmlError};
+use crate::xml::{Document, RawXmlError, XmlError};
 
 /// The XML syntax errors of a text, and the configuration that could be recovered from it.
 #[derive(Debug, Default)]
@@ -58,7 +58,7 @@ impl XmlRecovery {
         }
     }
 
-    pub(crate) fn of_malformed(source: &SourceFile, error: &Malformed) -> Self {
+    pub(crate) fn of_malformed(source: &SourceFile, error: &RawXmlError) -> Self {
         Self::from_repair(source, Repair::run(source, Some(error)))
     }
 
@@ -104,7 +104,7 @@ impl XmlRecovery {
 }
 
 /// Returns the first diagnosed cause of a parser error, or else the parser's own message.
-pub(crate) fn cause(source: &SourceFile, error: &Malformed) -> XmlError {
+pub(crate) fn cause(source: &SourceFile, error: &RawXmlError) -> XmlError {
     let flaws = Repair::run(source, Some(error)).flaws.into_iter();
     let first = flaws.min_by_key(|flaw| flaw.span);
     first.map_or_else(

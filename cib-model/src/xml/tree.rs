@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 
-use super::{BLANKS, is_blank};
+use super::{XML_WHITESPACE, is_blank};
 use crate::text::{SourceFile, Span};
 
 /// A parsed, well-formed XML document.
@@ -124,8 +124,8 @@ impl<'a> Document<'a> {
             return;
         };
         let trimmed = match storage_to_cow(words) {
-            Cow::Borrowed(words) => Cow::Borrowed(words.trim_matches(BLANKS)),
-            Cow::Owned(words) => Cow::Owned(words.trim_matches(BLANKS).to_owned()),
+            Cow::Borrowed(words) => Cow::Borrowed(words.trim_matches(XML_WHITESPACE)),
+            Cow::Owned(words) => Cow::Owned(words.trim_matches(XML_WHITESPACE).to_owned()),
         };
         let span = Span::from_range(&trim_range(self.text, node.range()));
         self.values.insert(span.start(), trimmed);
@@ -148,8 +148,8 @@ fn to_u32(number: usize) -> u32 {
 /// Shrinks `range` to exclude leading and trailing XML whitespace.
 fn trim_range(text: &str, range: Range<usize>) -> Range<usize> {
     let words = text.get(range.clone()).unwrap_or_default();
-    let start = range.start + words.len() - words.trim_start_matches(BLANKS).len();
-    start..start + words.trim_matches(BLANKS).len()
+    let start = range.start + words.len() - words.trim_start_matches(XML_WHITESPACE).len();
+    start..start + words.trim_matches(XML_WHITESPACE).len()
 }
 
 fn storage_to_cow<'a>(text: &roxmltree::StringStorage<'a>) -> Cow<'a, str> {

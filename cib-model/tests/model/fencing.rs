@@ -593,7 +593,9 @@ fn device_sharing_all_its_levels_gets_off_action() {
         };
         document.query_cluster(|cluster| {
             let device = cluster.fence_device(id).unwrap();
-            cluster.told_everywhere(device).map(|told| told.action)
+            cluster
+                .uniform_requested_action(device)
+                .map(|told| told.action)
         })
     };
     let shared = r#"<fencing-level id="l1" target="a" index="1" devices="f,g"/>"#;
@@ -735,7 +737,7 @@ fn action_parameter_applies_before_pacemaker_3() {
     let told = |version: Option<Version>| {
         document.query_cluster_for_version(version, |cluster| {
             let device = cluster.fence_device("f").unwrap();
-            cluster.told_everywhere(device).unwrap().action
+            cluster.uniform_requested_action(device).unwrap().action
         })
     };
     assert_eq!(told(None), "off");
@@ -860,7 +862,7 @@ fn finds_only_node_allowed_to_run_device() {
         };
         document.query_cluster(|cluster| {
             let device = &cluster.fence_devices()[0];
-            let only = cluster.only_runner_beside(device, cluster.node("n1").unwrap());
+            let only = cluster.only_other_executor(device, cluster.node("n1").unwrap());
             only.map(|node| node.name.to_string())
         })
     };

@@ -58,7 +58,7 @@ fn resolves_resource_template_and_tag_names() {
     with_cluster(|cluster| {
         let meant = |name| {
             cluster
-                .meaning_of(name)
+                .resolve_constraint_target(name)
                 .map(|meant| ids(meant.resources().iter().copied()))
         };
         assert_eq!(meant("g").as_deref(), Some("g"));
@@ -91,7 +91,7 @@ fn innermost_meta_attribute_wins() {
 #[test]
 fn lists_meta_attributes_with_their_owners() {
     with_cluster(|cluster| {
-        let metas = cluster.cib.held_metas();
+        let metas = cluster.cib.scoped_metas();
         let metas: Vec<_> = metas
             .map(|meta| (meta.held.holder.id(), meta.setting.name, meta.kind))
             .collect();
@@ -135,7 +135,7 @@ fn only_unconditional_set_overrides_later_value() {
     let source = SourceFile::new("cib.xml", text);
     let parsed = parse(&source).unwrap();
     let cluster = Cluster::new(&parsed, None);
-    let sets = cluster.cib.held_sets().into_iter().map(|held| held.set);
+    let sets = cluster.cib.scoped_sets().into_iter().map(|held| held.set);
     let hidden = cluster.hidden_settings(sets);
     let values: Vec<_> = hidden
         .iter()

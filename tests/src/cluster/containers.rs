@@ -11,7 +11,7 @@ pub use site::{NODES, Site, companions};
 
 use super::enclosure::{Enclosure, NAMESPACES};
 use super::{ClusterError, node, seed};
-use crate::run::{Invocation, Ran, RunError, poll};
+use crate::run::{Invocation, RunError, RunOutput, poll};
 use crate::skip;
 use crate::tools::Tool;
 
@@ -145,7 +145,7 @@ impl Containers {
     }
 
     /// Runs `virsh -c lxc:/// COMMAND NODE` on the node's hypervisor.
-    pub fn virsh(&self, command: &str, node: &str) -> Result<Ran, RunError> {
+    pub fn virsh(&self, command: &str, node: &str) -> Result<RunOutput, RunError> {
         self.on_host(&self.site.hypervisor_of(node), "virsh")
             .args(["--quiet", "--connect", "lxc:///", command, node])
             .run()

@@ -12,7 +12,7 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 
 use cib_model::facts::{self, Agent, ParameterKind};
-use cib_tests::run::{Invocation, Ran};
+use cib_tests::run::{Invocation, RunOutput};
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
@@ -35,7 +35,7 @@ const VALIDATE_LATE: [&str; 11] = [
 fn run_fence_agent<'a>(
     agent: &str,
     parameters: impl IntoIterator<Item = (&'a str, &'a str)>,
-) -> Ran {
+) -> RunOutput {
     let lines: Vec<String> = parameters
         .into_iter()
         .map(|(name, value)| format!("{name}={value}\n"))

@@ -1,7 +1,7 @@
 //! Compares the facts about agents with the installed agents.
 
 mod catalogue;
+mod experiments;
 mod fence_agents;
 mod parameters;
 mod platforms;
-mod tried;

@@ -16,8 +16,8 @@ use cib_model::facts::{self, Agent, ReadBoolean};
 use cib_model::{Cluster, SourceFile, parse};
 use cib_rules::{Example, find};
 use cib_tests::cases;
-use cib_tests::run::{Invocation, Ran};
-use cib_tests::skip::{announce, are_tools_asked, require};
+use cib_tests::run::{Invocation, RunOutput};
+use cib_tests::skip::{announce, real_tools_enabled, require};
 use cib_tests::tools::Tool;
 
 const AGENTS: &str = "/usr/lib/ocf/resource.d/heartbeat";
@@ -42,7 +42,7 @@ impl Ipmitool {
     }
 
     /// Runs `fence_ipmilan` with these parameters, as Pacemaker does.
-    fn run_agent<'a>(&self, parameters: impl IntoIterator<Item = (&'a str, &'a str)>) -> Ran {
+    fn run_agent<'a>(&self, parameters: impl IntoIterator<Item = (&'a str, &'a str)>) -> RunOutput {
         let program = self.folder.path().join("ipmitool");
         let told = format!(
             "action=status\nplug=node1\nipmitool_path={}\n",
@@ -202,7 +202,7 @@ fn fence_virt_does_not_resolve_host_names() {
 }
 
 /// Runs `validate-all` of an OCF agent with these parameters.
-fn validate(agent: &str, parameters: &BTreeMap<String, String>) -> Ran {
+fn validate(agent: &str, parameters: &BTreeMap<String, String>) -> RunOutput {
     let path = Path::new(AGENTS).join(agent);
     let asked = Invocation::new(path)
         .arg("validate-all")
@@ -215,7 +215,7 @@ fn validate(agent: &str, parameters: &BTreeMap<String, String>) -> Ran {
 }
 
 fn require_agents(what: &str, agents: &[&str]) -> bool {
-    if !are_tools_asked() {
+    if !real_tools_enabled() {
         return false;
     }
     let missing = agents
@@ -255,7 +255,7 @@ fn agent_fails_without_parameter_reported_missing() {
 #[test]
 fn boolean_parsing_matches_ocf_is_true() {
     const LIBRARY: &str = "/usr/lib/ocf/lib/heartbeat/ocf-shellfuncs";
-    if !are_tools_asked() {
+    if !real_tools_enabled() {
         return;
     }
     if !Path::new(LIBRARY).exists() {

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use cib_model::facts;
-use cib_tests::skip::{are_tools_asked, unless_required};
+use cib_tests::skip::{real_tools_enabled, skip_unless_required};
 
 /// The folder of the `heartbeat` provider from resource-agents.
 const HEARTBEAT: &str = "/usr/lib/ocf/resource.d/heartbeat";
@@ -43,11 +43,11 @@ fn replacement_agent_is_not_itself_replaced() {
 
 #[test]
 fn former_agents_and_replacements_exist() {
-    if !are_tools_asked() {
+    if !real_tools_enabled() {
         return;
     }
     if !Path::new(HEARTBEAT).is_dir() {
-        return unless_required("the names of agents that platforms lack", "resource-agents");
+        return skip_unless_required("the names of agents that platforms lack", "resource-agents");
     }
     let is_there = |name: &str| Path::new(HEARTBEAT).join(name).exists();
     let names = facts::former_agents().iter();

@@ -7,7 +7,7 @@ mod promises;
 
 use cib_rules::ALL;
 use cib_tests::cases;
-use cib_tests::sample_size::usual_or;
+use cib_tests::sample_size::sample_or_full;
 use promises::FILE_SEPARATOR;
 
 /// A deterministic xorshift random number generator.
@@ -44,8 +44,8 @@ fn damage(text: &str, rng: &mut Xorshift) -> Vec<u8> {
 /// Checks an invariant on the rules' cases, both intact and damaged.
 fn for_each_input(invariant: fn(&[u8])) {
     let mut rng = Xorshift(2026);
-    for rule in ALL.iter().step_by(usual_or(8, 1)) {
-        for example in cases::all(rule).take(usual_or(1, usize::MAX)) {
+    for rule in ALL.iter().step_by(sample_or_full(8, 1)) {
+        for example in cases::all(rule).take(sample_or_full(1, usize::MAX)) {
             let texts = example.texts().map(|(_, text)| cases::unmark(text).0);
             let texts: Vec<_> = texts.collect();
             let text = texts.join(&char::from(FILE_SEPARATOR).to_string());

@@ -60,7 +60,7 @@ fn only_board_of_matches_onboard_weakness() {
                 }
                 _ => None,
             });
-            let found = cluster.only_board_of(&fencing.node).map(|it| it.span());
+            let found = cluster.required_bmc_of(&fencing.node).map(|it| it.span());
             assert_eq!(found, expected, "{title}");
             boards += usize::from(found.is_some());
         }
@@ -171,11 +171,11 @@ fn own_boards_are_the_unshared_only_boards() {
         let nodes = cluster.nodes().unwrap_or_default().iter();
         let nodes = nodes.filter(|node| !cluster.is_fenced_by_watchdog(node));
         let all: Vec<_> = nodes
-            .filter_map(|node| Some((node, cluster.only_board_of(node)?)))
+            .filter_map(|node| Some((node, cluster.required_bmc_of(node)?)))
             .collect();
         let mut expected = all.clone();
         expected.retain(|(_, board)| all.iter().filter(|it| it.1.host == board.host).count() == 1);
-        let [found, expected] = [cluster.own_boards(), expected].map(|all| {
+        let [found, expected] = [cluster.nodes_dependent_on_own_bmc(), expected].map(|all| {
             let all = all.iter().map(|(node, board)| (node.span, board.span()));
             all.collect::<Vec<_>>()
         });
@@ -207,7 +207,7 @@ fn own_boards_ignores_stopped_shared_device() {
     let source = SourceFile::new("cib.xml", text);
     let parsed = parse(&source).unwrap();
     let cluster = Cluster::new(&parsed, None);
-    let boards = cluster.own_boards();
+    let boards = cluster.nodes_dependent_on_own_bmc();
     let found = boards
         .iter()
         .map(|(node, board)| (&*node.name, &*board.host));
@@ -240,7 +240,7 @@ fn idle_rules_never_find_anything() {
 #[test]
 fn disabling_advice_does_not_change_findings() {
     let mut left_out = 0;
-    let set = |context: &mut Context<'_>, is_on| context.advises = is_on;
+    let set = |context: &mut Context<'_>, is_on| context.wants_details = is_on;
     with_both_settings(set, |_, [brief, whole], title| {
         left_out += brief.iter().filter(|it| it.help.is_none()).count();
         let [brief, whole] = [brief, whole].map(|found| {

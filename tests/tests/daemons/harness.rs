@@ -7,7 +7,7 @@ use std::{fs, panic};
 use cib_tests::cib_file::CibFile;
 use cib_tests::cluster::{ClusterError, Containers, NODE, NODES, OneNodeCluster};
 use cib_tests::corpus;
-use cib_tests::skip::{announce, require, unless_required};
+use cib_tests::skip::{announce, require, skip_unless_required};
 use cib_tests::tools::Tool;
 
 const SOME_PROPERTY: &str = r#"<crm_config><cluster_property_set id="some">
@@ -143,7 +143,7 @@ fn invalid_seed_is_rejected_immediately() {
     let empty = CibFile::empty().unwrap().text().unwrap();
     let bad = empty.replace("<constraints/>", "<x/>");
     match OneNodeCluster::start(Some(&bad)) {
-        Err(ClusterError::Unavailable(needs)) => unless_required(what, &needs),
+        Err(ClusterError::Unavailable(needs)) => skip_unless_required(what, &needs),
         Err(ClusterError::Failed { what, .. }) => {
             assert_eq!(what, "Pacemaker does not accept the seed");
         }

@@ -7,12 +7,12 @@
 
 mod actions;
 mod containers;
+mod executors;
 mod levels;
 mod plugs;
 mod rules;
 mod targets;
 mod topology;
-mod who;
 
 use std::collections::BTreeSet;
 use std::fs;

@@ -14,7 +14,7 @@ use cib_rules::{ALL, Example, Rule};
 use cib_tests::cases::{self, unmark, whole_document};
 use cib_tests::cib_file::CibFile;
 use cib_tests::run::Invocation;
-use cib_tests::sample_size::usual_or;
+use cib_tests::sample_size::sample_or_full;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
@@ -119,7 +119,7 @@ fn try_command(
 fn try_all_commands(tool: Language) -> (usize, Vec<String>) {
     let mut count = 0;
     let examples = ALL.iter().flat_map(|rule| {
-        let examples = usual_or(rule.bad.get(..1).unwrap_or_default(), cases::bad(rule));
+        let examples = sample_or_full(rule.bad.get(..1).unwrap_or_default(), cases::bad(rule));
         examples.iter().map(move |example| (*rule, example))
     });
     let failures = examples

@@ -8,8 +8,8 @@ use std::fs;
 use std::path::Path;
 
 use cib_tests::corpus::{self, CorpusFile};
-use cib_tests::run::{Invocation, Ran};
-use cib_tests::sample_size::{is_full, usual_or};
+use cib_tests::run::{Invocation, RunOutput};
+use cib_tests::sample_size::{is_full, sample_or_full};
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
 
@@ -79,7 +79,7 @@ fn installed_crmsh_output_matches_xml_findings() {
     let Some(files) = corpus::files(what).unwrap() else {
         return;
     };
-    let step = usual_or(files.len().div_ceil(SAMPLE_SIZE), 1);
+    let step = sample_or_full(files.len().div_ceil(SAMPLE_SIZE), 1);
     let files: Vec<_> = files.iter().step_by(step).collect();
     let crm = CachedPrinter::new(Tool::Crm, show, is_complete);
     let compared = parallel_filter_map(&files, |file| compare(&crm, file));
@@ -113,7 +113,7 @@ fn show(cib: &Path) -> Invocation {
 
 /// Returns whether crmsh showed the whole configuration. Release 4.4.1 crashes on some bundles, and rejects schemas
 /// newer than the installed Pacemaker.
-fn is_complete(ran: &Ran) -> bool {
+fn is_complete(ran: &RunOutput) -> bool {
     !ran.stderr.contains("Traceback") && !ran.stdout.trim().is_empty()
 }
 

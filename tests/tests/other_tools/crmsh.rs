@@ -15,11 +15,11 @@
 
 mod cases;
 mod complaints;
+mod issue;
 mod metadata;
 mod mistakes;
 mod primitive;
 mod reasons;
-mod said;
 mod verdict;
 
 use std::collections::BTreeSet;
@@ -29,7 +29,7 @@ use std::time::Duration;
 use cases::Cases;
 use cib_rules::find;
 use cib_tests::run::Invocation;
-use cib_tests::sample_size::{is_full, usual_or};
+use cib_tests::sample_size::{is_full, sample_or_full};
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
 use complaints::Complaint;
@@ -68,7 +68,7 @@ fn agent_findings_agree_with_crmsh() {
     if !version.stdout.contains(CRMSH) {
         return announce(what, CRMSH);
     }
-    let (count, per_agent) = usual_or(SAMPLE_SIZE, ALL);
+    let (count, per_agent) = sample_or_full(SAMPLE_SIZE, ALL);
     let agents = metadata::agents(count);
     assert!(agents.len() >= 60, "{} agents", agents.len());
     let documents = [

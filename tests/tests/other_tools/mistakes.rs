@@ -17,7 +17,7 @@ use std::{env, fs, thread};
 use cib_model::Span;
 use cib_rules::{ALL, Area, Example, Rule};
 use cib_tests::cases::{self, unmark, whole_document};
-use cib_tests::run::{Invocation, Ran};
+use cib_tests::run::{Invocation, RunOutput};
 use cib_tests::sample_size::is_full;
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
@@ -265,7 +265,7 @@ fn identifying_strings(text: &str, mark: Span) -> BTreeSet<String> {
     names
 }
 
-fn verdict(ran: &Ran, names: &BTreeSet<String>) -> String {
+fn verdict(ran: &RunOutput, names: &BTreeSet<String>) -> String {
     let output = without_colours(&format!("{}{}", ran.stdout, ran.stderr));
     let messages: Vec<_> = output.lines().filter(|line| is_message(line)).collect();
     let about = messages

@@ -15,7 +15,7 @@ use std::{fs, thread};
 use cib_lint::{Config, Linter};
 use cib_model::{SourceFile, Version};
 use cib_tests::corpus::CorpusFile;
-use cib_tests::run::{Invocation, Ran};
+use cib_tests::run::{Invocation, RunOutput};
 use cib_tests::tools::Tool;
 use tempfile::NamedTempFile;
 
@@ -80,7 +80,7 @@ fn without_status(text: &str) -> String {
 /// and the releases of the tool and Pacemaker.
 pub(super) struct CachedPrinter {
     show: fn(&Path) -> Invocation,
-    is_complete: fn(&Ran) -> bool,
+    is_complete: fn(&RunOutput) -> bool,
     releases: [String; 2],
     texts: PathBuf,
 }
@@ -90,7 +90,7 @@ impl CachedPrinter {
     pub(super) fn new(
         tool: Tool,
         show: fn(&Path) -> Invocation,
-        is_complete: fn(&Ran) -> bool,
+        is_complete: fn(&RunOutput) -> bool,
     ) -> Self {
         let texts = Path::new(env!("CARGO_TARGET_TMPDIR")).join(tool.program());
         fs::create_dir_all(&texts).unwrap();

@@ -279,7 +279,7 @@ fn date_expressions_match_scheduler() {
     let source = SourceFile::new("cib.xml", text.as_str());
     let parsed = parse(&source).unwrap();
     let cluster = Cluster::new(&parsed, Some(Version::new(2, 1, 5)));
-    let rules = cluster.cib.held_rules().into_iter();
+    let rules = cluster.cib.scoped_rules().into_iter();
     let expressions: Vec<&DateExpression<'_>> = rules
         .map(|held| held.rule().date_expressions().next().unwrap())
         .collect();

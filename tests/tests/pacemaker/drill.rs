@@ -19,9 +19,9 @@
 //! selects different ones. Each difference names its cluster: `CIB_CLUSTERS=29,100-150` runs only those, to reproduce
 //! one or to split the work over several processes.
 
+mod agent_scores;
 mod agents;
 mod clusters;
-mod opinions;
 mod prepared;
 mod scores;
 mod simulation;
@@ -35,7 +35,7 @@ use cib_model::drill::{Drill, Event, NodeScore, Placement};
 use cib_model::value::DateTime;
 use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::corpus;
-use cib_tests::sample_size::{is_full, seed, usual_or};
+use cib_tests::sample_size::{is_full, sample_or_full, seed};
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 use prepared::{with_status, without_status};
@@ -270,7 +270,7 @@ fn random_cluster_starts_match_scheduler() {
         return;
     }
     let mut tally = Tally::default();
-    for number in cluster_numbers(usual_or(40, 5000)) {
+    for number in cluster_numbers(sample_or_full(40, 5000)) {
         let cib = without_status(&clusters::cluster(
             seed() * 1_000_000 + number,
             &clusters::ALL,
@@ -293,7 +293,7 @@ fn random_cluster_recoveries_match_scheduler() {
         return;
     }
     let mut tally = Tally::default();
-    for number in cluster_numbers(usual_or(4, 300)) {
+    for number in cluster_numbers(sample_or_full(4, 300)) {
         let cib = without_status(&clusters::cluster(
             seed() * 1_000_000 + number,
             &clusters::ALL,
@@ -310,7 +310,7 @@ fn random_cluster_restarts_match_scheduler() {
         return;
     }
     let mut tally = Tally::default();
-    for number in cluster_numbers(usual_or(4, 100)) {
+    for number in cluster_numbers(sample_or_full(4, 100)) {
         let cib = clusters::cluster(seed() * 1_000_000 + number, &clusters::ALL);
         let name = format!("cluster {number}");
         tally.add_restarts(&name, &without_status(&cib).unwrap_or_default());
@@ -331,7 +331,7 @@ fn on_fail_handling_matches_scheduler() {
         return;
     }
     let mut tally = Tally::default();
-    for number in cluster_numbers(usual_or(7, 70)) {
+    for number in cluster_numbers(sample_or_full(7, 70)) {
         let cib = clusters::cluster(seed() * 1_000_000 + number, &clusters::ALL);
         let answer =
             ON_FAIL_VALUES[usize::try_from(number).unwrap_or_default() % ON_FAIL_VALUES.len()];
@@ -348,13 +348,19 @@ fn on_fail_handling_matches_scheduler() {
 #[test]
 fn real_cluster_starts_match_scheduler() {
     let is_start = |event: &Event<'_>| *event == Event::Start;
-    let tally = compare_corpus("the start of real clusters", usual_or(16, 1), is_start);
+    let tally = compare_corpus(
+        "the start of real clusters",
+        sample_or_full(16, 1),
+        is_start,
+    );
     assert!(!is_full() || tally.is_none_or(|it| it.events > 100));
 }
 
 #[test]
 fn real_cluster_recoveries_match_scheduler() {
-    compare_corpus("real clusters, all events", usual_or(140, 1), |_| true);
+    compare_corpus("real clusters, all events", sample_or_full(140, 1), |_| {
+        true
+    });
 }
 
 #[test]
@@ -367,7 +373,7 @@ fn real_clusters_with_status_match_scheduler() {
         return;
     };
     let mut tally = Tally::default();
-    for file in files.iter().step_by(usual_or(20, 1)) {
+    for file in files.iter().step_by(sample_or_full(20, 1)) {
         let name = file.path.file_name().unwrap_or_default().to_string_lossy();
         let cib = String::from_utf8_lossy(&file.bytes);
         if let Some(cib) = with_status(&cib).filter(|it| it.contains("<lrm_rsc_op")) {
@@ -376,7 +382,7 @@ fn real_clusters_with_status_match_scheduler() {
     }
     // The corpus consists of incidents: unfinished actions, lost nodes, and resources that are active twice. The drill
     // does not model unsettled clusters, bundles or guest nodes, but the results that it does give must be correct.
-    tally.assert_thresholds(what, usual_or(50, 65), MIN_CORRECT_PERCENT);
+    tally.assert_thresholds(what, sample_or_full(50, 65), MIN_CORRECT_PERCENT);
 }
 
 /// The parts of each score must add up to it, and it must match one of the scheduler's decisions.
@@ -389,7 +395,7 @@ fn start_scores_match_scheduler() {
         return;
     }
     let mut tally = Tally::default();
-    for number in cluster_numbers(usual_or(20, 150)) {
+    for number in cluster_numbers(sample_or_full(20, 150)) {
         let features = clusters::WITHOUT_AGENTS;
         let cib = clusters::cluster(seed() * 1_000_000 + number, &features);
         let cib = without_status(&cib).unwrap_or_default();
@@ -431,7 +437,11 @@ fn compare_corpus(what: &str, step: usize, is_wanted: fn(&Event<'_>) -> bool) ->
         }
     }
     // A small sample needs a lower threshold, because it may have more bundles than the whole corpus.
-    tally.assert_thresholds(what, usual_or(80, MIN_KNOWN_PERCENT), MIN_CORRECT_PERCENT);
+    tally.assert_thresholds(
+        what,
+        sample_or_full(80, MIN_KNOWN_PERCENT),
+        MIN_CORRECT_PERCENT,
+    );
     Some(tally)
 }
 

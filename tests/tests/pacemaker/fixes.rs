@@ -16,7 +16,7 @@ use cib_rules::ALL;
 use cib_tests::cases;
 use cib_tests::cib_file::CibFile;
 use cib_tests::run::{Invocation, SEARCH_PATH};
-use cib_tests::skip::{announce, are_tools_asked, require};
+use cib_tests::skip::{announce, real_tools_enabled, require};
 use cib_tests::tools::{self, Tool};
 use tempfile::TempDir;
 
@@ -71,7 +71,7 @@ fn virsh_commands(text: &SourceFile, folder: &Path) -> Vec<String> {
 
 #[test]
 fn safe_fix_does_not_change_agent_behavior() {
-    if !are_tools_asked() {
+    if !real_tools_enabled() {
         return;
     }
     if !Path::new(AGENT).exists() {
@@ -350,7 +350,7 @@ fn unmovable_meta_attribute_does_not_block_others() {
         let fixed = Linter::new(Config::default()).fix(&source, Safety::Unsafe);
         let parsed = parse(&fixed.source).unwrap();
         let on = |id: &str| {
-            let held = parsed.cib.held_metas();
+            let held = parsed.cib.scoped_metas();
             let held = held.into_iter().filter(|meta| meta.held.holder.id() == id);
             held.map(|meta| meta.setting.name).collect::<Vec<_>>()
         };

@@ -23,7 +23,7 @@ use std::fmt::Write as _;
 
 use cib_model::{SourceFile, parse};
 use cib_rules::{Example, find};
-use cib_tests::run::Ran;
+use cib_tests::run::RunOutput;
 use cib_tests::{cases, tools};
 
 /// Returns the title and a running-cluster CIB for each bad example of a rule.
@@ -90,6 +90,6 @@ fn as_running_cluster(example: &Example) -> (&'static str, String) {
 
 /// Runs the scheduler, with its errors and warnings on stderr. The exit code is 0 unless the transition cannot finish
 /// or the scheduler crashes.
-fn simulate(text: &str) -> Ran {
+fn simulate(text: &str) -> RunOutput {
     tools::crm_simulate(text, &["-VV"]).unwrap()
 }

@@ -12,7 +12,7 @@ use std::{fs, thread};
 
 use cib_model::{Cluster, SourceFile, Version, parse};
 use cib_tests::run::Invocation;
-use cib_tests::sample_size::{seed, usual_or};
+use cib_tests::sample_size::{sample_or_full, seed};
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
@@ -239,7 +239,7 @@ fn scheduler_stalls_exactly_on_detected_loops() {
     if !require("loops of orders", &[Tool::CrmSimulate]) {
         return;
     }
-    let documents = usual_or(100, 5_000);
+    let documents = sample_or_full(100, 5_000);
     let seed = seed();
     let everywhere = started_status(&["node1", "node2"]);
     let on_one = started_status(&["node1"]);

@@ -23,7 +23,7 @@ mod run;
 mod verdict;
 
 use cib_model::facts::{Schema, schemas};
-use cib_tests::sample_size::{seed, usual_or};
+use cib_tests::sample_size::{sample_or_full, seed};
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::{Tool, schema_file};
 use documents::Source;
@@ -39,7 +39,7 @@ fn validator_agrees_with_libxml2() {
     };
     let source = Source::read();
     let plan = Plan {
-        documents: usual_or(3_000, 200_000),
+        documents: sample_or_full(3_000, 200_000),
         seed: seed(),
     };
     let tallies = plan.run(&source, &schemas);

@@ -12,7 +12,7 @@ use std::time::Duration;
 
 use cib_tests::cib_file::CibFile;
 use cib_tests::cluster::{NODE, OneNodeCluster};
-use cib_tests::run::Ran;
+use cib_tests::run::RunOutput;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
@@ -87,7 +87,7 @@ fn has_mark(cib: &str, mark: &str) -> bool {
     cib.contains(&format!(r#"name="mark" value="{mark}""#))
 }
 
-fn replace_live(cluster: &OneNodeCluster, document: String) -> Ran {
+fn replace_live(cluster: &OneNodeCluster, document: String) -> RunOutput {
     cluster
         .run("cibadmin", &["--replace", "--xml-pipe"], document)
         .unwrap()

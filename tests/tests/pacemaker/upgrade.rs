@@ -226,7 +226,7 @@ fn model_visits_every_set() {
             .unwrap();
         let is_set = |node: &Node<'_, '_>| SETS.contains(&node.tag_name().name());
         let written = configuration.descendants().filter(is_set).count();
-        let held = parse(&source).unwrap().cib.held_sets().len();
+        let held = parse(&source).unwrap().cib.scoped_sets().len();
         assert_eq!(held, written, "{}", source.name());
     }
 }

@@ -2,7 +2,7 @@
 
 use cib_gen::{Format, Problem};
 use cib_tests::cib_file::CibFile;
-use cib_tests::run::Ran;
+use cib_tests::run::RunOutput;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
@@ -123,7 +123,7 @@ fn what_changes_and_goes_is_said_too_or_refused() {
         assert_eq!(elements(&result), elements(&after), "{patch}");
         assert_eq!(steps(&patch), steps(&crm_diff(&before, &after)));
         for (format, run) in [
-            (Format::Crmsh, by_crmsh as fn(&CibFile, &str) -> Ran),
+            (Format::Crmsh, by_crmsh as fn(&CibFile, &str) -> RunOutput),
             (Format::Pcs, by_pcs),
         ] {
             let text = way(&before, &after, format);

@@ -5,7 +5,7 @@ use std::os::unix::fs::PermissionsExt as _;
 
 use cib_gen::Format;
 use cib_tests::cib_file::CibFile;
-use cib_tests::run::{Invocation, Ran, SEARCH_PATH};
+use cib_tests::run::{Invocation, RunOutput, SEARCH_PATH};
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
@@ -38,7 +38,7 @@ done
 PATH=${PATH#*:} exec pcs "$@"
 "#;
 
-fn run_with(pcs: &str, script: &str, file: &CibFile) -> Ran {
+fn run_with(pcs: &str, script: &str, file: &CibFile) -> RunOutput {
     let folder = tempfile::tempdir().unwrap();
     let own = folder.path().join("pcs");
     fs::write(&own, pcs).unwrap();

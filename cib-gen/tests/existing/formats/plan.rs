@@ -56,7 +56,7 @@ fn the_plan_is_as_its_schema_says_and_has_no_secret() {
 
 #[test]
 fn the_time_for_a_large_base_grows_with_its_size_alone() {
-    cib_tests::growth::assert_follows_size(5_000, says_one_device_that_is_new);
+    cib_tests::growth::assert_linear_time(5_000, says_one_device_that_is_new);
 }
 
 /// In a base of so many resources.

@@ -2,7 +2,7 @@
 
 use cib_gen::{Checklist, ClusterContext, Encryption, Item, Section, Spec, checklist};
 use cib_tests::cluster::Containers;
-use cib_tests::run::Ran;
+use cib_tests::run::RunOutput;
 
 use super::page;
 use super::user::{bring_in, life, wait_for, wait_for_all};
@@ -11,7 +11,12 @@ const NODES: [&str; 2] = ["mon-conteneur", "mon-conteneur-2"];
 
 /// The command that begins so, as the checklist prints it, in a shell.
 #[track_caller]
-fn tried(cluster: &Containers, node: &str, sections: &[Section], start: &str) -> (Ran, String) {
+fn tried(
+    cluster: &Containers,
+    node: &str,
+    sections: &[Section],
+    start: &str,
+) -> (RunOutput, String) {
     let proofs = sections.iter().flat_map(|section| &section.items);
     let mut proofs = proofs.filter_map(|item: &Item| item.proof.as_ref());
     let proof = proofs.find(|proof| proof.command.starts_with(start));

@@ -5,7 +5,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use cib_tests::cluster::Containers;
-use cib_tests::run::Ran;
+use cib_tests::run::RunOutput;
 use cib_tests::skip::announce;
 
 const CIB_GEN: &str = env!("CARGO_BIN_EXE_cib-gen");
@@ -14,7 +14,7 @@ const CIB_GEN: &str = env!("CARGO_BIN_EXE_cib-gen");
 pub(crate) const LIMIT: Duration = Duration::from_secs(1200);
 
 /// A shell in a node.
-pub(crate) fn shell(cluster: &Containers, node: &str, script: &str, stdin: &str) -> Ran {
+pub(crate) fn shell(cluster: &Containers, node: &str, script: &str, stdin: &str) -> RunOutput {
     let shell = cluster.on(node, "sh").args(["-c", script]).stdin(stdin);
     shell.limit(LIMIT).run().unwrap()
 }

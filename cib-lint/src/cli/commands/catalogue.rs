@@ -76,7 +76,7 @@ fn table(rules: &[&Rule], color: bool, out: &mut dyn Write) -> io::Result<()> {
             ..
         } = rule;
         let category = category.name();
-        let when = if rule.is_of_profiles() {
+        let when = if rule.requires_profile() {
             " (--profile)"
         } else {
             ""
@@ -96,7 +96,7 @@ fn json(rules: &[&'static Rule], out: &mut dyn Write) -> io::Result<()> {
         category: rule.category.name(),
         area: rule.area.name(),
         since: rule.since,
-        of_profiles: rule.is_of_profiles(),
+        of_profiles: rule.requires_profile(),
         summary: rule.summary,
         why: rule.why,
         remedy: rule.remedy,

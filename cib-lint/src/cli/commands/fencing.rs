@@ -31,7 +31,7 @@ pub(in crate::cli) fn run(args: &FencingArgs, color: Color) -> u8 {
         let name = || plain(parsed.source.name()).into_owned();
         let report = match args.format {
             FencingFormat::Json => FencingReport::new(&cluster, companions),
-            _ => FencingReport::to_be_shown(&cluster, companions),
+            _ => FencingReport::for_display(&cluster, companions),
         };
         Ok(report.ok_or_else(|| NoNodes { name: name() })?)
     });

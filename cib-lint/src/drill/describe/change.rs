@@ -1,6 +1,6 @@
 //! Computes and describes the effect of an event on one service.
 
-use super::places::{Location, Locations, ServicePart};
+use super::placement_index::{Location, Locations, ServicePart};
 use super::restart_nodes::RestartNodes;
 use crate::drill::{EventKind, PlayedEvent, Reaction, Role};
 use crate::text::phrases::name;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::change::{Change, EventContext, Move, no_stickiness_note};
 use super::node_event::{Description, MAX_NAMES, NOTHING_MOVES};
-use super::places::ServicePart;
+use super::placement_index::ServicePart;
 use super::restart_nodes::RestartNodes;
 use crate::drill::{EventKind, PlayedEvent, Role};
 use crate::text::phrases::short_list;

@@ -2,7 +2,7 @@
 
 use super::change::{Change, EventContext};
 use super::changes::Changes;
-use super::places::{Locations, split_service};
+use super::placement_index::{Locations, split_service};
 use crate::drill::{DrillReport, EventKind, PlayedEvent};
 
 /// The maximum number of names to list. The rest is counted.

@@ -3,7 +3,7 @@
 use super::change::{Change, EventContext};
 use super::changes::{Changes, PROMOTED};
 use super::node_event::{Description, MAX_NAMES, describe_unfenceable};
-use super::places::{Locations, split_service};
+use super::placement_index::{Locations, split_service};
 use super::restart_nodes::RestartNodes;
 use crate::drill::{DrillReport, PlayedEvent, Reaction, Service};
 use crate::text::phrases::{name, short_list};

@@ -1,6 +1,6 @@
 //! Describes on which nodes a service restarts.
 
-use super::places::ServicePart;
+use super::placement_index::ServicePart;
 use crate::drill::{EventKind, PlayedEvent};
 use crate::text::phrases::name;
 

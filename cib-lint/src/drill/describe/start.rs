@@ -1,6 +1,6 @@
 //! Formats a placement as table lines, one for each node.
 
-use super::places::{Locations, ServicePart, split_service};
+use super::placement_index::{Locations, ServicePart, split_service};
 use crate::drill::{DrillReport, PlacedInstance, Role, Scores};
 use crate::text::phrases::{count, name, short_comma_list};
 use crate::text::terminal::Style;

@@ -2,7 +2,7 @@
 
 use super::layouts::{SECRET, cib, crm_report, tar};
 use crate::encodings::gzip;
-use crate::place::{RunResult, Sandbox};
+use crate::sandbox::{RunResult, Sandbox};
 
 fn lint(archive: &[u8]) -> RunResult {
     Sandbox::new(&[("x.tar", archive)]).run(&["x.tar"])

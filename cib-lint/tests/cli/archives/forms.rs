@@ -1,8 +1,8 @@
 //! Archives in other formats, and archives that are nested, damaged or contain several clusters.
 
 use crate::encodings::{bzip2, gzip};
-use crate::place::{RunResult, Sandbox};
 use crate::sample::{ha_text, healthy, tar, unfenced, with_other_nodes, zip, zstd};
+use crate::sandbox::{RunResult, Sandbox};
 
 fn lint(archive: &[u8]) -> RunResult {
     Sandbox::new(&[("x", archive)]).run(&["x"])

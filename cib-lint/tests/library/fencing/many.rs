@@ -82,7 +82,7 @@ fn svg_shows_each_node_once_with_gap_first() {
 
 #[test]
 fn lint_time_is_linear_in_node_count() {
-    cib_tests::growth::assert_follows_size(3_000, |size| {
+    cib_tests::growth::assert_linear_time(3_000, |size| {
         let source = cib_with_device_per_node(size);
         assert!(Linter::default().lint(&source).worst().is_some());
     });

@@ -3,7 +3,7 @@
 use std::fs;
 use std::os::unix::fs::MetadataExt as _;
 
-use cib_tests::run::{Invocation, Ran};
+use cib_tests::run::{Invocation, RunOutput};
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 use tempfile::TempDir;
@@ -14,7 +14,7 @@ use super::{cluster, report};
 const REFUSAL: &str = "Content Security Policy";
 
 /// Opens a page at an anchor. The resulting DOM is on stdout, and the browser's log on stderr.
-fn open(page: &str, place: &str) -> Ran {
+fn open(page: &str, place: &str) -> RunOutput {
     let folder = TempDir::new().unwrap();
     let path = folder.path().join("report.html");
     fs::write(&path, page).unwrap();

@@ -36,7 +36,7 @@ pub struct ScopedResourceSet<'c> {
 
 impl Cib<'_> {
     /// Returns all resource sets, each with the constraint that contains it.
-    pub fn held_resource_sets(&self) -> Vec<ScopedResourceSet<'_>> {
+    pub fn scoped_resource_sets(&self) -> Vec<ScopedResourceSet<'_>> {
         let mut scoped = Vec::new();
         for it in self.locations() {
             scoped.extend(scoped_sets(
@@ -74,7 +74,7 @@ impl Cib<'_> {
     }
 
     /// Returns all references from constraints to resources, templates and tags.
-    pub fn named_by_constraints(&self) -> Vec<ConstraintRef<'_>> {
+    pub fn constraint_refs(&self) -> Vec<ConstraintRef<'_>> {
         let mut refs = Vec::new();
         for it in self.locations() {
             let id = it.id.as_ref();
@@ -111,7 +111,7 @@ impl Cib<'_> {
                 it.rsc_role.as_ref(),
             ));
         }
-        for scoped in self.held_resource_sets() {
+        for scoped in self.scoped_resource_sets() {
             let references = scoped.set.references.iter();
             let ids = references.filter_map(|it| it.id.as_ref());
             refs.extend(ids.map(|name| ConstraintRef {

@@ -172,7 +172,7 @@ impl<'c> ScopedRule<'c> {
     }
 }
 
-/// Like [`Cib::held_metas`], but uses sets that were already collected.
+/// Like [`Cib::scoped_metas`], but uses sets that were already collected.
 pub(crate) fn metas_in<'c>(
     sets: impl Iterator<Item = ScopedSet<'c>>,
 ) -> impl Iterator<Item = ScopedMeta<'c>> {
@@ -192,7 +192,7 @@ pub(crate) fn metas_in<'c>(
 
 impl<'a> Cib<'a> {
     /// Returns all nvsets of the configuration with their owners. Those in `<status>` are not included.
-    pub fn held_sets(&self) -> Vec<ScopedSet<'_>> {
+    pub fn scoped_sets(&self) -> Vec<ScopedSet<'_>> {
         let mut all = SetCollector(Vec::new());
         all.add(self.property_sets(), SetKind::Property, Scope::Cluster);
         for node in self.nodes() {
@@ -227,17 +227,17 @@ impl<'a> Cib<'a> {
 
     /// Iterates over the meta-attributes written on resources, templates and `<rsc_defaults>`. Skips pairs that have no
     /// value of their own, or whose value means "not set", such as `#default`.
-    pub fn held_metas(&self) -> impl Iterator<Item = ScopedMeta<'_>> {
-        metas_in(self.held_sets().into_iter())
+    pub fn scoped_metas(&self) -> impl Iterator<Item = ScopedMeta<'_>> {
+        metas_in(self.scoped_sets().into_iter())
     }
 
     /// Returns all top-level rules of the configuration, each with the element that it controls.
-    pub fn held_rules(&self) -> Vec<ScopedRule<'_>> {
-        self.held_rules_in(&self.held_sets())
+    pub fn scoped_rules(&self) -> Vec<ScopedRule<'_>> {
+        self.scoped_rules_in(&self.scoped_sets())
     }
 
-    /// Like [`Cib::held_rules`], but uses sets that were already collected.
-    pub(crate) fn held_rules_in<'c>(&'c self, sets: &[ScopedSet<'c>]) -> Vec<ScopedRule<'c>> {
+    /// Like [`Cib::scoped_rules`], but uses sets that were already collected.
+    pub(crate) fn scoped_rules_in<'c>(&'c self, sets: &[ScopedSet<'c>]) -> Vec<ScopedRule<'c>> {
         let mut all: Vec<_> = sets
             .iter()
             .flat_map(|held| {
@@ -257,7 +257,7 @@ impl<'a> Cib<'a> {
     }
 
     /// Iterates over all operations, each with the primitive or template that defines it.
-    pub fn held_operations(&self) -> impl Iterator<Item = (Scope<'_>, &Operation<'a>)> {
+    pub fn scoped_operations(&self) -> impl Iterator<Item = (Scope<'_>, &Operation<'a>)> {
         let templates = self
             .templates()
             .map(|template| (Scope::Template(template), &template.operations));
@@ -272,7 +272,7 @@ impl<'a> Cib<'a> {
 
     /// Iterates over the ids that nvsets, nvpairs, tags and ACL permissions refer to.
     pub(crate) fn referred_ids(&self) -> impl Iterator<Item = &str> {
-        let sets = self.held_sets().into_iter().map(|held| held.set);
+        let sets = self.scoped_sets().into_iter().map(|held| held.set);
         let in_sets = sets.flat_map(|set| {
             let pairs = set.pairs.iter().map(|pair| pair.id_ref.as_ref());
             std::iter::once(set.id_ref.as_ref()).chain(pairs)

@@ -85,8 +85,8 @@ impl<'c> Cluster<'c> {
             return;
         };
         let (Some(dependents), Some(primaries)) = (
-            self.meaning_of(rsc.as_str()),
-            self.meaning_of(with.as_str()),
+            self.resolve_constraint_target(rsc.as_str()),
+            self.resolve_constraint_target(with.as_str()),
         ) else {
             return;
         };
@@ -168,7 +168,7 @@ impl<'c> Cluster<'c> {
     ) -> Option<ColocationSet<'v, 'c>> {
         let mut all = Vec::new();
         for name in set.references.iter().filter_map(|it| it.id.as_ref()) {
-            let target = self.meaning_of(name.as_str())?;
+            let target = self.resolve_constraint_target(name.as_str())?;
             let resources = self.addressable_resources(&target);
             if resources.is_empty() {
                 return None;

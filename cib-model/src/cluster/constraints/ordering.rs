@@ -319,7 +319,7 @@ impl<'c> Cluster<'c> {
     /// Returns `None` for a resource inside a clone or bundle. Such an instance has a different name if it never ran,
     /// so the effect of the order varies (tested with `crm_simulate`).
     fn resolve_actions(&self, name: &OrderedName<'c>) -> Option<Vec<OrderedAction<'_, 'c>>> {
-        let target = self.meaning_of(name.name.as_str())?;
+        let target = self.resolve_constraint_target(name.name.as_str())?;
         let actions = target.resources().iter().map(|resource| OrderedAction {
             resource,
             action: name.action,

@@ -179,11 +179,11 @@ impl<'c> Cluster<'c> {
     ///
     /// The sample has the nodes that constraints name and three others, which is enough even if one is excluded. It is
     /// empty if the nodes are unknown.
-    pub fn telling_members(&self, primitive: &ResolvedPrimitive<'c>) -> Vec<&ClusterNode<'c>> {
+    pub fn representative_nodes(&self, primitive: &ResolvedPrimitive<'c>) -> Vec<&ClusterNode<'c>> {
         self.representative_members(&self.constraints_on(primitive))
     }
 
-    /// Like [`Cluster::telling_members`], for constraints that are already collected.
+    /// Like [`Cluster::representative_nodes`], for constraints that are already collected.
     pub(in crate::cluster) fn representative_members(
         &self,
         on: &ResourceConstraints<'c>,

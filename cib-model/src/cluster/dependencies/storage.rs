@@ -120,7 +120,7 @@ impl<'c> Cluster<'c> {
     fn has_location_rule(&self, resource: &ClusterResource<'c>) -> bool {
         let names = |location: &Location<'c>| {
             let meant = location.rsc.as_ref();
-            let meant = meant.and_then(|rsc| self.meaning_of(rsc.as_str()));
+            let meant = meant.and_then(|rsc| self.resolve_constraint_target(rsc.as_str()));
             meant.is_some_and(|meant| meant.resources().iter().any(|it| it.is(resource)))
         };
         let mut rules = self.cib.locations().filter(|it| !it.rules.is_empty());

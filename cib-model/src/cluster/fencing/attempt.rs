@@ -145,7 +145,7 @@ impl<'v, 'c> FencingStep<'v, 'c> {
 
     /// Returns whether this step may report success while the target keeps running, so that the fencer tries no later
     /// level.
-    pub fn only_pretends(&self) -> bool {
+    pub fn may_report_false_success(&self) -> bool {
         self.devices.iter().all(StepDevice::may_succeed_falsely) && self.works() != Some(false)
     }
 
@@ -199,7 +199,9 @@ impl<'v, 'c> FencingStep<'v, 'c> {
 pub(super) fn stopping_steps<'s, 'v, 'c>(
     steps: &'s [FencingStep<'v, 'c>],
 ) -> impl Iterator<Item = &'s FencingStep<'v, 'c>> {
-    let steps = steps.iter().take_while(|step| !step.only_pretends());
+    let steps = steps
+        .iter()
+        .take_while(|step| !step.may_report_false_success());
     steps.filter(|step| !step.devices.iter().all(StepDevice::stops_nothing))
 }
 

@@ -64,7 +64,7 @@ impl<'v, 'c> NodeFencing<'v, 'c> {
         let mut devices = self.first_step().into_iter().flat_map(|step| &step.devices);
         let is_certain =
             devices.all(|device| device.can_fence.is_some() || device.is_usable().is_some());
-        is_certain.then(|| self.expected_first())
+        is_certain.then(|| self.assumed_first_devices())
     }
 
     fn first_step(&self) -> Option<&FencingStep<'v, 'c>> {
@@ -72,7 +72,7 @@ impl<'v, 'c> NodeFencing<'v, 'c> {
     }
 
     /// Like [`NodeFencing::tried_first`], but assumes that devices with unknown targets can fence the node.
-    pub(crate) fn expected_first(&self) -> Vec<&StepDevice<'v, 'c>> {
+    pub(crate) fn assumed_first_devices(&self) -> Vec<&StepDevice<'v, 'c>> {
         let devices = self.first_step().into_iter().flat_map(|step| &step.devices);
         let devices = devices.filter(|device| device.is_usable() != Some(false));
         devices.collect()
@@ -168,7 +168,7 @@ impl<'c> Cluster<'c> {
 
     /// Returns the BMC of a node that is [`FencingVerdict::Covered`] but has [`Weakness::OnlyOnboard`]. This is faster
     /// than [`Cluster::fencing_of`].
-    pub fn only_board_of(&self, node: &ClusterNode<'c>) -> Option<Endpoint<'c>> {
+    pub fn required_bmc_of(&self, node: &ClusterNode<'c>) -> Option<Endpoint<'c>> {
         let is_fenced = node.kind != NodeKind::Guest && self.fencing_enabled() != Some(false);
         // Without levels, every device with unknown targets is a candidate for every node, but none of them covers it.
         let has_way = self.devices_known_for(&node.name).next().is_some()
@@ -190,7 +190,8 @@ impl<'c> Cluster<'c> {
         let Some(steps) = steps else {
             return FencingVerdict::Undecided;
         };
-        let unsure = |step: &FencingStep<'_, '_>| step.only_pretends() && step.works().is_none();
+        let unsure =
+            |step: &FencingStep<'_, '_>| step.may_report_false_success() && step.works().is_none();
         // A hypervisor that is the node itself fails with it.
         let steps: Vec<_> = steps
             .iter()
@@ -207,7 +208,7 @@ impl<'c> Cluster<'c> {
             // Pacemaker does not wait for the watchdog after a device has reported success.
             Some(false)
                 if self.is_fenced_by_watchdog(node)
-                    && !steps.iter().any(FencingStep::only_pretends) =>
+                    && !steps.iter().any(FencingStep::may_report_false_success) =>
             {
                 FencingVerdict::ByWatchdog
             }

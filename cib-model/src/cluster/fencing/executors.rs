@@ -101,7 +101,7 @@ impl<'c> Cluster<'c> {
     }
 
     /// Returns the only cluster node other than `node` that may possibly execute the device, if there is exactly one.
-    pub fn only_runner_beside(
+    pub fn only_other_executor(
         &self,
         device: &FenceDevice<'c>,
         node: &ClusterNode<'_>,

@@ -96,10 +96,10 @@ impl<'c> Cluster<'c> {
             return None;
         }
         let mut devices = working.iter().copied().flatten().filter_map(|it| it.device);
-        let first = self.only_runner_beside(devices.next()?, node)?;
+        let first = self.only_other_executor(devices.next()?, node)?;
         devices
             .all(|device| {
-                let only = self.only_runner_beside(device, node);
+                let only = self.only_other_executor(device, node);
                 only.is_some_and(|only| only.is_named(&first.name))
             })
             .then_some(Weakness::OnlyOneNodeMayRun(first))
@@ -169,7 +169,7 @@ type FencingPath<'s, 'v, 'c> = &'s [StepDevice<'v, 'c>];
 
 /// Returns the paths that may work and stop the node. If there are none, returns all paths that may report success.
 fn stopping_paths<'s, 'v, 'c>(steps: &'s [FencingStep<'v, 'c>]) -> Vec<FencingPath<'s, 'v, 'c>> {
-    let mut stopping = working_paths(steps.iter().filter(|step| !step.only_pretends()));
+    let mut stopping = working_paths(steps.iter().filter(|step| !step.may_report_false_success()));
     // `fence_kdump` confirms a crash, but does not help if the node hangs or has no power.
     stopping.retain(|path| !path.iter().all(StepDevice::is_heuristic));
     if stopping.is_empty() {
@@ -233,7 +233,10 @@ fn level_breaking_devices<'v, 'c>(
     levels.filter_map(|step| {
         let mut devices = step.devices.iter();
         let unusable = devices.find(|device| device.is_usable() == Some(false));
-        let pretending = step.devices.first().filter(|_| step.only_pretends());
+        let pretending = step
+            .devices
+            .first()
+            .filter(|_| step.may_report_false_success());
         unusable.or(pretending).cloned()
     })
 }

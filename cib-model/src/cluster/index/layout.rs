@@ -9,8 +9,8 @@ use crate::cluster::resources::tree::ResourceTree;
 /// [`Cluster::with_layout`](crate::cluster::Cluster::with_layout).
 #[derive(Debug)]
 pub struct Layout<'c> {
-    pub(in crate::cluster) held_sets: Vec<ScopedSet<'c>>,
-    pub(in crate::cluster) held_rules: Vec<ScopedRule<'c>>,
+    pub(in crate::cluster) scoped_sets: Vec<ScopedSet<'c>>,
+    pub(in crate::cluster) scoped_rules: Vec<ScopedRule<'c>>,
     pub(in crate::cluster) tree: ResourceTree<'c>,
     pub(in crate::cluster) locations: Locations<'c>,
     pub(in crate::cluster) topology: Topology<'c>,
@@ -19,10 +19,10 @@ pub struct Layout<'c> {
 impl<'c> Layout<'c> {
     /// Builds the indexes for a CIB.
     pub fn of(cib: &'c Cib<'c>) -> Self {
-        let held_sets = cib.held_sets();
+        let scoped_sets = cib.scoped_sets();
         Self {
-            held_rules: cib.held_rules_in(&held_sets),
-            held_sets,
+            scoped_rules: cib.scoped_rules_in(&scoped_sets),
+            scoped_sets,
             tree: ResourceTree::new(cib),
             locations: Locations::new(cib),
             topology: Topology::new(cib),

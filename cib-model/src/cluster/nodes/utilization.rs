@@ -15,7 +15,7 @@ impl<'c> Cluster<'c> {
 
     /// Returns whether `node-health-strategy` moves resources off unhealthy nodes. `None` if that depends on a rule or
     /// the options are unknown.
-    pub fn heeds_health(&self) -> Option<bool> {
+    pub fn uses_node_health(&self) -> Option<bool> {
         self.has_strategy("node-health-strategy", "none")
     }
 

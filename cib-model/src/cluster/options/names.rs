@@ -7,7 +7,7 @@ use crate::text::suggest;
 impl Cluster<'_> {
     /// Suggests the cluster option for a name that no release reads: one with a small edit distance, or the only one
     /// that contains the name.
-    pub fn option_meant(&self, name: &str) -> Option<&'static ClusterOption> {
+    pub fn suggest_option(&self, name: &str) -> Option<&'static ClusterOption> {
         let is_known = facts::cluster_option(name).is_some();
         if is_known || facts::retired_option(name, "").is_some() {
             return None;
@@ -33,7 +33,7 @@ impl Cluster<'_> {
 
     /// Returns whether an option is set in a way that Pacemaker ignores: with an invalid value, or under a misspelled
     /// name.
-    pub fn garbles_option(&self, name: &str) -> bool {
+    pub fn has_invalid_or_misspelled_option(&self, name: &str) -> bool {
         let option = facts::cluster_option(name);
         let value = self.option(name).map(|setting| setting.value.as_str());
         let is_unreadable = option
@@ -43,14 +43,14 @@ impl Cluster<'_> {
         let mut names = pairs.filter_map(|pair| pair.name.as_ref());
         is_unreadable
             || names.any(|written| {
-                let meant = self.option_meant(written.as_str());
+                let meant = self.suggest_option(written.as_str());
                 meant.is_some_and(|meant| meant.name == name)
             })
     }
 
     /// Suggests the meta-attribute for an unknown name. Returns `None` if the name is valid as a meta-attribute,
     /// operation option or cluster option.
-    pub fn meta_meant(&self, name: &str) -> Option<&'static MetaAttribute> {
+    pub fn suggest_meta_attribute(&self, name: &str) -> Option<&'static MetaAttribute> {
         if facts::meta_attribute(name).is_some()
             || facts::is_option_of_operations(name)
             || facts::cluster_option(name).is_some()
@@ -68,7 +68,7 @@ impl Cluster<'_> {
         let pairs = of.meta_attributes().iter().flat_map(|set| &set.pairs);
         let mut names = pairs.filter_map(|pair| pair.name.as_ref());
         names.any(|written| {
-            let meant = self.meta_meant(written.as_str());
+            let meant = self.suggest_meta_attribute(written.as_str());
             meant.is_some_and(|meant| meant.name == name)
         })
     }
@@ -76,7 +76,7 @@ impl Cluster<'_> {
     /// Suggests the resource default that was intended by an unknown name among the cluster options.
     ///
     /// The name must equal a meta-attribute, or be part of exactly one, and must not resemble a cluster option.
-    pub fn default_meant(&self, name: &str) -> Option<&'static MetaAttribute> {
+    pub fn suggest_resource_default(&self, name: &str) -> Option<&'static MetaAttribute> {
         let is_option = facts::cluster_option(name).is_some();
         if is_option || facts::retired_option(name, "").is_some() {
             return None;
@@ -93,7 +93,7 @@ impl Cluster<'_> {
             longer.next().filter(|_| longer.next().is_none())
         });
         // `maintenance` is a meta-attribute, but here it more likely means `maintenance-mode`.
-        meant.filter(|_| self.option_meant(name).is_none())
+        meant.filter(|_| self.suggest_option(name).is_none())
     }
 }
 
@@ -121,14 +121,14 @@ mod tests {
         let source = SourceFile::new("cib.xml", "<crm_config/>");
         let parsed = parse(&source).unwrap();
         let cluster = Cluster::new(&parsed, Some(Version::new(2, 1, 5)));
-        let option = |name| cluster.option_meant(name).map(|option| option.name);
+        let option = |name| cluster.suggest_option(name).map(|option| option.name);
         assert_eq!(option("no_quorum-policy"), Some("no-quorum-policy"));
         assert_eq!(option("Stonith-Enable"), Some("stonith-enabled"));
         assert_eq!(option("maintenance"), Some("maintenance-mode"));
         assert_eq!(option("transition-idle-timeout"), None);
         assert_eq!(option("fencing-enabled"), None);
         assert_eq!(option("hana_prd_glob_sync_state"), None);
-        let default = |name| cluster.default_meant(name).map(|meta| meta.name);
+        let default = |name| cluster.suggest_resource_default(name).map(|meta| meta.name);
         assert_eq!(default("resource_stickiness"), Some("resource-stickiness"));
         assert_eq!(default("stickiness"), Some("resource-stickiness"));
         assert_eq!(default("maintenance"), None);

@@ -57,13 +57,13 @@ impl<'c> Cluster<'c> {
     ///
     /// A promotion limit or a typo in `promotable` shows such an intention. One finding about the clone covers that
     /// case.
-    pub fn is_for_no_promotion(&self, of: &ClusterResource<'c>) -> bool {
+    pub fn is_intentionally_unpromotable(&self, of: &ClusterResource<'c>) -> bool {
         let outermost = self.outermost(of);
         // A resource in an excerpt may be inside a clone in the full configuration.
         let is_whole = outermost.is_clone() || !self.parsed.has_gap(Gap::Resources);
         is_whole
             && self.is_promotable(of) == Some(false)
-            && !self.garbles_flag(&outermost, "promotable")
+            && !self.has_invalid_or_misspelled_flag(&outermost, "promotable")
             && !(outermost.is_clone() && self.promotion_limit(&outermost).is_some())
     }
 
@@ -74,7 +74,7 @@ impl<'c> Cluster<'c> {
     }
 
     /// Returns whether a boolean meta-attribute is set with an invalid value or under a misspelled name.
-    pub fn garbles_flag(&self, of: &ClusterResource<'c>, name: &str) -> bool {
+    pub fn has_invalid_or_misspelled_flag(&self, of: &ClusterResource<'c>, name: &str) -> bool {
         let setting = self.certain_meta(of, name);
         setting.is_some_and(|setting| Boolean::read(setting.value.as_str()).is_err())
             || self.misspells_meta(of, name)

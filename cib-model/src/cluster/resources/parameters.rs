@@ -132,7 +132,7 @@ impl<'c> Cluster<'c> {
     /// Returns the parameters that rules read with `value-source="param"`. Pacemaker uses these even if the agent does
     /// not.
     pub fn parameters_in_rules(&self) -> HashSet<&'c str> {
-        let rules = self.held_rules();
+        let rules = self.scoped_rules();
         let expressions = rules.flat_map(|held| held.rule().node_expressions());
         let asked = expressions.filter(|expression| {
             let source = expression.value_source.as_ref();

@@ -23,7 +23,7 @@ impl<'c> Cluster<'c> {
 
     /// Returns the ids of the resources, templates and tags that constraints refer to.
     pub fn named_in_constraints(&self) -> HashSet<&'c str> {
-        let named = self.cib.named_by_constraints().into_iter();
+        let named = self.cib.constraint_refs().into_iter();
         named.map(|named| named.name.as_str()).collect()
     }
 }

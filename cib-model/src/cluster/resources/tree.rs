@@ -330,7 +330,7 @@ impl<'c> Cluster<'c> {
     /// predicate.
     ///
     /// Each value appears once, in document order, with the element that sets it.
-    pub fn metas_that_hold(
+    pub fn effective_metas_where(
         &self,
         name: &str,
         predicate: impl Fn(&ClusterResource<'c>, &str) -> bool,
@@ -344,7 +344,7 @@ impl<'c> Cluster<'c> {
         if in_force.is_empty() {
             return Vec::new();
         }
-        let sets = self.held_sets();
+        let sets = self.scoped_sets();
         let metas = sets.filter(|held| held.kind == SetKind::Meta && held.holder.is_resource());
         let found =
             metas.flat_map(|held| held.set.pairs.iter().map(move |pair| (held.holder, pair)));
@@ -408,7 +408,7 @@ impl<'c> Cluster<'c> {
     /// Resolves an id in a constraint to a resource, template or tag, or returns `None` if there is no such id.
     ///
     /// A template inside a tag has no effect (tested with `crm_verify`).
-    pub fn meaning_of(&self, name: &str) -> Option<ConstraintTarget<'_, 'c>> {
+    pub fn resolve_constraint_target(&self, name: &str) -> Option<ConstraintTarget<'_, 'c>> {
         if let Some(resource) = self.resource(name) {
             return Some(ConstraintTarget::Resource(resource));
         }

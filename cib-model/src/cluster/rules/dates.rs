@@ -5,7 +5,7 @@ use crate::cluster::Cluster;
 use crate::facts::{self, DatePart};
 use crate::value::{
     CalendarDay, CalendarLength, DAY, Date, DateTime, Duration, Integer, NumberRange, Scalar as _,
-    Version, WrittenDate, days_in_month, days_in_year, days_to,
+    Version, WrittenDate, days_in_month, days_in_year, days_since_epoch,
 };
 
 /// The inclusive period outside which a condition is never true. It need not be true for the whole period.
@@ -163,7 +163,7 @@ impl<'a> DateParts<'a> {
         // Forty consecutive years include every combination of year length and first weekday.
         let last = years.1.min(years.0.saturating_add(40));
         let mut days = (years.0..=last).flat_map(|year| {
-            let first = days_to(year, 1, 1);
+            let first = days_since_epoch(year, 1, 1);
             first..first + days_in_year(year)
         });
         days.any(|day| {

@@ -3,8 +3,8 @@
 use std::cmp::Reverse;
 
 use super::blocked::remark;
+use super::phrases::ReasonFormatter;
 use super::reasons::{Reason, Reasons};
-use super::words::ReasonFormatter;
 use crate::drill::model::Model;
 use crate::drill::outcome::{Alternative, NodeScore, ScorePart};
 use crate::drill::scheduler::Cause;

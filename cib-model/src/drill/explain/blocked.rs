@@ -1,6 +1,6 @@
 //! Describes why an instance cannot start or be promoted on its assigned node.
 
-use super::words::{ReasonFormatter, parenthesized_names};
+use super::phrases::{ReasonFormatter, parenthesized_names};
 use crate::cib::Attr;
 use crate::cluster::OrderAction;
 use crate::drill::outcome::ScorePart;

@@ -1,7 +1,7 @@
 //! Looks up the resource and node names used in explanations.
 
+use super::phrases::ReasonFormatter;
 use super::reasons::Reason;
-use super::words::ReasonFormatter;
 use crate::drill::outcome::InstanceRole;
 
 impl<'v> ReasonFormatter<'_, 'v> {

@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 
 use crate::drill::model::{Model, UnitKind};
-use crate::drill::scheduler::trace::watched::TracedResources;
+use crate::drill::scheduler::trace::selection::TracedResources;
 use crate::drill::scheduler::{Cause, Decision, PropagatedScore, ScoreChange};
 use crate::value::Score;
 

@@ -41,7 +41,7 @@ fn location_targets<'v, 'c>(
         |role: Option<&Attr<'_, Role>>| role.and_then(|role| Role::read(role.as_str()).ok());
     let mut found = Vec::new();
     let mut add = |name: &str, role: Option<Role>, score: Option<Score>| {
-        if let Some(meant) = cluster.meaning_of(name) {
+        if let Some(meant) = cluster.resolve_constraint_target(name) {
             let resources = meant.resources().iter();
             found.extend(
                 resources

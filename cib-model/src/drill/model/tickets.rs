@@ -40,7 +40,7 @@ pub(super) fn add_missing_tickets<'v>(
         let policy = ticket.loss_policy.as_ref().map(Attr::as_str);
         let is_strict = policy == Some("stop");
         for (name, role) in ticket_resources(cluster, ticket) {
-            let Some(meant) = cluster.meaning_of(name) else {
+            let Some(meant) = cluster.resolve_constraint_target(name) else {
                 continue;
             };
             for resource in meant.resources() {

@@ -1,7 +1,7 @@
 //! Records score changes and their causes, so that a placement can be explained.
 
 pub(super) mod path;
-pub(crate) mod watched;
+pub(crate) mod selection;
 
 use std::collections::BTreeMap;
 

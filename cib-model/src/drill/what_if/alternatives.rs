@@ -7,7 +7,7 @@ use crate::drill::Drill;
 use crate::drill::events::Assumptions;
 use crate::drill::model::{Model, UnitKind};
 use crate::drill::outcome::{Alternative, Event, InstanceRole, NotKnown};
-use crate::drill::scheduler::trace::watched::TracedResources;
+use crate::drill::scheduler::trace::selection::TracedResources;
 use crate::drill::state::ClusterState;
 use crate::drill::transition::Settled;
 

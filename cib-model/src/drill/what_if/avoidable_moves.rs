@@ -4,7 +4,7 @@ use crate::drill::Drill;
 use crate::drill::events::Assumptions;
 use crate::drill::model::Model;
 use crate::drill::outcome::Event;
-use crate::drill::scheduler::trace::watched::TracedResources;
+use crate::drill::scheduler::trace::selection::TracedResources;
 use crate::drill::state::ClusterState;
 use crate::drill::transition::Settled;
 

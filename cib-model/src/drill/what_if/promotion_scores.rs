@@ -5,7 +5,7 @@ use std::sync::OnceLock;
 use crate::cluster::ResolvedPrimitive;
 use crate::drill::model::Model;
 use crate::drill::outcome::InstanceRole;
-use crate::drill::scheduler::trace::watched::TracedResources;
+use crate::drill::scheduler::trace::selection::TracedResources;
 use crate::drill::state::{ClusterState, Running};
 use crate::drill::transition::settle;
 use crate::value::Score;

@@ -5,7 +5,7 @@ use std::cell::LazyCell;
 use super::{Agent, AgentParameter};
 use crate::facts;
 use crate::text::suggest;
-use crate::text::suggest::Outline;
+use crate::text::suggest::WordSummary;
 
 impl Agent {
     /// Returns the parameter that the agent reads under `name`, which is case-sensitive. Agents built on the
@@ -115,9 +115,9 @@ impl Agent {
             let all = all.into_iter().flatten();
             all.filter_map(|name| Some((*name, name.strip_prefix("pcmk")?)))
         };
-        let outline = Outline::of(name);
+        let outline = WordSummary::of(name);
         let is_far = |known: &str| {
-            let both = outline.zip(Outline::of(known));
+            let both = outline.zip(WordSummary::of(known));
             both.is_some_and(|(name, known)| name.is_far_from(known))
         };
         if own().all(is_far) && of_cluster().all(|(_, end)| is_far(end))

@@ -1,7 +1,7 @@
 //! Suggests the intended agent for an unknown agent name.
 
 use crate::facts;
-use crate::text::suggest::distance_up_to;
+use crate::text::suggest::bounded_edit_distance;
 
 /// The maximum length of a name to check. It exceeds all real agent names, and bounds the cost for very long input.
 const MAX_NAME_LEN: usize = 64;
@@ -159,7 +159,7 @@ fn typo_distance(written: &str, known: &str) -> Option<usize> {
         4..=11 => 1,
         _ => 2,
     };
-    distance_up_to(most, &written, &known)
+    bounded_edit_distance(most, &written, &known)
 }
 
 #[cfg(test)]

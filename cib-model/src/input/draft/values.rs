@@ -3,7 +3,9 @@
 use crate::input::draft::SpannedText;
 use crate::text::Span;
 use crate::value::placeholder::HIDDEN;
-pub(crate) use crate::value::placeholder::{filled_in_length, is_unknown, placeholder_length};
+pub(crate) use crate::value::placeholder::{
+    is_unknown, placeholder_length, placeholder_or_command_length,
+};
 
 /// Returns the value for an nvpair. A redacted value or placeholder becomes [`HIDDEN`] without a span, so rules ignore
 /// it.

@@ -2,7 +2,7 @@
 
 mod constraints;
 mod merged;
-mod moved;
+mod regroup;
 mod removed;
 mod resources;
 mod running;
@@ -10,7 +10,7 @@ mod running;
 use std::collections::HashSet;
 
 use constraints::Constraints;
-pub(super) use moved::GroupPosition;
+pub(super) use regroup::GroupPosition;
 use resources::Resources;
 
 use super::builder::DraftBuilder;

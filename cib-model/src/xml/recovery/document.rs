@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::xml::BLANKS;
+use crate::xml::XML_WHITESPACE;
 use crate::xml::recovery::cause::Cause;
 use crate::xml::recovery::findings::Findings;
 use crate::xml::recovery::reader::Reader;
@@ -48,7 +48,7 @@ const DECLARATION: &str = "<?xml ";
 fn start_of_document(text: &str, root: usize) -> usize {
     let mut start = root;
     loop {
-        let before = text[..start].trim_end_matches(BLANKS);
+        let before = text[..start].trim_end_matches(XML_WHITESPACE);
         let open = match before {
             _ if before.ends_with("?>") => before.rfind("<?"),
             _ if before.ends_with("-->") => before.rfind("<!--"),
@@ -198,7 +198,7 @@ impl Reader<'_> {
     /// Scans the text after the root element.
     fn read_after_root(&mut self) {
         loop {
-            self.at += self.rest().len() - self.rest().trim_start_matches(BLANKS).len();
+            self.at += self.rest().len() - self.rest().trim_start_matches(XML_WHITESPACE).len();
             let rest = self.rest();
             let is_more = if rest.starts_with("<!--") {
                 self.read_comment()

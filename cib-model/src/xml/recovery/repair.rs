@@ -9,7 +9,7 @@ use crate::xml::recovery::copy::{self, EditedCopy};
 use crate::xml::recovery::findings::Findings;
 use crate::xml::recovery::{document, unescape};
 use crate::xml::root::is_page;
-use crate::xml::{Document, Malformed};
+use crate::xml::{Document, RawXmlError};
 
 /// The state of repairing a malformed text.
 pub(super) struct Repair<'s> {
@@ -23,7 +23,7 @@ pub(super) struct Repair<'s> {
 
 impl<'s> Repair<'s> {
     /// Runs all repair passes. `error` is the parser's error for `source`, if there was one.
-    pub(super) fn run(source: &'s SourceFile, error: Option<&Malformed>) -> Self {
+    pub(super) fn run(source: &'s SourceFile, error: Option<&RawXmlError>) -> Self {
         let mut repair = Self {
             source,
             copies: Vec::new(),
@@ -61,7 +61,7 @@ impl<'s> Repair<'s> {
     }
 
     /// Records a parser error in the latest copy, and marks the repair as failed.
-    fn record_parser_error(&mut self, error: &Malformed) {
+    fn record_parser_error(&mut self, error: &RawXmlError) {
         let span = copy::original_span(&self.copies, error.span);
         self.is_reliable = false;
         self.flaws.push(SyntaxError {

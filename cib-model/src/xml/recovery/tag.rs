@@ -1,6 +1,6 @@
 //! Scans start tags, tolerating common mistakes.
 
-use crate::xml::BLANKS;
+use crate::xml::XML_WHITESPACE;
 use crate::xml::recovery::cause::Cause;
 use crate::xml::recovery::quoted;
 use crate::xml::recovery::reader::Reader;
@@ -94,7 +94,7 @@ fn skip_whitespace(reader: &mut Reader<'_>) -> bool {
             reader
                 .found
                 .report_and_replace(Cause::SpecialSpace(c), range.clone(), " ");
-        } else if !BLANKS.contains(&c) {
+        } else if !XML_WHITESPACE.contains(&c) {
             break;
         }
         reader.at = range.end;

@@ -1,6 +1,6 @@
 //! Helpers for scanning the names and whitespace in a start tag.
 
-use crate::xml::BLANKS;
+use crate::xml::XML_WHITESPACE;
 
 /// Returns whether `c` is a special space or an invisible character that XML does not treat as whitespace.
 pub(super) fn is_special_space(c: char) -> bool {
@@ -14,7 +14,7 @@ pub(super) fn is_special_space(c: char) -> bool {
 /// Returns whether `text` is what may follow an attribute value: the end of the tag, or another attribute.
 pub(super) fn continues_tag(text: &str) -> bool {
     let trim = |text: &str| -> usize {
-        let rest = text.trim_start_matches(|c| BLANKS.contains(&c) || is_special_space(c));
+        let rest = text.trim_start_matches(|c| XML_WHITESPACE.contains(&c) || is_special_space(c));
         text.len() - rest.len()
     };
     let text = &text[trim(text)..];

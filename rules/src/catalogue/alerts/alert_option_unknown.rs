@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for held in cx.cluster.held_sets() {
+    for held in cx.cluster.scoped_sets() {
         let is_alert = matches!(held.holder, Scope::Alert(_) | Scope::Recipient(_));
         if held.kind != SetKind::Meta || !is_alert {
             continue;

@@ -61,7 +61,7 @@ fn check(cx: &mut Context<'_>) {
         .filter(|known| known.value == OptionKind::NonnegativeInteger)
         .filter(|known| known.kinds.contains(&MetaKind::Clone))
         .collect();
-    for held in cluster.held_sets() {
+    for held in cluster.scoped_sets() {
         let is_for_clones = held.holder.is_resource();
         if held.kind != SetKind::Meta || !is_for_clones {
             continue;

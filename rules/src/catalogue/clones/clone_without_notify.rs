@@ -65,7 +65,7 @@ fn check(cx: &mut Context<'_>) {
             Some(setting) if Boolean::read(setting.value.as_str()) == Ok(true) => continue,
             _ => {}
         }
-        if cluster.garbles_flag(resource, "notify") {
+        if cluster.has_invalid_or_misspelled_flag(resource, "notify") {
             continue;
         }
         let within = cluster.primitives_within(resource);

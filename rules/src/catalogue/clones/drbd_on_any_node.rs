@@ -128,7 +128,7 @@ fn is_in_standby(cluster: &Cluster<'_>, node: &ClusterNode<'_>) -> bool {
 /// constraint on one of their members. Pacemaker applies the latter to the whole clone as soon as a node has a history
 /// of the resource (tested with `crm_simulate`).
 fn indirectly_placed_resources(cluster: &Cluster<'_>) -> HashSet<usize> {
-    let names = cluster.cib.named_by_constraints().into_iter();
+    let names = cluster.cib.constraint_refs().into_iter();
     let located = names.filter(|named| named.tag == "rsc_location");
     let located = located.filter_map(|named| cluster.resource(named.name.as_str()));
     let members = located.filter(|it| cluster.is_instance(it));

@@ -63,7 +63,7 @@ fn check(cx: &mut Context<'_>) {
     };
     let cluster = cx.cluster;
     let mut is_unused = HashMap::new();
-    for held in cluster.held_sets() {
+    for held in cluster.scoped_sets() {
         if held.kind != SetKind::Meta || !held.holder.is_resource() {
             continue;
         }
@@ -92,7 +92,9 @@ fn check(cx: &mut Context<'_>) {
             if held.set.pair(new).is_none() {
                 // Before the rename, the new name in any other set takes precedence, even with a lower score.
                 let is_single_node = *is_unused.entry(new).or_insert_with(|| {
-                    cluster.held_sets().all(|held| held.set.pair(new).is_none())
+                    cluster
+                        .scoped_sets()
+                        .all(|held| held.set.pair(new).is_none())
                 });
                 let safety = if is_single_node && cx.cluster.surely_runs(old.deprecated) {
                     Safety::Safe

@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
     for resource in cluster.resources().iter().filter(|it| it.is_clone()) {
         // Other rules report an invalid `promotable`.
         if cluster.is_promotable(resource) != Some(false)
-            || cluster.garbles_flag(resource, "promotable")
+            || cluster.has_invalid_or_misspelled_flag(resource, "promotable")
         {
             continue;
         }

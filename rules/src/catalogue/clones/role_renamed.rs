@@ -111,7 +111,7 @@ fn check(cx: &mut Context<'_>) {
 /// Returns the roles that are set in XML attributes, such as `rsc-role`.
 fn roles_in_attributes<'c>(cib: &'c Cib<'c>) -> Vec<RoleOccurrence<'c>> {
     let mut all = Vec::new();
-    for (_, operation) in cib.held_operations() {
+    for (_, operation) in cib.scoped_operations() {
         all.extend(occurrence(
             "op",
             operation.id.as_ref(),
@@ -125,7 +125,7 @@ fn roles_in_attributes<'c>(cib: &'c Cib<'c>) -> Vec<RoleOccurrence<'c>> {
             location.role.as_ref(),
         ));
     }
-    for held in cib.held_rules() {
+    for held in cib.scoped_rules() {
         let rule = held.rule();
         all.extend(occurrence("rule", rule.id.as_ref(), rule.role.as_ref()));
     }
@@ -176,7 +176,7 @@ fn occurrence<'c, T>(
 /// Returns the roles that are set as `target-role` meta-attributes.
 fn roles_in_nvsets<'c>(cib: &'c Cib<'c>) -> Vec<RoleOccurrence<'c>> {
     let mut all = Vec::new();
-    for held in cib.held_sets() {
+    for held in cib.scoped_sets() {
         if held.kind != SetKind::Meta || !held.holder.is_resource() {
             continue;
         }

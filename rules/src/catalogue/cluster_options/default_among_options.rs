@@ -75,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
 
 /// If `name` is a misplaced resource or operation default, returns the consequence and a help text.
 fn describe_misplaced_default(cluster: &Cluster<'_>, name: &str) -> Option<(String, String)> {
-    if let Some(meta) = cluster.default_meant(name) {
+    if let Some(meta) = cluster.suggest_resource_default(name) {
         let set = cluster.default_meta(meta.name);
         let value = match set.filter(|set| !set.is_hidden()) {
             Some(set) => Some(set.value.as_str()),

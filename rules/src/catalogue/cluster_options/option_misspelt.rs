@@ -60,7 +60,7 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for pair in cluster.cib.property_sets().flat_map(|set| &set.pairs) {
         let Some(name) = &pair.name else { continue };
-        let Some(meant) = cluster.option_meant(name.as_str()) else {
+        let Some(meant) = cluster.suggest_option(name.as_str()) else {
             continue;
         };
         let setting = cluster.option(meant.name);

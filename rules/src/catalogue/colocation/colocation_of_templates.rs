@@ -61,7 +61,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let stands_for_some = |name: &Attr<'_, IdRef>| {
-            let meant = cluster.meaning_of(name.as_str());
+            let meant = cluster.resolve_constraint_target(name.as_str());
             meant.is_some_and(|meant| {
                 !matches!(meant, ConstraintTarget::Resource(_)) && !meant.resources().is_empty()
             })

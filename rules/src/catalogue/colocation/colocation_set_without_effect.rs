@@ -71,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let names = set.references.iter().filter_map(|it| it.id.as_ref());
-        let meant = names.filter_map(|name| cluster.meaning_of(name.as_str()));
+        let meant = names.filter_map(|name| cluster.resolve_constraint_target(name.as_str()));
         let count: usize = meant.map(|meant| meant.resources().len()).sum();
         let unordered = set.sequential.as_ref();
         let unordered = unordered.filter(|it| Boolean::read(it.as_str()) != Ok(true));

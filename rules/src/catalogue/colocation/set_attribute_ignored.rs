@@ -65,7 +65,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for held in cluster.cib.held_resource_sets() {
+    for held in cluster.cib.scoped_resource_sets() {
         for (name, span, value) in type_specific_attributes(held.set) {
             let used_in = facts::set_attribute_used_in(name);
             if used_in.contains(&held.tag) || is_default(name, value) {

@@ -74,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
     }
     for device in cluster.fence_devices() {
         let timeout = cluster
-            .told_everywhere(device)
+            .uniform_requested_action(device)
             .and_then(|requested| requested.timeout);
         let delays = device.known_targets().iter().filter_map(|target| {
             let delay = cluster.fencing_delay(device, target.name);

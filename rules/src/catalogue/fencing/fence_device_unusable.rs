@@ -69,7 +69,7 @@ fn check(cx: &mut Context<'_>) {
         if !is_banned_everywhere(cluster, device) {
             continue;
         }
-        let members = cluster.telling_members(&device.resource);
+        let members = cluster.representative_nodes(&device.resource);
         let placement = |node: &&ClusterNode<'_>| cluster.placement(&device.resource, node);
         let placements: Vec<_> = members.iter().map(placement).collect();
         let id = quote_value(device.id());

@@ -70,7 +70,7 @@ fn check(cx: &mut Context<'_>) {
         );
         let finding = Finding::for_device(device, device.span(), message);
         let shows_commands = cx.shows_commands;
-        cx.report_advised(finding, |finding| {
+        cx.report_with_details(finding, |finding| {
             let finding = finding
                 .related(target.span, "its only target")
                 .help(format!(

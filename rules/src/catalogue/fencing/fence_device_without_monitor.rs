@@ -63,7 +63,7 @@ fn check(cx: &mut Context<'_>) {
             "the fence device {id} has no recurring monitor: Pacemaker does not notice when the device stops working"
         );
         let finding = Finding::for_device(device, device.span(), message);
-        cx.report_advised(finding, |finding| add_details(cluster, device, finding));
+        cx.report_with_details(finding, |finding| add_details(cluster, device, finding));
     }
 }
 

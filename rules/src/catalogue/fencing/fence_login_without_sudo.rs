@@ -63,7 +63,7 @@ fn check(cx: &mut Context<'_>) {
             && !user.is_hidden()
             && user.value.as_str() != "root";
         let uses_sudo = cluster.agent_flag(device, &["use_sudo", "sudo"]).is_some();
-        if !is_certain || uses_sudo || cluster.tells_virsh_where(device) {
+        if !is_certain || uses_sudo || cluster.sets_libvirt_default_uri(device) {
             continue;
         }
         let (id, name) = (quote_value(device.id()), quote_value(user.value.as_str()));

@@ -94,7 +94,7 @@ fn check(cx: &mut Context<'_>) {
 /// during a reset, which takes about 5 seconds on an idle host.
 fn check_minimum_timeout<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
     const MINIMUM: Duration = Duration::from_seconds(5);
-    let requested = cluster.told_everywhere(device)?;
+    let requested = cluster.uniform_requested_action(device)?;
     let (timeout, setting) = (requested.timeout?, requested.limit?);
     let is_real = device
         .known
@@ -121,7 +121,7 @@ fn check_agent_delays<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Op
         .agent_seconds(device, "power_timeout")
         .filter(|_| cluster.agent_limits_itself(device));
     delay.or(wait).or(timeout)?;
-    let requested = cluster.told_everywhere(device)?;
+    let requested = cluster.uniform_requested_action(device)?;
     let limit = requested.timeout?;
     let method = cluster.device_parameter(device, "method");
     let cycles = method.is_some_and(|method| method.value.as_str() == "cycle");

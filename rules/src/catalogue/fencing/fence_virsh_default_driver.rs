@@ -62,7 +62,7 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let machines = cluster.fenced_machines();
     let by_virsh = machines.iter().filter(|machine| {
-        machine.device.agent() == "fence_virsh" && !cluster.tells_virsh_where(machine.device)
+        machine.device.agent() == "fence_virsh" && !cluster.sets_libvirt_default_uri(machine.device)
     });
     for machine in by_virsh {
         // Without a URI, the daemon uses its first working driver: xen on a Xen host, otherwise qemu (tested with qemu

@@ -63,7 +63,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
     // `fence-board-shared` reports a board that is configured for several nodes.
-    let onboard = cluster.own_boards();
+    let onboard = cluster.nodes_dependent_on_own_bmc();
     let Some(((node, board), others)) = onboard.split_first() else {
         return;
     };

@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
             .replaced_action(device, FenceAction::Reboot)
             .is_some();
         let is_told_off = cluster
-            .told_everywhere(device)
+            .uniform_requested_action(device)
             .is_some_and(|requested| requested.action != "reboot");
         if !is_told_off || is_replaced || parameter("pcmk_off_timeout").is_some() {
             continue;

@@ -110,7 +110,7 @@ fn has_single_runner<'c>(
 ) -> bool {
     let is_usable = device.is_usable() != Some(false);
     let it = device.device.filter(|_| is_usable);
-    it.is_some_and(|it| cluster.only_runner_beside(it, target).is_some())
+    it.is_some_and(|it| cluster.only_other_executor(it, target).is_some())
 }
 
 fn finding(

@@ -63,9 +63,9 @@ fn check(cx: &mut Context<'_>) {
     let reported: HashSet<_> = violations
         .flat_map(|it| it.related.iter().map(|it| it.span).chain([it.span]))
         .collect();
-    for named in cluster.cib.named_by_constraints() {
+    for named in cluster.cib.constraint_refs() {
         // For a tag without resources, another rule reports its members.
-        let (what, place) = match cluster.meaning_of(named.name.as_str()) {
+        let (what, place) = match cluster.resolve_constraint_target(named.name.as_str()) {
             Some(ConstraintTarget::Template(template, made)) if made.is_empty() => (
                 "a template that no resource uses",
                 template.id.as_ref().map(Attr::span),

@@ -56,7 +56,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for named in cluster.cib.named_by_constraints() {
+    for named in cluster.cib.constraint_refs() {
         let Some(resource) = cluster.resource(named.name.as_str()) else {
             continue;
         };

@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let all = cluster.cib.named_by_constraints();
+    let all = cluster.cib.constraint_refs();
     let is_member = |name: &str| {
         let resource = cluster.resource(name);
         let container = resource.and_then(|resource| cluster.container_of(resource));

@@ -56,7 +56,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let mut reported = HashSet::new();
-    for named in cluster.cib.named_by_constraints() {
+    for named in cluster.cib.constraint_refs() {
         let colocates = match named.tag {
             "rsc_location" => false,
             "rsc_colocation" => true,
@@ -143,11 +143,12 @@ fn never_has_role(
         Ok(Role::Unpromoted) if colocates => {}
         _ => return false,
     }
-    let Some(meant) = cluster.meaning_of(name.as_str()) else {
+    let Some(meant) = cluster.resolve_constraint_target(name.as_str()) else {
         return false;
     };
     let mut resources = meant.resources().iter();
-    !meant.resources().is_empty() && resources.all(|resource| cluster.is_for_no_promotion(resource))
+    !meant.resources().is_empty()
+        && resources.all(|resource| cluster.is_intentionally_unpromotable(resource))
 }
 
 fn finding(tag: &'static str, id: &str, name: &Attr<'_, IdRef>, role: &str, at: Span) -> Finding {

@@ -82,7 +82,7 @@ fn check(cx: &mut Context<'_>) {
         }
         let (Some(node), Some(meant)) = (
             cluster.node(node.as_str()),
-            cluster.meaning_of(name.as_str()),
+            cluster.resolve_constraint_target(name.as_str()),
         ) else {
             continue;
         };

@@ -72,7 +72,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    if cluster.heeds_health() != Some(true) || cluster.version < READ_SINCE {
+    if cluster.uses_node_health() != Some(true) || cluster.version < READ_SINCE {
         return;
     }
     for resource in cluster.resources() {

@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    if cx.cluster.heeds_health() != Some(false) {
+    if cx.cluster.uses_node_health() != Some(false) {
         return;
     }
     // One finding is enough: all agents and attributes lack the same option.

@@ -61,7 +61,9 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     // Another rule reports an invalid strategy.
     if cx.cluster.counts_utilization() != Some(false)
-        || cx.cluster.garbles_option("placement-strategy")
+        || cx
+            .cluster
+            .has_invalid_or_misspelled_option("placement-strategy")
     {
         return;
     }
@@ -70,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
         let mut values = held.set.pairs.iter().map(|pair| &pair.value);
         values.any(|value| value.as_ref().is_none_or(|it| it.as_str() != "****"))
     };
-    let held = cx.cluster.held_sets();
+    let held = cx.cluster.scoped_sets();
     let all: Vec<ScopedSet<'_>> = held
         .into_iter()
         .filter(|held| held.kind == SetKind::Utilization && is_known(held))

@@ -67,7 +67,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let version = cluster.version;
-    let held = cluster.held_sets();
+    let held = cluster.scoped_sets();
     for held in held
         .into_iter()
         .filter(|held| held.kind == SetKind::Utilization)

@@ -61,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for held in cx.cluster.held_sets() {
+    for held in cx.cluster.scoped_sets() {
         if !matches!(held.holder, Scope::OpDefaults) || held.kind != SetKind::Meta {
             continue;
         }

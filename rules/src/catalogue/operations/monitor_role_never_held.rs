@@ -103,7 +103,7 @@ fn never_has_role(cluster: &Cluster<'_>, primitive: &ResolvedPrimitive<'_>, role
     resource.is_some_and(|resource| match role {
         Role::Stopped => false,
         Role::Started => cluster.is_promotable(resource) == Some(true),
-        Role::Unpromoted | Role::Promoted => cluster.is_for_no_promotion(resource),
+        Role::Unpromoted | Role::Promoted => cluster.is_intentionally_unpromotable(resource),
     })
 }
 

@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for held in cx.cluster.held_sets() {
+    for held in cx.cluster.scoped_sets() {
         if held.kind != SetKind::Meta || !held.holder.is_operation() {
             continue;
         }

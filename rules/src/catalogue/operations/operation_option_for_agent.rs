@@ -78,14 +78,14 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let by_id = LazyCell::new(|| {
         let mut by_id = HashMap::new();
-        for ScopedSet { set, .. } in cluster.held_sets() {
+        for ScopedSet { set, .. } in cluster.scoped_sets() {
             if let Some(id) = &set.id {
                 by_id.entry(id.as_str()).or_insert(set);
             }
         }
         by_id
     });
-    for held in cluster.held_sets() {
+    for held in cluster.scoped_sets() {
         let Scope::Operation(operation) = held.holder else {
             continue;
         };

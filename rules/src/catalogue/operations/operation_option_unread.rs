@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for held in cluster.held_sets() {
+    for held in cluster.scoped_sets() {
         if !held.holder.is_operation() {
             continue;
         }

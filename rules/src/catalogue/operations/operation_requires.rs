@@ -68,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
     let cluster = cx.cluster;
-    for (holder, operation) in cluster.cib.held_operations() {
+    for (holder, operation) in cluster.cib.scoped_operations() {
         let place = OperationWithRequires {
             holder,
             operation,

@@ -65,7 +65,7 @@ fn check(cx: &mut Context<'_>) {
         let written = orderings.iter().filter(|ordering| !ordering.is_inverse);
         let cluster = cx.cluster;
         let never = |it: &&OrderedAction<'_, '_>| {
-            it.action.needs_promotion() && cluster.is_for_no_promotion(it.resource)
+            it.action.needs_promotion() && cluster.is_intentionally_unpromotable(it.resource)
         };
         // One finding for each order constraint, however many resources it names.
         let found = written.clone().find_map(|ordering| {

@@ -74,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
         let set = cluster.resource_set(set);
         let names = set.references.iter().filter_map(|it| it.id.as_ref());
         let known: Vec<_> = names
-            .map(|name| cluster.meaning_of(name.as_str()))
+            .map(|name| cluster.resolve_constraint_target(name.as_str()))
             .collect();
         let is_single = matches!(known[..], [Some(ConstraintTarget::Resource(_))]);
         let (why, help) = if is_single {

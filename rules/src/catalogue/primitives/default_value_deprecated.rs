@@ -76,7 +76,7 @@ fn check(cx: &mut Context<'_>) {
     }
     let cluster = cx.cluster;
     let mut is_only = HashMap::new();
-    for held in cluster.held_sets() {
+    for held in cluster.scoped_sets() {
         let of_resource = held.kind == SetKind::Meta && held.holder.is_resource();
         for pair in &held.set.pairs {
             let (Some(name), Some(value)) = (&pair.name, &pair.value) else {
@@ -96,7 +96,7 @@ fn check(cx: &mut Context<'_>) {
             );
             // `#default` also overrides other sets, so removing it is safe only if no other pair has this name.
             let alone = *is_only.entry(name.as_str()).or_insert_with(|| {
-                let all = cluster.held_sets().flat_map(|held| &held.set.pairs);
+                let all = cluster.scoped_sets().flat_map(|held| &held.set.pairs);
                 all.filter(|other| other.is_named(name.as_str()))
                     .nth(1)
                     .is_none()

@@ -64,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
     else {
         return;
     };
-    for held in cx.cluster.held_sets() {
+    for held in cx.cluster.scoped_sets() {
         if held.kind != SetKind::Meta || !held.holder.is_resource() {
             continue;
         }

@@ -74,11 +74,11 @@ fn check(cx: &mut Context<'_>) {
     };
     let cluster = cx.cluster;
     let with_role = LazyCell::new(|| -> HashSet<_> {
-        let metas = cluster.held_sets().filter(|it| it.kind == SetKind::Meta);
+        let metas = cluster.scoped_sets().filter(|it| it.kind == SetKind::Meta);
         let with_role = metas.filter(|it| it.set.pair("target-role").is_some());
         with_role.map(|it| it.holder.id()).collect()
     });
-    for held in cluster.held_sets() {
+    for held in cluster.scoped_sets() {
         if held.kind != SetKind::Meta || !held.holder.is_resource() {
             continue;
         }

@@ -53,8 +53,8 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for meta in cx.cluster.held_metas() {
-        if let Some(meant) = cx.cluster.meta_meant(meta.setting.name) {
+    for meta in cx.cluster.scoped_metas() {
+        if let Some(meant) = cx.cluster.suggest_meta_attribute(meta.setting.name) {
             cx.report(finding(cx.cluster, &meta, meant));
         }
     }

@@ -76,7 +76,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(upgrade) = cx.upgrade else {
         return;
     };
-    for held in cx.cluster.held_sets() {
+    for held in cx.cluster.scoped_sets() {
         if held.kind != SetKind::Meta {
             continue;
         }
@@ -105,7 +105,7 @@ fn check(cx: &mut Context<'_>) {
     if !upgrade.reaches(old.deprecated) {
         return;
     }
-    for (_, operation) in cx.cluster.cib.held_operations() {
+    for (_, operation) in cx.cluster.cib.scoped_operations() {
         let Some(attr) = &operation.record_pending else {
             continue;
         };

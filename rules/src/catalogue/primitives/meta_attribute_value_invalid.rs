@@ -71,7 +71,7 @@ struct InvalidValue {
 }
 
 fn check(cx: &mut Context<'_>) {
-    for meta in cx.cluster.held_metas() {
+    for meta in cx.cluster.scoped_metas() {
         let Some(known) = facts::meta_attribute(meta.setting.name) else {
             continue;
         };

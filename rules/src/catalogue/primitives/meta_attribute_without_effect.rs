@@ -71,7 +71,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let mut misplaced: Vec<(ClusterResource<'_>, Cause<'_>, Vec<ScopedMeta<'_>>)> = Vec::new();
-    for meta in cluster.held_metas() {
+    for meta in cluster.scoped_metas() {
         let Some(known) = facts::meta_attribute(meta.setting.name) else {
             continue;
         };

@@ -79,7 +79,7 @@ fn check(cx: &mut Context<'_>) {
     } else {
         Safety::Unsafe
     };
-    for held in cx.cluster.held_sets() {
+    for held in cx.cluster.scoped_sets() {
         if held.kind != SetKind::Meta || !held.holder.is_resource() {
             continue;
         }

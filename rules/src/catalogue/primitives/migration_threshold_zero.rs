@@ -50,7 +50,7 @@ const NAME: &str = "migration-threshold";
 
 fn check(cx: &mut Context<'_>) {
     let has_default = cx.cluster.default_meta(NAME).is_some();
-    for meta in cx.cluster.held_metas() {
+    for meta in cx.cluster.scoped_metas() {
         let is_zero = Score::read(meta.setting.value.as_str()) == Ok(Score::ZERO);
         let overrides = has_default && meta.kind != MetaKind::Defaults;
         if meta.setting.name != NAME || !is_zero || overrides {

@@ -65,7 +65,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let mut needed = None;
-    for held in cx.cluster.held_sets() {
+    for held in cx.cluster.scoped_sets() {
         if held.kind != SetKind::Instance || held.holder.meta_kind().is_none() {
             continue;
         }

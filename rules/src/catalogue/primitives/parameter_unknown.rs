@@ -140,7 +140,7 @@ fn check(cx: &mut Context<'_>) {
             finding(given, first, &info.words, needed.flatten())
         };
         let shows_commands = cx.shows_commands;
-        cx.report_advised(finding, |finding| {
+        cx.report_with_details(finding, |finding| {
             let finding = add_help_and_fix(cluster, &unknown, finding, &mut valid_names);
             if !shows_commands || is_shared || finding.fix.is_some() {
                 return finding;

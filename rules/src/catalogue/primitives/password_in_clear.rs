@@ -61,7 +61,7 @@ fn check(cx: &mut Context<'_>) {
     // Cache the lookups: a large configuration repeats a few names many times.
     let mut asked = HashMap::new();
     let mut is_secret = |name| *asked.entry(name).or_insert_with(|| facts::is_secret(name));
-    for held in cluster.held_sets() {
+    for held in cluster.scoped_sets() {
         let is_node = matches!(held.holder, Scope::Node(_) | Scope::Cluster);
         if held.kind != SetKind::Instance || is_node {
             continue;

@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
         let is_device = primitive.is_some_and(|primitive| primitive.class() == "stonith");
         !is_device && Role::read(value) == Ok(Role::Stopped)
     };
-    for (holder, setting) in cluster.metas_that_hold("target-role", holds) {
+    for (holder, setting) in cluster.effective_metas_where("target-role", holds) {
         let message = match holder {
             Scope::RscDefaults => {
                 "resources stay stopped by default: `target-role` is `Stopped` in the resource defaults".to_owned()

@@ -72,7 +72,10 @@ fn check(cx: &mut Context<'_>) {
         ),
     ] {
         let reads = |value: &str| Boolean::read(value) == Ok(wrong);
-        for (holder, setting) in cx.cluster.metas_that_hold(name, |_, value| reads(value)) {
+        for (holder, setting) in cx
+            .cluster
+            .effective_metas_where(name, |_, value| reads(value))
+        {
             let message = format!(
                 "`{name}` of {} is {}: {effect}",
                 describe_scope(holder),

@@ -89,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
         );
         let subject = Subject::new("primitive", resource.id());
         let finding = Finding::new(subject, place, message);
-        cx.report_advised(finding, |finding| add_details(cluster, resource, finding));
+        cx.report_with_details(finding, |finding| add_details(cluster, resource, finding));
     }
 }
 

@@ -56,7 +56,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for held in cx.cluster.held_sets() {
+    for held in cx.cluster.scoped_sets() {
         if held.holder.meta_kind().is_none() {
             continue;
         }

@@ -63,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let sets: Vec<_> = cluster.held_sets().collect();
+    let sets: Vec<_> = cluster.scoped_sets().collect();
     for held in &sets {
         check_repeated_names(cx, *held);
     }

@@ -125,7 +125,7 @@ fn may_run_on(cluster: &Cluster<'_>, meant: &str, node: &str) -> bool {
     let Some(node) = cluster.node(node) else {
         return false;
     };
-    let meant = cluster.meaning_of(meant);
+    let meant = cluster.resolve_constraint_target(meant);
     let resources = meant.iter().flat_map(ConstraintTarget::resources);
     let mut primitives = resources.flat_map(|resource| cluster.primitives_within(resource));
     primitives.any(|member| {

@@ -68,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
     if cx.cluster.version >= Version::new(2, 1, 8) {
         return;
     }
-    for held in cx.cluster.held_rules() {
+    for held in cx.cluster.scoped_rules() {
         let ScopedRule::Set(rule, set) = held else {
             continue;
         };

@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for held in cx.cluster.held_rules() {
+    for held in cx.cluster.scoped_rules() {
         // With an upgrade, `node-expression-in-operation` reports rules for operations.
         let by_upgrade = cx.upgrade.is_some()
             && matches!(held, ScopedRule::Set(_, set) if set.holder.is_operation());

@@ -57,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for held in cx.cluster.held_rules() {
+    for held in cx.cluster.scoped_rules() {
         for expression in held.rule().date_expressions().filter(|it| it.is_in_range()) {
             let [start, Some(end)] = expression.dates() else {
                 continue;

@@ -67,7 +67,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let strict = cx.cluster.is_strict_with_rules();
-    for held in cx.cluster.held_rules() {
+    for held in cx.cluster.scoped_rules() {
         for expression in held.rule().date_expressions() {
             for spec in &expression.date_specs {
                 for part in spec.spec_parts() {

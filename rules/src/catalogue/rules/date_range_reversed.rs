@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for held in cx.cluster.held_rules() {
+    for held in cx.cluster.scoped_rules() {
         for expression in held.rule().date_expressions() {
             for spec in &expression.date_specs {
                 let id = spec.id.as_ref().map_or("", Attr::as_str);

@@ -68,7 +68,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for held in cx.cluster.held_rules() {
+    for held in cx.cluster.scoped_rules() {
         for expression in held.rule().date_expressions() {
             for attr in expression.dates().into_iter().flatten() {
                 if let Some(date) = cx.cluster.date(attr.as_str()) {

@@ -72,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
     let set = cx.cluster.option("cluster-recheck-interval");
-    for held in cx.cluster.held_rules() {
+    for held in cx.cluster.scoped_rules() {
         for expression in held
             .rule()
             .date_expressions()

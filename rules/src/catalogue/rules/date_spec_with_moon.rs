@@ -71,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
     else {
         return;
     };
-    for held in cx.cluster.held_rules() {
+    for held in cx.cluster.scoped_rules() {
         for expression in held.rule().date_expressions() {
             for spec in &expression.date_specs {
                 let Some(moon) = &spec.moon else {

@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for held in cx.cluster.held_rules() {
+    for held in cx.cluster.scoped_rules() {
         for expression in held.rule().date_expressions() {
             let id = expression.id.as_ref().map_or("", Attr::as_str);
             let [start, end] = expression.dates();

@@ -75,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
     } else {
         Safety::Unsafe
     };
-    for held in cx.cluster.held_rules() {
+    for held in cx.cluster.scoped_rules() {
         for expression in held.rule().node_expressions() {
             let (Some(operation), Some(value)) = (&expression.operation, &expression.value) else {
                 continue;

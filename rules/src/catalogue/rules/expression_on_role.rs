@@ -65,7 +65,7 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
-    for held in cx.cluster.held_rules() {
+    for held in cx.cluster.scoped_rules() {
         for expression in held.rule().node_expressions() {
             let Some(attribute) = expression
                 .attribute

@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let strict = cx.cluster.is_strict_with_rules();
-    for held in cx.cluster.held_rules() {
+    for held in cx.cluster.scoped_rules() {
         for expression in held.rule().node_expressions() {
             let operation = expression.operation.as_ref().map_or("", Attr::as_str);
             let value = expression.value.as_ref();

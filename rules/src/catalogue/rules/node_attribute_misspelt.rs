@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
         .filter_map(|pair| pair.name.as_ref())
         .map(Attr::as_str)
         .collect();
-    for held in cx.cluster.held_rules() {
+    for held in cx.cluster.scoped_rules() {
         for expression in held.rule().node_expressions() {
             let Some(name) = &expression.attribute else {
                 continue;

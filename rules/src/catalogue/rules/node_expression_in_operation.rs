@@ -58,7 +58,7 @@ fn check(cx: &mut Context<'_>) {
     else {
         return;
     };
-    for held in cx.cluster.held_rules() {
+    for held in cx.cluster.scoped_rules() {
         let ScopedRule::Set(rule, set) = held else {
             continue;
         };

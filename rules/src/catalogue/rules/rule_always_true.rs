@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for held in cx.cluster.held_rules() {
+    for held in cx.cluster.scoped_rules() {
         let decided = cx.cluster.decided(held.rule());
         for pair in decided.iter().filter(|pair| pair.holds) {
             let id = pair.rule.id.as_ref().map_or("", Attr::as_str);

@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(now) = cx.now else {
         return;
     };
-    for held in cx.cluster.held_rules() {
+    for held in cx.cluster.scoped_rules() {
         let rule = held.rule();
         let span = cx.cluster.span_of_rule(rule);
         if span.is_never() || span.until >= now {

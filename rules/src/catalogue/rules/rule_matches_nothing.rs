@@ -74,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
     let mut index = None;
-    for held in cx.cluster.held_rules() {
+    for held in cx.cluster.scoped_rules() {
         let ScopedRule::Set(rule, set) = held else {
             continue;
         };
@@ -133,7 +133,7 @@ impl<'c> UsageIndex<'c> {
         let actions = facts::actions().iter();
         let mut names: HashSet<_> = actions.map(|action| action.name).collect();
         let mut intervals = HashSet::new();
-        for (_, operation) in cluster.cib.held_operations() {
+        for (_, operation) in cluster.cib.scoped_operations() {
             let name = operation.name.as_ref().map_or("", Attr::as_str);
             names.insert(name);
             let interval = operation.interval.as_ref().and_then(|it| it.get().ok());

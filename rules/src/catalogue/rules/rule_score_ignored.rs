@@ -72,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
-    for held in cx.cluster.held_rules() {
+    for held in cx.cluster.scoped_rules() {
         let ScopedRule::Set(rule, set) = held else {
             continue;
         };

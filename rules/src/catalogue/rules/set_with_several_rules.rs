@@ -74,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
     let ignored = upgrade.reaches(Version::new(3, 0, 0));
-    for held in cx.cluster.held_sets() {
+    for held in cx.cluster.scoped_sets() {
         let [first, second, ..] = &held.set.rules[..] else {
             continue;
         };

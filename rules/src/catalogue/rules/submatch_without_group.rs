@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for held in cx.cluster.held_rules() {
+    for held in cx.cluster.scoped_rules() {
         let pattern = match held {
             ScopedRule::Location(_, location) => location.rsc_pattern.as_ref(),
             ScopedRule::Set(..) | ScopedRule::Lifetime(_) => None,

@@ -80,7 +80,7 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
-    for held in cx.cluster.held_sets() {
+    for held in cx.cluster.scoped_sets() {
         for (dropped, kept) in held.set.dropped_pairs() {
             let name = dropped.name.as_ref().map_or("", Attr::as_str);
             if last_value_wins(held) {

@@ -75,14 +75,14 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let by_id = LazyCell::new(|| {
         let mut by_id = HashMap::new();
-        for pair in cluster.held_sets().flat_map(|held| &held.set.pairs) {
+        for pair in cluster.scoped_sets().flat_map(|held| &held.set.pairs) {
             if let Some(id) = &pair.id {
                 by_id.entry(id.as_str()).or_insert(pair);
             }
         }
         by_id
     });
-    for held in cluster.held_sets() {
+    for held in cluster.scoped_sets() {
         for pair in &held.set.pairs {
             let (Some(reference), Some(name)) = (&pair.id_ref, &pair.name) else {
                 continue;

@@ -63,7 +63,7 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
-    let sets = cx.cluster.held_sets();
+    let sets = cx.cluster.scoped_sets();
     for (first, second) in sets.clone().zip(sets.skip(1)) {
         let together = first.kind == second.kind
             && first.holder.tag() == second.holder.tag()

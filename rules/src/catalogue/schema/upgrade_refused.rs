@@ -201,7 +201,7 @@ fn broken_references<'c>(
             gone.extend(id.map(|id| (id, "the upgrade removes it")));
         }
     }
-    let pairs = || cluster.held_sets().flat_map(|held| &held.set.pairs);
+    let pairs = || cluster.scoped_sets().flat_map(|held| &held.set.pairs);
     let parameters = pairs().filter(|pair| is_dropped_parameter(pair, upgrade));
     let ids = parameters.filter_map(|pair| pair.id.as_ref());
     gone.extend(ids.map(|id| (id.as_str(), "the upgrade removes it")));

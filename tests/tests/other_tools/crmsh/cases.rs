@@ -5,9 +5,9 @@ use std::ops::Range;
 
 use cib_model::facts::{Agent, AgentAction, AgentParameter, ParameterKind};
 
+use crate::crmsh::issue::{Issue, Kind};
 use crate::crmsh::mistakes::MISTAKES;
 use crate::crmsh::primitive::Primitive;
-use crate::crmsh::said::{Issue, Kind};
 
 /// A test primitive, with its clone, template or twin.
 #[derive(Debug)]

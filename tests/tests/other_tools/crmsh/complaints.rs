@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::crmsh::said::{Issue, Kind};
+use crate::crmsh::issue::{Issue, Kind};
 
 /// A crmsh message about an element, identified by its id, or about an agent.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]

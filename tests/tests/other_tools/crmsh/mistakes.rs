@@ -7,8 +7,8 @@ mod agents;
 mod operations;
 mod parameters;
 
+use crate::crmsh::issue::Issue;
 use crate::crmsh::primitive::Primitive;
-use crate::crmsh::said::Issue;
 
 pub(crate) type Mistake = fn(&mut Primitive<'_>, usize) -> Option<Vec<Issue>>;
 

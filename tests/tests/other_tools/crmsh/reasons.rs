@@ -1,6 +1,6 @@
 //! Maps crmsh's complaints to rules, and justifies each difference between the two tools.
 
-use crate::crmsh::said::Kind;
+use crate::crmsh::issue::Kind;
 
 /// For each kind of issue, the rules of which at least one must report it.
 pub(crate) const RULES: [(Kind, &[&str]); 17] = [

@@ -7,10 +7,10 @@ use cib_model::{SourceFile, Version};
 
 use crate::crmsh::cases::{Case, Cases};
 use crate::crmsh::complaints::Complaint;
+use crate::crmsh::issue::{Issue, Kind};
 use crate::crmsh::reasons::{
     ONLY_CIB_LINT, ONLY_CRMSH, REPORTED_BY_NEITHER, RULES, RULES_NOT_NAMING_OPERATION, Reason,
 };
-use crate::crmsh::said::{Issue, Kind};
 
 /// The Pacemaker release in Debian 12.
 const PACEMAKER: Version = Version::new(2, 1, 5);

@@ -1,7 +1,7 @@
 //! The effects of ACL mistakes, as reported by `cibadmin --show-access`.
 
 use cib_tests::cib_file::CibFile;
-use cib_tests::run::Ran;
+use cib_tests::run::RunOutput;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
@@ -11,7 +11,7 @@ use super::{bad_examples, good_examples};
 const USER: &str = "bin";
 
 /// Shows the access that a user has to a configuration.
-fn show_access(text: &str, user: &str) -> Ran {
+fn show_access(text: &str, user: &str) -> RunOutput {
     tools::show_access(text, user).unwrap()
 }
 
@@ -38,11 +38,11 @@ fn enable_acls_with_user(text: &str) -> String {
     }
 }
 
-fn may_write(ran: &Ran) -> bool {
+fn may_write(ran: &RunOutput) -> bool {
     ran.stdout.contains("[ WRITABLE ]")
 }
 
-fn may_read(ran: &Ran) -> bool {
+fn may_read(ran: &RunOutput) -> bool {
     ran.stdout.contains("[ READABLE ]")
 }
 

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use cib_tests::run::{Invocation, Ran};
+use cib_tests::run::{Invocation, RunOutput};
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
@@ -69,7 +69,7 @@ fn transition_graph(text: &str) -> String {
     fs::read_to_string(file.path()).unwrap()
 }
 
-fn verify(text: &str) -> Ran {
+fn verify(text: &str) -> RunOutput {
     Invocation::new("crm_verify")
         .args(["-V", "-V", "-p"])
         .stdin(text)
@@ -78,12 +78,12 @@ fn verify(text: &str) -> Ran {
 }
 
 /// Returns the final cluster status from the output of `crm_simulate`.
-fn outcome(ran: &Ran) -> &str {
+fn outcome(ran: &RunOutput) -> &str {
     let (_, outcome) = ran.stdout.split_once("Revised Cluster Status").unwrap();
     outcome
 }
 
-fn is_started(ran: &Ran, resource: &str) -> bool {
+fn is_started(ran: &RunOutput, resource: &str) -> bool {
     let mut lines = outcome(ran).lines();
     lines.any(|line| line.contains(&format!("* {resource}\t")) && line.contains("Started"))
 }

@@ -49,7 +49,10 @@ impl<'c> Cluster<'c> {
 
     /// Returns the action that the fencer requests from a device, or `None` if it is unknown or differs between levels
     /// or targets.
-    pub fn told_everywhere(&self, device: &FenceDevice<'c>) -> Option<RequestedAction<'c>> {
+    pub fn uniform_requested_action(
+        &self,
+        device: &FenceDevice<'c>,
+    ) -> Option<RequestedAction<'c>> {
         let levels = self.levels_with(device).iter();
         let mut own = levels.map(|level| level.device_names().count() > 1);
         let Some(together) = own.next() else {

@@ -9,7 +9,7 @@ impl<'c> Cluster<'c> {
     /// document order.
     ///
     /// A BMC that several nodes depend on cannot be built into each of them, so these nodes are omitted.
-    pub fn own_boards(&self) -> Vec<(&ClusterNode<'c>, Endpoint<'c>)> {
+    pub fn nodes_dependent_on_own_bmc(&self) -> Vec<(&ClusterNode<'c>, Endpoint<'c>)> {
         let most = self.devices.len();
         let mut boards = Vec::with_capacity(most);
         let mut is_shared: HashMap<String, bool> = HashMap::default();
@@ -23,7 +23,7 @@ impl<'c> Cluster<'c> {
                     .is_some_and(|it| is_shared.get(&it.host) == Some(&true));
             if !begins_with_shared
                 && !self.is_fenced_by_watchdog(node)
-                && let Some(board) = self.only_board_of(node)
+                && let Some(board) = self.required_bmc_of(node)
             {
                 let known = is_shared.entry(board.host.clone());
                 is_any_shared |= *known.and_modify(|it| *it = true).or_default();

@@ -104,7 +104,7 @@ impl WordSplitter<'_> {
     /// command in backticks.
     fn placeholder_length(&self) -> Option<usize> {
         let rest = &self.text[self.at..];
-        if let Some(length) = values::filled_in_length(rest, self.is_at_value()) {
+        if let Some(length) = values::placeholder_or_command_length(rest, self.is_at_value()) {
             return Some(length);
         }
         let end = rest

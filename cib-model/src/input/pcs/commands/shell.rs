@@ -166,7 +166,7 @@ impl WordSplitter<'_> {
     fn placeholder_length(&self, at: usize) -> Option<usize> {
         let (before, rest) = self.text.split_at(at);
         let is_value = before.trim_end_matches('"').ends_with('=');
-        values::filled_in_length(rest, is_value)
+        values::placeholder_or_command_length(rest, is_value)
     }
 
     /// Returns whether a redirection such as `2>/dev/null` starts at `at`, rather than a placeholder such as

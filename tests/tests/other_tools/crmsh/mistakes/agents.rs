@@ -2,8 +2,8 @@
 
 #![expect(clippy::unnecessary_wraps, reason = "one signature for all mistakes")]
 
+use crate::crmsh::issue::{Issue, Kind};
 use crate::crmsh::primitive::Primitive;
-use crate::crmsh::said::{Issue, Kind};
 
 pub(super) fn none(_: &mut Primitive<'_>, _: usize) -> Option<Vec<Issue>> {
     Some(Vec::new())

@@ -4,8 +4,8 @@
 
 use cib_model::facts::AgentAction;
 
+use crate::crmsh::issue::{Issue, Kind};
 use crate::crmsh::primitive::{Operation, Primitive, operation};
-use crate::crmsh::said::{Issue, Kind};
 
 pub(super) fn low_timeout(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Issue>> {
     let operation = pick_timed_operation(primitive, pick, 1000)?;

@@ -4,8 +4,8 @@
 
 use cib_model::facts::{Agent, AgentParameter, ParameterKind};
 
+use crate::crmsh::issue::{Issue, Kind};
 use crate::crmsh::primitive::{Frame, Primitive};
-use crate::crmsh::said::{Issue, Kind};
 
 pub(super) fn unknown_parameter(primitive: &mut Primitive<'_>, _: usize) -> Option<Vec<Issue>> {
     Some(vec![add_unknown_parameter(primitive, "colour")])

@@ -2,7 +2,7 @@
 
 use cib_model::drill::{Drill, InstanceRole};
 use cib_model::{Cluster, SourceFile, parse};
-use cib_tests::sample_size::{seed, usual_or};
+use cib_tests::sample_size::{sample_or_full, seed};
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
@@ -21,7 +21,7 @@ fn known_results_do_not_depend_on_promotion_scores() {
         return;
     }
     let mut tally = Tally::default();
-    for (number, scores) in cluster_numbers(usual_or(12, 80))
+    for (number, scores) in cluster_numbers(sample_or_full(12, 80))
         .into_iter()
         .zip(REAL_AGENT_SCORES.iter().cycle())
     {

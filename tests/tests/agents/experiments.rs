@@ -13,8 +13,8 @@ use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 use std::{fs, thread};
 
-use cib_tests::run::{Invocation, Ran, RunError};
-use cib_tests::skip::{announce, require, unless_required};
+use cib_tests::run::{Invocation, RunError, RunOutput};
+use cib_tests::skip::{announce, require, skip_unless_required};
 use cib_tests::tools::Tool;
 use serde::Deserialize;
 
@@ -63,7 +63,7 @@ fn trials() -> Vec<Trial> {
     toml::from_str::<Trials>(TRIALS).unwrap().trial
 }
 
-fn run_in_namespaces(script: &str) -> Result<Ran, RunError> {
+fn run_in_namespaces(script: &str) -> Result<RunOutput, RunError> {
     let shell = Invocation::new("unshare").args(NAMESPACES);
     shell.args(["sh", "-c", script]).run()
 }
@@ -74,7 +74,7 @@ fn can_run_trials(what: &str) -> bool {
         return false;
     }
     if !Path::new(AGENTS).join("IPaddr2").exists() {
-        unless_required(what, "resource-agents");
+        skip_unless_required(what, "resource-agents");
         return false;
     }
     let is_root = fs::metadata("/proc/self").is_ok_and(|process| process.uid() == 0);
