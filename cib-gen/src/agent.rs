@@ -1,30 +1,31 @@
-//! The fence agents that reach libvirt, and how many devices they get.
+//! The supported fence agents for libvirt guests, and the layouts of their devices.
 
 use serde::Deserialize;
 
-/// A fence agent for domains of libvirt.
+/// A fence agent for libvirt domains.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Deserialize)]
 pub enum Agent {
-    /// cluster-glue's: the node itself runs `virsh` with the URI. Containers as well as machines.
+    /// `external/libvirt` from cluster-glue: runs `virsh` with the URI on the node itself. Works for containers and
+    /// virtual machines.
     #[default]
     #[serde(rename = "external/libvirt")]
     Libvirt,
-    /// fence-agents': logs in over ssh and runs `virsh` there.
+    /// `fence_virsh` from fence-agents: logs in to the hypervisor over SSH and runs `virsh` there.
     #[serde(rename = "fence_virsh")]
     Virsh,
-    /// fence-virt's: asks `fence_virtd` on the hypervisor by multicast, with a shared key.
+    /// `fence_xvm` from fence-virt: contacts `fence_virtd` on the hypervisor by multicast, with a shared key.
     #[serde(rename = "fence_xvm")]
     Xvm,
-    /// fence-virt's: asks `fence_virtd` through a serial line, a VM channel, a vsock or TCP.
+    /// `fence_virt` from fence-virt: contacts `fence_virtd` through a serial line, a VM channel, a vsock or TCP.
     #[serde(rename = "fence_virt")]
     Virt,
 }
 
 impl Agent {
-    /// All of them.
+    /// All supported agents.
     pub const ALL: [Self; 4] = [Self::Libvirt, Self::Virsh, Self::Xvm, Self::Virt];
 
-    /// Its name, as the attribute `type` of a primitive has it.
+    /// Returns the agent's name, as used in the `type` attribute of a primitive.
     pub fn name(self) -> &'static str {
         match self {
             Self::Libvirt => "external/libvirt",
@@ -34,12 +35,13 @@ impl Agent {
         }
     }
 
-    /// The agent of that name.
+    /// Looks up an agent by name.
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|agent| agent.name() == name)
     }
 
-    /// Whether the node itself reaches libvirt with the URI, or may: `fence_virsh` goes to the same host by the same ssh.
+    /// Whether the node can connect to libvirt with the URI. This includes `fence_virsh`, which uses the same SSH
+    /// connection.
     pub(crate) fn talks_to_libvirt(self) -> bool {
         match self {
             Self::Libvirt | Self::Virsh => true,
@@ -47,9 +49,9 @@ impl Agent {
         }
     }
 
-    /// How many devices it gets where nobody says: those that ask a daemon for whatever domain have nothing that differs
-    /// from guest to guest.
-    pub(crate) fn usual_layout(self) -> Layout {
+    /// Returns the agent's default layout. Agents that contact `fence_virtd` have no per-guest settings, so they share
+    /// one device.
+    pub(crate) fn default_layout(self) -> Layout {
         match self {
             Self::Libvirt | Self::Virsh => Layout::Guest,
             Self::Xvm | Self::Virt => Layout::Hypervisor,
@@ -57,23 +59,22 @@ impl Agent {
     }
 }
 
-/// How many devices there are.
+/// Whether each guest gets its own fence device, or all guests of a hypervisor share one.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Layout {
-    /// One for each guest, banned from the guest's own node.
+    /// One device per guest, banned from the guest's own node.
     #[default]
     Guest,
-    /// One for all guests of a hypervisor, which every node may use: the fencer lets a node fence itself only when nobody
-    /// else can.
+    /// One device per hypervisor, usable on every node: the fencer lets a node fence itself only if no other node can.
     Hypervisor,
 }
 
 impl Layout {
-    /// Both of them.
+    /// All layouts.
     pub const ALL: [Self; 2] = [Self::Guest, Self::Hypervisor];
 
-    /// Its name in a specification.
+    /// Returns the layout's name, as written in a specification.
     pub fn name(self) -> &'static str {
         match self {
             Self::Guest => "guest",
@@ -81,7 +82,7 @@ impl Layout {
         }
     }
 
-    /// The layout of that name.
+    /// Looks up a layout by name.
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|layout| layout.name() == name)
     }

@@ -1,4 +1,4 @@
-//! The configuration to merge into.
+//! The base: the existing configuration that cib-gen merges into.
 
 pub(crate) mod context;
 pub(crate) mod ids;
@@ -15,31 +15,31 @@ use cib_model::xml::Root;
 use cib_model::{Cib, Cluster, Parsed, SourceFile, Version, facts, parse};
 
 use crate::base::ids::Ids;
-use crate::base::release::release_of_new_documents;
+use crate::base::release::default_release;
 use crate::diagnostic::error::{Error, Input, Problem};
 
-/// A whole configuration, with everything that a merge has to know of it.
+/// A parsed and checked CIB to merge into.
 #[derive(Debug)]
 pub(crate) struct Base<'c> {
-    /// The text.
+    /// The source text of the CIB.
     pub(crate) source: &'c SourceFile,
-    /// What it says.
+    /// Pacemaker's interpretation of the CIB.
     pub(crate) cluster: Cluster<'c>,
-    /// The same, as it was read.
+    /// The CIB as written.
     pub(crate) parsed: &'c Parsed<'c>,
-    /// Whether it is certain which release reads it.
+    /// Whether the Pacemaker release was given by the user or recorded in the CIB, rather than assumed.
     pub(crate) version_is_known: bool,
     pub(crate) ids: Ids,
 }
 
 impl<'c> Base<'c> {
-    /// Takes a text that was [read](read_base). `pacemaker` is the release that will read the result; without it, the
-    /// release that wrote the base; where that is not known either, the one that new documents are written for.
+    /// Checks a CIB parsed by [`read_base`]. `pacemaker` is the target release. It defaults to the release that wrote
+    /// the base, and then to the default for new documents.
     ///
     /// # Errors
     ///
-    /// [`Problem::NotWhole`] where the text is one section, or something else; [`Problem::Masked`] where it lacks secrets;
-    /// [`Problem::Unread`] where the release would not read it.
+    /// [`Problem::NotWhole`] if the root element is not `cib`, [`Problem::Masked`] if secrets were redacted, and
+    /// [`Problem::Unread`] if the target release would reject the CIB.
     pub(crate) fn new(
         source: &'c SourceFile,
         parsed: &'c Parsed<'c>,
@@ -51,12 +51,12 @@ impl<'c> Base<'c> {
         }
         shape::check(source, &parsed.cib)?;
         schema::check_not_newer(parsed, pacemaker)?;
-        let pacemaker = pacemaker.or_else(|| writer(&parsed.cib));
+        let pacemaker = pacemaker.or_else(|| writing_release(&parsed.cib));
         let release = pacemaker.unwrap_or_else(|| {
             let least = schema::release_of_schema(&parsed.cib);
-            release_of_new_documents().max(least.unwrap_or(Version::new(0, 0, 0)))
+            default_release().max(least.unwrap_or(Version::new(0, 0, 0)))
         });
-        schema::check_named(parsed, release)?;
+        schema::check_schema_supported(parsed, release)?;
         Ok(Self {
             source,
             parsed,
@@ -67,8 +67,8 @@ impl<'c> Base<'c> {
     }
 }
 
-/// The release that wrote a document, as far as it says so.
-pub(crate) fn writer(cib: &Cib<'_>) -> Option<Version> {
+/// Returns the Pacemaker release that wrote the CIB, from `dc-version` or `crm_feature_set`.
+pub(crate) fn writing_release(cib: &Cib<'_>) -> Option<Version> {
     let pairs = cib.property_sets().flat_map(|set| &set.pairs);
     let mut controllers = pairs.filter(|pair| pair.is_named("dc-version"));
     let controller = controllers.find_map(|pair| Version::read(pair.value.as_ref()?.as_str()).ok());
@@ -76,23 +76,23 @@ pub(crate) fn writer(cib: &Cib<'_>) -> Option<Version> {
     controller.or_else(|| facts::release_of_feature_set(features()?))
 }
 
-/// Reads the text of a base.
+/// Parses the base as a CIB.
 ///
 /// # Errors
 ///
-/// [`Problem::Xml`] with the place where it is not well-formed; [`Problem::OtherFile`] where it is something else.
+/// [`Problem::Xml`] if the XML is malformed, and [`Problem::OtherFile`] if it is another kind of file.
 pub(crate) fn read_base(source: &SourceFile) -> Result<Parsed<'_>, Error> {
     let parsed = parse(source);
     let is_readable = parsed
         .as_ref()
         .is_ok_and(|parsed| parsed.root != Root::Unknown);
-    if !is_readable && let Some(error) = wrong_file::for_base(source) {
+    if !is_readable && let Some(error) = wrong_file::detect_wrong_base(source) {
         return Err(error);
     }
-    parsed.map_err(|error| not_xml(&error))
+    parsed.map_err(|error| xml_error(&error))
 }
 
-fn not_xml(error: &cib_model::XmlError) -> Error {
+fn xml_error(error: &cib_model::XmlError) -> Error {
     Problem::Xml(error.message.clone()).at(Input::Base, error.span)
 }
 
@@ -110,14 +110,14 @@ mod tests {
     }
 
     #[test]
-    fn a_section_alone_is_refused() {
+    fn rejects_single_section() {
         let (problem, place) = problem("<!-- x --><resources/>");
         assert_eq!(problem, Problem::NotWhole("resources".to_owned()));
         assert_eq!(place, "resources");
     }
 
     #[test]
-    fn a_base_without_its_secrets_is_refused() {
+    fn rejects_base_with_redacted_secrets() {
         let with = |value: &str| {
             format!(
                 "<cib>\n<x a='****'/><!-- value=\"****\" --><nvpair name='p' value = {value} id='i'/></cib>"
@@ -136,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn what_pacemaker_would_read_otherwise_is_refused() {
+    fn rejects_namespace_and_duplicate_sections() {
         let (namespace, place) = problem("<cib a='>' xmlns = 'urn:x'><configuration/></cib>");
         assert_eq!((namespace, &*place), (Problem::Namespace, "cib"));
         let twice = |tag: &str| Problem::SectionTwice(tag.to_owned());
@@ -156,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_well_formed_has_a_place() {
+    fn malformed_xml_error_has_span() {
         let (problem, place) = problem("<cib><configuration></cib>");
         assert!(matches!(problem, Problem::Xml(_)), "{problem:?}");
         assert!(!place.is_empty());

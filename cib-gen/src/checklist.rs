@@ -1,4 +1,4 @@
-//! The settings outside the configuration, for each hypervisor and each node, and tests of the fencing.
+//! Builds a checklist of hypervisor settings, node settings and fencing tests.
 
 mod corosync;
 mod direct;
@@ -16,12 +16,12 @@ mod virtd;
 pub use corosync::corosync_conf;
 pub use domain::container_xml;
 pub use item::{Content, Item, Section, Verification};
-use situation::Situation;
+use situation::ChecklistInput;
 
 use crate::base::context::ClusterContext;
 use crate::diagnostic::error::Error;
 use crate::diagnostic::note::Note;
-use crate::plan::work_out;
+use crate::plan::build_plan;
 use crate::spec::Spec;
 
 /// The checklist. Its `Display` is Markdown that is also readable in a terminal.
@@ -52,26 +52,26 @@ pub struct Checklist {
 /// # Errors
 ///
 /// As for [`generate`](crate::generate::generate).
-pub fn checklist(spec: &Spec, surroundings: &ClusterContext<'_>) -> Result<Checklist, Error> {
-    surroundings.read(|base, corosync| {
-        let plan = work_out(spec, base, corosync, surroundings.pacemaker)?;
-        let situation = Situation {
+pub fn checklist(spec: &Spec, context: &ClusterContext<'_>) -> Result<Checklist, Error> {
+    context.read(|base, corosync| {
+        let plan = build_plan(spec, base, corosync, context.pacemaker)?;
+        let input = ChecklistInput {
             spec,
             plan: &plan,
             members: corosync::members(&plan, base, corosync),
             has_corosync_conf: corosync.is_some(),
         };
-        Ok(of_situation(&situation))
+        Ok(build_checklist(&input))
     })
 }
 
-fn of_situation(situation: &Situation<'_>) -> Checklist {
-    let hosts = situation.hosts();
-    let hypervisors = hosts.iter().map(|host| host::section(host, situation));
+fn build_checklist(input: &ChecklistInput<'_>) -> Checklist {
+    let hosts = input.hosts();
+    let hypervisors = hosts.iter().map(|host| host::section(host, input));
     Checklist {
         hypervisors: hypervisors.collect(),
-        nodes: node::sections(&hosts, situation),
-        drill: drill::sections(&hosts, situation),
-        notes: situation.plan.notes.clone(),
+        nodes: node::sections(&hosts, input),
+        drill: drill::sections(&hosts, input),
+        notes: input.plan.notes.clone(),
     }
 }

@@ -1,4 +1,4 @@
-//! The command: flags, files, the running cluster, the terminal.
+//! The `cib-gen` command line: arguments, file I/O and terminal output.
 
 mod arguments;
 mod cluster;
@@ -19,51 +19,52 @@ use std::process::ExitCode;
 
 use arguments::{Arguments, Command};
 use clap::Parser as _;
-use done::Done;
-use message::{Failure, Messages, colored};
+use done::CommandOutput;
+use message::{Failure, Messages, use_color};
 
-/// Nothing was printed.
-const REFUSED: u8 = 2;
+/// The exit status for an error, with nothing printed to stdout.
+const EXIT_ERROR: u8 = 2;
 
-/// Runs the command with the arguments of this process: 0 where something was printed, 1 where what was
-/// printed is that something fails, 2 where nothing was printed.
+/// Runs `cib-gen` with the process's arguments. The exit status is 0 for success, 1 if a probe check fails, and 2 for
+/// an error.
 pub fn main() -> ExitCode {
     let arguments = Arguments::parse();
-    let mut messages = Messages::new(colored(arguments.color, io::stderr().is_terminal()));
+    let mut messages = Messages::new(use_color(arguments.color, io::stderr().is_terminal()));
     match run(&arguments, &mut messages) {
         Ok(done) => print(&done, &mut messages),
         Err(failure) => {
             messages.error(&failure);
-            ExitCode::from(REFUSED)
+            ExitCode::from(EXIT_ERROR)
         }
     }
 }
 
-fn run(arguments: &Arguments, messages: &mut Messages) -> Result<Done, Failure> {
+fn run(arguments: &Arguments, messages: &mut Messages) -> Result<CommandOutput, Failure> {
     match &arguments.command {
-        None => {
-            commands::generate::run(&arguments.generate, arguments.color, messages).map(Done::from)
+        None => commands::generate::run(&arguments.generate, arguments.color, messages)
+            .map(CommandOutput::from),
+        Some(Command::Spec(wanted)) => {
+            commands::spec::run(wanted, messages).map(CommandOutput::from)
         }
-        Some(Command::Spec(wanted)) => commands::spec::run(wanted, messages).map(Done::from),
         Some(Command::Checklist(wanted)) => {
-            commands::checklist::run(wanted, messages).map(Done::from)
+            commands::checklist::run(wanted, messages).map(CommandOutput::from)
         }
         Some(Command::Probe(wanted)) => commands::probe::run(wanted, messages),
         Some(Command::Completions { shell }) => Ok(commands::packaged::completions(*shell).into()),
-        Some(Command::Man) => commands::packaged::manual().map(Done::from),
+        Some(Command::Man) => commands::packaged::manual().map(CommandOutput::from),
     }
 }
 
-fn print(done: &Done, messages: &mut Messages) -> ExitCode {
+fn print(done: &CommandOutput, messages: &mut Messages) -> ExitCode {
     let mut stdout = io::stdout().lock();
     let written = stdout.write_all(&done.bytes).and_then(|()| stdout.flush());
     match written {
         Ok(()) => ExitCode::from(done.status),
-        // Whoever reads has seen enough.
+        // The reader closed the pipe, as `head` does. That is not an error.
         Err(error) if error.kind() == io::ErrorKind::BrokenPipe => ExitCode::from(done.status),
         Err(error) => {
             messages.error(&Failure::Write(error));
-            ExitCode::from(REFUSED)
+            ExitCode::from(EXIT_ERROR)
         }
     }
 }

@@ -1,6 +1,6 @@
-//! What was generated, in the words of the tool that is to apply it.
+//! Renders the result in an output format: XML, patch, crmsh, pcs or JSON.
 //!
-//! An emitter compares two configurations, and knows nothing of how the second one was made.
+//! An emitter only compares the configurations before and after; it does not know how the result was generated.
 
 mod changes;
 mod crmsh;
@@ -10,18 +10,18 @@ mod pcs;
 mod statement;
 mod tree;
 
-use changes::{Unsaid, objects};
+use changes::{Inexpressible, changed_objects};
 use cib_model::{Parsed, SourceFile};
 use tree::Tree;
 
-use crate::base::{read_base, writer};
+use crate::base::{read_base, writing_release};
 use crate::diagnostic::error::{Error, Input, Problem};
 use crate::generate::output::Generated;
 
-/// What somebody has who has no configuration yet: `cibadmin --empty`.
+/// The output of `cibadmin --empty`, used for comparison when there is no base.
 const EMPTY: &str = r#"<cib admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_config/><nodes/><resources/><constraints/></configuration><status/></cib>"#;
 
-/// How a configuration, or the way to it, is written.
+/// An output format for the generated configuration or its changes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Format {
     /// The whole configuration, for `cibadmin --replace --xml-pipe`.
@@ -29,11 +29,11 @@ pub enum Format {
     /// The element `<configuration>` alone, for `cibadmin --replace --scope configuration --xml-pipe`, which ignores
     /// versions.
     Configuration,
-    /// What changes, for `cibadmin --patch --xml-pipe`: Pacemaker's XML diff, format 2.
+    /// The changes as a Pacemaker XML diff (format 2), for `cibadmin --patch --xml-pipe`.
     Patch,
-    /// What is new or other, as definitions for `crm configure load update`.
+    /// The new and changed objects, for `crm configure load update`.
     Crmsh,
-    /// What changes, as a shell script of pcs commands.
+    /// The changes as a shell script of pcs commands.
     Pcs,
     /// The plan as data, without secrets; `docs/plan-v1.schema.json` describes it.
     Json,
@@ -50,7 +50,7 @@ impl Format {
         Self::Json,
     ];
 
-    /// Its name, as on the command line.
+    /// Returns the format's name on the command line.
     pub fn name(self) -> &'static str {
         match self {
             Self::Xml => "xml",
@@ -63,7 +63,7 @@ impl Format {
     }
 }
 
-/// Writes what was [generated](crate::generate::generate) from the base in a format.
+/// Renders the result of [`generate`](crate::generate::generate) in the given format.
 ///
 /// ```
 /// use cib_gen::{Encryption, Format, Spec, ClusterContext, emit, generate};
@@ -77,7 +77,7 @@ impl Format {
 ///
 /// # Errors
 ///
-/// [`Problem::NoWords`] where the format cannot say all that changes.
+/// [`Problem::NoWords`] if the format cannot express all changes.
 pub fn emit(
     generated: &Generated,
     base: Option<&SourceFile>,
@@ -97,28 +97,28 @@ pub fn emit(
     let (old, new) = (old.root(), new.root());
     match format {
         Format::Patch => {
-            let release = writer(&before.cib).map(|_| generated.plan.version);
+            let release = writing_release(&before.cib).map(|_| generated.plan.version);
             patch::patch(&before.cib, old, new, release)
         }
-        Format::Crmsh => crmsh::definitions(&objects(old, new), new),
-        Format::Pcs => pcs::script(&objects(old, new), old),
+        Format::Crmsh => crmsh::definitions(&changed_objects(old, new), new),
+        Format::Pcs => pcs::script(&changed_objects(old, new), old),
         Format::Xml | Format::Configuration | Format::Json => {
             let base = base.map(|_| &before);
-            return Ok(json::report(generated, base, &objects(old, new)));
+            return Ok(json::report(generated, base, &changed_objects(old, new)));
         }
     }
-    .map_err(|unsaid| unsaid.in_format(format))
+    .map_err(|inexpressible| inexpressible.into_error(format))
 }
 
-/// The element as it stands in the text.
+/// Returns the source text of the `<configuration>` element.
 fn configuration(parsed: &Parsed<'_>) -> String {
     let place = parsed.cib.configuration.as_ref().map(|own| own.place.whole);
     let text = place.map_or("<configuration/>", |place| parsed.source.slice(place));
     format!("{text}\n")
 }
 
-impl Unsaid {
-    fn in_format(self, format: Format) -> Error {
+impl Inexpressible {
+    fn into_error(self, format: Format) -> Error {
         let problem = Problem::NoWords {
             format: format.name(),
             what: self.what,

@@ -1,4 +1,4 @@
-//! From a specification and what it meets to a configuration that is checked.
+//! Generates and verifies a configuration from a specification.
 
 mod document;
 mod elements;
@@ -19,36 +19,36 @@ use crate::generate::document::document;
 use crate::generate::merge::{Merged, merge};
 use crate::generate::output::Generated;
 use crate::generate::prune::prune;
-use crate::plan::{self, Plan, work_out};
+use crate::plan::{self, Plan, build_plan};
 use crate::spec::Spec;
 
-/// Makes a configuration for a specification: a new one, or the base with what it lacks.
+/// Generates a new configuration from a specification, or merges the specification into the base.
 ///
 /// # Errors
 ///
-/// [`Problem`] says what of the surroundings, or of the specification in them, stands in the way.
-pub fn generate(spec: &Spec, surroundings: &ClusterContext<'_>) -> Result<Generated, Error> {
-    let mut generated = match prune(spec, surroundings)? {
-        None => made(spec, surroundings)?,
+/// Fails if an input file is unusable, or the specification conflicts with the cluster; see [`Problem`].
+pub fn generate(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generated, Error> {
+    let mut generated = match prune(spec, context)? {
+        None => generate_or_merge(spec, context)?,
         Some(pruned) => {
             let rest = ClusterContext {
                 base: Some(&pruned.source),
-                ..*surroundings
+                ..*context
             };
-            let made = made(spec, &rest);
-            pruned.around(made)?
+            let made = generate_or_merge(spec, &rest);
+            pruned.map_to_base(made)?
         }
     };
-    if surroundings.base.is_some() && generated.edits.is_empty() {
+    if context.base.is_some() && generated.edits.is_empty() {
         generated.plan.notes.push(Note::NothingToChange);
     }
     Ok(generated)
 }
 
-/// A new configuration, or a base in which nothing is left to remove with the specification merged into it.
-fn made(spec: &Spec, surroundings: &ClusterContext<'_>) -> Result<Generated, Error> {
-    surroundings.read(|base, corosync| {
-        let mut plan = work_out(spec, base, corosync, surroundings.pacemaker)?;
+/// Generates a new configuration, or merges into a base that is already pruned.
+fn generate_or_merge(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generated, Error> {
+    context.read(|base, corosync| {
+        let mut plan = build_plan(spec, base, corosync, context.pacemaker)?;
         let Some(base) = base else {
             let document = document(&plan);
             return Ok(Generated {
@@ -59,7 +59,7 @@ fn made(spec: &Spec, surroundings: &ClusterContext<'_>) -> Result<Generated, Err
             });
         };
         let merged = merge(&plan, base)?;
-        check(spec, surroundings, &plan, &merged, base)?;
+        check(spec, context, &plan, &merged, base)?;
         plan.notes.extend(merged.notes);
         Ok(Generated {
             document: merged.document,
@@ -70,7 +70,7 @@ fn made(spec: &Spec, surroundings: &ClusterContext<'_>) -> Result<Generated, Err
     })
 }
 
-/// Works out what the configuration has to have, beside what the base has; nothing is written.
+/// Computes the devices, levels and options that the configuration needs, without generating any text.
 ///
 /// ```
 /// use cib_gen::{Encryption, Spec, ClusterContext, plan};
@@ -85,16 +85,16 @@ fn made(spec: &Spec, surroundings: &ClusterContext<'_>) -> Result<Generated, Err
 ///
 /// # Errors
 ///
-/// [`Problem`] says what of the specification does not fit the surroundings.
-pub fn plan(spec: &Spec, surroundings: &ClusterContext<'_>) -> Result<Plan, Error> {
-    surroundings.read(|base, corosync| work_out(spec, base, corosync, surroundings.pacemaker))
+/// Fails if the specification conflicts with the cluster; see [`Problem`].
+pub fn plan(spec: &Spec, context: &ClusterContext<'_>) -> Result<Plan, Error> {
+    context.read(|base, corosync| build_plan(spec, base, corosync, context.pacemaker))
 }
 
-/// Whether the result is valid, has what was planned, so that merging once more would change nothing, and somebody may run
-/// it.
+/// Verifies the merged result: it must be valid, a second merge must change nothing, and some node must be able to run
+/// each device.
 fn check(
     spec: &Spec,
-    surroundings: &ClusterContext<'_>,
+    context: &ClusterContext<'_>,
     planned: &Plan,
     merged: &Merged,
     before: &Base<'_>,
@@ -102,24 +102,25 @@ fn check(
     let source = SourceFile::new("the result", merged.document.as_str());
     let result = ClusterContext {
         base: Some(&source),
-        ..*surroundings
+        ..*context
     };
     result.read(|result, corosync| {
         let Some(result) = result else { return Ok(()) };
         base::schema::check_valid(result.parsed, before.parsed)?;
-        let again = work_out(spec, Some(result), corosync, surroundings.pacemaker)?;
+        let again = build_plan(spec, Some(result), corosync, context.pacemaker)?;
         let Some(edit) = merge::configuration_edits(&again, result)
             .into_iter()
             .next()
         else {
             return verify::check(planned, &result.cluster, &before.cluster);
         };
-        Err(overridden(&again, result, &edit, before))
+        Err(override_error(&again, result, &edit, before))
     })
 }
 
-/// What has a value that no edit of ours could change. The base has the place, where it has the device or the option.
-fn overridden(again: &Plan, result: &Base<'_>, edit: &Edit, before: &Base<'_>) -> Error {
+/// Returns the error for a planned value that the base still overrides after the merge. Its span is in the base, if the
+/// device or option exists there.
+fn override_error(again: &Plan, result: &Base<'_>, edit: &Edit, before: &Base<'_>) -> Error {
     if let Some(option) = again.options.first() {
         let setting = plan::option_setting(&before.cluster, option.name);
         let span = setting.map_or(Span::NONE, |setting| setting.value.span());

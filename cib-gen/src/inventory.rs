@@ -1,4 +1,4 @@
-//! What libvirt knows: the domains of hypervisors, and which of them are nodes of the cluster.
+//! Turns the libvirt domains of hypervisors into a specification.
 
 mod assign;
 mod file;
@@ -11,12 +11,13 @@ use crate::diagnostic::error::{Error, InventoryProblem};
 use crate::spec::{Hypervisor, Spec, same_hypervisor};
 
 impl Inventory {
-    /// The domains of one hypervisor, each in a file as `virsh dumpxml` prints it.
+    /// Reads the domains of one hypervisor from files in the format of `virsh dumpxml`.
     ///
     /// # Errors
     ///
-    /// [`InventoryProblem`] says which file is none, does not fit the hypervisor's driver, or is there twice; its
-    /// [`Place`](crate::diagnostic::error::Place) is in [`Input::Domain`](crate::diagnostic::error::Input::Domain) with the number of the file.
+    /// [`InventoryProblem`] if a file is not a domain, does not match the hypervisor's driver, or is a duplicate. The
+    /// error's [`Place`](crate::diagnostic::error::Place) has
+    /// [`Input::Domain`](crate::diagnostic::error::Input::Domain) with the file's index.
     pub fn of_files(hypervisor: Hypervisor, files: &[SourceFile]) -> Result<Self, Error> {
         let mut domains: Vec<FoundDomain> = Vec::new();
         for (number, file) in files.iter().enumerate() {
@@ -36,11 +37,12 @@ impl Inventory {
         }]))
     }
 
-    /// The domains whose names a pattern matches, as a shell matches names of files: `*`, `?`, `[abc]`, `[!abc]`.
+    /// Keeps only the domains whose names match a glob pattern: `*`, `?`, `[abc]`, `[!abc]`.
     ///
     /// # Errors
     ///
-    /// [`InventoryProblem::Pattern`], and [`InventoryProblem::NothingMatches`] with the names that there are.
+    /// [`InventoryProblem::Pattern`] for an invalid pattern, and [`InventoryProblem::NothingMatches`] if no domain
+    /// matches.
     pub fn matching(mut self, pattern: &str) -> Result<Self, Error> {
         let compiled = glob::Pattern::new(pattern).map_err(|error| {
             let problem = InventoryProblem::Pattern {
@@ -63,15 +65,15 @@ impl Inventory {
         Ok(self)
     }
 
-    /// The specification for the domains that are nodes. What is left out is among its notes.
+    /// Builds a specification from the domains that are cluster nodes. Its notes list the skipped domains.
     ///
-    /// A domain is the node that the mapping says. Else it is the node of its name, whatever the case, and none where the
-    /// cluster's nodes are known and none is called so.
+    /// Explicit mappings come first. Any other domain is the node with the same name, ignoring case. It is skipped if
+    /// the cluster's nodes are known and none has that name.
     ///
     /// # Errors
     ///
-    /// [`InventoryProblem`] where the mapping names no domain, where two hypervisors have the domain of a node, or where no
-    /// domain is a node; else as for [`Spec::new`].
+    /// [`InventoryProblem`] if a mapped domain does not exist, a node's domain is on two hypervisors, or no domain is a
+    /// node. Otherwise fails like [`Spec::new`].
     pub fn spec(&self, naming: &Naming<'_>) -> Result<Spec, Error> {
         self.check_hypervisors()?;
         let mut spec = Spec::empty();
@@ -92,7 +94,7 @@ impl Inventory {
                 })?;
             }
         }
-        spec.finished(None)
+        spec.finish(None)
     }
 
     fn check_hypervisors(&self) -> Result<(), Error> {

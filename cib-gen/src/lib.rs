@@ -1,7 +1,7 @@
-//! Writes cluster configurations that are right: fencing for nodes that are containers or guests of libvirt.
+//! Generates Pacemaker fencing configuration for cluster nodes that are libvirt virtual machines or containers.
 //!
-//! A [`Spec`] says which nodes there are and which hypervisors they live on. [`generate`] makes a configuration of it, or
-//! merges it into one, which then keeps every byte that is not cib-gen's own. No I/O here: texts come in, a text goes out.
+//! A [`Spec`] lists the nodes and their hypervisors. [`generate`] turns it into a new configuration, or merges it into
+//! an existing one and leaves all other bytes unchanged. The library does no I/O: it takes and returns text.
 //!
 //! ```
 //! use cib_gen::{Encryption, Spec, ClusterContext, generate};

@@ -1,4 +1,4 @@
-//! What there has to be: devices, their delays, the option that switches fencing on. Plain data.
+//! Plans the fence devices, delays, levels and cluster options that a specification needs.
 
 mod delay;
 mod device;
@@ -10,8 +10,8 @@ pub(crate) mod topology;
 
 use cib_model::corosync::CorosyncConf;
 use cib_model::{Cluster, Version};
-use delay::Race;
-pub(crate) use delay::current as current_delay;
+use delay::DelayPlanner;
+pub(crate) use delay::current_delay;
 pub use device::{Device, Target};
 pub use devices::parameter::Parameter;
 pub(crate) use devices::parameter::{DELAY, DELAY_MAX};
@@ -26,46 +26,44 @@ use topology::Topology;
 use crate::base::Base;
 use crate::base::ids::Ids;
 use crate::base::membership::Membership;
-use crate::base::release::release_of_new_documents;
-use crate::base::schema::is_future;
+use crate::base::release::default_release;
+use crate::base::schema::is_future_schema;
 use crate::diagnostic::error::Error;
 use crate::diagnostic::note::Note;
 use crate::spec::Spec;
 
-/// What a configuration has to have for the guests of a [`Spec`] to be fenced.
+/// The devices, levels and cluster options needed to fence the guests of a [`Spec`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Plan {
-    /// The release of Pacemaker that it is for.
+    /// The target Pacemaker release.
     pub version: Version,
     /// The devices, in the order of the specification.
     pub devices: Vec<Device>,
-    /// The fencing levels of the guests that cib-gen decides about, in the order of the guests and of their index; none
-    /// where one way to fence a guest is all.
+    /// The fencing levels that cib-gen manages, ordered by guest and index. Empty if one device per guest is enough.
     pub levels: Vec<Level>,
-    /// The cluster options that have to be set, in the set that wins; none for what the base says already.
+    /// The cluster options to set in the set with the highest precedence. Omits values that the base already has.
     pub options: Vec<ClusterOption>,
-    /// What the user should know.
+    /// Notes and warnings for the user.
     pub notes: Vec<Note>,
 }
 
 impl Plan {
-    /// The ids of the elements that are planned by id.
+    /// Returns the ids of the planned devices and levels.
     pub(crate) fn element_ids(&self) -> impl Iterator<Item = &str> {
         let levels = self.levels.iter().map(|level| level.id.as_str());
         let devices = self.devices.iter().map(|device| device.id.as_str());
         devices.chain(levels)
     }
 
-    /// The nodes that are fenced, each once.
+    /// Returns the names of the target nodes, without duplicates.
     pub(crate) fn nodes(&self) -> Vec<String> {
-        let nodes = topology::nodes(&self.devices).into_iter();
+        let nodes = topology::target_nodes(&self.devices).into_iter();
         nodes.map(str::to_owned).collect()
     }
 }
 
-/// Works out what the configuration has to have, beside what the base has. `pacemaker` is for a plan without a base; with
-/// one, the base's view decides.
-pub(crate) fn work_out(
+/// Builds the plan for a specification. `pacemaker` applies only without a base, which has its own target release.
+pub(crate) fn build_plan(
     spec: &Spec,
     base: Option<&Base<'_>>,
     corosync: Option<&CorosyncConf<'_>>,
@@ -76,7 +74,7 @@ pub(crate) fn work_out(
     let mut ids = base.map_or_else(Ids::default, |base| base.ids.clone());
     let version = match cluster {
         Some(cluster) => cluster.version,
-        None => pacemaker.unwrap_or_else(release_of_new_documents),
+        None => pacemaker.unwrap_or_else(default_release),
     };
     let membership = Membership::new(cluster, corosync);
     for guest in &spec.guests {
@@ -89,30 +87,40 @@ pub(crate) fn work_out(
         levels: &levels,
         cluster,
     };
-    let race = Race {
+    let delay_planner = DelayPlanner {
         spec,
         membership: &membership,
         version,
         topology,
     };
-    race.decide(&mut devices, &mut notes)?;
-    let mut options = options::fencing::decide(base, version, &mut notes)?;
-    options.extend(options::timeout::decide(spec, base, version, &mut devices)?);
-    options.extend(delay::by_priority(spec, base, version, &mut notes)?);
-    options.extend(devices::watchdog::decide(spec, base, version)?);
-    options.extend(options::quorum::decide(spec, base, version, &mut notes)?);
+    delay_planner.assign_delays(&mut devices, &mut notes)?;
+    let mut options = options::fencing::plan_options(base, version, &mut notes)?;
+    options.extend(options::timeout::plan_options(
+        spec,
+        base,
+        version,
+        &mut devices,
+    )?);
+    options.extend(delay::plan_priority_delay(spec, base, version, &mut notes)?);
+    options.extend(devices::watchdog::plan_options(spec, base, version)?);
+    options.extend(options::quorum::plan_options(
+        spec, base, version, &mut notes,
+    )?);
     topology.note_untried(&devices, &mut notes);
     notes.extend(devices::watchdog::notes(spec, &membership, &devices));
     if let Some(cluster) = cluster {
         note_base(spec, cluster, &devices, topology, &mut notes);
     }
     notes.extend(devices::ban::note_only_node(&membership, &devices));
-    notes.extend(existing::foreign::uncovered(
+    notes.extend(existing::foreign::note_uncovered_nodes(
         &membership,
         &devices,
         topology,
     ));
-    notes.extend(options::quorum::decisive_hosts(spec, &membership));
+    notes.extend(options::quorum::note_quorum_critical_hosts(
+        spec,
+        &membership,
+    ));
     Ok(Plan {
         version,
         devices,
@@ -122,7 +130,7 @@ pub(crate) fn work_out(
     })
 }
 
-/// What the user should know of the base beside what is planned.
+/// Adds notes about how the plan affects the base: overruled constraints, removed delays, foreign and stale devices.
 fn note_base(
     spec: &Spec,
     cluster: &Cluster<'_>,
@@ -130,21 +138,21 @@ fn note_base(
     topology: Topology<'_, '_>,
     notes: &mut Vec<Note>,
 ) {
-    devices::ban::note_overruled(cluster, devices, notes);
+    devices::ban::note_overruled_constraints(cluster, devices, notes);
     delay::note_removed(cluster, devices, notes);
     devices::parameters::note_prompts(cluster, devices, notes);
-    let stale = existing::stale::devices(cluster, devices);
-    existing::foreign::note(cluster, devices, topology, &stale, notes);
-    let mut left = existing::stale::levels(spec, cluster, devices);
+    let stale = existing::stale::stale_devices(cluster, devices);
+    existing::foreign::note_foreign_devices(cluster, devices, topology, &stale, notes);
+    let mut left = existing::stale::stale_levels(spec, cluster, devices);
     let planned = topology.levels;
     left.retain(|level| !planned.iter().any(|own| own.id == topology::id_of(level)));
-    notes.extend(devices::watchdog::left_behind(&left, cluster));
-    let left = existing::stale::ids(&stale, &left).into_iter();
+    notes.extend(devices::watchdog::note_leftover_timeout(&left, cluster));
+    let left = existing::stale::reported_ids(&stale, &left).into_iter();
     notes.extend(left.map(|id| Note::LeftBehind { id }));
     notes.extend(note_schema(cluster));
 }
 
-/// The devices that have to be there, but for who waits; those of the base that do what is wanted are used.
+/// Plans the fence devices, without their delays. Reuses matching devices of the base.
 pub(crate) fn devices(
     spec: &Spec,
     membership: &Membership<'_, '_>,
@@ -156,18 +164,18 @@ pub(crate) fn devices(
     devices::connection::check(&devices)?;
     if let Some(cluster) = membership.cluster {
         existing::matching::check_layouts(spec, &devices, cluster)?;
-        existing::noop_actions::forbid_idle(&mut devices, cluster);
+        existing::noop_actions::remove_noop_actions(&mut devices, cluster);
     }
     Ok(devices)
 }
 
-/// A base whose schema tells nothing of what is valid.
+/// Returns a note if the base's schema is missing or too new to validate against.
 fn note_schema(cluster: &Cluster<'_>) -> Option<Note> {
     let Some(named) = &cluster.cib.validate_with else {
         return Some(Note::NoSchema);
     };
     let schema = named.as_str();
-    is_future(schema).then(|| Note::NewSchema {
+    is_future_schema(schema).then(|| Note::NewSchema {
         schema: schema.to_owned(),
     })
 }

@@ -34,57 +34,56 @@ use crate::plan::{Device, Plan, Target};
 use crate::probe::command::Call;
 use crate::spec::{Guest, SecondLevel, Spec};
 
-/// Something to ask, and what about.
+/// A check to run: a command, and the object that it checks.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Question {
-    /// What the answer tells about.
+    /// The object that is checked.
     pub subject: Subject,
-    /// The program that answers.
+    /// The command to run.
     pub call: Call,
 }
 
-/// What an answer tells about. The numbers are places in [`Spec::hypervisors`], [`Plan::devices`] and
-/// [`Spec::guests`].
+/// The object of a check. The numbers are indexes into [`Spec::hypervisors`], [`Plan::devices`] and [`Spec::guests`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Subject {
     /// Whether libvirt answers on this hypervisor, and which domains it has.
     Hypervisor(usize),
-    /// What libvirt knows of the domain of this guest.
+    /// libvirt's information about this guest's domain.
     Domain(usize),
-    /// Whether the agent of this device reaches what it fences through, and which domains it sees there.
+    /// Whether this device's agent can connect, and which domains it sees.
     Device(usize),
-    /// What the fence agent says of the domain of this guest.
+    /// The power status of this guest's domain, according to the fence agent.
     Status(usize),
-    /// Whether the agent of the second level reaches the machine that this device switches.
+    /// Whether this second-level device can reach the machine that it fences.
     SecondLevel(usize),
 }
 
-/// What came of a question.
+/// The outcome of running a check's command.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Reply {
     /// The program could not be run.
     NotRun {
-        /// Why not.
+        /// The error message.
         reason: String,
     },
-    /// It did not come to its end.
+    /// The program did not finish in time.
     TimedOut {
-        /// How long that was waited for.
+        /// The time limit, in seconds.
         seconds: u64,
     },
-    /// It did.
+    /// The program terminated.
     Ended {
-        /// The exit status; none where a signal ended it.
+        /// The exit status, or `None` if a signal killed the program.
         code: Option<i32>,
-        /// What it printed.
+        /// The program's standard output.
         stdout: String,
-        /// What it complained of.
+        /// The program's standard error.
         stderr: String,
     },
 }
 
 impl Reply {
-    /// What it printed, where it succeeded.
+    /// Returns the standard output if the program exited with status 0.
     pub(crate) fn success(&self) -> Option<&str> {
         match self {
             Self::Ended {
@@ -97,26 +96,26 @@ impl Reply {
     }
 }
 
-/// The reply to a question about that subject.
+/// Looks up the reply for a subject.
 pub(crate) fn reply_to(replies: &[(Subject, Reply)], subject: Subject) -> Option<&Reply> {
     let found = replies.iter().find(|(about, _)| *about == subject);
     found.map(|(_, reply)| reply)
 }
 
-/// What has to be asked first: whether the hypervisors answer that the nodes talk to themselves.
+/// Returns the first round of checks: one for each hypervisor that the nodes reach with libvirt.
 pub fn connections(spec: &Spec) -> Vec<Question> {
     let hypervisors = spec.hypervisors().iter().enumerate();
     let own = hypervisors.filter(|(_, hypervisor)| hypervisor.agent.talks_to_libvirt());
     let used = own.filter(|(at, _)| spec.guests().iter().any(|guest| guest.hypervisor == *at));
     let question = |(at, hypervisor): (usize, &crate::spec::Hypervisor)| Question {
         subject: Subject::Hypervisor(at),
-        call: command::names(&hypervisor.uri),
+        call: command::list_names(&hypervisor.uri),
     };
     used.map(question).collect()
 }
 
-/// What has to be asked then: about the guests and devices of what answered, and about those that are fenced without
-/// libvirt's client.
+/// Returns the second round of checks: the guests and devices of reachable hypervisors, and of those that need no
+/// libvirt client.
 pub fn details(spec: &Spec, plan: &Plan, replies: &[(Subject, Reply)]) -> Vec<Question> {
     let answers = |guest: &Guest| {
         let reply = reply_to(replies, Subject::Hypervisor(guest.hypervisor));
@@ -142,13 +141,13 @@ pub fn details(spec: &Spec, plan: &Plan, replies: &[(Subject, Reply)]) -> Vec<Qu
     }
     for (at, device) in plan.devices.iter().enumerate() {
         let mut guests = spec.guests().iter();
-        let first = guests.find(|guest| device.is_for(&guest.node));
+        let first = guests.find(|guest| device.has_target(&guest.node));
         let call = match device.guest_agent() {
             Some(Agent::Libvirt) => first
                 .filter(|guest| answers(guest))
                 .map(|_| command::glue_status(device)),
-            Some(Agent::Xvm | Agent::Virt) => command::domains(device),
-            // Whoever gets an answer about a domain has reached the host.
+            Some(Agent::Xvm | Agent::Virt) => command::agent_list(device),
+            // For `fence_virsh`, the status check of each domain already tests the connection.
             Some(Agent::Virsh) | None => None,
         };
         questions.extend(call.map(|call| Question {
@@ -158,23 +157,23 @@ pub fn details(spec: &Spec, plan: &Plan, replies: &[(Subject, Reply)]) -> Vec<Qu
         let second = first.and_then(|guest| second_level(spec, guest, device));
         questions.extend(second.map(|second| Question {
             subject: Subject::SecondLevel(at),
-            call: command::board_status(device, second.plug.as_deref()),
+            call: command::second_level_status(device, second.plug.as_deref()),
         }));
     }
     questions
 }
 
-/// What the specification says of the device, where that is the second level of the guest.
+/// Returns the guest's second-level settings, if `device` is the device planned from them.
 pub(crate) fn second_level<'s>(
     spec: &'s Spec,
     guest: &Guest,
     device: &Device,
 ) -> Option<&'s SecondLevel> {
     let second = spec.hypervisor_of(guest).second_level.as_ref();
-    second.filter(|second| device.agent == second.agent && device.is_for(&guest.node))
+    second.filter(|second| device.agent == second.agent && device.has_target(&guest.node))
 }
 
-/// The device that fences the guest as such, its place, and what it calls the guest.
+/// Returns the index, device and target of the guest's first-level fence device.
 pub(crate) fn device_of<'p>(
     plan: &'p Plan,
     guest: &Guest,

@@ -1,4 +1,4 @@
-//! The specification that would generate what is there.
+//! Derives a specification from an existing configuration.
 
 mod found;
 
@@ -11,17 +11,17 @@ use crate::diagnostic::note::Note;
 use crate::generate::generate;
 use crate::spec::Spec;
 
-/// A specification that was made of a configuration.
+/// A specification derived from an existing configuration.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Recovered {
     /// The specification.
     pub spec: Spec,
-    /// What it does not say, or says otherwise than the configuration.
+    /// Notes about settings that the specification omits or changes.
     pub notes: Vec<Note>,
 }
 
-/// Makes the specification of a configuration: of every device of an agent for guests of libvirt that it has. Merged into
-/// the same configuration it changes nothing, unless a note says so.
+/// Derives a specification from the libvirt fence devices of a configuration. Merging it back changes nothing, unless a
+/// note reports otherwise.
 ///
 /// ```
 /// use cib_gen::{Encryption, Spec, ClusterContext, generate, recover};
@@ -38,17 +38,18 @@ pub struct Recovered {
 ///
 /// # Errors
 ///
-/// [`Problem::NoDevices`] and [`Problem::NotSaid`] where nothing can be said; and what [`generate`] refuses in a base.
+/// [`Problem::NoDevices`] or [`Problem::NotSaid`] if no device can be expressed, and the errors of [`generate`] for an
+/// unusable base.
 pub fn recover(source: &SourceFile, pacemaker: Option<Version>) -> Result<Recovered, Error> {
-    let surroundings = ClusterContext {
+    let context = ClusterContext {
         pacemaker,
         ..ClusterContext::of(source)
     };
-    let (spec, mut notes) = surroundings.read(|base, _| match base {
+    let (spec, mut notes) = context.read(|base, _| match base {
         Some(base) => Spec::from_cluster(&base.cluster),
         None => Err(Problem::NoDevices.in_spec(None)),
     })?;
-    match generate(&spec, &surroundings) {
+    match generate(&spec, &context) {
         Ok(again) if again.edits.is_empty() => {}
         Ok(again) => notes.push(Note::WouldChange {
             places: again.edits.len(),
@@ -61,13 +62,13 @@ pub fn recover(source: &SourceFile, pacemaker: Option<Version>) -> Result<Recove
     notes.splice(..0, spec.notes.iter().cloned());
     let secrets = Secrets::of([source]);
     for note in &mut notes {
-        note.hide(&secrets);
+        note.redact(&secrets);
     }
     Ok(Recovered { spec, notes })
 }
 
 impl Recovered {
-    /// The specification as a file, with the notes as comments before it.
+    /// Renders the specification as TOML, preceded by the notes as comments.
     pub fn to_toml(&self) -> String {
         let notes = self.notes.iter().map(|note| format!("# {note}\n"));
         notes.chain([self.spec.to_toml()]).collect()

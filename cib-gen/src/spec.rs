@@ -1,4 +1,4 @@
-//! What is wanted: the guests, their hypervisors, and how they are watched. Everything in a [`Spec`] is valid.
+//! The specification: the guests, their hypervisors and the fencing settings. A [`Spec`] is always valid.
 
 mod file;
 mod guest;
@@ -14,7 +14,9 @@ pub(crate) use file::wrong_file::DOMAINS;
 pub use guest::{Guest, Monitor};
 pub use hypervisor::Hypervisor;
 pub(crate) use hypervisor::address::ADDRESS;
-pub(crate) use hypervisor::connection::{DEFAULT_URI, are_own_ssh_options, earlier_ssh_options};
+pub(crate) use hypervisor::connection::{
+    DEFAULT_URI, are_generated_ssh_options, legacy_ssh_options,
+};
 pub use hypervisor::second_level::SecondLevel;
 pub use hypervisor::uri::Encryption;
 pub(crate) use hypervisor::uri::same_hypervisor;
@@ -27,39 +29,38 @@ use crate::agent::Agent;
 use crate::diagnostic::error::{Error, Problem};
 use crate::diagnostic::note::Note;
 
-/// The guests to fence. The first one is protected in a cluster of two nodes.
+/// A validated specification of the guests to fence. In a two-node cluster, the first guest survives a split.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Spec {
     pub(crate) hypervisors: Vec<Hypervisor>,
     pub(crate) guests: Vec<Guest>,
     pub(crate) delay: String,
     pub(crate) no_quorum_policy: Option<Policy>,
-    /// `pcmk_delay_max` of every device, instead of a guest that is protected.
+    /// The `pcmk_delay_max` for every device, as an alternative to protecting one guest.
     pub(crate) delay_max: Option<String>,
-    /// `priority-fencing-delay`
+    /// The requested `priority-fencing-delay`.
     pub(crate) priority_delay: Option<String>,
-    /// How long fencing may take, `stonith-timeout`.
+    /// The requested fencing timeout (`stonith-timeout`).
     pub(crate) fencing_timeout: Option<String>,
     pub(crate) sbd: Option<Sbd>,
     pub(crate) notes: Vec<Note>,
-    /// Whether devices of others that fence a guest get the values that they lack.
+    /// Whether a merge may complete devices that cib-gen did not create.
     pub(crate) adopt: bool,
-    /// Whether devices of cib-gen's own go that are no longer asked for.
+    /// Whether a merge removes stale devices that cib-gen created.
     pub(crate) prune: bool,
 }
 
-/// How long the protected guest is spared, unless the specification says otherwise.
+/// The default delay for fencing the guest that should survive a split.
 ///
-/// In a split both nodes fence at once. The device that fences the first guest waits this long, so the first guest has
-/// to be done with the other by then: the two notice the split within a second or two of each other, and
-/// `external/libvirt` takes 2 to 5 seconds (destroy, up to 1.9 seconds for a container; sleep 2; start), measured with
-/// libvirt 9.0 and Pacemaker 2.1.5, where 4 seconds were enough each time. 10 seconds leave room for a slow connection
-/// and are still short beside what recovery takes anyway. The delay must stand on one device only: equal delays on both
-/// are no delay.
+/// In a split, both nodes fence at once, so the first guest must finish fencing the other within this time. The nodes
+/// notice the split within two seconds of each other, and `external/libvirt` takes 2 to 5 seconds (destroy, up to 1.9
+/// seconds for a container; sleep 2; start). With libvirt 9.0 and Pacemaker 2.1.5, 4 seconds were always enough. 10
+/// seconds allow for a slow connection and add little to the recovery time. Only one device may have the delay: equal
+/// delays cancel out.
 pub const DELAY: &str = "10s";
 
 impl Spec {
-    /// Guests of one hypervisor, each written `node` or `node:domain`.
+    /// Creates a specification for the guests of one hypervisor, each written as `node` or `node:domain`.
     ///
     /// ```
     /// use cib_gen::{Encryption, Spec};
@@ -74,7 +75,7 @@ impl Spec {
     ///
     /// # Errors
     ///
-    /// [`Problem`] says what cannot be fenced, or not through that URI.
+    /// Fails if the URI or a guest name is unusable for fencing; see [`Problem`].
     pub fn new<'g>(
         uri: &str,
         guests: impl IntoIterator<Item = &'g str>,
@@ -87,7 +88,7 @@ impl Spec {
         )
     }
 
-    /// The same with an agent and a layout of one's own.
+    /// Creates a specification like [`Spec::new`], with a custom agent and layout.
     ///
     /// ```
     /// use cib_gen::{Agent, Encryption, Hypervisor, Layout, Spec};
@@ -122,35 +123,35 @@ impl Spec {
                 span: None,
             })?;
         }
-        spec.finished(None)
+        spec.finish(None)
     }
 
-    /// Lets a merge change devices of others that fence a guest already: their values where they stand, and what they
-    /// lack. Without this they are used if nothing is to be changed, and refused if something is.
+    /// Allows a merge to update devices that cib-gen did not create. By default, such a device is used if it needs no
+    /// change, and is an error otherwise.
     #[must_use]
     pub fn adopting(mut self) -> Self {
         self.adopt = true;
         self
     }
 
-    /// Lets a merge remove the devices that cib-gen made and that the specification no longer asks for, with their bans.
+    /// Allows a merge to remove the devices and bans that cib-gen created and the specification no longer needs.
     #[must_use]
     pub fn pruning(mut self) -> Self {
         self.prune = true;
         self
     }
 
-    /// The guests, in the order in which they are named.
+    /// Returns the guests, in the order of the specification.
     pub fn guests(&self) -> &[Guest] {
         &self.guests
     }
 
-    /// The hypervisors, in the order in which they are named.
+    /// Returns the hypervisors, in the order of the specification.
     pub fn hypervisors(&self) -> &[Hypervisor] {
         &self.hypervisors
     }
 
-    /// The longest delay that a device of the specification may have.
+    /// Returns the longest fencing delay that any device can get.
     pub(crate) fn longest_delay(&self) -> Duration {
         let own = self.guests.iter().filter_map(|guest| guest.delay.as_ref());
         let all = own.chain([self.delay_max.as_ref().unwrap_or(&self.delay)]);
@@ -158,12 +159,12 @@ impl Spec {
         all.max().unwrap_or(Duration::ZERO)
     }
 
-    /// Where a guest lives.
+    /// Returns the hypervisor that runs the guest.
     pub(crate) fn hypervisor_of(&self, guest: &Guest) -> &Hypervisor {
         &self.hypervisors[guest.hypervisor]
     }
 
-    /// How many guests live on each host, in the order of the hosts.
+    /// Returns each host with its number of guests, in order of first appearance.
     pub(crate) fn guests_by_host(&self) -> Vec<(&str, usize)> {
         let mut hosts: Vec<(&str, usize)> = Vec::new();
         for guest in &self.guests {
@@ -195,7 +196,7 @@ impl Spec {
         }
     }
 
-    /// Takes a hypervisor whose URI leads its agent to another machine; its place among [`Spec::hypervisors`].
+    /// Validates and adds a hypervisor. Returns its index in [`Spec::hypervisors`].
     pub(crate) fn add_hypervisor(
         &mut self,
         hypervisor: Hypervisor,
@@ -205,22 +206,22 @@ impl Spec {
         let checked = hypervisor::uri::check(&hypervisor.uri, hypervisor.agent, encryption);
         let mut notes = checked.map_err(|problem| problem.in_spec(span))?;
         let checked = hypervisor::validate::check(&hypervisor)
-            .and_then(|told| self.check_apart(&hypervisor).map(|()| told));
+            .and_then(|told| self.check_distinct(&hypervisor).map(|()| told));
         notes.extend(checked.map_err(|problem| problem.in_spec(span))?);
         self.check_second_level(&hypervisor)?;
-        // A machine with two drivers is fenced by one second level.
+        // A machine listed with two drivers has one second level, so skip duplicate notes.
         notes.retain(|note| !self.notes.contains(note));
         self.notes.extend(notes);
         self.hypervisors.push(hypervisor);
         Ok(self.hypervisors.len() - 1)
     }
 
-    /// Whether SBD without disks is asked for.
+    /// Whether the specification requests diskless SBD.
     pub(crate) fn has_watchdog(&self) -> bool {
         matches!(self.sbd, Some(Sbd::Watchdog { .. }))
     }
 
-    /// What fences a machine fences all its guests, by whatever driver they are reached.
+    /// Copies each second level to all hypervisors on the same machine, because it fences the guests of every driver.
     fn share_second_levels(&mut self) {
         for at in 0..self.hypervisors.len() {
             let own = &self.hypervisors[at];
@@ -232,7 +233,7 @@ impl Spec {
         }
     }
 
-    /// Of one machine there is one second level, and it is that machine's alone.
+    /// Checks that a machine has only one second level, and does not share it with another machine.
     fn check_second_level(&self, hypervisor: &Hypervisor) -> Result<(), Error> {
         let Some(own) = &hypervisor.second_level else {
             return Ok(());
@@ -251,14 +252,14 @@ impl Spec {
         Err(problem.in_spec(own.span))
     }
 
-    /// SBD has to run where it is to stop something.
+    /// Rejects SBD for containers, and in combination with a second-level device.
     pub(crate) fn check_sbd(&self, place: Option<Span>) -> Result<(), Error> {
         if self.sbd.is_none() {
             return Ok(());
         }
         for guest in &self.guests {
             let hypervisor = self.hypervisor_of(guest);
-            let problem = if hypervisor.is_of_containers() {
+            let problem = if hypervisor.runs_containers() {
                 Problem::SbdInContainer(guest.node.clone())
             } else if hypervisor.second_level.is_some() {
                 Problem::SbdBesideSecondLevel(guest.node.clone())
@@ -302,12 +303,12 @@ impl Spec {
         Ok(())
     }
 
-    pub(crate) fn finished(mut self, span: Option<Span>) -> Result<Self, Error> {
+    pub(crate) fn finish(mut self, span: Option<Span>) -> Result<Self, Error> {
         if self.guests.is_empty() {
             return Err(Problem::NoGuests.in_spec(span));
         }
         self.share_second_levels();
-        self.note_own_host();
+        self.note_local_transports();
         Ok(self)
     }
 }
@@ -323,7 +324,7 @@ mod tests {
     }
 
     #[test]
-    fn a_guest_twice_is_refused_whatever_its_case() {
+    fn rejects_duplicate_guest_ignoring_case() {
         assert_eq!(
             problem("lxc+ssh://h/", &["a", "A:x"]),
             Problem::GuestTwice("A".to_owned())
@@ -335,7 +336,7 @@ mod tests {
     }
 
     #[test]
-    fn a_domain_twice_is_refused_however_its_hypervisor_is_written() {
+    fn rejects_duplicate_domain_across_equivalent_uris() {
         let both = |first: &str, second: &str| {
             let hypervisor = |uri: &str, node: &str| {
                 format!("[[hypervisor]]\nuri = \"{uri}\"\nguests = [\"{node}:x\"]\n")
@@ -354,7 +355,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_to_fence_is_refused() {
+    fn rejects_spec_without_guests() {
         assert_eq!(problem("lxc+ssh://h/", &[]), Problem::NoGuests);
         let place = |text: &str| {
             let error = Spec::from_toml(text, Encryption::Required).unwrap_err();

@@ -1,4 +1,4 @@
-//! What a specification meets: the cluster that there is.
+//! The optional inputs that describe the existing cluster.
 
 use cib_model::corosync::CorosyncConf;
 use cib_model::secrets::Secrets;
@@ -8,22 +8,21 @@ use crate::base::membership::{Membership, read_corosync};
 use crate::base::{Base, read_base};
 use crate::diagnostic::error::Error;
 
-/// What is known of the cluster beside the specification. Nothing of it is needed: [`ClusterContext::default`] is for a
-/// new configuration of whatever cluster.
+/// Optional information about the existing cluster. Use [`ClusterContext::default`] to generate a new configuration.
 #[derive(Debug, Clone, Copy, Default)]
 #[doc(alias = "Surroundings")]
 pub struct ClusterContext<'s> {
     /// The configuration to merge into.
     pub base: Option<&'s SourceFile>,
-    /// corosync.conf, which knows the names of the nodes before a configuration does, and who has quorum.
+    /// The cluster's `corosync.conf`. It provides the quorum settings, and the node names if the CIB has none yet.
     pub corosync: Option<&'s SourceFile>,
-    /// The release that will read the result. Without it, that is the release that wrote the base; a new document is for
-    /// every release since 2.1.5.
+    /// The target Pacemaker release. Defaults to the release that wrote the base; a new document works with 2.1.5 and
+    /// later.
     pub pacemaker: Option<Version>,
 }
 
 impl<'s> ClusterContext<'s> {
-    /// A configuration to merge into, and nothing else that is known.
+    /// Creates a context that has only a base configuration.
     pub fn of(base: &'s SourceFile) -> Self {
         Self {
             base: Some(base),
@@ -31,26 +30,26 @@ impl<'s> ClusterContext<'s> {
         }
     }
 
-    /// The nodes that need a fence device, by name: those of the base, else those of corosync.conf, if either knows them.
+    /// Returns the names of the nodes that need a fence device, from the base or else from `corosync.conf`. `None` if
+    /// neither lists them.
     ///
     /// # Errors
     ///
-    /// As for [`generate`](crate::generate::generate), where one of the two cannot be read.
+    /// Fails like [`generate`](crate::generate::generate) if either file cannot be parsed.
     pub fn nodes(&self) -> Result<Option<Vec<String>>, Error> {
         self.read(|base, corosync| {
             let cluster = base.map(|base| &base.cluster);
-            Ok(Membership::new(cluster, corosync).fenced_from_outside())
+            Ok(Membership::new(cluster, corosync).nodes_needing_device())
         })
     }
 
-    /// Reads the texts for as long as something is made of them.
+    /// Parses the base and `corosync.conf`, and passes them to `make`. Redacts secrets in any error.
     pub(crate) fn read<T>(
         &self,
         make: impl FnOnce(Option<&Base<'_>>, Option<&CorosyncConf<'_>>) -> Result<T, Error>,
     ) -> Result<T, Error> {
-        self.read_unmasked(make).map_err(|error| {
-            error.without(&Secrets::of(self.base.into_iter().chain(self.corosync)))
-        })
+        self.read_unmasked(make)
+            .map_err(|error| error.redact(&Secrets::of(self.base.into_iter().chain(self.corosync))))
     }
 
     fn read_unmasked<T>(

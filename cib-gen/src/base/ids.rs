@@ -1,4 +1,4 @@
-//! Ids: valid, never used twice, and recognisable as cib-gen's.
+//! Generates valid, unique XML ids, and recognizes the ids that cib-gen generated.
 
 use std::collections::BTreeSet;
 
@@ -6,7 +6,7 @@ use cib_model::value::{is_ncname_character, is_ncname_start};
 
 const PREFIX: &str = "fence-";
 
-/// The ids that are taken.
+/// The set of XML ids that are already in use.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Ids(BTreeSet<String>);
 
@@ -15,7 +15,7 @@ impl Ids {
         Self(taken)
     }
 
-    /// This id if it is free, else the same with the first number that makes it so; from now on it is taken.
+    /// Reserves and returns a unique id: `wanted` if it is free, otherwise `wanted-2`, `wanted-3` and so on.
     pub(crate) fn take(&mut self, wanted: &str) -> String {
         let mut id = wanted.to_owned();
         let mut number = 2_u64;
@@ -28,95 +28,95 @@ impl Ids {
     }
 }
 
-/// The id of the device that fences a node.
+/// Returns the id of the device that fences a node: `fence-NODE`.
 pub(crate) fn device_id(node: &str) -> String {
-    format!("{PREFIX}{}", ncname(node))
+    format!("{PREFIX}{}", to_ncname(node))
 }
 
-/// Whether an id is the one that [`device_id`] gives to the node, or that with a number behind it. Case does not count,
-/// as in names of nodes.
+/// Whether `id` is the node's [`device_id`], with an optional numeric suffix. Ignores case, as node names do.
 pub(crate) fn is_device_id(id: &str, node: &str) -> bool {
     is_numbered_id(id, &device_id(node))
 }
 
-/// Whether an id is this one, or this with a number behind it. Case does not count.
+/// Whether `id` equals `own`, ignoring case and a numeric suffix such as `-2`.
 pub(crate) fn is_numbered_id(id: &str, own: &str) -> bool {
     let start = id.get(..own.len());
-    start.is_some_and(|start| start.eq_ignore_ascii_case(own)) && is_numbered(&id[own.len()..])
+    start.is_some_and(|start| start.eq_ignore_ascii_case(own))
+        && is_numeric_suffix(&id[own.len()..])
 }
 
-/// The id of the device that fences a hypervisor with all its guests.
+/// Returns the id of the device that fences a whole hypervisor: `fence-host-HOST`.
 pub(crate) fn host_device_id(host: &str) -> String {
-    format!("{PREFIX}host-{}", ncname(host))
+    format!("{PREFIX}host-{}", to_ncname(host))
 }
 
-/// Whether an id is one that [`host_device_id`] gives to some host.
+/// Whether `id` has the form of a [`host_device_id`].
 pub(crate) fn is_host_device_id(id: &str) -> bool {
-    fenced_host_of(id).is_some()
+    host_of_host_device_id(id).is_some()
 }
 
-/// The host that [`host_device_id`] gave the id for.
-pub(crate) fn fenced_host_of(id: &str) -> Option<&str> {
+/// Extracts the host name from a [`host_device_id`].
+pub(crate) fn host_of_host_device_id(id: &str) -> Option<&str> {
     let mut parts = id.strip_prefix(PREFIX)?.splitn(2, '-');
     let is_host = parts.next() == Some("host");
     parts.next().filter(|host| is_host && !host.is_empty())
 }
 
-/// The id of a level of a node.
+/// Returns the id of a node's fencing level: `fence-NODE-level-INDEX`.
 pub(crate) fn level_id(node: &str, index: u8) -> String {
     format!("{}{index}", level_prefix(node))
 }
 
-/// Whether an id is one that [`level_id`] gives for the node, or that with a number behind it.
+/// Whether `id` is a [`level_id`] of the node, with an optional numeric suffix.
 pub(crate) fn is_level_id(id: &str, node: &str) -> bool {
     let prefix = level_prefix(node);
     let start = id.get(..prefix.len());
     let is_own = start.is_some_and(|start| start.eq_ignore_ascii_case(&prefix));
     let rest = if is_own { &id[prefix.len()..] } else { "" };
     let number = rest.trim_start_matches(|c: char| c.is_ascii_digit());
-    number.len() < rest.len() && is_numbered(number)
+    number.len() < rest.len() && is_numeric_suffix(number)
 }
 
 fn level_prefix(node: &str) -> String {
     format!("{}-level-", device_id(node))
 }
 
-/// The id of the ban of a device.
+/// Returns the id of the location constraint that bans a device: `DEVICE-ban`.
 pub(crate) fn ban_id(device: &str) -> String {
-    joined(device, "ban")
+    child_id(device, "ban")
 }
 
-/// Whether an id is the one that [`ban_id`] gives, or that with a number behind it.
+/// Whether `id` is the device's [`ban_id`], with an optional numeric suffix.
 pub(crate) fn is_ban_id(id: &str, device: &str) -> bool {
     is_part_id(id, device, "ban")
 }
 
-/// Whether an id is the one that [`joined`] gives, or that with a number behind it.
+/// Whether `id` is `OWNER-PART` as built by [`child_id`], with an optional numeric suffix.
 pub(crate) fn is_part_id(id: &str, owner: &str, part: &str) -> bool {
-    let rest = id.strip_prefix(&joined(owner, part));
-    rest.is_some_and(is_numbered)
+    let rest = id.strip_prefix(&child_id(owner, part));
+    rest.is_some_and(is_numeric_suffix)
 }
 
-/// What a device is called after, if [`device_id`] gave the id.
-pub(crate) fn host_of(id: &str) -> Option<&str> {
+/// Extracts the node or host name from a [`device_id`].
+pub(crate) fn name_of_device_id(id: &str) -> Option<&str> {
     id.strip_prefix(PREFIX).filter(|name| !name.is_empty())
 }
 
-/// Whether this is what [`Ids::take`] may put behind an id.
-fn is_numbered(rest: &str) -> bool {
+/// Whether `rest` is empty or a numeric suffix added by [`Ids::take`].
+fn is_numeric_suffix(rest: &str) -> bool {
     let digits = rest.strip_prefix('-').unwrap_or_default();
     rest.is_empty() || !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// The text with `_` for every character that an XML name without colon must not have.
-fn ncname(text: &str) -> String {
+/// Replaces every character that an XML `NCName` does not allow with `_`.
+fn to_ncname(text: &str) -> String {
     let fit = |c| if is_ncname_character(c) { c } else { '_' };
     text.chars().map(fit).collect()
 }
 
-/// An id made of parts, the first of which may be any text.
-pub(crate) fn joined(base: &str, part: &str) -> String {
-    let base = ncname(base);
+/// Builds the valid XML id `BASE-PART`. `base` may be any text.
+pub(crate) fn child_id(base: &str, part: &str) -> String {
+    let base = to_ncname(base);
     if base.starts_with(is_ncname_start) {
         format!("{base}-{part}")
     } else {
@@ -131,7 +131,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_taken_id_gets_a_number() {
+    fn duplicate_id_gets_numeric_suffix() {
         let mut ids = Ids::new(["a".to_owned(), "a-2".to_owned()].into());
         assert_eq!(ids.take("a"), "a-3");
         assert_eq!(ids.take("a"), "a-4");
@@ -142,12 +142,12 @@ mod tests {
     fn every_node_gets_a_valid_id() {
         for node in ["a", "1", "x.y_z-1", "é b", "", "-"] {
             assert!(is_ncname(&device_id(node)), "{node}");
-            assert!(is_ncname(&joined(node, "x")), "{node}");
+            assert!(is_ncname(&child_id(node, "x")), "{node}");
         }
     }
 
     #[test]
-    fn own_levels_are_recognised() {
+    fn recognizes_generated_level_ids() {
         assert_eq!(level_id("a", 2), "fence-a-level-2");
         for id in ["fence-a-level-2", "fence-A-level-1-3"] {
             assert!(is_level_id(id, "a"), "{id}");
@@ -164,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn own_ids_are_recognised() {
+    fn recognizes_generated_device_ids() {
         assert!(is_device_id("fence-a", "a"));
         assert!(is_device_id("fence-A", "a"));
         assert!(is_device_id("fence-a-2", "a"));

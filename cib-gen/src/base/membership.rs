@@ -1,4 +1,4 @@
-//! Who is in the cluster: by the base, else by corosync.conf, as far as either tells.
+//! Determines the cluster's nodes from the base, or else from `corosync.conf`.
 
 use cib_model::cluster::{ClusterNode, NodeKind};
 use cib_model::corosync::CorosyncConf;
@@ -8,12 +8,12 @@ use cib_model::{Cluster, SourceFile, Span};
 use crate::diagnostic::error::{Error, Input, Problem};
 use crate::spec::Guest;
 
-/// Reads the text of a corosync.conf.
+/// Parses and checks a `corosync.conf`.
 ///
 /// # Errors
 ///
-/// [`Problem::NotCorosync`] where it is something else; [`Problem::Corosync`] with the first line, or the lack of one, for
-/// which corosync would not start.
+/// [`Problem::NotCorosync`] if it is another kind of file, and [`Problem::Corosync`] for the first mistake that would
+/// keep corosync from starting.
 pub(crate) fn read_corosync(source: &SourceFile) -> Result<CorosyncConf<'_>, Error> {
     if FileKind::of(source) != Some(FileKind::Corosync) {
         let start = Span::new(0, 0);
@@ -29,10 +29,10 @@ pub(crate) fn read_corosync(source: &SourceFile) -> Result<CorosyncConf<'_>, Err
     }
 }
 
-/// What is known of the nodes.
+/// The cluster's nodes, as far as the base and `corosync.conf` list them.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Membership<'k, 'c> {
-    /// The base.
+    /// The cluster described by the base, if there is one.
     pub(crate) cluster: Option<&'k Cluster<'c>>,
     pub(crate) corosync: Option<&'k CorosyncConf<'k>>,
 }
@@ -45,7 +45,7 @@ impl<'k, 'c> Membership<'k, 'c> {
         Self { cluster, corosync }
     }
 
-    /// How many members there are.
+    /// Returns the number of cluster members, if known.
     pub(crate) fn count(&self) -> Option<usize> {
         let listed = self.cluster.and_then(Cluster::members);
         let counted = || self.corosync.map(|conf| conf.members().len());
@@ -53,14 +53,14 @@ impl<'k, 'c> Membership<'k, 'c> {
         count.filter(|count| *count > 0)
     }
 
-    /// Whether a vote from outside decides which of two halves may fence.
+    /// Whether a quorum device decides which partition may fence.
     pub(crate) fn has_quorum_device(&self) -> bool {
         self.corosync
             .and_then(CorosyncConf::quorum_device)
             .is_some()
     }
 
-    /// The names of the members, if all are known.
+    /// Returns the names of the members, if all are known.
     pub(crate) fn members(&self) -> Option<Vec<String>> {
         let listed = self.cluster.and_then(Cluster::members);
         let listed =
@@ -68,7 +68,8 @@ impl<'k, 'c> Membership<'k, 'c> {
         listed.or_else(|| self.nodelist())
     }
 
-    /// The names in corosync.conf. None where a node has none: Pacemaker then asks the node itself for its host name.
+    /// Returns the node names in `corosync.conf`. `None` if a node has no name: Pacemaker then uses that node's host
+    /// name.
     fn nodelist(&self) -> Option<Vec<String>> {
         let members = self.corosync?.members();
         let names = members
@@ -78,7 +79,7 @@ impl<'k, 'c> Membership<'k, 'c> {
         (!names.is_empty()).then_some(names)
     }
 
-    /// The names of all nodes that are known, remote nodes and guest nodes included.
+    /// Returns the names of all known nodes, including remote and guest nodes.
     pub(crate) fn nodes(&self) -> Vec<String> {
         let listed = self.cluster.and_then(Cluster::nodes);
         match listed {
@@ -87,8 +88,9 @@ impl<'k, 'c> Membership<'k, 'c> {
         }
     }
 
-    /// The nodes that need a fence device, if they are known. Guest nodes are fenced by stopping what they run in.
-    pub(crate) fn fenced_from_outside(&self) -> Option<Vec<String>> {
+    /// Returns the nodes that need a fence device, if known. Guest nodes need none: Pacemaker stops their resource
+    /// instead.
+    pub(crate) fn nodes_needing_device(&self) -> Option<Vec<String>> {
         match self.cluster.and_then(Cluster::nodes) {
             Some(nodes) => Some(names(
                 nodes.iter().filter(|node| node.kind != NodeKind::Guest),
@@ -97,9 +99,9 @@ impl<'k, 'c> Membership<'k, 'c> {
         }
     }
 
-    /// The name of a guest as the cluster writes it.
-    pub(crate) fn name_of(&self, guest: &Guest) -> Result<String, Error> {
-        // Remote nodes are known by their resources, also where the members are not.
+    /// Returns the guest's node name as the cluster spells it. Fails for an unknown node or a Pacemaker guest node.
+    pub(crate) fn resolve_node_name(&self, guest: &Guest) -> Result<String, Error> {
+        // Remote nodes are defined by resources, so they are known even if the members are not.
         let known = self.cluster.and_then(|cluster| cluster.node(&guest.node));
         let problem = match (
             known,
@@ -132,14 +134,14 @@ impl<'k, 'c> Membership<'k, 'c> {
     }
 }
 
-/// The node of that name. One that the base does not list is a member that the cluster has yet to add.
-pub(crate) fn node_of<'c>(cluster: &Cluster<'c>, name: &str) -> ClusterNode<'c> {
+/// Looks up a node by name. A node that the base does not list is treated as a member that has not joined yet.
+pub(crate) fn node_or_unlisted<'c>(cluster: &Cluster<'c>, name: &str) -> ClusterNode<'c> {
     let listed = cluster.node(name).cloned();
-    listed.unwrap_or_else(|| unlisted(name.to_owned()))
+    listed.unwrap_or_else(|| unlisted_member(name.to_owned()))
 }
 
-/// A member of which nothing but the name is known.
-pub(crate) fn unlisted(name: String) -> ClusterNode<'static> {
+/// Creates a placeholder for a member that the CIB does not list.
+pub(crate) fn unlisted_member(name: String) -> ClusterNode<'static> {
     ClusterNode {
         name: name.into(),
         span: Span::NONE,

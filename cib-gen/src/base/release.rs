@@ -1,26 +1,26 @@
-//! The release that new documents are written for, and the schema that they name.
+//! The default Pacemaker release and schema for new documents.
 
 use cib_model::{Version, facts};
 
-/// The newest schema that a new document names on its own account.
+/// The newest schema that cib-gen uses for a new document.
 ///
-/// Every release from 2.1.5 on reads it, so also those of the distributions that are in use.
+/// Pacemaker 2.1.5 and later support it, which covers the current distributions.
 const SCHEMA: &str = "pacemaker-3.9";
 
-/// The release that is written for when nobody says, and no base does: the first that has [`SCHEMA`].
-pub(crate) fn release_of_new_documents() -> Version {
+/// Returns the default target release: the first that supports [`SCHEMA`].
+pub(crate) fn default_release() -> Version {
     let schema = facts::schemas()
         .iter()
         .find(|schema| schema.validate_with == SCHEMA);
     schema.map_or_else(facts::newest_release, |schema| schema.release)
 }
 
-/// The newest schema that the release knows, but none newer than [`SCHEMA`].
+/// Returns the newest schema that the release supports, up to [`SCHEMA`].
 pub(crate) fn schema_for(version: Version) -> &'static str {
-    let most = release_of_new_documents();
+    let most = default_release();
     let known = facts::schemas().iter();
     let mut known = known.filter(|schema| schema.release <= version && schema.release <= most);
-    // Several releases brought two schemas at once; the table has the oldest first.
+    // Some releases introduced two schemas; the table lists the older one first.
     known
         .next_back()
         .map_or(SCHEMA, |schema| schema.validate_with)
@@ -31,7 +31,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_release_gets_the_newest_schema_that_it_knows() {
+    fn picks_newest_schema_of_release() {
         let schema = |text: &str| schema_for(text.parse().unwrap());
         assert_eq!(schema("2.1.5"), "pacemaker-3.9");
         assert_eq!(schema("3.0.2"), "pacemaker-3.9");

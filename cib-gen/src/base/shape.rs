@@ -1,4 +1,4 @@
-//! Documents that look like a configuration, and are not the one that the cluster has.
+//! Rejects unusable CIBs: with redacted secrets, a default namespace or duplicate sections.
 
 use cib_model::cib::RawElement;
 use cib_model::xml::Root;
@@ -26,7 +26,7 @@ pub(super) fn check(source: &SourceFile, cib: &Cib<'_>) -> Result<(), Error> {
     }
 }
 
-/// Whether a start tag, given from behind its name, has the attribute `xmlns`.
+/// Whether a start tag has an `xmlns` attribute. `tag` starts after the element name.
 fn has_default_namespace(mut tag: &str) -> bool {
     while let Some((name, rest)) = tag.split_once('=') {
         if name.contains('>') {
@@ -48,9 +48,8 @@ fn has_default_namespace(mut tag: &str) -> bool {
     false
 }
 
-/// The first value that holds nothing but the stars that reports have instead of secrets (`crm_report`, `crm report`):
-/// written back, they would be the secret. `lrm://` is no such value: the cluster itself has that, and the nodes the
-/// secret (`cibsecret`).
+/// Finds the first `nvpair` value that consists only of asterisks. `crm_report` and `crm report` redact secrets that
+/// way, and writing the value back would destroy the secret. `lrm://` is fine: the real CIB contains it (`cibsecret`).
 fn masked_value(source: &SourceFile) -> Option<Span> {
     let text = source.text();
     let mut starts = text.match_indices("****");

@@ -1,17 +1,17 @@
-//! What a status says of nodes that are not there, and what of it a merge keeps.
+//! Reads the status section to find offline nodes, whose states a merge must keep.
 
 use cib_model::Cib;
 use cib_model::cib::{Attr, NodeState, Status};
 use cib_model::value::{Boolean, Scalar as _};
 
-/// The states of all nodes that are away, without what they ran.
+/// Returns a status section with only the states of offline nodes, without their resource history.
 ///
-/// A node without a state was never seen, and is fenced for that (`startup-fencing`); so one that was stopped cleanly
-/// would be shot, since its controller is not there to tell of it again. The states of nodes that are online are left
-/// out: their controllers write them anew, and one of a node that is gone by then would be believed. Those of remote
-/// nodes are left out too: whoever has the connection writes them. (Tried with 2.1.5, live.)
-pub(crate) fn kept<'c>(cib: &Cib<'c>) -> Status<'c> {
-    let states = states(cib).filter(|state| is_away(state) && !is_remote(state));
+/// Pacemaker treats a node without a state as never seen and fences it (`startup-fencing`). That would hit a cleanly
+/// stopped node, whose controller cannot report again. Online nodes are omitted: their controllers rewrite their
+/// states, and a stale state would be trusted. Remote nodes are omitted too: the node that hosts the connection
+/// rewrites them. (Tested on a live 2.1.5 cluster.)
+pub(crate) fn offline_states<'c>(cib: &Cib<'c>) -> Status<'c> {
+    let states = states(cib).filter(|state| is_offline(state) && !is_remote(state));
     let bare = states.map(|state| NodeState {
         id: state.id.clone(),
         uname: state.uname.clone(),
@@ -27,15 +27,15 @@ pub(crate) fn kept<'c>(cib: &Cib<'c>) -> Status<'c> {
     }
 }
 
-/// Whether the status says anything of any node.
-pub(crate) fn is_known(cib: &Cib<'_>) -> bool {
+/// Whether the status section has any node state.
+pub(crate) fn has_node_states(cib: &Cib<'_>) -> bool {
     states(cib).next().is_some()
 }
 
-/// Whether the cluster fences the member as soon as it may: it is not online, and did not leave as it should.
+/// Whether the cluster will fence the member once fencing is enabled: it is offline and did not shut down cleanly.
 ///
-/// `startup_fencing` is whether nodes that were never seen are fenced. (`lib/pengine/unpack.c`,
-/// `determine_online_status_fencing`; tried with `crm_simulate` 2.1.5.)
+/// `startup_fencing` specifies whether unseen nodes are fenced. (`lib/pengine/unpack.c`,
+/// `determine_online_status_fencing`; tested with `crm_simulate` 2.1.5.)
 pub(crate) fn is_to_be_fenced(cib: &Cib<'_>, node: &str, startup_fencing: bool) -> bool {
     let named = |state: &&NodeState<'_>| {
         let name = state.uname.as_ref().map(Attr::as_str);
@@ -48,19 +48,22 @@ pub(crate) fn is_to_be_fenced(cib: &Cib<'_>, node: &str, startup_fencing: bool) 
         return startup_fencing;
     }
     let expected = state.expected.as_ref().map(Attr::as_str);
-    let banned = is(state.join.as_ref(), "banned");
-    is_away(state) && (banned || expected.is_some_and(|expected| expected != "down"))
+    let banned = attr_equals(state.join.as_ref(), "banned");
+    is_offline(state) && (banned || expected.is_some_and(|expected| expected != "down"))
 }
 
 fn states<'s, 'c>(cib: &'s Cib<'c>) -> impl Iterator<Item = &'s NodeState<'c>> {
     cib.status.iter().flat_map(|status| &status.node_states)
 }
 
-/// Whether the node is no member, or its controller is gone. Since 2.1.7 both are times, 0 for never.
-fn is_away(state: &NodeState<'_>) -> bool {
+/// Whether the node has left the membership, or its controller is down. Since 2.1.7, both attributes are timestamps,
+/// with 0 for never.
+fn is_offline(state: &NodeState<'_>) -> bool {
     let in_ccm = state.in_ccm.as_ref().map(Attr::as_str);
     let no_member = in_ccm.is_some_and(|text| Boolean::read(text) == Ok(false));
-    no_member || is(state.crmd.as_ref(), "offline") || is(state.crmd.as_ref(), "0")
+    no_member
+        || attr_equals(state.crmd.as_ref(), "offline")
+        || attr_equals(state.crmd.as_ref(), "0")
 }
 
 fn is_remote(state: &NodeState<'_>) -> bool {
@@ -68,7 +71,7 @@ fn is_remote(state: &NodeState<'_>) -> bool {
     remote.is_some_and(|remote| remote.get() == Ok(true))
 }
 
-fn is(attr: Option<&Attr<'_>>, text: &str) -> bool {
+fn attr_equals(attr: Option<&Attr<'_>>, text: &str) -> bool {
     attr.is_some_and(|attr| attr.as_str() == text)
 }
 
@@ -83,7 +86,7 @@ mod tests {
     }
 
     #[test]
-    fn nodes_that_are_away_are_kept_bare_and_as_written() {
+    fn keeps_offline_node_states_without_history() {
         let source = status(
             r#"<node_state id="1" uname="on" in_ccm="true" crmd="online" join="member" expected="member"/>
                <node_state id="2" uname="off" in_ccm="false" crmd="offline" join="down" expected="down" crm-debug-origin="x"><lrm id="2"/></node_state>
@@ -94,7 +97,7 @@ mod tests {
                <node_state id="6" uname="ghost"/>"#,
         );
         let parsed = parse(&source).unwrap();
-        let kept = kept(&parsed.cib).to_xml("status");
+        let kept = offline_states(&parsed.cib).to_xml("status");
         let lines: Vec<_> = kept.lines().map(str::trim).collect();
         assert_eq!(
             lines,

@@ -1,4 +1,4 @@
-//! Files that were named in the place of the base.
+//! Recognizes other kinds of files that were passed as the base by mistake.
 
 use cib_model::SourceFile;
 use cib_model::input::{FileKind, OtherFormat};
@@ -6,8 +6,8 @@ use cib_model::input::{FileKind, OtherFormat};
 use crate::diagnostic::error::{Error, Input, Problem};
 use crate::spec::{DOMAINS, Encryption, Spec};
 
-/// What a text is that was named as the base and is no configuration.
-pub(crate) fn for_base(source: &SourceFile) -> Option<Error> {
+/// Returns an error that names the file's real type, if it is recognizably not a CIB.
+pub(crate) fn detect_wrong_base(source: &SourceFile) -> Option<Error> {
     let other = |name, help| (format!("this is {name}, not a cluster configuration"), help);
     let (message, help) = match (OtherFormat::of(source), FileKind::of(source)) {
         (Some(kind), _) => (kind.message(), kind.help()),
@@ -34,7 +34,7 @@ mod tests {
     const SPEC: &str = "[[hypervisor]]\nuri = \"lxc+ssh://root@host1/\"\nguests = [\"a\", \"b\"]\n";
 
     #[test]
-    fn a_file_in_the_place_of_the_base_is_named() {
+    fn identifies_wrong_file_given_as_base() {
         for (text, name) in [
             (SPEC, "a specification"),
             ("totem {\n}\n", "a corosync.conf"),

@@ -1,18 +1,17 @@
-//! The members of the cluster, and the corosync.conf that knows them.
+//! Lists the cluster members and generates a sample `corosync.conf`.
 
 use std::fmt::Write as _;
 
 use cib_model::corosync::CorosyncConf;
 
-use super::situation::{Member, placeholder};
+use super::situation::{Member, address_placeholder};
 use crate::base::Base;
 use crate::base::membership::Membership;
 use crate::plan::Plan;
 
-/// The members: those that the base or corosync.conf lists, else the guests.
+/// Returns the members listed in the base or `corosync.conf`, or else the guests.
 ///
-/// Their numbers are those that corosync gave them already, where that is known: a node that gets another number is another
-/// node to Pacemaker.
+/// Existing node ids are kept, because Pacemaker treats a node with a new id as a different node.
 pub(super) fn members(
     plan: &Plan,
     base: Option<&Base<'_>>,
@@ -67,10 +66,11 @@ fn addresses(name: &str, corosync: Option<&CorosyncConf<'_>>) -> Vec<String> {
     links.map(|link| link.address.value.to_owned()).collect()
 }
 
-/// A corosync.conf for nodes of these names, in this order, with words in the places of their addresses.
+/// Generates a `corosync.conf` for these nodes, with placeholders for their addresses.
 ///
-/// Corosync 3: knet, encrypted (with the key of `corosync-keygen`), a list of the nodes, and votes; two nodes may go on
-/// alone, each (`two_node`, votequorum(5)), which fencing makes safe, and wait for each other when they start.
+/// The file is for Corosync 3, with encrypted knet (create the key with `corosync-keygen`), a node list and votequorum.
+/// Two nodes get `two_node` (see votequorum(5)): either may continue alone, which fencing makes safe, and both wait for
+/// each other at startup.
 ///
 /// ```
 /// let conf = cib_gen::corosync_conf(["web1", "web2"]);
@@ -83,17 +83,17 @@ pub fn corosync_conf<'n>(nodes: impl IntoIterator<Item = &'n str>) -> String {
         id,
         addresses: Vec::new(),
     });
-    conf(&members.collect::<Vec<_>>())
+    render_conf(&members.collect::<Vec<_>>())
 }
 
-pub(super) fn conf(members: &[Member]) -> String {
+pub(super) fn render_conf(members: &[Member]) -> String {
     let mut text = String::from(
         "totem {\n    version: 2\n    cluster_name: cluster\n    transport: knet\n    crypto_cipher: aes256\n    \
          crypto_hash: sha256\n}\n\nnodelist {\n",
     );
     for member in members {
-        let address = placeholder(&member.name);
-        // A String takes whatever is written to it.
+        let address = address_placeholder(&member.name);
+        // Writing to a `String` cannot fail.
         let _ = write!(
             text,
             "    node {{\n        ring0_addr: {address}\n        name: {}\n        nodeid: {}\n    }}\n",

@@ -1,4 +1,4 @@
-//! Settings for a host to which libvirt connects directly, without its own daemon there.
+//! Checklist items for hosts without a libvirt daemon, such as ESX and Hyper-V.
 //!
 //! Sources: libvirt `docs/drvesx.rst`, `docs/drvhyperv.rst`, `docs/auth.rst`.
 
@@ -6,28 +6,28 @@ use cib_model::facts::DirectDriver;
 
 use super::item::Item;
 use super::situation::Host;
-use crate::diagnostic::text::listed;
+use crate::diagnostic::text::quoted_list;
 use crate::probe::command;
 
-/// The host needs neither libvirt nor ssh, only its own service.
+/// Returns the host's checklist items. It needs only its own HTTPS service, not libvirt or SSH.
 pub(super) fn items(host: &Host<'_>, direct: &DirectDriver) -> Vec<Item> {
     let port = host.port().unwrap_or(direct.port);
     vec![
-        Item::says(format!(
+        Item::new(format!(
             "The nodes can reach port {port} (HTTPS) of the host. The host does not need libvirt."
         )),
-        Item::says(format!(
+        Item::new(format!(
             "A user of the host may list, stop and start {}.",
-            listed(&host.domains())
+            quoted_list(&host.domains())
         )),
-        Item::says(
+        Item::new(
             "Each guest starts together with the host. Configure this in the settings of the host.",
         ),
     ]
 }
 
-/// The file with the user and the password: a fence device cannot type them.
-pub(super) fn login(host: &Host<'_>, direct: &DirectDriver) -> Item {
+/// Returns the item for the credentials file, which is needed because a fence device cannot answer a prompt.
+pub(super) fn credentials_item(host: &Host<'_>, direct: &DirectDriver) -> Item {
     let name = host.name();
     let file = host.uri_parameter("authfile");
     let file = file.unwrap_or("/etc/libvirt/auth.conf");
@@ -39,10 +39,10 @@ pub(super) fn login(host: &Host<'_>, direct: &DirectDriver) -> Item {
     let content = format!(
         "[credentials-{name}]\nusername={user}\npassword=PASSWORD\n\n[auth-{service}-{name}]\ncredentials={name}\n"
     );
-    Item::says(text)
-        .shown_by(
+    Item::new(text)
+        .verified_by(
             command::list(&host.hypervisor.uri).line(),
             "a table, without a password prompt",
         )
-        .with(file, content)
+        .with_file(file, content)
 }

@@ -4,10 +4,10 @@ use cib_model::libvirt::is_readable_uuid;
 
 use super::item::Item;
 use super::situation::Host;
-use crate::diagnostic::text::listed;
+use crate::diagnostic::text::quoted_list;
 use crate::probe::command::quoted;
 
-/// Only for containers: the XML of a virtual machine exists since its installation.
+/// Returns the item with sample domain XML. Only containers need it: a virtual machine gets its XML at installation.
 pub(super) fn items(host: &Host<'_>) -> Option<Item> {
     let first = host
         .targets
@@ -15,7 +15,7 @@ pub(super) fn items(host: &Host<'_>) -> Option<Item> {
         .filter(|_| host.uri.driver.text == "lxc")?;
     let likewise = match &host.domains()[1..] {
         [] => String::new(),
-        others => format!(" Do the same for {}.", listed(others)),
+        others => format!(" Do the same for {}.", quoted_list(others)),
     };
     let domain = &first.domain;
     let text = format!(
@@ -25,21 +25,21 @@ pub(super) fn items(host: &Host<'_>) -> Option<Item> {
     let command = format!("virsh -c {uri} dumpxml {domain}");
     let place = format!("{domain}.xml, to load with `virsh -c {uri} define {domain}.xml`");
     Some(
-        Item::says(text)
-            .shown_by(command, "this XML, with additions by libvirt")
-            .with(place, container_xml(domain)),
+        Item::new(text)
+            .verified_by(command, "this XML, with additions by libvirt")
+            .with_file(place, container_xml(domain)),
     )
 }
 
-/// The XML of a container of libvirt that can be a node: a starting-point, whose memory, root file system and network are
-/// for its owner to choose (libvirt's docs/drvlxc.rst, docs/formatdomain.rst).
+/// Generates sample libvirt XML for a container that can be a cluster node. The user must adjust its memory, root file
+/// system and network (see libvirt's docs/drvlxc.rst and docs/formatdomain.rst).
 ///
 /// ```
 /// let xml = cib_gen::container_xml("web1");
 /// assert!(xml.contains("<source dir='/var/lib/lxc/web1/rootfs'/>"));
 /// ```
 ///
-/// A UUID stands in the place of one; the name is then for its owner to fill in.
+/// If `domain` is a UUID, the name is a placeholder for the user to fill in.
 pub fn container_xml(domain: &str) -> String {
     let (name, identity) = if is_readable_uuid(domain) {
         let identity = format!("<name>NAME</name>\n  <uuid>{domain}</uuid>");

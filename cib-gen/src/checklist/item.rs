@@ -1,9 +1,9 @@
 //! The parts of a checklist.
 
-/// Items that belong together.
+/// A group of checklist items under one heading.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Section {
-    /// Its heading.
+    /// The section heading.
     pub title: String,
     /// The items, in the order in which to do them.
     pub items: Vec<Item>,
@@ -24,7 +24,7 @@ pub struct Item {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[doc(alias = "Proof")]
 pub struct Verification {
-    /// For a shell, ready to paste.
+    /// The shell command, ready to paste.
     pub command: String,
     /// The expected result, in words.
     pub prints: String,
@@ -33,14 +33,14 @@ pub struct Verification {
 /// The text of a file, or of a part of one.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Content {
-    /// Its path or place.
+    /// The file's path, or a description of where the text belongs.
     pub place: String,
-    /// The text itself.
+    /// The text to write.
     pub text: String,
 }
 
 impl Item {
-    pub(super) fn says(text: impl Into<String>) -> Self {
+    pub(super) fn new(text: impl Into<String>) -> Self {
         Self {
             says: text.into(),
             proof: None,
@@ -48,7 +48,7 @@ impl Item {
         }
     }
 
-    pub(super) fn shown_by(
+    pub(super) fn verified_by(
         mut self,
         command: impl Into<String>,
         prints: impl Into<String>,
@@ -60,7 +60,7 @@ impl Item {
         self
     }
 
-    pub(super) fn with(mut self, place: impl Into<String>, text: impl Into<String>) -> Self {
+    pub(super) fn with_file(mut self, place: impl Into<String>, text: impl Into<String>) -> Self {
         self.file = Some(Content {
             place: place.into(),
             text: text.into(),

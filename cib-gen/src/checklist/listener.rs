@@ -1,4 +1,4 @@
-//! How a hypervisor must listen for nodes that connect to libvirt with the URI.
+//! Checklist items for the libvirt listener on a hypervisor: SSH, TLS or TCP.
 //!
 //! Sources: libvirt's docs/daemons.rst (socket activation, the daemons), docs/remote.rst (transports, certificates),
 //! docs/uri.rst (`virt-ssh-helper` since 6.8, netcat before). Since libvirt 5.6, systemd holds the sockets of the daemons,
@@ -9,25 +9,25 @@ use std::net::IpAddr;
 use cib_model::facts;
 
 use super::item::Item;
-use super::situation::{Host, RULES, Situation};
+use super::situation::{ChecklistInput, FIREWALL_CAPTION, Host};
 use crate::agent::Agent;
-use crate::diagnostic::text::either;
+use crate::diagnostic::text::quoted_alternatives;
 use crate::probe::command::quoted;
 
-/// Where libvirt looks for the certificate of the authority, on both sides (docs/tlscerts.rst).
+/// libvirt's default path for the CA certificate, on client and server (docs/tlscerts.rst).
 const CA: &str = "/etc/pki/CA/cacert.pem";
 const SERVER: [&str; 2] = [
     "/etc/pki/libvirt/servercert.pem",
     "/etc/pki/libvirt/private/serverkey.pem",
 ];
-/// The node's own.
+/// The default paths of the client certificate and key.
 const CLIENT: [&str; 2] = [
     "/etc/pki/libvirt/clientcert.pem",
     "/etc/pki/libvirt/private/clientkey.pem",
 ];
 
-/// Where a node has the certificate of the authority, its own, and its key. `pkipath` of a URI names one folder for all
-/// (docs/uri.rst).
+/// Returns the paths of the CA certificate, client certificate and key on a node. The URI's `pkipath` overrides their
+/// folder (docs/uri.rst).
 pub(super) fn certificates(host: &Host<'_>) -> [String; 3] {
     match host.uri_parameter("pkipath") {
         Some(folder) => ["cacert.pem", "clientcert.pem", "clientkey.pem"]
@@ -36,9 +36,9 @@ pub(super) fn certificates(host: &Host<'_>) -> [String; 3] {
     }
 }
 
-/// What asks whether the authority has signed a certificate. (`virt-pki-validate` also looks for what this side does not
-/// need, and wants the key of a client to be readable by everybody.)
-pub(super) fn verify(authority: &str, own: &str) -> String {
+/// Returns a command that verifies a certificate against the CA. `virt-pki-validate` is unsuitable: it checks unneeded
+/// files and wants the client key to be world-readable.
+pub(super) fn verify_command(authority: &str, own: &str) -> String {
     format!(
         "openssl verify -CAfile {} {}",
         quoted(authority),
@@ -46,18 +46,18 @@ pub(super) fn verify(authority: &str, own: &str) -> String {
     )
 }
 
-pub(super) fn items(host: &Host<'_>, situation: &Situation<'_>) -> Vec<Item> {
+pub(super) fn items(host: &Host<'_>, input: &ChecklistInput<'_>) -> Vec<Item> {
     let transport = host.uri.transport_name();
     let mut items = match transport {
-        "tls" => tls(host),
-        "tcp" => tcp(host),
-        _ => ssh(host),
+        "tls" => tls_items(host),
+        "tcp" => tcp_items(host),
+        _ => ssh_items(host),
     };
-    items.extend(firewall(host, situation));
+    items.extend(firewall_item(host, input));
     items
 }
 
-fn ssh(host: &Host<'_>) -> Vec<Item> {
+fn ssh_items(host: &Host<'_>) -> Vec<Item> {
     let port = host.port().unwrap_or(22);
     let user = host.user();
     let ports = facts::libvirt_transports().iter();
@@ -67,7 +67,7 @@ fn ssh(host: &Host<'_>) -> Vec<Item> {
         .collect();
     let listens =
         format!("sshd listens on port {port}, and libvirt on no port. No other port must be open.");
-    let mut items = vec![Item::says(listens).shown_by(
+    let mut items = vec![Item::new(listens).verified_by(
         "ss -ltn",
         format!("`:{port}`, but neither {}", ports.join(" nor ")),
     )];
@@ -75,19 +75,19 @@ fn ssh(host: &Host<'_>) -> Vec<Item> {
         let text = format!("`{user}` may run `virsh` with sudo, without a password prompt.");
         let rule = format!("{user} ALL=(root) NOPASSWD: /usr/bin/virsh\n");
         items.push(
-            Item::says(text)
-                .shown_by(
+            Item::new(text)
+                .verified_by(
                     "sudo -n virsh list --all",
                     format!("a table, if `{user}` runs it"),
                 )
-                .with(
+                .with_file(
                     "Rule for sudoers, with the path of `virsh` on this host",
                     rule,
                 ),
         );
     } else if user != "root" {
         let text = format!("`{user}` is in the group `libvirt` and may use libvirt.");
-        items.push(Item::says(text).shown_by(
+        items.push(Item::new(text).verified_by(
             format!("id -nG {}", quoted(user)),
             "`libvirt`, among others",
         ));
@@ -100,9 +100,9 @@ fn ssh(host: &Host<'_>) -> Vec<Item> {
     let text = format!("`{user}` can log in {login}, and the necessary programs are installed.");
     items.push(match host.agent() {
         Agent::Virsh => {
-            Item::says(text).shown_by("command -v virsh bash", "two paths")
+            Item::new(text).verified_by("command -v virsh bash", "two paths")
         }
-        _ => Item::says(text).shown_by(
+        _ => Item::new(text).verified_by(
             "command -v virt-ssh-helper nc",
             "at least one path: `virt-ssh-helper` comes with libvirt 6.8 and later, `nc` is for older clients and hosts",
         ),
@@ -110,8 +110,8 @@ fn ssh(host: &Host<'_>) -> Vec<Item> {
     items
 }
 
-/// The socket that listens. systemd sets its port.
-fn socket(host: &Host<'_>, transport: &str) -> Item {
+/// Returns the item for libvirt's listening socket, whose port is set in systemd.
+fn socket_item(host: &Host<'_>, transport: &str) -> Item {
     let daemons = facts::libvirt_daemons().iter();
     // In the order of libvirt's documentation: the socket for separate daemons first.
     let mut names: Vec<_> = daemons
@@ -125,7 +125,7 @@ fn socket(host: &Host<'_>, transport: &str) -> Item {
         .collect();
     let text = format!(
         "systemd listens for libvirt with {}; the second one is for hosts where one daemon serves all drivers. With these sockets (libvirt 5.6 and later), `listen_{transport}`, `{transport}_port`, `-l` and `--listen` have no effect.",
-        either(&sockets)
+        quoted_alternatives(&sockets)
     );
     let port = host.uri.port.as_ref().map_or_else(String::new, |port| {
         format!(
@@ -133,19 +133,19 @@ fn socket(host: &Host<'_>, transport: &str) -> Item {
             port.text
         )
     });
-    Item::says(text + &port).shown_by(
+    Item::new(text + &port).verified_by(
         format!("systemctl is-active {}", sockets.join(" ")),
         "`active` for one of them",
     )
 }
 
-fn tls(host: &Host<'_>) -> Vec<Item> {
+fn tls_items(host: &Host<'_>) -> Vec<Item> {
     let name = host.name();
     let certificates = format!(
         "The host has its certificates: `{CA}`, `{}` for the name `{name}`, and the key `{}`, which only root can read.",
         SERVER[0], SERVER[1]
     );
-    let mut command = verify(CA, SERVER[0]);
+    let mut command = verify_command(CA, SERVER[0]);
     // OpenSSL checks an address more strictly than libvirt.
     if name.parse::<IpAddr>().is_err() {
         let named = format!("verify -verify_hostname {} ", quoted(name));
@@ -153,23 +153,23 @@ fn tls(host: &Host<'_>) -> Vec<Item> {
     }
     let who = "Everyone with a certificate of this authority has root access here. Use the authority only for this purpose, or list the nodes in `tls_allowed_dn_list` in virtproxyd.conf or libvirtd.conf.";
     vec![
-        socket(host, "tls"),
-        Item::says(certificates).shown_by(command, "`OK`"),
-        Item::says(who),
+        socket_item(host, "tls"),
+        Item::new(certificates).verified_by(command, "`OK`"),
+        Item::new(who),
     ]
 }
 
-fn tcp(host: &Host<'_>) -> Vec<Item> {
+fn tcp_items(host: &Host<'_>) -> Vec<Item> {
     let text = "This network is isolated, because the connection is not encrypted. `+ssh` and `+tls` are safer.";
     let login = "`auth_tcp` in virtproxyd.conf or libvirtd.conf controls who may connect. The default `sasl` requires a SASL login. With `none`, everyone who can reach the port has root access here.";
-    vec![Item::says(text), socket(host, "tcp"), Item::says(login)]
+    vec![Item::new(text), socket_item(host, "tcp"), Item::new(login)]
 }
 
-fn firewall(host: &Host<'_>, situation: &Situation<'_>) -> Option<Item> {
+fn firewall_item(host: &Host<'_>, input: &ChecklistInput<'_>) -> Option<Item> {
     let port = host.port()?;
     let text = format!(
         "The firewall accepts port {port} from the nodes, and from other machines only if they need it."
     );
-    let rule = situation.rule("tcp", &port.to_string());
-    Some(Item::says(text).with(RULES, rule))
+    let rule = input.firewall_rules("tcp", &port.to_string());
+    Some(Item::new(text).with_file(FIREWALL_CAPTION, rule))
 }

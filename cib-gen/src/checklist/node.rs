@@ -1,36 +1,36 @@
-//! Settings of the nodes.
+//! Checklist items for the cluster nodes.
 
 use std::net::IpAddr;
 
 use super::item::{Content, Item, Section};
-use super::situation::{Host, Situation};
+use super::situation::{ChecklistInput, Host};
 use super::{corosync, direct, listener, sbd, virtd};
 use crate::agent::Agent;
-use crate::diagnostic::text::listed;
+use crate::diagnostic::text::quoted_list;
 use crate::plan::Target;
 use crate::probe::command::quoted;
 use crate::probe::packages;
 
-/// The common settings first, then those of each node.
-pub(super) fn sections(hosts: &[Host<'_>], situation: &Situation<'_>) -> Vec<Section> {
-    let nodes = situation.nodes();
-    let mut all = agents(hosts);
-    all.extend(hosts.iter().filter_map(way));
-    all.extend(hosts.iter().filter_map(board));
-    all.extend(membership(situation));
-    all.extend(sbd::items(situation));
+/// Returns the section for all nodes, followed by one section per node.
+pub(super) fn sections(hosts: &[Host<'_>], input: &ChecklistInput<'_>) -> Vec<Section> {
+    let nodes = input.nodes();
+    let mut all = agent_items(hosts);
+    all.extend(hosts.iter().filter_map(credentials_item));
+    all.extend(hosts.iter().filter_map(second_level_item));
+    all.extend(cluster_stack_items(input));
+    all.extend(sbd::items(input));
     let mut sections = vec![Section {
         title: format!("Every node: {}", nodes.join(", ")),
         items: all,
     }];
     for host in hosts {
-        sections.extend(host.targets.iter().map(|target| own(target, host)));
+        sections.extend(host.targets.iter().map(|target| node_section(target, host)));
     }
     sections
 }
 
-/// The agents and the programs that they run.
-fn agents(hosts: &[Host<'_>]) -> Vec<Item> {
+/// Returns the items that check that the fence agents and their programs are installed.
+fn agent_items(hosts: &[Host<'_>]) -> Vec<Item> {
     let mut items = Vec::new();
     for agent in Agent::ALL {
         if !hosts.iter().any(|host| host.agent() == agent) {
@@ -39,43 +39,43 @@ fn agents(hosts: &[Host<'_>]) -> Vec<Item> {
         let name = agent.name();
         let text = format!("`{name}` is installed: package {}.", packages(name));
         items.push(match agent {
-            Agent::Libvirt => Item::says(text)
-                .shown_by(format!("stonith -L | grep -x {name}"), format!("`{name}`")),
+            Agent::Libvirt => Item::new(text)
+                .verified_by(format!("stonith -L | grep -x {name}"), format!("`{name}`")),
             Agent::Virsh | Agent::Xvm | Agent::Virt => {
-                Item::says(text).shown_by(format!("command -v {name}"), "its path")
+                Item::new(text).verified_by(format!("command -v {name}"), "its path")
             }
         });
         if agent == Agent::Libvirt {
             let text = "`virsh` is installed, because `external/libvirt` runs it: package `libvirt-clients` or `libvirt-client`.";
-            items.push(Item::says(text).shown_by("command -v virsh", "its path"));
+            items.push(Item::new(text).verified_by("command -v virsh", "its path"));
             let text = "`fence_legacy` works, because Pacemaker runs the agent with it. Pacemaker 2.1.6 and later need the package `python3-pacemaker` for this.";
-            items.push(Item::says(text).shown_by("fence_legacy --version", "a version"));
+            items.push(Item::new(text).verified_by("fence_legacy --version", "a version"));
         }
     }
     items
 }
 
-/// The agent that fences the hypervisor itself.
-fn board(host: &Host<'_>) -> Option<Item> {
+/// Returns the item for the agent that fences the hypervisor itself.
+fn second_level_item(host: &Host<'_>) -> Option<Item> {
     let (device, _) = host.board?;
     let agent = &device.agent;
     let text = format!(
         "`{agent}` is installed, which fences {} with all its guests. This node can reach the management board or power outlet.",
         host.name()
     );
-    Some(Item::says(text).shown_by(format!("command -v {agent}"), "its path"))
+    Some(Item::new(text).verified_by(format!("command -v {agent}"), "its path"))
 }
 
-/// What a node needs to connect to a hypervisor.
-fn way(host: &Host<'_>) -> Option<Item> {
+/// Returns the item for the credentials that a node needs to connect to a hypervisor.
+fn credentials_item(host: &Host<'_>) -> Option<Item> {
     if let Some(driver) = host.direct() {
-        return Some(direct::login(host, driver));
+        return Some(direct::credentials_item(host, driver));
     }
     match host.agent() {
         Agent::Libvirt | Agent::Virsh => match host.uri.transport_name() {
-            "tls" => Some(certificates(host)),
+            "tls" => Some(certificate_item(host)),
             "tcp" => None,
-            _ => Some(ssh(host)),
+            _ => Some(ssh_login_item(host)),
         },
         Agent::Xvm | Agent::Virt => virtd::has_key(host).then(|| {
             let key = virtd::key_file(host);
@@ -83,7 +83,7 @@ fn way(host: &Host<'_>) -> Option<Item> {
                 "`{key}` has the key of `fence_virtd` on {}, and only root can read it.",
                 host.name()
             );
-            Item::says(text).shown_by(
+            Item::new(text).verified_by(
                 format!("sha256sum {}", quoted(key)),
                 "the same checksum as on the hypervisor",
             )
@@ -91,8 +91,8 @@ fn way(host: &Host<'_>) -> Option<Item> {
     }
 }
 
-/// The agent runs as root, without a terminal and without an ssh-agent.
-fn ssh(host: &Host<'_>) -> Item {
+/// Returns the item for the SSH login. The agent runs as root, without a terminal or `ssh-agent`.
+fn ssh_login_item(host: &Host<'_>) -> Item {
     let target = format!("{}@{}", host.user(), host.name());
     let port = host.uri.port.as_ref();
     let port = port.map_or_else(String::new, |port| format!("-p {} ", port.text));
@@ -101,9 +101,9 @@ fn ssh(host: &Host<'_>) -> Item {
         let text = format!(
             "root's ssh knows the host key of `{0}`{1}. The agent logs in with a password.",
             host.name(),
-            resolved(host)
+            etc_hosts_advice(host)
         );
-        return Item::says(text).shown_by(
+        return Item::new(text).verified_by(
             format!("ssh {port}{} true", quoted(&target)),
             "only a password prompt, exit status 0 (`echo $?`)",
         );
@@ -112,50 +112,50 @@ fn ssh(host: &Host<'_>) -> Item {
     let text = format!(
         "root can log in to `{0}` without a prompt: the key has no passphrase, and root's ssh knows the host key{1}.",
         host.name(),
-        resolved(host)
+        etc_hosts_advice(host)
     );
-    Item::says(text).shown_by(
+    Item::new(text).verified_by(
         format!("ssh -o BatchMode=yes {key}{port}{} true", quoted(&target)),
         "no output, exit status 0 (`echo $?`)",
     )
 }
 
-/// A host name must be in /etc/hosts, an address needs nothing.
-fn resolved(host: &Host<'_>) -> &'static str {
+/// Returns the advice to add the host to `/etc/hosts`, or nothing if it is an IP address.
+fn etc_hosts_advice(host: &Host<'_>) -> &'static str {
     match host.name().parse::<IpAddr>() {
         Ok(_) => "",
         Err(_) => ". The host is in /etc/hosts, because fencing must not wait for a name server",
     }
 }
 
-fn certificates(host: &Host<'_>) -> Item {
+fn certificate_item(host: &Host<'_>) -> Item {
     let [authority, own, key] = listener::certificates(host);
     let text = format!(
         "The node has its certificates for {}: `{authority}`, `{own}`, and the key `{key}`, which only root can read.",
         host.name(),
     );
-    Item::says(text).shown_by(listener::verify(&authority, &own), "`OK`")
+    Item::new(text).verified_by(listener::verify_command(&authority, &own), "`OK`")
 }
 
-/// corosync, Pacemaker, and the clock.
-fn membership(situation: &Situation<'_>) -> Vec<Item> {
-    let members = situation.members.iter();
+/// Returns the items for corosync, Pacemaker and time synchronization.
+fn cluster_stack_items(input: &ChecklistInput<'_>) -> Vec<Item> {
+    let members = input.members.iter();
     let members: Vec<_> = members.map(|member| &member.name).collect();
     let mut text = format!(
         "corosync.conf is the same on every node and lists all nodes by name: {}.",
-        listed(&members)
+        quoted_list(&members)
     );
     if members.len() == 2 {
         text.push_str(" It has `two_node: 1`: otherwise, a single node has no quorum.");
     }
-    let mut list = Item::says(text).shown_by(
+    let mut list = Item::new(text).verified_by(
         "sha256sum /etc/corosync/corosync.conf",
         "the same checksum on every node",
     );
-    list.file = (!situation.has_corosync_conf).then(|| Content {
+    list.file = (!input.has_corosync_conf).then(|| Content {
         place: "/etc/corosync/corosync.conf, with your addresses instead of the words in capitals"
             .to_owned(),
-        text: corosync::conf(&situation.members),
+        text: corosync::render_conf(&input.members),
     });
     let quorum = match members.len() {
         2 => "`Quorate: Yes`, and `2Node` after `Flags`",
@@ -163,45 +163,45 @@ fn membership(situation: &Situation<'_>) -> Vec<Item> {
     };
     vec![
         list,
-        Item::says("If corosync encrypts, its key is the same on every node. Create it on one node with `corosync-keygen`, and copy it.")
-            .shown_by("sha256sum /etc/corosync/authkey", "the same checksum on every node"),
-        Item::says("corosync and Pacemaker start with the node, because a fenced node must rejoin the cluster on its own.")
-            .shown_by("systemctl is-enabled corosync pacemaker", "`enabled` for both"),
-        Item::says("The nodes see each other.")
-            .shown_by("corosync-quorumtool -s", quorum),
-        Item::says("The clocks are synchronized, because rules with dates depend on them, and you compare logs. A container uses the clock of its hypervisor.")
-            .shown_by("timedatectl show --property=NTPSynchronized --value", "`yes`"),
+        Item::new("If corosync encrypts, its key is the same on every node. Create it on one node with `corosync-keygen`, and copy it.")
+            .verified_by("sha256sum /etc/corosync/authkey", "the same checksum on every node"),
+        Item::new("corosync and Pacemaker start with the node, because a fenced node must rejoin the cluster on its own.")
+            .verified_by("systemctl is-enabled corosync pacemaker", "`enabled` for both"),
+        Item::new("The nodes see each other.")
+            .verified_by("corosync-quorumtool -s", quorum),
+        Item::new("The clocks are synchronized, because rules with dates depend on them, and you compare logs. A container uses the clock of its hypervisor.")
+            .verified_by("timedatectl show --property=NTPSynchronized --value", "`yes`"),
     ]
 }
 
-/// The settings of one node.
-fn own(target: &Target, host: &Host<'_>) -> Section {
+/// Returns the section for a single node.
+fn node_section(target: &Target, host: &Host<'_>) -> Section {
     let node = &target.node;
-    let name = Item::says(format!(
+    let name = Item::new(format!(
         "The node has the name `{node}` in the cluster. The name is in corosync.conf; otherwise, Pacemaker uses `uname -n`."
     ))
-    .shown_by("crm_node --name", format!("`{node}`"));
-    let domain = Item::says(format!(
+    .verified_by("crm_node --name", format!("`{node}`"));
+    let domain = Item::new(format!(
         "The node is the domain `{}` on {}. Otherwise, fencing would stop the wrong machine.",
         target.domain,
         host.name()
     ));
     let domain = match host.uri.driver.text {
         // libvirt sets both for the init of a container (docs/drvlxc.rst).
-        "lxc" => domain.shown_by(
+        "lxc" => domain.verified_by(
             r"tr '\0' '\n' </proc/1/environ | grep ^LIBVIRT_LXC_",
             format!(
                 "`{}` after `LIBVIRT_LXC_NAME=` or `LIBVIRT_LXC_UUID=`",
                 target.domain
             ),
         ),
-        _ => domain.shown_by(
+        _ => domain.verified_by(
             "cat /sys/class/dmi/id/product_uuid",
             format!(
                 "the same UUID as from `virsh -c {} domuuid {}` on {}",
                 quoted(&host.local_uri()),
                 target.domain,
-                host.place_of_virsh()
+                host.virsh_machine()
             ),
         ),
     };

@@ -1,4 +1,4 @@
-//! The input of all parts of the checklist.
+//! The data from which the checklist is built.
 
 use std::collections::HashSet;
 
@@ -9,8 +9,8 @@ use crate::agent::Agent;
 use crate::plan::{Device, Plan, Target};
 use crate::spec::{Hypervisor, Spec};
 
-/// The input of all parts of the checklist.
-pub(super) struct Situation<'a> {
+/// The specification, plan and members from which the checklist is built.
+pub(super) struct ChecklistInput<'a> {
     pub(super) spec: &'a Spec,
     pub(super) plan: &'a Plan,
     pub(super) members: Vec<Member>,
@@ -22,9 +22,9 @@ pub(super) struct Situation<'a> {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Member {
     pub(super) name: String,
-    /// Its number in corosync.
+    /// The corosync node id.
     pub(super) id: u64,
-    /// Its known addresses.
+    /// The node's addresses from `corosync.conf`, if known.
     pub(super) addresses: Vec<String>,
 }
 
@@ -38,8 +38,8 @@ pub(super) struct Host<'a> {
     pub(super) board: Option<(&'a Device, Option<&'a str>)>,
 }
 
-impl<'a> Situation<'a> {
-    /// The hypervisors with guests.
+impl<'a> ChecklistInput<'a> {
+    /// Returns the hypervisors that have guests.
     pub(super) fn hosts(&self) -> Vec<Host<'a>> {
         let hypervisors = self.spec.hypervisors().iter().enumerate();
         let hosts = hypervisors.filter_map(|(at, hypervisor)| {
@@ -64,7 +64,7 @@ impl<'a> Situation<'a> {
                 .collect();
             let targets = devices.iter().flat_map(|device| &device.targets);
             let targets: Vec<_> = targets.filter(|target| is_here(target)).collect();
-            // The specification was checked: its URIs are valid.
+            // Cannot fail: the specification's URIs are already validated.
             let uri = LibvirtUri::parse(&hypervisor.uri).ok()?;
             (!targets.is_empty()).then_some(Host {
                 hypervisor,
@@ -77,7 +77,7 @@ impl<'a> Situation<'a> {
         hosts.collect()
     }
 
-    /// The nodes with a fence device, then the other members.
+    /// Returns the nodes with a fence device, followed by the other members.
     pub(super) fn nodes(&self) -> Vec<String> {
         let mut nodes = self.plan.nodes();
         let known = nodes.iter().map(|node| node.to_ascii_lowercase());
@@ -88,8 +88,8 @@ impl<'a> Situation<'a> {
         nodes
     }
 
-    /// Rules of nftables that allow a port for the nodes, with placeholders for unknown addresses.
-    pub(super) fn rule(&self, protocol: &str, port: &str) -> String {
+    /// Returns nftables rules that open a port for the nodes, with placeholders for unknown addresses.
+    pub(super) fn firewall_rules(&self, protocol: &str, port: &str) -> String {
         let nodes = self.nodes();
         let addresses: Vec<_> = nodes.iter().flat_map(|node| self.addresses(node)).collect();
         let (six, four): (Vec<_>, Vec<_>) = addresses.into_iter().partition(|a| a.contains(':'));
@@ -109,17 +109,17 @@ impl<'a> Situation<'a> {
         let member = members.find(|member| member.name.eq_ignore_ascii_case(node));
         let known = member.filter(|member| !member.addresses.is_empty());
         known.map_or_else(
-            || vec![placeholder(node)],
+            || vec![address_placeholder(node)],
             |member| member.addresses.clone(),
         )
     }
 }
 
-/// Where a rule of a firewall goes.
-pub(super) const RULES: &str = "Rule for nftables, in an input chain";
+/// The caption of a firewall rule in the checklist.
+pub(super) const FIREWALL_CAPTION: &str = "Rule for nftables, in an input chain";
 
-/// The placeholder for the address of a node.
-pub(super) fn placeholder(node: &str) -> String {
+/// Returns the placeholder for a node's unknown address.
+pub(super) fn address_placeholder(node: &str) -> String {
     format!("ADDRESS_OF_{node}")
 }
 
@@ -132,14 +132,14 @@ impl Host<'_> {
         self.hypervisor.host()
     }
 
-    /// The driver, if libvirt connects to the host directly, without its own daemon there.
+    /// Returns the driver if libvirt connects to the host directly, without a daemon there (ESX, Hyper-V).
     pub(super) fn direct(&self) -> Option<&'static DirectDriver> {
         let direct = self.uri.direct();
         direct.filter(|_| self.agent().talks_to_libvirt())
     }
 
-    /// Where to run `virsh` to list the guests.
-    pub(super) fn place_of_virsh(&self) -> &str {
+    /// Names the machine on which the user runs `virsh` to list the guests.
+    pub(super) fn virsh_machine(&self) -> &str {
         if self.uri.direct().is_some() {
             "a node"
         } else {
@@ -162,7 +162,7 @@ impl Host<'_> {
         self.hypervisor.user()
     }
 
-    /// The URI of the same libvirt on the hypervisor itself.
+    /// Returns the URI to use on the hypervisor itself, such as `qemu:///system`.
     pub(super) fn local_uri(&self) -> String {
         self.hypervisor.local_uri()
     }
@@ -172,14 +172,14 @@ impl Host<'_> {
         targets.map(|target| target.domain.as_str()).collect()
     }
 
-    /// A parameter of its URI, as libvirt reads it.
+    /// Returns the value of a query parameter of the URI.
     pub(super) fn uri_parameter(&self, name: &str) -> Option<&str> {
         let mut parameters = self.uri.parameters.iter();
         let own = parameters.find(|parameter| parameter.name.text == name);
         own.map(|own| own.value.text)
     }
 
-    /// The key with which the agent logs in, if set.
+    /// Returns the path of the agent's SSH key, if set.
     pub(super) fn key_file(&self) -> Option<&str> {
         let identity = self.parameter("identity_file");
         identity.or_else(|| self.uri_parameter("keyfile"))
@@ -193,14 +193,14 @@ impl Host<'_> {
             && secrets.any(|own| own.name.starts_with("passw") && own.value.is_some())
     }
 
-    /// A parameter of its devices.
+    /// Returns a parameter's value from the first of the host's devices that has it.
     pub(super) fn parameter(&self, name: &str) -> Option<&str> {
         let mut devices = self.devices.iter();
         devices.find_map(|device| device.parameter(name))
     }
 
-    /// The columns of `virsh list`: with UUIDs, if the specification identifies domains by UUID.
-    pub(super) fn columns(&self) -> &'static str {
+    /// Returns the column flags for `virsh list`, including `--uuid` if the specification identifies domains by UUID.
+    pub(super) fn list_column_flags(&self) -> &'static str {
         let mut domains = self.targets.iter().map(|target| target.domain.as_str());
         if domains.any(cib_model::libvirt::is_readable_uuid) {
             "--uuid --name"

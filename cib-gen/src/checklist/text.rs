@@ -1,10 +1,10 @@
-//! The checklist as text.
+//! Renders the checklist as Markdown.
 
 use std::fmt;
 
 use super::Checklist;
 use super::item::{Item, Section};
-use crate::diagnostic::text::disarmed;
+use crate::diagnostic::text::escape_unprintable;
 
 impl fmt::Display for Checklist {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -25,7 +25,7 @@ impl fmt::Display for Checklist {
 
 impl fmt::Display for Section {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        writeln!(f, "## {}", disarmed(&self.title))?;
+        writeln!(f, "## {}", escape_unprintable(&self.title))?;
         for item in &self.items {
             write!(f, "\n{item}")?;
         }
@@ -35,24 +35,24 @@ impl fmt::Display for Section {
 
 impl fmt::Display for Item {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        writeln!(f, "- [ ] {}", disarmed(&self.says))?;
+        writeln!(f, "- [ ] {}", escape_unprintable(&self.says))?;
         if let Some(proof) = &self.proof {
             f.write_str("\n")?;
-            block(f, &proof.command)?;
-            writeln!(f, "\n  Expected: {}", disarmed(&proof.prints))?;
+            write_code_block(f, &proof.command)?;
+            writeln!(f, "\n  Expected: {}", escape_unprintable(&proof.prints))?;
         }
         if let Some(file) = &self.file {
-            writeln!(f, "\n  {}:\n", disarmed(&file.place))?;
-            block(f, &file.text)?;
+            writeln!(f, "\n  {}:\n", escape_unprintable(&file.place))?;
+            write_code_block(f, &file.text)?;
         }
         Ok(())
     }
 }
 
-/// Lines to copy.
-fn block(f: &mut fmt::Formatter<'_>, text: &str) -> fmt::Result {
+/// Writes an indented Markdown code block.
+fn write_code_block(f: &mut fmt::Formatter<'_>, text: &str) -> fmt::Result {
     for line in text.lines() {
-        let line = disarmed(line);
+        let line = escape_unprintable(line);
         writeln!(f, "{}", format!("      {line}").trim_end())?;
     }
     Ok(())

@@ -1,20 +1,20 @@
 //! The settings of `fence_virtd`, which `fence_xvm` and `fence_virt` need on the hypervisor.
 //!
-//! Source: `fence_virt.conf(5)` of fence-virt 4.12, with which the printed file was tried. The multicast listener
-//! connects back to the node that asked (`fence_virtd` answers over TCP).
+//! Source: `fence_virt.conf(5)` of fence-virt 4.12, with which the generated file was tested. With the multicast
+//! listener, `fence_virtd` answers by connecting back to the node over TCP.
 
 use super::item::Item;
-use super::situation::{Host, RULES, Situation};
+use super::situation::{ChecklistInput, FIREWALL_CAPTION, Host};
 use crate::agent::Agent;
 use crate::diagnostic::text::per_line;
 use crate::probe::command::quoted;
 
-/// The default path of the key, on both sides.
+/// The default path of the shared key, on nodes and hypervisors.
 pub(super) const KEY: &str = "/etc/cluster/fence_xvm.key";
 const PORT: &str = "1229";
 const MULTICAST: &str = "225.0.0.12";
 
-/// How the agent reaches the daemon.
+/// The transport between the agent and `fence_virtd`.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Listener {
     Multicast,
@@ -24,25 +24,25 @@ enum Listener {
     Channel,
 }
 
-pub(super) fn items(host: &Host<'_>, situation: &Situation<'_>) -> Vec<Item> {
+pub(super) fn items(host: &Host<'_>, input: &ChecklistInput<'_>) -> Vec<Item> {
     let listener = listener(host);
     let text = "`fence_virtd` is running and starts with the host. Install the package `fence-virtd` and, if they are separate packages, its plugins for libvirt and for the listener.";
     let mut items = vec![
-        Item::says(text)
-            .shown_by("systemctl is-active fence_virtd", "`active`")
-            .with("/etc/fence_virt.conf", conf(host, listener)),
+        Item::new(text)
+            .verified_by("systemctl is-active fence_virtd", "`active`")
+            .with_file("/etc/fence_virt.conf", render_conf(host, listener)),
     ];
     if has_key(host) {
-        items.push(key(host));
+        items.push(key_item(host));
     }
-    items.extend(way(host, listener, situation));
+    items.extend(transport_items(host, listener, input));
     let text = "`fence_virtd` can see the domains.".to_owned();
-    let columns = host.columns();
+    let columns = host.list_column_flags();
     let command = format!(
         "virsh -c {} list --all {columns}",
         quoted(&host.local_uri())
     );
-    items.push(Item::says(text).shown_by(command, per_line(&host.domains())));
+    items.push(Item::new(text).verified_by(command, per_line(&host.domains())));
     items
 }
 
@@ -56,7 +56,7 @@ fn listener(host: &Host<'_>) -> Listener {
     }
 }
 
-/// A serial line or a channel belongs to one domain, so no key is necessary.
+/// Whether the listener needs a shared key. A serial line or channel belongs to one domain and needs none.
 pub(super) fn has_key(host: &Host<'_>) -> bool {
     !matches!(listener(host), Listener::Serial | Listener::Channel)
 }
@@ -65,7 +65,7 @@ pub(super) fn key_file<'h>(host: &'h Host<'_>) -> &'h str {
     host.parameter("key_file").unwrap_or(KEY)
 }
 
-fn conf(host: &Host<'_>, listener: Listener) -> String {
+fn render_conf(host: &Host<'_>, listener: Listener) -> String {
     let port = host.parameter("ipport").unwrap_or(PORT);
     let key = ("key_file", key_file(host));
     let (name, settings) = match listener {
@@ -103,30 +103,30 @@ fn conf(host: &Host<'_>, listener: Listener) -> String {
     )
 }
 
-fn key(host: &Host<'_>) -> Item {
+fn key_item(host: &Host<'_>) -> Item {
     let key = key_file(host);
     let text = format!(
         "The key is the same here and on every node, and only root can read it. Create it once: `dd if=/dev/urandom of={} bs=4096 count=1`.",
         quoted(key)
     );
-    Item::says(text).shown_by(
+    Item::new(text).verified_by(
         format!("sha256sum {}", quoted(key)),
         "the same checksum as on every node",
     )
 }
 
-fn way(host: &Host<'_>, listener: Listener, situation: &Situation<'_>) -> Vec<Item> {
+fn transport_items(host: &Host<'_>, listener: Listener, input: &ChecklistInput<'_>) -> Vec<Item> {
     let port = host.parameter("ipport").unwrap_or(PORT);
     match listener {
         Listener::Multicast => {
             let text = format!(
                 "The firewall accepts UDP port {port} from the nodes. Each node accepts TCP port {port} from this host, because the answer is a connection back to the node."
             );
-            let rule = situation.rule("udp", port);
+            let rule = input.firewall_rules("udp", port);
             let snooping = "The bridge forwards multicast: multicast snooping is off, or the network has a querier.";
             vec![
-                Item::says(text).with(RULES, rule),
-                Item::says(snooping).shown_by(
+                Item::new(text).with_file(FIREWALL_CAPTION, rule),
+                Item::new(snooping).verified_by(
                     "cat /sys/class/net/BRIDGE_OF_THE_NODES/bridge/multicast_snooping",
                     "`0`; with `1`, the network needs a querier",
                 ),
@@ -134,13 +134,13 @@ fn way(host: &Host<'_>, listener: Listener, situation: &Situation<'_>) -> Vec<It
         }
         Listener::Tcp => {
             let text = format!("The firewall accepts TCP port {port} only from the nodes.");
-            let rule = situation.rule("tcp", port);
-            vec![Item::says(text).with(RULES, rule)]
+            let rule = input.firewall_rules("tcp", port);
+            vec![Item::new(text).with_file(FIREWALL_CAPTION, rule)]
         }
-        Listener::Vsock => vec![Item::says(
+        Listener::Vsock => vec![Item::new(
             "Each domain has a `<vsock>` device, and the module `vhost_vsock` is loaded.",
         )],
-        Listener::Serial | Listener::Channel => vec![Item::says(
+        Listener::Serial | Listener::Channel => vec![Item::new(
             "Each domain has a serial line or a channel of the type `unix`, with its own socket in `/var/lib/fence-virt`. fence_virt.conf(5) shows the XML.",
         )],
     }

@@ -117,7 +117,7 @@ pub(super) struct SpecArguments {
     #[command(flatten)]
     pub(super) cluster: ClusterArguments,
     /// The Pacemaker release of the cluster [default: the release that wrote the configuration]
-    #[arg(long, value_name = "VERSION", value_parser = release)]
+    #[arg(long, value_name = "VERSION", value_parser = parse_release)]
     pub(super) pacemaker: Option<Version>,
 }
 
@@ -128,7 +128,7 @@ pub(super) struct GenerateArguments {
     #[command(flatten)]
     pub(super) cluster: ClusterArguments,
     /// The Pacemaker release of the cluster [default: the release that wrote the base]
-    #[arg(long, value_name = "VERSION", value_parser = release)]
+    #[arg(long, value_name = "VERSION", value_parser = parse_release)]
     pub(super) pacemaker: Option<Version>,
     /// Show the changes as a diff, instead of the configuration
     #[arg(long)]
@@ -154,14 +154,14 @@ struct Reach {
 }
 
 impl GenerateArguments {
-    /// Refuses to overwrite an input.
+    /// Fails if `--output` would overwrite an input file.
     pub(super) fn check_output(&self) -> Result<(), Failure> {
         let sources = self.source.files().chain(&self.cluster.corosync);
         self.output.check(sources, self.cluster.base.as_ref())
     }
 
-    /// The specification with what the flags allow a merge to do.
-    pub(super) fn allowed(&self, mut spec: Spec) -> Spec {
+    /// Applies `--adopt` and `--prune` to the specification.
+    pub(super) fn apply_merge_flags(&self, mut spec: Spec) -> Spec {
         if self.reach.adopt {
             spec = spec.adopting();
         }
@@ -172,8 +172,8 @@ impl GenerateArguments {
     }
 }
 
-/// Unlike an attribute of a configuration, a flag must be exactly a version.
-fn release(text: &str) -> Result<Version, String> {
+/// Parses `--pacemaker` strictly: unlike a CIB attribute, it must be a plain version such as 2.1.5.
+fn parse_release(text: &str) -> Result<Version, String> {
     let numbers: Vec<_> = text.split('.').collect();
     let plain = |number: &&str| !number.is_empty() && number.bytes().all(|b| b.is_ascii_digit());
     let version = text.parse().ok();

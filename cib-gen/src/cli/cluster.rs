@@ -1,4 +1,4 @@
-//! The files of the existing cluster.
+//! Reads the existing cluster's CIB and `corosync.conf`.
 
 use std::ffi::OsString;
 
@@ -23,15 +23,15 @@ pub(super) struct ClusterArguments {
     pub(super) corosync: Option<OsString>,
 }
 
-/// The texts of these files.
+/// The loaded CIB and `corosync.conf` of the existing cluster.
 pub(super) struct ClusterFiles {
     base: Option<SourceFile>,
     corosync: Option<SourceFile>,
 }
 
 impl ClusterArguments {
-    /// Reads the files, or asks the running cluster. `others` are the files that are read beside them: stdin can be read
-    /// once.
+    /// Reads the files, or queries the running cluster. `others` are the remaining input files, to check that only one
+    /// is stdin.
     pub(super) fn read<'f>(
         &'f self,
         others: impl IntoIterator<Item = &'f OsString>,
@@ -53,7 +53,7 @@ impl ClusterArguments {
 }
 
 impl ClusterFiles {
-    pub(super) fn surroundings(&self, pacemaker: Option<Version>) -> ClusterContext<'_> {
+    pub(super) fn context(&self, pacemaker: Option<Version>) -> ClusterContext<'_> {
         ClusterContext {
             base: self.base.as_ref(),
             corosync: self.corosync.as_ref(),

@@ -1,4 +1,4 @@
-//! Asks hypervisors for their domains, through virsh.
+//! Lists the domains of hypervisors by running `virsh`.
 
 use std::time::Duration;
 use std::{io, panic, thread};
@@ -10,25 +10,25 @@ use crate::inventory::{FoundDomain, HypervisorDomains};
 use crate::probe::command;
 use crate::spec::Hypervisor;
 
-/// How long a hypervisor may take. It answers within a second or two, also over ssh. `virsh` itself has no timeout, and a
-/// dropped packet would delay it for minutes.
-const LIMIT: Duration = Duration::from_secs(20);
+/// The time limit for one hypervisor, which normally answers within two seconds, even over SSH. `virsh` has no timeout
+/// and would hang for minutes if packets are dropped.
+const TIMEOUT: Duration = Duration::from_secs(20);
 
-/// Separates persistent from transient domains.
-const RULE: &str = "---";
+/// The line that separates persistent from transient domains in the output of `virsh`.
+const SEPARATOR: &str = "---";
 
-/// Why the domains of a hypervisor are unknown.
+/// An error in listing the domains of a hypervisor.
 #[derive(Debug, thiserror::Error)]
-pub(super) enum Unanswered {
+pub(super) enum DiscoveryError {
     #[error("cannot run `virsh`, which `--discover` requires: {0}")]
     NotRun(io::Error),
-    #[error("no answer from `{uri}` within {} seconds", LIMIT.as_secs())]
+    #[error("no answer from `{uri}` within {} seconds", TIMEOUT.as_secs())]
     TimedOut { uri: String },
     #[error("cannot list the domains of `{uri}`: {said}")]
     Refused { uri: String, said: String },
 }
 
-impl Unanswered {
+impl DiscoveryError {
     pub(super) fn help(&self) -> String {
         match self {
             Self::NotRun(_) => {
@@ -42,12 +42,14 @@ impl Unanswered {
     }
 }
 
-/// The domains of each hypervisor, sorted by name. All hypervisors are asked in parallel.
-pub(super) fn ask(hypervisors: Vec<Hypervisor>) -> Result<Vec<HypervisorDomains>, Vec<Unanswered>> {
+/// Queries all hypervisors in parallel and returns their domains, sorted by name.
+pub(super) fn list_domains(
+    hypervisors: Vec<Hypervisor>,
+) -> Result<Vec<HypervisorDomains>, Vec<DiscoveryError>> {
     let answers: Vec<_> = thread::scope(|scope| {
         let threads = hypervisors
             .iter()
-            .map(|it| scope.spawn(|| domains(&it.uri)));
+            .map(|it| scope.spawn(|| query_hypervisor(&it.uri)));
         let threads: Vec<_> = threads.collect();
         let joined = threads.into_iter().map(thread::ScopedJoinHandle::join);
         joined
@@ -72,36 +74,36 @@ pub(super) fn ask(hypervisors: Vec<Hypervisor>) -> Result<Vec<HypervisorDomains>
     }
 }
 
-fn domains(uri: &str) -> Result<Vec<FoundDomain>, Unanswered> {
-    // One connection, for two consistent lists.
+fn query_hypervisor(uri: &str) -> Result<Vec<FoundDomain>, DiscoveryError> {
+    // Use a single connection, so that the two lists are consistent.
     let question = format!(
-        "list --all --persistent --name --uuid; echo {RULE}; list --all --transient --name --uuid"
+        "list --all --persistent --name --uuid; echo {SEPARATOR}; list --all --transient --name --uuid"
     );
     let args = ["--quiet", "--connect", uri, &question];
-    let answer = process::run("virsh", args, LIMIT).map_err(Unanswered::NotRun)?;
-    let answer = answer.ok_or_else(|| Unanswered::TimedOut {
+    let answer = process::run("virsh", args, TIMEOUT).map_err(DiscoveryError::NotRun)?;
+    let answer = answer.ok_or_else(|| DiscoveryError::TimedOut {
         uri: uri.to_owned(),
     })?;
-    let refused = |said: String| Unanswered::Refused {
+    let refused = |said: String| DiscoveryError::Refused {
         uri: uri.to_owned(),
         said,
     };
     if !answer.status.success() {
-        return Err(refused(complaint(&answer.stderr)));
+        return Err(refused(join_error_lines(&answer.stderr)));
     }
     let printed = String::from_utf8_lossy(&answer.stdout);
-    let domains = read(&printed);
+    let domains = parse_domain_lists(&printed);
     let first = || printed.lines().next().unwrap_or_default();
     domains.ok_or_else(|| refused(format!("virsh printed `{}` instead of a list", first())))
 }
 
 /// Parses both lists; each line has a UUID and a name. `None` if a line has something else.
-fn read(printed: &str) -> Option<Vec<FoundDomain>> {
+fn parse_domain_lists(printed: &str) -> Option<Vec<FoundDomain>> {
     let mut domains = Vec::new();
     let mut is_transient = false;
     for line in printed.lines() {
         // With --quiet, virsh 9.0 prints no newline after an echo.
-        let behind = line.strip_prefix(RULE);
+        let behind = line.strip_prefix(SEPARATOR);
         is_transient |= behind.is_some();
         let line = behind.unwrap_or(line).trim();
         if !line.is_empty() {
@@ -119,8 +121,8 @@ fn read(printed: &str) -> Option<Vec<FoundDomain>> {
     is_transient.then_some(domains)
 }
 
-/// The errors of virsh in one line.
-fn complaint(stderr: &[u8]) -> String {
+/// Joins the error messages of `virsh` into one line.
+fn join_error_lines(stderr: &[u8]) -> String {
     let said = String::from_utf8_lossy(stderr);
     let lines = said.lines().map(str::trim).filter(|line| !line.is_empty());
     let lines = lines.map(|line| line.strip_prefix("error: ").unwrap_or(line));
@@ -139,17 +141,20 @@ mod tests {
     const ONE: &str = "4dea22b3-1d52-d8f3-2516-782e98ab3fa0";
 
     #[test]
-    fn both_lists_are_read_in_the_order_of_names() {
+    fn parses_both_lists_sorted_by_name() {
         let printed = format!("{ONE} web  \n{ONE} two words\n\n---\n{ONE} a\n\n");
-        let domains = read(&printed).unwrap();
+        let domains = parse_domain_lists(&printed).unwrap();
         let domains: Vec<_> = domains
             .iter()
             .map(|it| (&*it.name, it.is_transient))
             .collect();
         assert_eq!(domains, [("a", true), ("two words", false), ("web", false)]);
         let joined = format!("{ONE} web\n---{ONE} a\n");
-        assert_eq!(read(&joined), read(&joined.replace("---", "---\n")));
-        assert_eq!(read("\n---\n\n"), Some(Vec::new()));
+        assert_eq!(
+            parse_domain_lists(&joined),
+            parse_domain_lists(&joined.replace("---", "---\n"))
+        );
+        assert_eq!(parse_domain_lists("\n---\n\n"), Some(Vec::new()));
         for other in [
             "",
             "\n",
@@ -157,17 +162,17 @@ mod tests {
             &format!("{ONE}\n---\n"),
             "x y\n---\n",
         ] {
-            assert_eq!(read(other), None, "{other:?}");
+            assert_eq!(parse_domain_lists(other), None, "{other:?}");
         }
     }
 
     #[test]
-    fn a_complaint_is_one_line() {
+    fn joins_virsh_errors_into_one_line() {
         let said = "error: failed to connect to the hypervisor\nerror: no route\n\n";
         assert_eq!(
-            complaint(said.as_bytes()),
+            join_error_lines(said.as_bytes()),
             "failed to connect to the hypervisor; no route"
         );
-        assert_eq!(complaint(b" \n"), "virsh gives no reason");
+        assert_eq!(join_error_lines(b" \n"), "virsh gives no reason");
     }
 }

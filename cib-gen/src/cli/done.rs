@@ -1,19 +1,19 @@
-//! What a command has to print.
+//! The buffered output of a subcommand.
 
-/// All that goes to stdout, worked out before a byte of it is written.
-pub(super) struct Done {
+/// A subcommand's complete stdout and exit status, computed before anything is written.
+pub(super) struct CommandOutput {
     pub(super) bytes: Vec<u8>,
     /// The exit status.
     pub(super) status: u8,
 }
 
-impl From<Vec<u8>> for Done {
+impl From<Vec<u8>> for CommandOutput {
     fn from(bytes: Vec<u8>) -> Self {
         Self { bytes, status: 0 }
     }
 }
 
-impl From<String> for Done {
+impl From<String> for CommandOutput {
     fn from(text: String) -> Self {
         text.into_bytes().into()
     }

@@ -1,5 +1,5 @@
-//! What cib-lint says of the devices in the result, of quorum, and of a base that is not valid. A merge leaves alone what
-//! users wrote, so it may be wrong.
+//! Runs cib-lint on the result, and selects the findings about planned devices, quorum and schema violations. A merge
+//! keeps the user's settings, so the result can still have mistakes.
 
 use cib_lint::{Area, Config, FileReport, Linter, ReportedFinding, Severity};
 use cib_model::{SourceFile, Version};
@@ -7,9 +7,9 @@ use cib_model::{SourceFile, Version};
 use crate::generate::output::Generated;
 use crate::plan::Device;
 
-/// Rules about what is taken from corosync.conf: who the nodes are. How grave it is, is another matter: without names
-/// there is less to go by than somebody hoped who named the file.
-const NODES: [&str; 5] = [
+/// Rules about the node list in `corosync.conf`. They are reported at any severity, because missing names make the file
+/// less useful than the user expects.
+const NODE_LIST_RULES: [&str; 5] = [
     "corosync-node-name-repeated",
     "corosync-node-not-in-cib",
     "corosync-node-without-name",
@@ -17,29 +17,32 @@ const NODES: [&str; 5] = [
     "node-not-in-corosync",
 ];
 
-/// Rules about what the base has beside the planned devices: options, and devices of others, that undo what these do.
-const BESIDE: [&str; 4] = [
+/// Rules that find options or other devices in the base that defeat the planned devices.
+const CONFLICT_RULES: [&str; 4] = [
     "fence-action-stops-nothing",
     "fence-race",
     "libvirt-off-unverified",
     "watchdog-timeout-with-sbd-disk",
 ];
 
-/// A finding in words.
+/// A cib-lint finding, formatted for display.
 #[derive(Debug)]
-pub(super) struct Said {
-    pub(super) is_grave: bool,
+pub(super) struct LintMessage {
+    pub(super) is_warning: bool,
     /// Whether it is an error in a planned device, which cib-gen does not write.
-    pub(super) is_refusal: bool,
+    pub(super) is_fatal: bool,
     pub(super) message: String,
-    /// `file:line:column`, where it is in a file of the user's.
+    /// The location as `file:line:column`, if it is in an input file.
     pub(super) place: Option<String>,
     pub(super) help: Option<String>,
 }
 
-/// Every error and warning about a planned device and what undoes its work, in the order of the result, and about quorum,
-/// there and in corosync.conf; and whatever there is to say about the nodes in that.
-pub(super) fn of_concern(generated: &Generated, corosync: Option<&SourceFile>) -> Vec<Said> {
+/// Lints the result. Returns the errors and warnings about planned devices, conflicting settings and quorum, and all
+/// findings about the nodes in `corosync.conf`.
+pub(super) fn relevant_findings(
+    generated: &Generated,
+    corosync: Option<&SourceFile>,
+) -> Vec<LintMessage> {
     let result = SourceFile::new("the result", generated.document.as_str());
     let corosync = corosync.map(|file| SourceFile::new(file.name(), file.text()));
     let sources: Vec<_> = [result].into_iter().chain(corosync).collect();
@@ -50,27 +53,28 @@ pub(super) fn of_concern(generated: &Generated, corosync: Option<&SourceFile>) -
         |finding: &ReportedFinding| devices.iter().any(|device| is_about(finding, device));
     let concerned = |finding: &&ReportedFinding| {
         let is_quorum = finding.rule.area == Area::Quorum;
-        let is_grave = finding.severity > Severity::Info;
-        let is_beside = BESIDE.contains(&finding.rule.id);
-        is_grave && (is_ours(finding) || is_quorum || is_beside) || NODES.contains(&finding.rule.id)
+        let is_warning = finding.severity > Severity::Info;
+        let is_beside = CONFLICT_RULES.contains(&finding.rule.id);
+        is_warning && (is_ours(finding) || is_quorum || is_beside)
+            || NODE_LIST_RULES.contains(&finding.rule.id)
     };
     let said = report.files.iter().enumerate().flat_map(|(at, file)| {
         let findings = file.findings.iter().filter(concerned);
-        findings.map(move |finding| Said {
-            is_refusal: finding.severity == Severity::Error && is_ours(finding),
-            ..said(finding, (at > 0).then_some(file))
+        findings.map(move |finding| LintMessage {
+            is_fatal: finding.severity == Severity::Error && is_ours(finding),
+            ..to_message(finding, (at > 0).then_some(file))
         })
     });
     said.collect()
 }
 
-/// The first thing that the schema does not allow of a base.
-pub(super) fn of_schema(base: &SourceFile) -> Option<Said> {
+/// Returns the first schema violation of the base.
+pub(super) fn first_schema_violation(base: &SourceFile) -> Option<LintMessage> {
     let report = linter(None).lint(base);
     let mut findings = report
         .findings()
         .filter(|finding| finding.rule.area == Area::Schema && finding.severity == Severity::Error);
-    findings.next().map(|finding| said(finding, None))
+    findings.next().map(|finding| to_message(finding, None))
 }
 
 fn linter(pacemaker: Option<Version>) -> Linter {
@@ -79,11 +83,11 @@ fn linter(pacemaker: Option<Version>) -> Linter {
     Linter::new(config)
 }
 
-fn said(finding: &ReportedFinding, file: Option<&FileReport>) -> Said {
+fn to_message(finding: &ReportedFinding, file: Option<&FileReport>) -> LintMessage {
     let start = finding.primary.start;
-    Said {
-        is_grave: finding.severity > Severity::Info,
-        is_refusal: false,
+    LintMessage {
+        is_warning: finding.severity > Severity::Info,
+        is_fatal: false,
         message: format!("{} ({})", finding.message, finding.rule.id),
         place: file.map(|file| format!("{}:{}:{}", file.name, start.line, start.column)),
         help: finding.help.clone(),
@@ -92,7 +96,7 @@ fn said(finding: &ReportedFinding, file: Option<&FileReport>) -> Said {
 
 fn is_about(finding: &ReportedFinding, device: &Device) -> bool {
     let subject = &finding.subject;
-    // A report cuts long ids.
+    // The report truncates long ids.
     let same = match subject.id.strip_suffix('…') {
         Some(start) => device.id.starts_with(start),
         None => device.id == subject.id,
@@ -105,9 +109,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_rule_that_is_named_exists() {
+    fn all_listed_rules_exist() {
         let all = Config::default().rules;
-        for id in NODES.into_iter().chain(BESIDE) {
+        for id in NODE_LIST_RULES.into_iter().chain(CONFLICT_RULES) {
             assert!(all.iter().any(|rule| rule.id == id), "{id}");
         }
     }

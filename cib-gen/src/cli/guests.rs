@@ -54,28 +54,28 @@ fn layouts() -> impl clap::builder::TypedValueParser<Value = Layout> {
 }
 
 impl GuestArguments {
-    /// The domain files.
+    /// Returns the paths given with `--domains`.
     pub(super) fn files(&self) -> &[OsString] {
         &self.domains
     }
 
-    /// Whether a flag names the hypervisor.
-    pub(super) fn are_given(&self) -> bool {
+    /// Whether `--uri` or `--discover` names a hypervisor.
+    pub(super) fn names_hypervisor(&self) -> bool {
         self.uri.is_some() || !self.discover.is_empty()
     }
 
-    /// The specification of the guests. `words` are the guests, or which nodes are which domains. None where nothing says
-    /// where they live.
+    /// Builds a specification from the flags. `words` are the guests, or `NODE:DOMAIN` mappings. `None` if no
+    /// hypervisor is named.
     pub(super) fn read(
         &self,
         words: &[OsString],
-        surroundings: &ClusterContext<'_>,
+        context: &ClusterContext<'_>,
     ) -> Result<Option<Spec>, Failure> {
         let words = words.iter().map(|word| word.to_str());
         let words: Option<Vec<_>> = words.collect();
         let words = words.ok_or(Failure::Usage("the name of a guest is not valid UTF-8"))?;
         if !self.discover.is_empty() {
-            return self.discovered(&words, surroundings).map(Some);
+            return self.spec_from_discovery(&words, context).map(Some);
         }
         if self.pattern.is_some() {
             return Err(Failure::Usage(
@@ -83,18 +83,18 @@ impl GuestArguments {
             ));
         }
         let Some(uri) = &self.uri else {
-            self.check_bare()?;
+            self.reject_guest_flags()?;
             return Ok(None);
         };
         if self.domains.is_empty() {
-            self.named(uri, &words).map(Some)
+            self.spec_from_names(uri, &words).map(Some)
         } else {
-            self.in_files(uri, &words, surroundings).map(Some)
+            self.spec_from_files(uri, &words, context).map(Some)
         }
     }
 
-    /// Refuses flags that have no effect with a specification.
-    fn check_bare(&self) -> Result<(), Failure> {
+    /// Rejects flags that have no effect with a specification file.
+    fn reject_guest_flags(&self) -> Result<(), Failure> {
         if self.agent.is_some() || self.layout.is_some() {
             return Err(Failure::Usage(
                 "`--agent` and `--layout` have no effect with a specification: write `agent` and `layout` there",
@@ -103,8 +103,8 @@ impl GuestArguments {
         self.check_uuid()
     }
 
-    /// The guests of the command line.
-    fn named(&self, uri: &str, guests: &[&str]) -> Result<Spec, Failure> {
+    /// Builds a specification from the guests named on the command line.
+    fn spec_from_names(&self, uri: &str, guests: &[&str]) -> Result<Spec, Failure> {
         let is_a = |guest: &&str, kind| {
             let extension = Path::new(guest).extension();
             extension.is_some_and(|extension| extension.eq_ignore_ascii_case(kind))
@@ -125,14 +125,14 @@ impl GuestArguments {
             guests.iter().copied(),
             self.encryption(),
         )
-        .map_err(without_place)
+        .map_err(unlocated_failure)
     }
 
-    fn in_files(
+    fn spec_from_files(
         &self,
         uri: &str,
         mapping: &[&str],
-        surroundings: &ClusterContext<'_>,
+        context: &ClusterContext<'_>,
     ) -> Result<Spec, Failure> {
         let is_mapping = |path: &OsString| path.to_str().is_some_and(|path| path.contains(':'));
         let mut domains = self.domains.iter();
@@ -145,36 +145,38 @@ impl GuestArguments {
         let files = files.collect::<Result<Vec<_>, _>>()?;
         let located = |error| Failure::in_domains(error, &files);
         let inventory = Inventory::of_files(self.hypervisor(uri), &files).map_err(located)?;
-        self.spec_of(&inventory, mapping, surroundings, located)
+        self.spec_from_inventory(&inventory, mapping, context, located)
     }
 
-    fn discovered(
+    fn spec_from_discovery(
         &self,
         mapping: &[&str],
-        surroundings: &ClusterContext<'_>,
+        context: &ClusterContext<'_>,
     ) -> Result<Spec, Failure> {
         let hypervisors = self.discover.iter().map(|uri| self.hypervisor(uri));
         let hypervisors: Vec<_> = hypervisors.collect();
         for hypervisor in &hypervisors {
-            hypervisor.check(self.encryption()).map_err(without_place)?;
+            hypervisor
+                .check(self.encryption())
+                .map_err(unlocated_failure)?;
         }
         let mut inventory =
-            Inventory::new(discover::ask(hypervisors).map_err(Failure::Unanswered)?);
+            Inventory::new(discover::list_domains(hypervisors).map_err(Failure::DiscoveryError)?);
         if let Some(pattern) = &self.pattern {
-            inventory = inventory.matching(pattern).map_err(without_place)?;
+            inventory = inventory.matching(pattern).map_err(unlocated_failure)?;
         }
-        self.spec_of(&inventory, mapping, surroundings, without_place)
+        self.spec_from_inventory(&inventory, mapping, context, unlocated_failure)
     }
 
-    fn spec_of(
+    fn spec_from_inventory(
         &self,
         inventory: &Inventory,
         mapping: &[&str],
-        surroundings: &ClusterContext<'_>,
+        context: &ClusterContext<'_>,
         located: impl FnOnce(Error) -> Failure,
     ) -> Result<Spec, Failure> {
-        let nodes = surroundings.nodes();
-        let nodes = nodes.map_err(|error| Failure::located(error, None, surroundings))?;
+        let nodes = context.nodes();
+        let nodes = nodes.map_err(|error| Failure::located(error, None, context))?;
         let by = if self.uuid {
             CalledBy::Uuid
         } else {
@@ -211,7 +213,7 @@ impl GuestArguments {
     }
 }
 
-/// An error in the command line has no place in a file.
-fn without_place(error: Error) -> Failure {
+/// Converts an error in the arguments, which has no file location.
+fn unlocated_failure(error: Error) -> Failure {
     Failure::in_domains(error, &[])
 }

@@ -1,4 +1,4 @@
-//! Files and stdin.
+//! Reads input from files and stdin.
 
 use std::ffi::OsStr;
 use std::fs::File;
@@ -11,9 +11,9 @@ use super::message::Failure;
 use crate::base::context::ClusterContext;
 use crate::spec::{Encryption, Spec};
 
-/// The specification and its text. An empty one is a text too: it names no guests.
+/// Reads and parses a specification file. An empty file is reported as naming no guests.
 pub(super) fn spec(path: &OsStr, encryption: Encryption) -> Result<(Spec, SourceFile), Failure> {
-    let (name, bytes) = read(path)?;
+    let (name, bytes) = read_bytes(path)?;
     let file = match SourceFile::from_bytes(name.as_str(), bytes) {
         Err(SourceError::Empty) => SourceFile::new(name, ""),
         Ok(file) => file,
@@ -28,9 +28,9 @@ pub(super) fn spec(path: &OsStr, encryption: Encryption) -> Result<(Spec, Source
     }
 }
 
-/// A file that has to have something in it.
+/// Reads a file, which must not be empty.
 pub(super) fn file(path: &OsStr) -> Result<SourceFile, Failure> {
-    let (name, bytes) = read(path)?;
+    let (name, bytes) = read_bytes(path)?;
     text(&name, bytes)
 }
 
@@ -41,7 +41,7 @@ pub(super) fn text(name: &str, bytes: Vec<u8>) -> Result<SourceFile, Failure> {
     })
 }
 
-fn read(path: &OsStr) -> Result<(String, Vec<u8>), Failure> {
+fn read_bytes(path: &OsStr) -> Result<(String, Vec<u8>), Failure> {
     let (name, bytes) = if path == "-" {
         (
             "<stdin>".to_owned(),

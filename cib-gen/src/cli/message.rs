@@ -1,4 +1,4 @@
-//! Messages on stderr.
+//! Prints errors, warnings and notes to stderr.
 
 use std::io::{self, Write as _};
 
@@ -10,14 +10,14 @@ use cib_model::input::{EncodingError, SourceError};
 use cib_model::secrets::Secrets;
 use clap::ColorChoice;
 
-use super::discover::Unanswered;
-use super::findings::{self, Said};
+use super::discover::DiscoveryError;
+use super::findings::{self, LintMessage};
 use crate::base::context::ClusterContext;
 use crate::diagnostic::error::{Error, Input, Problem};
 use crate::diagnostic::note::Note;
-use crate::diagnostic::text::disarmed;
+use crate::diagnostic::text::escape_unprintable;
 
-/// Why cib-gen prints no result.
+/// A fatal error of the command.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum Failure {
     #[error("{0}")]
@@ -34,21 +34,21 @@ pub(super) enum Failure {
     File { name: String, reason: WriteError },
     #[error("{}", .0.to_string().replace('\n', "; "))]
     Live(LiveError),
-    #[error("{}", joined(.0))]
-    Unanswered(Vec<Unanswered>),
+    #[error("{}", join_errors(.0))]
+    DiscoveryError(Vec<DiscoveryError>),
     #[error("{message}")]
     Refused {
         message: String,
         help: Option<String>,
-        /// `file:line:column`
+        /// The location as `file:line:column`.
         place: Option<String>,
         /// The schema violation.
-        reason: Option<Box<Said>>,
+        reason: Option<Box<LintMessage>>,
     },
 }
 
 impl Failure {
-    /// An error with its place in words.
+    /// Converts a library error, resolving its span to `file:line:column`.
     #[expect(
         clippy::needless_pass_by_value,
         reason = "`map_err` hands the error over"
@@ -56,21 +56,21 @@ impl Failure {
     pub(super) fn located(
         error: Error,
         spec: Option<&SourceFile>,
-        surroundings: &ClusterContext<'_>,
+        context: &ClusterContext<'_>,
     ) -> Self {
         let source = error.place.and_then(|place| match place.input {
             Input::Spec => spec,
-            Input::Base => surroundings.base,
-            Input::Corosync => surroundings.corosync,
+            Input::Base => context.base,
+            Input::Corosync => context.corosync,
             Input::Domain(_) => None,
         });
         let is_invalid = matches!(error.problem, Problem::Invalid { .. });
-        let base = surroundings.base.filter(|_| is_invalid);
-        let reason = base.and_then(findings::of_schema);
-        Self::placed(&error, source, reason, &secrets(spec, surroundings))
+        let base = context.base.filter(|_| is_invalid);
+        let reason = base.and_then(findings::first_schema_violation);
+        Self::with_location(&error, source, reason, &input_secrets(spec, context))
     }
 
-    /// An error with its place in one of the files of domains.
+    /// Converts a library error whose span is in one of the domain files.
     #[expect(
         clippy::needless_pass_by_value,
         reason = "`map_err` hands the error over"
@@ -80,13 +80,13 @@ impl Failure {
             Input::Domain(number) => files.get(number),
             Input::Spec | Input::Base | Input::Corosync => None,
         });
-        Self::placed(&error, source, None, &Secrets::of(files))
+        Self::with_location(&error, source, None, &Secrets::of(files))
     }
 
-    fn placed(
+    fn with_location(
         error: &Error,
         source: Option<&SourceFile>,
-        reason: Option<Said>,
+        reason: Option<LintMessage>,
         secrets: &Secrets<'_>,
     ) -> Self {
         let hidden = |mut text: String| {
@@ -113,7 +113,7 @@ impl Failure {
                 "run cib-gen on a node of the running cluster, or save the configuration with `cibadmin --query` and use `--base`"
                     .to_owned(),
             ),
-            Self::Unanswered(all) => all.first().map(Unanswered::help),
+            Self::DiscoveryError(all) => all.first().map(DiscoveryError::help),
             Self::Refused { help, .. } => help.clone(),
             Self::File { .. } => Some("remove `--output` to write to stdout".to_owned()),
             Self::Read { .. } | Self::Text { .. } | Self::Encoding { .. } | Self::Write(_) => None,
@@ -121,24 +121,24 @@ impl Failure {
     }
 }
 
-/// The secrets in the input files.
-pub(super) fn secrets<'s>(
+/// Collects the secrets in the input files, so that messages can redact them.
+pub(super) fn input_secrets<'s>(
     spec: Option<&'s SourceFile>,
-    surroundings: &ClusterContext<'s>,
+    context: &ClusterContext<'s>,
 ) -> Secrets<'s> {
-    let files = [spec, surroundings.base, surroundings.corosync];
+    let files = [spec, context.base, context.corosync];
     Secrets::of(files.into_iter().flatten())
 }
 
-/// The errors of several hypervisors, without repetition.
-fn joined(unanswered: &[Unanswered]) -> String {
+/// Joins the errors of several hypervisors, without duplicates.
+fn join_errors(unanswered: &[DiscoveryError]) -> String {
     let mut all: Vec<_> = unanswered.iter().map(ToString::to_string).collect();
     all.dedup();
     all.join("; ")
 }
 
 /// Whether to use colour. `NO_COLOR` counts if it is set and not empty, see <https://no-color.org>.
-pub(super) fn colored(choice: ColorChoice, is_terminal: bool) -> bool {
+pub(super) fn use_color(choice: ColorChoice, is_terminal: bool) -> bool {
     match choice {
         ColorChoice::Always => true,
         ColorChoice::Never => false,
@@ -148,7 +148,7 @@ pub(super) fn colored(choice: ColorChoice, is_terminal: bool) -> bool {
     }
 }
 
-/// Writes to stderr.
+/// Writes formatted, optionally coloured messages to stderr.
 pub(super) struct Messages {
     color: bool,
 }
@@ -159,66 +159,66 @@ impl Messages {
     }
 
     pub(super) fn error(&mut self, failure: &Failure) {
-        let mut text = self.headed(AnsiColor::Red, "error", &failure.to_string());
+        let mut text = self.format_line(AnsiColor::Red, "error", &failure.to_string());
         let (place, reason) = match failure {
             Failure::Refused { place, reason, .. } => (place.as_deref(), reason.as_deref()),
             _ => (None, None),
         };
-        self.place_and_help(&mut text, place, failure.help().as_deref());
+        self.push_location_and_help(&mut text, place, failure.help().as_deref());
         if let Some(reason) = reason {
-            text.push_str(&self.remark(false, &reason.message));
-            self.place_and_help(&mut text, None, reason.help.as_deref());
+            text.push_str(&self.format_note(false, &reason.message));
+            self.push_location_and_help(&mut text, None, reason.help.as_deref());
         }
-        say(&text);
+        write_stderr(&text);
     }
 
-    /// A note, without the secrets in the input files.
+    /// Prints a note, with secrets redacted.
     pub(super) fn note(&mut self, note: &Note, secrets: &Secrets<'_>) {
         let mut message = note.to_string();
         secrets.hide_in_message(&mut message);
-        say(&self.remark(note.is_warning(), &message));
+        write_stderr(&self.format_note(note.is_warning(), &message));
     }
 
-    /// A line of the summary, without the secrets in the input files.
+    /// Prints a line of the summary, with secrets redacted.
     pub(super) fn summary(&mut self, heading: &str, mut text: String, secrets: &Secrets<'_>) {
         secrets.hide_in_message(&mut text);
-        say(&self.headed(AnsiColor::Green, heading, &text));
+        write_stderr(&self.format_line(AnsiColor::Green, heading, &text));
     }
 
-    pub(super) fn finding(&mut self, said: &Said) {
-        let mut text = self.remark(said.is_grave, &said.message);
-        self.place_and_help(&mut text, said.place.as_deref(), said.help.as_deref());
-        say(&text);
+    pub(super) fn finding(&mut self, said: &LintMessage) {
+        let mut text = self.format_note(said.is_warning, &said.message);
+        self.push_location_and_help(&mut text, said.place.as_deref(), said.help.as_deref());
+        write_stderr(&text);
     }
 
-    fn remark(&self, is_warning: bool, message: &str) -> String {
+    fn format_note(&self, is_warning: bool, message: &str) -> String {
         if is_warning {
-            self.headed(AnsiColor::Yellow, "warning", message)
+            self.format_line(AnsiColor::Yellow, "warning", message)
         } else {
-            self.headed(AnsiColor::Cyan, "note", message)
+            self.format_line(AnsiColor::Cyan, "note", message)
         }
     }
 
-    fn place_and_help(&self, text: &mut String, place: Option<&str>, help: Option<&str>) {
+    fn push_location_and_help(&self, text: &mut String, place: Option<&str>, help: Option<&str>) {
         if let Some(place) = place {
-            text.extend([" --> ", &disarmed(place), "\n"]);
+            text.extend([" --> ", &escape_unprintable(place), "\n"]);
         }
         if let Some(help) = help {
-            text.push_str(&self.headed(AnsiColor::Cyan, "help", help));
+            text.push_str(&self.format_line(AnsiColor::Cyan, "help", help));
         }
     }
 
     pub(super) fn warning(&mut self, message: &str) {
-        say(&self.headed(AnsiColor::Yellow, "warning", message));
+        write_stderr(&self.format_line(AnsiColor::Yellow, "warning", message));
     }
 
     pub(super) fn help(&mut self, help: &str) {
-        say(&self.headed(AnsiColor::Cyan, "help", help));
+        write_stderr(&self.format_line(AnsiColor::Cyan, "help", help));
     }
 
-    fn headed(&self, color: AnsiColor, head: &str, message: &str) -> String {
+    fn format_line(&self, color: AnsiColor, head: &str, message: &str) -> String {
         // File names and messages of cib-lint and `cibadmin` are not escaped yet.
-        let message = disarmed(message);
+        let message = escape_unprintable(message);
         if self.color {
             let style = color.on_default().bold();
             format!("{style}{head}{style:#}: {message}\n")
@@ -228,7 +228,7 @@ impl Messages {
     }
 }
 
-fn say(text: &str) {
-    // An error here cannot be reported.
+fn write_stderr(text: &str) {
+    // A failure to write to stderr cannot be reported anywhere.
     let _ = io::stderr().write_all(text.as_bytes());
 }

@@ -72,14 +72,14 @@ impl OutputArguments {
         Ok(())
     }
 
-    /// Whether the result goes to this existing file.
+    /// Whether `--output` refers to this existing file.
     fn is_output(&self, file: &OsString) -> bool {
         let whole = |file: &OsString| Path::new(file).canonicalize().ok();
         let output = self.output.as_ref().and_then(whole);
         output.is_some() && output == whole(file)
     }
 
-    /// The result in the selected format.
+    /// Renders the result in the selected format.
     pub(super) fn text(
         &self,
         generated: &Generated,
@@ -93,9 +93,9 @@ impl OutputArguments {
         Ok(text)
     }
 
-    /// Writes the text to the output file, or returns what is to be printed. A whole configuration keeps the encoding of its
-    /// base, except that `cibadmin` cannot read UTF-16 from a pipe.
-    pub(super) fn deliver(
+    /// Writes the text to the output file, or returns the bytes for stdout. A whole configuration keeps the encoding of
+    /// its base, except that `cibadmin` cannot read UTF-16 from a pipe.
+    pub(super) fn write_or_return(
         &self,
         text: String,
         base: Option<&SourceFile>,
@@ -104,7 +104,7 @@ impl OutputArguments {
             self.output.is_none() && base.encoding().name().starts_with("UTF-16")
         };
         if self.format == Format::Xml && base.is_some_and(is_piped) {
-            return Ok(in_utf8(&text).into_bytes());
+            return Ok(relabel_as_utf8(&text).into_bytes());
         }
         let bytes = match base.filter(|_| self.format == Format::Xml) {
             None => text.into_bytes(),
@@ -129,8 +129,8 @@ impl OutputArguments {
     }
 }
 
-/// The text without its byte order mark, and with UTF-8 instead of UTF-16 in its declaration.
-fn in_utf8(text: &str) -> String {
+/// Removes the byte order mark, and changes UTF-16 to UTF-8 in the XML declaration.
+fn relabel_as_utf8(text: &str) -> String {
     let text = text.trim_start_matches('\u{feff}');
     let declaration = text.find("?>").filter(|_| text.starts_with("<?xml"));
     let (declaration, rest) = text.split_at(declaration.unwrap_or_default());

@@ -22,18 +22,21 @@ pub(super) struct SourceArguments {
 }
 
 impl SourceArguments {
-    /// The input files: the specification, or the domain files.
+    /// Returns the input files: the specification, or the domain files.
     pub(super) fn files(&self) -> impl Iterator<Item = &OsString> {
-        let spec = self.words.iter().filter(|_| !self.guests.are_given());
+        let spec = self
+            .words
+            .iter()
+            .filter(|_| !self.guests.names_hypervisor());
         spec.chain(self.guests.files())
     }
 
-    /// The specification, and its text if it is a file.
+    /// Returns the specification, and its source if it came from a file.
     pub(super) fn read(
         &self,
-        surroundings: &ClusterContext<'_>,
+        context: &ClusterContext<'_>,
     ) -> Result<(Spec, Option<SourceFile>), Failure> {
-        if let Some(spec) = self.guests.read(&self.words, surroundings)? {
+        if let Some(spec) = self.guests.read(&self.words, context)? {
             return Ok((spec, None));
         }
         let [file] = self.words.as_slice() else {

@@ -11,7 +11,7 @@ use crate::generate::output::Generated;
 use crate::plan::devices::ban::is_banned;
 use crate::plan::{Device, Plan};
 
-/// The most names in one line.
+/// The maximum number of names listed in one line.
 const MAX_NAMES: usize = 4;
 
 /// The first release whose `fence_legacy`, which runs the agents of cluster-glue, imports a Python module of Pacemaker.
@@ -21,32 +21,32 @@ const NEEDS_PYTHON_MODULE: Version = Version::new(2, 1, 6);
 pub(super) type Line = (&'static str, String);
 
 /// Returns the summary. It is empty if nothing changes, because a note already reports that.
-pub(super) fn lines(generated: &Generated, surroundings: &ClusterContext<'_>) -> Vec<Line> {
+pub(super) fn lines(generated: &Generated, context: &ClusterContext<'_>) -> Vec<Line> {
     let plan = &generated.plan;
-    if surroundings.base.is_some() && generated.edits.is_empty() {
+    if context.base.is_some() && generated.edits.is_empty() {
         return Vec::new();
     }
-    let mut lines = vec![("changes", changes(plan, surroundings.base))];
-    if let Some(report) = report(generated, surroundings.corosync) {
+    let mut lines = vec![("changes", describe_changes(plan, context.base))];
+    if let Some(report) = fencing_report(generated, context.corosync) {
         lines.push(("fencing", report.summary()));
         lines.extend(
             report
                 .split
                 .as_ref()
-                .and_then(survivor)
+                .and_then(describe_survivor)
                 .map(|text| ("split", text)),
         );
-        lines.extend(shared_host(&report).map(|text| ("risk", text)));
+        lines.extend(shared_host_risk(&report).map(|text| ("risk", text)));
     }
     lines.push(("next", next_step(plan)));
-    if surroundings.base.is_none() {
+    if context.base.is_none() {
         let hint = "this is a new configuration, which a running cluster rejects: use `--live` to add the fencing to one";
         lines.push(("note", hint.to_owned()));
     }
     lines
 }
 
-fn changes(plan: &Plan, base: Option<&SourceFile>) -> String {
+fn describe_changes(plan: &Plan, base: Option<&SourceFile>) -> String {
     let parsed = base.and_then(|base| parse(base).ok());
     let base = parsed
         .as_ref()
@@ -59,19 +59,19 @@ fn changes(plan: &Plan, base: Option<&SourceFile>) -> String {
         device.bans.iter().filter(is_new).count()
     };
     let (kept, added): (Vec<_>, Vec<_>) = plan.devices.iter().partition(|device| device.exists);
-    let bans = count(plan.devices.iter().map(new_bans).sum(), "ban");
-    let mut parts = vec![format!("adds {} and {bans}", devices(&added))];
+    let bans = pluralize(plan.devices.iter().map(new_bans).sum(), "ban");
+    let mut parts = vec![format!("adds {} and {bans}", describe_devices(&added))];
     if !kept.is_empty() {
-        parts.push(format!("keeps or updates {}", devices(&kept)));
+        parts.push(format!("keeps or updates {}", describe_devices(&kept)));
     }
     let options = plan.options.iter();
     parts.extend(options.map(|option| format!("sets `{}={}`", option.name, option.value)));
     parts.join(", ")
 }
 
-/// For example: 2 fence devices (`fence-a`, `fence-b`).
-fn devices(devices: &[&Device]) -> String {
-    let counted = count(devices.len(), "fence device");
+/// Counts and lists devices, as in: 2 fence devices (`fence-a`, `fence-b`).
+fn describe_devices(devices: &[&Device]) -> String {
+    let counted = pluralize(devices.len(), "fence device");
     if devices.is_empty() || devices.len() > MAX_NAMES {
         return counted;
     }
@@ -79,13 +79,13 @@ fn devices(devices: &[&Device]) -> String {
     format!("{counted} (`{}`)", ids.join("`, `"))
 }
 
-fn count(number: usize, noun: &str) -> String {
+fn pluralize(number: usize, noun: &str) -> String {
     let plural = if number == 1 { "" } else { "s" };
     format!("{number} {noun}{plural}")
 }
 
 /// Returns what `cib-lint fencing` shows for the result once its nodes have joined.
-fn report(generated: &Generated, corosync: Option<&SourceFile>) -> Option<FencingReport> {
+fn fencing_report(generated: &Generated, corosync: Option<&SourceFile>) -> Option<FencingReport> {
     let source = SourceFile::new("the result", with_nodes(generated)?);
     let parsed = parse(&source).ok()?;
     let cluster = Cluster::new(&parsed, Some(generated.plan.version));
@@ -112,7 +112,7 @@ fn with_nodes(generated: &Generated) -> Option<String> {
     Some(apply_edits(source.text(), &edits.finish()))
 }
 
-fn survivor(split: &Split) -> Option<String> {
+fn describe_survivor(split: &Split) -> Option<String> {
     let [first, second] = split.halves.each_ref().map(|half| half.nodes.join("`, `"));
     Some(match split.outcome {
         Outcome::FirstWins | Outcome::OnlyFirst => {
@@ -129,7 +129,7 @@ fn survivor(split: &Split) -> Option<String> {
     })
 }
 
-fn shared_host(report: &FencingReport) -> Option<String> {
+fn shared_host_risk(report: &FencingReport) -> Option<String> {
     let covered = report
         .nodes
         .iter()

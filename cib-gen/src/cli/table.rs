@@ -1,14 +1,14 @@
-//! Rows in columns, for a terminal.
+//! Formats a text table for the terminal.
 
-use crate::diagnostic::text::disarmed;
+use crate::diagnostic::text::escape_unprintable;
 
-/// A line for the head and for each row; all columns but the last are as wide as what is in them.
-pub(super) fn of<const N: usize>(head: &[&str; N], rows: &[[String; N]]) -> String {
+/// Renders a header and rows, padding all columns but the last to their widest cell.
+pub(super) fn render<const N: usize>(head: &[&str; N], rows: &[[String; N]]) -> String {
     let head = head.map(str::to_owned);
     let rows: Vec<_> = [&head].into_iter().chain(rows).collect();
     let shown: Vec<_> = rows
         .iter()
-        .map(|row| row.each_ref().map(|cell| disarmed(cell)))
+        .map(|row| row.each_ref().map(|cell| escape_unprintable(cell)))
         .collect();
     let width = |column: usize| {
         let widths = shown.iter().map(|row| row[column].chars().count());

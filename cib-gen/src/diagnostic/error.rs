@@ -1,4 +1,4 @@
-//! Why there is no configuration, and where that can be seen.
+//! The error type, and its location in the input.
 
 mod help;
 mod hidden;
@@ -9,33 +9,33 @@ use cib_model::Span;
 pub use inventory::InventoryProblem;
 pub use problem::Problem;
 
-use crate::diagnostic::text::disarmed;
+use crate::diagnostic::text::escape_unprintable;
 
-/// Why nothing was generated.
+/// An error that prevents generating a configuration.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("{}", disarmed(&problem.to_string()))]
+#[error("{}", escape_unprintable(&problem.to_string()))]
 pub struct Error {
-    /// What is wrong.
+    /// The cause of the error.
     pub problem: Problem,
-    /// Where, if it stands in a text.
+    /// The location in the input, if there is one.
     pub place: Option<Place>,
 }
 
-/// Some bytes of an input.
+/// A location in one of the input files.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Place {
-    /// The text.
+    /// The input file.
     pub input: Input,
-    /// The bytes.
+    /// The byte range in that file.
     pub span: Span,
 }
 
-/// A text that cib-gen reads.
+/// Identifies one of cib-gen's input files.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Input {
     /// The specification.
     Spec,
-    /// The file of a domain, by its place among those that were given.
+    /// A domain file, by its index among the given files.
     Domain(usize),
     /// The configuration to merge into.
     Base,

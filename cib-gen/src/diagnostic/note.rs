@@ -4,7 +4,9 @@ use std::fmt;
 
 use cib_model::secrets::Secrets;
 
-use crate::diagnostic::text::{disarmed, either, listed, some};
+use crate::diagnostic::text::{
+    abbreviated_list, escape_unprintable, quoted_alternatives, quoted_list,
+};
 
 /// A note or a warning about the result.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -12,12 +14,12 @@ use crate::diagnostic::text::{disarmed, either, listed, some};
 pub enum Note {
     /// The connection to the hypervisor is not encrypted.
     NotEncrypted {
-        /// The URI.
+        /// The hypervisor's URI.
         uri: String,
     },
     /// libvirt uses TLS, because the URI names no transport.
     ImplicitTls {
-        /// The URI.
+        /// The hypervisor's URI.
         uri: String,
     },
     /// libvirt reads the login for the host from a file on the node.
@@ -36,17 +38,17 @@ pub enum Note {
     },
     /// The password for the host is sent without encryption.
     PasswordInClear {
-        /// The URI.
+        /// The hypervisor's URI.
         uri: String,
     },
-    /// A parameter of the URI that does not reach the agent.
+    /// The agent ignores a parameter of the URI.
     UriParameterLost {
         /// The agent.
         agent: &'static str,
         /// The parameter.
         name: String,
     },
-    /// An unknown parameter.
+    /// cib-gen does not know a parameter of the agent.
     ParameterUnknown {
         /// The agent.
         agent: String,
@@ -57,7 +59,7 @@ pub enum Note {
     DriverNotTold {
         /// The hypervisor.
         host: String,
-        /// The URI that it must use there.
+        /// The default URI that `virsh` needs on the hypervisor.
         uri: String,
     },
     /// A node reaches only its own hypervisor, and there are several.
@@ -67,7 +69,7 @@ pub enum Note {
         /// The parameter that causes this.
         name: &'static str,
     },
-    /// A guest that is no longer in the specification, in a device that fences others.
+    /// A guest is no longer in the specification, but remains a target of a shared device.
     TargetStays {
         /// The node.
         node: String,
@@ -83,12 +85,12 @@ pub enum Note {
     },
     /// Domains of a hypervisor that are not cluster nodes.
     DomainsLeftOut {
-        /// Their names.
+        /// The domain names.
         domains: Vec<String>,
     },
     /// Transient domains, which cannot be started again after a stop.
     TransientLeftOut {
-        /// Their names.
+        /// The domain names.
         domains: Vec<String>,
     },
     /// A hypervisor that may be a cluster node.
@@ -102,21 +104,21 @@ pub enum Note {
     FencingWasOff {
         /// The option.
         name: String,
-        /// Its value.
+        /// The option's previous value.
         value: String,
-        /// The set that contains it.
+        /// The id of the option set.
         set: String,
     },
     /// A rule controlled whether fencing is enabled. It is now always enabled.
     FencingWasConditional {
         /// The option.
         name: String,
-        /// The set that contains it.
+        /// The id of the option set.
         set: String,
     },
     /// Nodes of the base that no device can fence.
     Uncovered {
-        /// Their names.
+        /// The node names.
         nodes: Vec<String>,
     },
     /// A member that is fenced as soon as fencing is enabled.
@@ -136,27 +138,27 @@ pub enum Note {
         /// The device.
         device: String,
     },
-    /// A fence device that cib-gen did not create was completed.
+    /// An existing fence device was adopted and got its missing settings.
     Adopted {
         /// The device.
         device: String,
     },
-    /// A device of cib-gen that is no longer needed.
+    /// A device or level that cib-gen created is no longer needed, but was not pruned.
     LeftBehind {
-        /// The device, or the level.
+        /// The id of the device or level.
         id: String,
     },
-    /// Such a device was removed.
+    /// A device or level that was no longer needed was removed.
     Pruned {
-        /// The device, or the level.
+        /// The id of the device or level.
         id: String,
     },
     /// The cluster still relies on watchdogs, which the specification no longer has.
     WatchdogsStay {
-        /// The option, with its name in the base.
+        /// The option's name, as spelled in the base.
         name: String,
     },
-    /// Why a specification cannot express a device.
+    /// The specification omits a device that it cannot express. Contains the reason.
     NotSaid(String),
     /// A secret that the specification does not contain.
     SecretNotSaid {
@@ -167,14 +169,14 @@ pub enum Note {
     },
     /// The specification differs from the configuration that it was made from.
     WouldChange {
-        /// How many places would change.
+        /// The number of edits that a merge would make.
         places: usize,
     },
     /// The specification cannot be merged into the configuration that it was made from.
     WouldBeRefused {
-        /// Why not.
+        /// The error message of the merge.
         reason: String,
-        /// What to do.
+        /// The suggested fix, if any.
         help: Option<String>,
     },
     /// The cluster has one node, and the ban leaves no node for its device.
@@ -213,19 +215,19 @@ pub enum Note {
     },
     /// The user gave another device of cib-gen a random delay.
     DelayNotCertain {
-        /// That device.
+        /// The id of the device with the random delay.
         device: String,
     },
     /// The cluster runs DLM, and now freezes without quorum.
     FrozenForDlm {
-        /// The lock manager.
+        /// The id of the DLM resource.
         resource: String,
     },
     /// Hosts with so many members that the others have no quorum without them.
     NoMajorityWithout {
         /// The hosts.
         hosts: Vec<String>,
-        /// How many members there are.
+        /// The number of cluster members.
         members: usize,
     },
     /// A device of several nodes has a random delay, because the release cannot delay only one target.
@@ -280,24 +282,24 @@ pub enum Note {
         /// The release.
         version: String,
     },
-    /// `priority-fencing-delay` has no effect beside the delay.
+    /// `priority-fencing-delay` is less than twice the device's delay, so it may have no effect.
     DelayBesidePriority,
     /// The base names no schema.
     NoSchema,
     /// The base names a schema that cib-gen does not know yet.
     NewSchema {
-        /// Its name.
+        /// The schema's name.
         schema: String,
     },
-    /// The result overwrites changes that others make in the meantime.
+    /// The output format has no version check, so it overwrites concurrent changes.
     Unguarded,
-    /// The configuration already has everything.
+    /// The base already matches the specification.
     NothingToChange,
 }
 
 impl Note {
-    /// Masks secrets: these notes go into a file.
-    pub(crate) fn hide(&mut self, secrets: &Secrets<'_>) {
+    /// Redacts secrets in the notes that are written into a recovered specification.
+    pub(crate) fn redact(&mut self, secrets: &Secrets<'_>) {
         match self {
             Self::NotSaid(reason) => secrets.hide_in_message(reason),
             Self::WouldBeRefused { reason, help } => {
@@ -350,12 +352,12 @@ impl Note {
 
 impl fmt::Display for Note {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&disarmed(&self.words()))
+        f.write_str(&escape_unprintable(&self.message()))
     }
 }
 
 impl Note {
-    fn words(&self) -> String {
+    fn message(&self) -> String {
         match self {
             Self::NotEncrypted { uri } => format!("`{uri}` is not encrypted: an attacker on this network can take control of the hypervisor"),
             Self::ImplicitTls { uri } => format!("`{uri}` names no transport: libvirt uses TLS, which requires certificates on every node"),
@@ -368,12 +370,12 @@ impl Note {
             Self::OwnHostOnly { host, name } => format!("with `{name}`, a node reaches only its own hypervisor: only other guests of `{host}` can fence the guests of `{host}`"),
             Self::TargetStays { node, device } => format!("`{node}` is not in the specification but remains a target of `{device}`: `--prune` removes it"),
             Self::LatePath { uri, right } => format!("older releases of libvirt reject the path of `{uri}`: `{right}` works with all releases"),
-            Self::DomainsLeftOut { domains } => format!("ignored domains, because no cluster node has their name: {}", some(domains)),
-            Self::TransientLeftOut { domains } => format!("ignored transient domains, because they cannot be started again after a stop: {}; `virsh define` makes a domain persistent", some(domains)),
+            Self::DomainsLeftOut { domains } => format!("ignored domains, because no cluster node has their name: {}", abbreviated_list(domains)),
+            Self::TransientLeftOut { domains } => format!("ignored transient domains, because they cannot be started again after a stop: {}; `virsh define` makes a domain persistent", abbreviated_list(domains)),
             Self::HypervisorMayBeNode { host, node } => format!("the hypervisor `{host}` may be the cluster node `{node}`: it must be another machine"),
             Self::FencingWasOff { name, value, set } => format!("fencing is now enabled: `{name}` was `{value}` in `{set}`"),
             Self::FencingWasConditional { name, set } => format!("fencing is now always enabled: a rule controlled `{name}` in `{set}`"),
-            Self::Uncovered { nodes } => format!("no fence device can fence {}", listed(nodes)),
+            Self::Uncovered { nodes } => format!("no fence device can fence {}", quoted_list(nodes)),
             Self::FencedAtOnce { node } => format!("`{node}` is not online: the cluster will fence it as soon as fencing is enabled"),
             Self::AlsoFencedBy { node, device } => format!("the fence device `{device}` can also fence `{node}`"),
             Self::Recognised { device } => format!("the fence device `{device}` already exists and is used unchanged"),
@@ -403,12 +405,12 @@ impl Note {
             Self::PromptChanged { device } => format!("`ssh_options` of `{device}` changes: `fence_virsh` before fence-agents 4.6.0 does not recognize the old prompt"),
             Self::DelayNotCertain { device } => format!("either node can survive a split: `{device}` has a random delay (`pcmk_delay_max`)"),
             Self::FrozenForDlm { resource } => format!("`no-quorum-policy` is now `freeze`: DLM (`{resource}`) cannot stop without quorum"),
-            Self::NoMajorityWithout { hosts, members } => format!("the cluster of {members} nodes loses quorum if {} fails: use a quorum device on another machine", either(hosts)),
+            Self::NoMajorityWithout { hosts, members } => format!("the cluster of {members} nodes loses quorum if {} fails: use a quorum device on another machine", quoted_alternatives(hosts)),
             Self::LeftToChance { device } => format!("either node can survive a split: this release of Pacemaker cannot delay `{device}` for one target only"),
             Self::DelayNotRead { version } => format!("Pacemaker {version} ignores `pcmk_delay_base` (new in 1.1.18): in a split, both nodes fence each other"),
             Self::RandomDelayLeftOut => "`delay-max` is ignored: it has an effect only in a cluster of two nodes".to_owned(),
             Self::NoPriorities => "`priority-fencing-delay` has no effect: no resource has a `priority`".to_owned(),
-            Self::Secret { agent, host, parameter } => readable(agent, host, parameter),
+            Self::Secret { agent, host, parameter } => readable_secret_message(agent, host, parameter),
             Self::LevelOfOthers { node, level } => format!("the fencing level `{level}` of `{node}` remains unchanged"),
             Self::NeverTried { device, node } => format!("Pacemaker never uses `{device}` to fence `{node}`: no fencing level of this node has the device"),
             Self::NoLongerTried { device, node } => format!("Pacemaker no longer uses `{device}` to fence `{node}`: the node now has fencing levels, and none has the device"),
@@ -425,9 +427,9 @@ impl Note {
     }
 }
 
-/// The warning about a secret in the configuration.
-fn readable(agent: &str, host: &str, parameter: &str) -> String {
-    // No script gives an agent another secret than its password.
+/// Returns the warning that a secret is readable in the configuration.
+fn readable_secret_message(agent: &str, host: &str, parameter: &str) -> String {
+    // Only passwords have a `_script` alternative.
     let instead = if parameter.contains("passw") {
         "; use `password_script`, a command that prints the password on every node"
     } else {

@@ -1,14 +1,13 @@
-//! Texts of others as a message shows them: no secret, and nothing that a terminal would obey.
+//! Formats untrusted text for messages: redacts secrets, escapes control characters and lists names.
 
 use cib_model::secrets::password_in_uri;
 use cib_model::text::{comma_list, is_printable, prose_list, truncated_list};
 
-/// How many names a message lists.
-const MOST: usize = 12;
+/// The maximum number of names that a message lists.
+const MAX_LISTED_NAMES: usize = 12;
 
-/// The text with every character escaped that a terminal does not show as one: control characters, and those that turn
-/// the direction of writing.
-pub(crate) fn disarmed(text: &str) -> String {
+/// Escapes unprintable characters, such as control characters and bidirectional overrides.
+pub(crate) fn escape_unprintable(text: &str) -> String {
     let mut shown = String::with_capacity(text.len());
     for c in text.chars() {
         if is_printable(c) {
@@ -20,21 +19,21 @@ pub(crate) fn disarmed(text: &str) -> String {
     shown
 }
 
-/// The URI with stars for what is, or may be, a password.
-pub(crate) fn without_secrets(uri: &str) -> String {
+/// Replaces a possible password in a URI with asterisks.
+pub(crate) fn redact_uri(uri: &str) -> String {
     match password_in_uri(uri) {
         Some(range) => format!("{}****{}", &uri[..range.start], &uri[range.end..]),
         None => uri.to_owned(),
     }
 }
 
-/// Names in backticks, the last behind an "or".
-pub(crate) fn either<S: AsRef<str>>(names: &[S]) -> String {
+/// Formats names as a list of alternatives: `a`, `b` or `c`.
+pub(crate) fn quoted_alternatives<S: AsRef<str>>(names: &[S]) -> String {
     prose_list(names.iter().map(quoted), "or")
 }
 
-/// Names in backticks, with commas between.
-pub(crate) fn listed<S: AsRef<str>>(names: &[S]) -> String {
+/// Formats names as a comma-separated list, each in backticks.
+pub(crate) fn quoted_list<S: AsRef<str>>(names: &[S]) -> String {
     comma_list(names.iter().map(quoted))
 }
 
@@ -42,17 +41,17 @@ fn quoted(name: impl AsRef<str>) -> String {
     format!("`{}`", name.as_ref())
 }
 
-/// Names in backticks, as a command prints them: one per line.
+/// Lists names in backticks, and appends "one per line" if there are several.
 pub(crate) fn per_line<S: AsRef<str>>(names: &[S]) -> String {
     match names {
-        [_, _, ..] => format!("{}, one per line", listed(names)),
-        _ => listed(names),
+        [_, _, ..] => format!("{}, one per line", quoted_list(names)),
+        _ => quoted_list(names),
     }
 }
 
-/// The first names, and how many more there are.
-pub(crate) fn some(names: &[String]) -> String {
-    truncated_list(names.iter().map(quoted), MOST)
+/// Lists the first few names, followed by the number of omitted ones.
+pub(crate) fn abbreviated_list(names: &[String]) -> String {
+    truncated_list(names.iter().map(quoted), MAX_LISTED_NAMES)
 }
 
 #[cfg(test)]
@@ -60,16 +59,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_terminal_obeys_no_text() {
+    fn escapes_control_characters() {
         assert_eq!(
-            disarmed("a\u{1b}[31m\u{202e}\n"),
+            escape_unprintable("a\u{1b}[31m\u{202e}\n"),
             "a\\u{1b}[31m\\u{202e}\\u{a}"
         );
-        assert_eq!(disarmed("`é` b"), "`é` b");
+        assert_eq!(escape_unprintable("`é` b"), "`é` b");
     }
 
     #[test]
-    fn no_secret_of_a_uri_is_shown() {
+    fn redacts_passwords_in_uris() {
         for (uri, shown) in [
             ("lxc+ssh://root:x@h/", "lxc+ssh://root:****@h/"),
             (
@@ -82,7 +81,7 @@ mod tests {
             ),
             ("a://h:22/", "a://h:22/"),
         ] {
-            assert_eq!(without_secrets(uri), shown);
+            assert_eq!(redact_uri(uri), shown);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! What differs between two configurations: the one comparison that all formats are made from.
+//! Compares two configurations. All output formats are built from this comparison.
 
 use std::collections::{HashMap, VecDeque};
 
@@ -6,39 +6,39 @@ use cib_model::Span;
 
 use super::tree::Element;
 
-/// Something that changes, and that a format has no words for.
+/// A change that an output format cannot express.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Unsaid {
-    /// What it is.
+pub(super) struct Inexpressible {
+    /// A description of the change.
     pub(super) what: String,
-    /// Where it stands in the base.
+    /// The location of the change in the base.
     pub(super) place: Span,
 }
 
-/// An element before and after: new without the first, removed without the second.
+/// The old and new version of an element. `before` is `None` if it was added, `after` if it was removed.
 #[derive(Clone, Copy)]
-pub(super) struct Pair<'t> {
+pub(super) struct ElementPair<'t> {
     pub(super) before: Option<Element<'t>>,
     pub(super) after: Option<Element<'t>>,
 }
 
-/// A resource, a constraint, a set of options or the like that is new, other or gone.
+/// An added, changed or removed object of a section, such as a resource or constraint.
 #[derive(Clone, Copy)]
-pub(super) struct Object<'t> {
-    /// The section that it stands in.
+pub(super) struct ChangedObject<'t> {
+    /// The tag of the section that contains the object.
     pub(super) section: &'t str,
-    pub(super) pair: Pair<'t>,
+    pub(super) pair: ElementPair<'t>,
 }
 
-impl<'t> Pair<'t> {
-    /// One of the two, the later where there is one.
-    pub(super) fn either(self) -> Option<Element<'t>> {
+impl<'t> ElementPair<'t> {
+    /// Returns the new version of the element, or the old one if it was removed.
+    pub(super) fn latest(self) -> Option<Element<'t>> {
         self.after.or(self.before)
     }
 
     pub(super) fn differs(self) -> bool {
         match (self.before, self.after) {
-            (Some(before), Some(after)) => !before.says_the_same(after),
+            (Some(before), Some(after)) => !before.is_equivalent(after),
             (before, after) => before.is_some() || after.is_some(),
         }
     }
@@ -51,9 +51,9 @@ impl<'t> Pair<'t> {
         }
     }
 
-    /// The error of a format that cannot say this.
-    pub(super) fn unsaid(self) -> Unsaid {
-        let element = self.either().map(|element| element.to_string());
+    /// Returns the error for a format that cannot express this change.
+    pub(super) fn inexpressible(self) -> Inexpressible {
+        let element = self.latest().map(|element| element.to_string());
         let what = element.unwrap_or_default();
         let what = match self.operation() {
             "create" => format!("a new {what}"),
@@ -61,13 +61,16 @@ impl<'t> Pair<'t> {
             _ => format!("what changes in {what}"),
         };
         let place = self.before.map_or(Span::NONE, Element::span);
-        Unsaid { what, place }
+        Inexpressible { what, place }
     }
 }
 
-/// The children of two elements, each with its like: first those of the second in its order, then those that only the
-/// first has. Children are alike by tag and id, and where several are, in their order.
-pub(super) fn pairs<'t>(before: Option<Element<'t>>, after: Option<Element<'t>>) -> Vec<Pair<'t>> {
+/// Pairs the children of two elements by tag and id, and duplicates by position. Returns them in the order of `after`,
+/// followed by the removed children.
+pub(super) fn pair_children<'t>(
+    before: Option<Element<'t>>,
+    after: Option<Element<'t>>,
+) -> Vec<ElementPair<'t>> {
     let mut old: HashMap<_, VecDeque<_>> = HashMap::new();
     let children = |element: Option<Element<'t>>| element.into_iter().flat_map(Element::children);
     let key = |element: Element<'t>| (element.tag(), element.id());
@@ -77,32 +80,32 @@ pub(super) fn pairs<'t>(before: Option<Element<'t>>, after: Option<Element<'t>>)
     let mut pairs = Vec::new();
     for child in children(after) {
         let like = old.get_mut(&key(child)).and_then(VecDeque::pop_front);
-        pairs.push(Pair {
+        pairs.push(ElementPair {
             before: like.map(|(_, child)| child),
             after: Some(child),
         });
     }
     let mut gone: Vec<_> = old.into_values().flatten().collect();
     gone.sort_by_key(|(at, _)| *at);
-    pairs.extend(gone.into_iter().map(|(_, child)| Pair {
+    pairs.extend(gone.into_iter().map(|(_, child)| ElementPair {
         before: Some(child),
         after: None,
     }));
     pairs
 }
 
-/// All that stands in a section and differs.
-pub(super) fn objects<'t>(
+/// Returns the objects that differ between two configurations.
+pub(super) fn changed_objects<'t>(
     before: Option<Element<'t>>,
     after: Option<Element<'t>>,
-) -> Vec<Object<'t>> {
+) -> Vec<ChangedObject<'t>> {
     let mut objects = Vec::new();
-    for section in pairs(before, after) {
-        let Some(tag) = section.either().map(Element::tag) else {
+    for section in pair_children(before, after) {
+        let Some(tag) = section.latest().map(Element::tag) else {
             continue;
         };
-        let object = |pair| Object { section: tag, pair };
-        let differing = pairs(section.before, section.after).into_iter();
+        let object = |pair| ChangedObject { section: tag, pair };
+        let differing = pair_children(section.before, section.after).into_iter();
         objects.extend(differing.filter(|pair| pair.differs()).map(object));
         if let (Some(before), Some(after)) = (section.before, section.after)
             && !before.has_the_same_attributes(after)

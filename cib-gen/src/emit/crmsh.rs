@@ -1,121 +1,123 @@
-//! Definitions for `crm configure load update`, which takes all of them at once or none.
+//! Writes definitions for `crm configure load update`, which applies them atomically.
 //!
-//! A definition takes the place of the object of its id, so each has all that the object is to have. Options are merged,
-//! and nothing is ever removed. (Tried with crmsh 4.4.1.)
+//! A definition replaces the object with the same id, so it must be complete. Options are merged, and nothing is ever
+//! removed. (Tested with crmsh 4.4.1.)
 
 use std::fmt::Write as _;
 
-use super::changes::{Object, Pair, Unsaid, pairs};
+use super::changes::{ChangedObject, ElementPair, Inexpressible, pair_children};
 use super::statement::{
-    LevelTarget, level, only, operation, operations, plain_pair, plain_set, required,
+    LevelTarget, allow_only, level, name_and_value, nvset_pairs, operation, operations,
+    required_attribute,
 };
 use super::tree::Element;
 
 const HEADER: &str = "# For `crm configure load update FILE`; `-` is stdin\n";
 const NEXT_LINE: &str = " \\\n ";
 
-/// Writes what is new or other.
+/// Renders the new and changed objects in crmsh syntax.
 pub(super) fn definitions(
-    objects: &[Object<'_>],
+    objects: &[ChangedObject<'_>],
     after: Option<Element<'_>>,
-) -> Result<String, Unsaid> {
+) -> Result<String, Inexpressible> {
     let mut text = HEADER.to_owned();
     for object in in_section(objects, "resources") {
-        text.push_str(&primitive(object.pair)?);
+        text.push_str(&render_primitive(object.pair)?);
     }
     for object in in_section(objects, "constraints") {
-        text.push_str(&location(object.pair)?);
+        text.push_str(&render_location(object.pair)?);
     }
     if in_section(objects, "fencing-topology").next().is_some() {
-        text.push_str(&topology(objects, after)?);
+        text.push_str(&render_topology(objects, after)?);
     }
     for object in in_section(objects, "crm_config") {
-        text.push_str(&options(object.pair)?);
+        text.push_str(&render_options(object.pair)?);
     }
     let known = ["resources", "constraints", "fencing-topology", "crm_config"];
     match objects
         .iter()
         .find(|object| !known.contains(&object.section))
     {
-        Some(object) => Err(object.pair.unsaid()),
+        Some(object) => Err(object.pair.inexpressible()),
         None => Ok(text),
     }
 }
 
 fn in_section<'o, 't>(
-    objects: &'o [Object<'t>],
+    objects: &'o [ChangedObject<'t>],
     section: &'static str,
-) -> impl Iterator<Item = &'o Object<'t>> {
+) -> impl Iterator<Item = &'o ChangedObject<'t>> {
     let objects = objects.iter();
     objects.filter(move |object| object.section == section)
 }
 
-/// The later of the two, if it is there and has that tag.
-fn defined<'t>(pair: Pair<'t>, tag: &str) -> Result<Element<'t>, Unsaid> {
+/// Returns the new version of an element. Fails if it was removed or has another tag.
+fn expect_defined<'t>(pair: ElementPair<'t>, tag: &str) -> Result<Element<'t>, Inexpressible> {
     let after = pair.after.filter(|after| after.tag() == tag);
-    after.ok_or_else(|| pair.unsaid())
+    after.ok_or_else(|| pair.inexpressible())
 }
 
-/// What the object had gets its ids again, which somebody may refer to; what is new gets those of crmsh.
-fn primitive(pair: Pair<'_>) -> Result<String, Unsaid> {
+/// Renders a `primitive`. An existing one keeps the ids of its children, which may be referenced; crmsh generates the
+/// ids of a new one.
+fn render_primitive(pair: ElementPair<'_>) -> Result<String, Inexpressible> {
     const SETS: [(&str, &str); 3] = [
         ("instance_attributes", "params"),
         ("meta_attributes", "meta"),
         ("utilization", "utilization"),
     ];
-    let own = defined(pair, "primitive")?;
+    let own = expect_defined(pair, "primitive")?;
     let keeps_ids = pair.before.is_some();
     let children = SETS.map(|(tag, _)| tag);
     let children = [&children[..], &["operations"]].concat();
     let attributes = ["id", "class", "provider", "type", "description"];
-    only(own, &attributes, &children)?;
+    allow_only(own, &attributes, &children)?;
     let kind = [
-        Some(required(own, "class")?),
+        Some(required_attribute(own, "class")?),
         own.attribute("provider"),
-        Some(required(own, "type")?),
+        Some(required_attribute(own, "type")?),
     ];
     let kind: Vec<_> = kind.into_iter().flatten().collect();
     let mut text = format!(
         "primitive {} {}",
-        quoted(own, required(own, "id")?)?,
+        quoted(own, required_attribute(own, "id")?)?,
         quoted(own, &kind.join(":"))?
     );
     if let Some(description) = own.attribute("description") {
-        word(&mut text, own, "description", description)?;
+        push_pair(&mut text, own, "description", description)?;
     }
     for (tag, keyword) in SETS {
         for set in own.children_named(tag) {
             text.extend([NEXT_LINE, " ", keyword]);
-            id(&mut text, set, keeps_ids)?;
-            for (name, value) in plain_set(set)? {
-                word(&mut text, set, name, value)?;
+            push_id(&mut text, set, keeps_ids)?;
+            for (name, value) in nvset_pairs(set)? {
+                push_pair(&mut text, set, name, value)?;
             }
         }
     }
     for op in operations(own)? {
         let (name, options) = operation(op)?;
         text.extend([NEXT_LINE, " op ", name]);
-        id(&mut text, op, keeps_ids)?;
+        push_id(&mut text, op, keeps_ids)?;
         for (name, value) in options {
-            word(&mut text, op, name, value)?;
+            push_pair(&mut text, op, name, value)?;
         }
     }
     text.push('\n');
     Ok(text)
 }
 
-fn id(text: &mut String, element: Element<'_>, is_kept: bool) -> Result<(), Unsaid> {
+fn push_id(text: &mut String, element: Element<'_>, is_kept: bool) -> Result<(), Inexpressible> {
     match element.id().filter(|_| is_kept) {
-        Some(id) => word(text, element, "$id", id),
+        Some(id) => push_pair(text, element, "$id", id),
         None => Ok(()),
     }
 }
 
-fn location(pair: Pair<'_>) -> Result<String, Unsaid> {
-    let own = defined(pair, "rsc_location")?;
-    only(own, &["id", "rsc", "node", "score"], &[])?;
-    let [id, resource, node] = ["id", "rsc", "node"].map(|name| required(own, name));
-    let score = match required(own, "score")? {
+fn render_location(pair: ElementPair<'_>) -> Result<String, Inexpressible> {
+    let own = expect_defined(pair, "rsc_location")?;
+    allow_only(own, &["id", "rsc", "node", "score"], &[])?;
+    let [id, resource, node] = ["id", "rsc", "node"].map(|name| required_attribute(own, name));
+    let score = match required_attribute(own, "score")? {
         score if score.eq_ignore_ascii_case("-INFINITY") => "-inf",
         score
             if score
@@ -125,7 +127,7 @@ fn location(pair: Pair<'_>) -> Result<String, Unsaid> {
             "inf"
         }
         score if score.parse::<i32>().is_ok() => score,
-        _ => return Err(own.unsaid("the score")),
+        _ => return Err(own.inexpressible("the score")),
     };
     let [id, resource, node] = [
         quoted(own, id?)?,
@@ -135,8 +137,12 @@ fn location(pair: Pair<'_>) -> Result<String, Unsaid> {
     Ok(format!("location {id} {resource} {score}: {node}\n"))
 }
 
-/// The topology is one object of crmsh's, so all levels are said again, in order and without their ids and numbers.
-fn topology(objects: &[Object<'_>], after: Option<Element<'_>>) -> Result<String, Unsaid> {
+/// Renders `fencing_topology`. crmsh treats it as one object, so all levels are listed in order, without ids and
+/// indexes.
+fn render_topology(
+    objects: &[ChangedObject<'_>],
+    after: Option<Element<'_>>,
+) -> Result<String, Inexpressible> {
     let sections = after.into_iter();
     let mut section = sections.flat_map(|root| root.children_named("fencing-topology"));
     let levels = section.next().into_iter().flat_map(Element::children);
@@ -151,9 +157,12 @@ fn topology(objects: &[Object<'_>], after: Option<Element<'_>>) -> Result<String
             LevelTarget::Attribute(name, value) if [name, value].into_iter().all(is_word) => {
                 format!("attr:{name}={value}")
             }
-            LevelTarget::Attribute(..) => return Err(element.unsaid("the node attribute")),
+            LevelTarget::Attribute(..) => return Err(element.inexpressible("the node attribute")),
         };
-        let index: u32 = own.index.parse().map_err(|_| element.unsaid("the index"))?;
+        let index: u32 = own
+            .index
+            .parse()
+            .map_err(|_| element.inexpressible("the index"))?;
         elements.push((target, index, own.devices.join(","), element));
     }
     let firsts: Vec<_> = elements.iter().map(|level| level.0.clone()).collect();
@@ -168,7 +177,7 @@ fn topology(objects: &[Object<'_>], after: Option<Element<'_>>) -> Result<String
             }
         };
         if index != next {
-            return Err(element.unsaid("an index that is not one more than the last"));
+            return Err(element.inexpressible("an index that is not one more than the last"));
         }
         text.extend([" ", &quoted(element, &devices)?]);
         said.push((target, index));
@@ -177,48 +186,53 @@ fn topology(objects: &[Object<'_>], after: Option<Element<'_>>) -> Result<String
         let mut gone = in_section(objects, "fencing-topology");
         return gone
             .next()
-            .map_or(Ok(String::new()), |gone| Err(gone.pair.unsaid()));
+            .map_or(Ok(String::new()), |gone| Err(gone.pair.inexpressible()));
     }
     text.push('\n');
     Ok(text)
 }
 
-fn options(pair: Pair<'_>) -> Result<String, Unsaid> {
-    let set = defined(pair, "cluster_property_set")?;
-    only(set, &["id"], &["nvpair"])?;
-    let id = required(set, "id")?;
+fn render_options(pair: ElementPair<'_>) -> Result<String, Inexpressible> {
+    let set = expect_defined(pair, "cluster_property_set")?;
+    allow_only(set, &["id"], &["nvpair"])?;
+    let id = required_attribute(set, "id")?;
     if !is_word(id) {
-        return Err(set.unsaid("the id"));
+        return Err(set.inexpressible("the id"));
     }
     let mut text = format!("property {id}:");
-    for option in pairs(pair.before, pair.after) {
+    for option in pair_children(pair.before, pair.after) {
         if !option.differs() {
             continue;
         }
-        let after = option.after.ok_or_else(|| option.unsaid())?;
-        let (name, value) = plain_pair(after)?;
+        let after = option.after.ok_or_else(|| option.inexpressible())?;
+        let (name, value) = name_and_value(after)?;
         text.push_str(NEXT_LINE);
-        word(&mut text, after, name, value)?;
+        push_pair(&mut text, after, name, value)?;
     }
     text.push('\n');
     Ok(text)
 }
 
-/// What crmsh takes for an id of options, and in attributes of nodes.
+/// Whether crmsh accepts the text as the id of an option set, or in a node attribute target.
 fn is_word(text: &str) -> bool {
     let fits = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-');
     !text.is_empty() && text.chars().all(fits)
 }
 
-fn word(text: &mut String, element: Element<'_>, name: &str, value: &str) -> Result<(), Unsaid> {
+fn push_pair(
+    text: &mut String,
+    element: Element<'_>,
+    name: &str,
+    value: &str,
+) -> Result<(), Inexpressible> {
     text.extend([" ", name, "=", &quoted(element, value)?]);
     Ok(())
 }
 
-/// A word as crmsh's `shlex.split` reads it. What is no ASCII reaches the configuration as `&#233;`, to the letter.
-fn quoted(element: Element<'_>, text: &str) -> Result<String, Unsaid> {
+/// Quotes a word for crmsh's `shlex.split`. Rejects non-ASCII text, which crmsh would store literally as `&#233;`.
+fn quoted(element: Element<'_>, text: &str) -> Result<String, Inexpressible> {
     if !text.bytes().all(|byte| (b' '..=b'~').contains(&byte)) {
-        return Err(element.unsaid("a letter that is not ASCII, or a line end,"));
+        return Err(element.inexpressible("a letter that is not ASCII, or a line end,"));
     }
     let is_plain = |c: char| c.is_ascii_alphanumeric() || "_-+.,:/@%=".contains(c);
     if !text.is_empty() && text.chars().all(is_plain) {

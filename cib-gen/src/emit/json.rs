@@ -1,27 +1,26 @@
-//! The plan for programs, version 1. Its schema is `docs/plan-v1.schema.json`.
+//! Writes the plan as JSON, format version 1. Its schema is `docs/plan-v1.schema.json`.
 //!
-//! These types are a promise to whoever reads the plan; they change only by additions. So they are apart from those that
-//! hold a plan in memory.
+//! The format is stable and may only gain fields, so these types are separate from the in-memory plan.
 
 use cib_model::cib::Attr;
 use cib_model::secrets::{Secrets, has_secret};
 use cib_model::{Parsed, SourceFile};
 use serde::Serialize;
 
-use super::changes::Object;
+use super::changes::ChangedObject;
 use super::tree::Element;
 use crate::diagnostic::note::Note;
 use crate::generate::output::Generated;
 use crate::plan::{Device, Level, Parameter};
 
-/// What stands for a secret.
-const STARS: &str = "****";
+/// The placeholder for a redacted secret.
+const REDACTED: &str = "****";
 
-/// Writes the plan, what changes for it, and what is to be noted.
+/// Renders the plan, its changes and its notes as JSON.
 pub(super) fn report(
     generated: &Generated,
     base: Option<&Parsed<'_>>,
-    changes: &[Object<'_>],
+    changes: &[ChangedObject<'_>],
 ) -> String {
     let plan = &generated.plan;
     let document = SourceFile::new("", generated.document.as_str());
@@ -48,7 +47,7 @@ pub(super) fn report(
             .map(|note| JsonNote::new(note, &secrets))
             .collect(),
     };
-    // Only maps with keys that are no strings, and types that fail on purpose, cannot be written.
+    // Serialization fails only for non-string map keys and failing `Serialize` impls; neither occurs here.
     let text = serde_json::to_string_pretty(&report).unwrap_or_default();
     text + "\n"
 }
@@ -186,7 +185,7 @@ impl<'a> JsonPair<'a> {
             name: &parameter.name,
             value: value.map(|value| {
                 if has_secret(&parameter.name, value) {
-                    STARS
+                    REDACTED
                 } else {
                     value
                 }
@@ -196,8 +195,8 @@ impl<'a> JsonPair<'a> {
 }
 
 impl<'a> JsonChange<'a> {
-    fn new(object: &Object<'a>) -> Self {
-        let element = object.pair.either();
+    fn new(object: &ChangedObject<'a>) -> Self {
+        let element = object.pair.latest();
         Self {
             operation: object.pair.operation(),
             section: object.section,

@@ -1,13 +1,15 @@
-//! A shell script of pcs commands, for pcs 0.10 to 0.12. (Tried with 0.11.5; what others name differently is known from
-//! their sources.)
+//! Writes a shell script of commands for pcs 0.10 to 0.12. (Tested with 0.11.5; the differences of other versions come
+//! from their source code.)
 //!
-//! First what is new, then fencing switched on, then what goes, so that at no time a node is without its device.
+//! The script adds new objects, then enables fencing, then removes old objects, so that no node is ever without a
+//! device.
 
 use cib_model::cluster::{BOOTSTRAP_OPTIONS, WATCHDOG};
 
-use super::changes::{Object, Pair, Unsaid, pairs};
+use super::changes::{ChangedObject, ElementPair, Inexpressible, pair_children};
 use super::statement::{
-    LevelTarget, Word, level, only, operation, operations, plain_pair, plain_set, required,
+    LevelTarget, NameValue, allow_only, level, name_and_value, nvset_pairs, operation, operations,
+    required_attribute,
 };
 use super::tree::Element;
 
@@ -25,21 +27,25 @@ case $(pcs --version) in
 esac
 ";
 
-/// Writes what changes.
+/// Renders the changes as a script of pcs commands.
 pub(super) fn script(
-    objects: &[Object<'_>],
+    objects: &[ChangedObject<'_>],
     before: Option<Element<'_>>,
-) -> Result<String, Unsaid> {
+) -> Result<String, Inexpressible> {
     let mut script = Script::default();
     for object in objects {
-        match (object.section, object.pair.either().map(Element::tag)) {
-            ("resources", Some("primitive")) => script.device(object.pair)?,
-            ("constraints", Some("rsc_location")) => script.location(object.pair, objects)?,
-            ("fencing-topology", Some("fencing-level")) => script.level(object.pair)?,
-            ("crm_config", Some("cluster_property_set")) => {
-                script.options(object.pair, before)?;
+        match (object.section, object.pair.latest().map(Element::tag)) {
+            ("resources", Some("primitive")) => script.add_device_commands(object.pair)?,
+            ("constraints", Some("rsc_location")) => {
+                script.add_location_commands(object.pair, objects)?;
             }
-            _ => return Err(object.pair.unsaid()),
+            ("fencing-topology", Some("fencing-level")) => {
+                script.add_level_commands(object.pair)?;
+            }
+            ("crm_config", Some("cluster_property_set")) => {
+                script.add_option_commands(object.pair, before)?;
+            }
+            _ => return Err(object.pair.inexpressible()),
         }
     }
     let Script {
@@ -56,7 +62,7 @@ pub(super) fn script(
     Ok(lines.fold(HEADER.to_owned(), |text, line| text + &line))
 }
 
-/// A name, and the value that it gets; none where it goes.
+/// A name and its new value, or `None` to remove the setting.
 type Change<'t> = (&'t str, Option<&'t str>);
 
 /// The commands, without `pcs` and its options.
@@ -71,23 +77,27 @@ struct Script {
 }
 
 impl Script {
-    fn device(&mut self, pair: Pair<'_>) -> Result<(), Unsaid> {
+    fn add_device_commands(&mut self, pair: ElementPair<'_>) -> Result<(), Inexpressible> {
         match (pair.before, pair.after) {
-            (None, Some(after)) => self.devices.push(created(after)?),
-            (Some(before), Some(after)) => self.devices.extend(updated(before, after)?),
+            (None, Some(after)) => self.devices.push(create_command(after)?),
+            (Some(before), Some(after)) => self.devices.extend(update_commands(before, after)?),
             (Some(before), None) if before.attribute("class") == Some("stonith") => {
-                let id = quoted(before, required(before, "id")?)?;
+                let id = quoted(before, required_attribute(before, "id")?)?;
                 self.removals.push(format!("stonith delete {id}"));
             }
-            _ => return Err(pair.unsaid()),
+            _ => return Err(pair.inexpressible()),
         }
         Ok(())
     }
 
-    fn location(&mut self, pair: Pair<'_>, objects: &[Object<'_>]) -> Result<(), Unsaid> {
+    fn add_location_commands(
+        &mut self,
+        pair: ElementPair<'_>,
+        objects: &[ChangedObject<'_>],
+    ) -> Result<(), Inexpressible> {
         let Some(own) = pair.after else {
-            let gone = pair.either().and_then(|own| own.attribute("rsc"));
-            let goes = |object: &Object<'_>| {
+            let gone = pair.latest().and_then(|own| own.attribute("rsc"));
+            let goes = |object: &ChangedObject<'_>| {
                 let device = object.pair.before.filter(|own| own.tag() == "primitive");
                 object.pair.after.is_none()
                     && gone.is_some()
@@ -95,16 +105,17 @@ impl Script {
             };
             // pcs removes constraints with their device.
             if let Some(own) = pair.before.filter(|_| !objects.iter().any(goes)) {
-                let id = quoted(own, required(own, "id")?)?;
+                let id = quoted(own, required_attribute(own, "id")?)?;
                 self.removals
                     .push(format!("constraint location delete {id}"));
             }
             return Ok(());
         };
         for own in pair.before.into_iter().chain([own]) {
-            only(own, &["id", "rsc", "node", "score"], &[])?;
+            allow_only(own, &["id", "rsc", "node", "score"], &[])?;
         }
-        let words = ["id", "rsc", "node", "score"].map(|name| quoted(own, required(own, name)?));
+        let words =
+            ["id", "rsc", "node", "score"].map(|name| quoted(own, required_attribute(own, name)?));
         let [id, resource, node, score] = words;
         self.locations.push(format!(
             "constraint location add -- {} {} {} \"$score\"{}",
@@ -113,22 +124,22 @@ impl Script {
         Ok(())
     }
 
-    fn level(&mut self, pair: Pair<'_>) -> Result<(), Unsaid> {
+    fn add_level_commands(&mut self, pair: ElementPair<'_>) -> Result<(), Inexpressible> {
         if let Some(before) = pair.before {
             let own = level(before)?;
-            let target = target(before, &own.target)?;
+            let target = target_argument(before, &own.target)?;
             let index = quoted(before, own.index)?;
             self.old_levels
                 .push(format!("stonith level delete {index} $target {target}"));
         }
         if let Some(after) = pair.after {
             let own = level(after)?;
-            let target = target(after, &own.target)?;
+            let target = target_argument(after, &own.target)?;
             let mut words = vec![quoted(after, own.index)?, target];
             for device in own.devices {
                 words.push(quoted(after, device)?);
             }
-            // pcs knows the watchdog only as a device that does not exist.
+            // pcs treats `watchdog` as a missing device, so the level needs `--force`.
             let is_missing = words.iter().any(|word| word == WATCHDOG);
             words.extend(is_missing.then(|| "--force".to_owned()));
             self.levels
@@ -137,87 +148,98 @@ impl Script {
         Ok(())
     }
 
-    /// pcs writes into the first set, or makes one of the usual name.
-    fn options(&mut self, pair: Pair<'_>, before: Option<Element<'_>>) -> Result<(), Unsaid> {
-        let set = pair.after.ok_or_else(|| pair.unsaid())?;
+    /// Adds the command that sets cluster options. pcs can only write to the first set, or create
+    /// `cib-bootstrap-options`.
+    fn add_option_commands(
+        &mut self,
+        pair: ElementPair<'_>,
+        before: Option<Element<'_>>,
+    ) -> Result<(), Inexpressible> {
+        let set = pair.after.ok_or_else(|| pair.inexpressible())?;
         let sections = before.into_iter();
         let mut sets = sections
             .flat_map(|root| root.children_named("crm_config"))
             .flat_map(|section| section.children_named("cluster_property_set"));
         let first = sets.next().map_or(Some(BOOTSTRAP_OPTIONS), Element::id);
         if first != set.id() {
-            return Err(set.unsaid("options outside of the first set,"));
+            return Err(set.inexpressible("options outside of the first set,"));
         }
         for own in pair.before.into_iter().chain([set]) {
-            only(own, &["id"], &["nvpair"])?;
+            allow_only(own, &["id"], &["nvpair"])?;
         }
-        let changes = changed_words(&pairs(pair.before, pair.after))?;
+        let changes = changed_values(&pair_children(pair.before, pair.after))?;
         self.options
-            .push(format!("property set{}", words(set, &changes)?));
+            .push(format!("property set{}", format_arguments(set, &changes)?));
         Ok(())
     }
 }
 
-fn created(device: Element<'_>) -> Result<String, Unsaid> {
-    only(
+fn create_command(device: Element<'_>) -> Result<String, Inexpressible> {
+    allow_only(
         device,
         &["id", "class", "type"],
         &["instance_attributes", "meta_attributes", "operations"],
     )?;
     if device.attribute("class") != Some("stonith") {
-        return Err(device.unsaid("a class other than stonith"));
+        return Err(device.inexpressible("a class other than stonith"));
     }
-    let [id, kind] = ["id", "type"].map(|name| quoted(device, required(device, name)?));
+    let [id, kind] = ["id", "type"].map(|name| quoted(device, required_attribute(device, name)?));
     let mut text = format!("stonith create {} {}", id?, kind?);
-    text.push_str(&words(device, &the_set(device, "instance_attributes")?)?);
+    text.push_str(&format_arguments(
+        device,
+        &single_set_changes(device, "instance_attributes")?,
+    )?);
     let operations = operations(device)?;
     for op in &operations {
-        text.extend([" op", &op_words(*op)?]);
+        text.extend([" op", &operation_arguments(*op)?]);
     }
     if !operations
         .iter()
         .any(|op| op.attribute("name") == Some("monitor"))
     {
-        // pcs would add one of its own.
-        return Err(device.unsaid("a missing monitor"));
+        // pcs would add a default monitor.
+        return Err(device.inexpressible("a missing monitor"));
     }
-    let meta = the_set(device, "meta_attributes")?;
-    Ok(text + &meta_words(device, &meta)?)
+    let meta = single_set_changes(device, "meta_attributes")?;
+    Ok(text + &meta_arguments(device, &meta)?)
 }
 
-/// What the only set of a kind has; pcs knows no other.
-fn the_set<'t>(device: Element<'t>, tag: &str) -> Result<Vec<Change<'t>>, Unsaid> {
+/// Returns the pairs of the device's only set with this tag. pcs cannot create a second set.
+fn single_set_changes<'t>(
+    device: Element<'t>,
+    tag: &str,
+) -> Result<Vec<Change<'t>>, Inexpressible> {
     let mut sets = device.children_named(tag);
-    let set = sets.next().map_or(Ok(Vec::new()), plain_set)?;
+    let set = sets.next().map_or(Ok(Vec::new()), nvset_pairs)?;
     match sets.next() {
-        Some(second) => Err(second.unsaid("a second set,")),
-        None => Ok(given(set)),
+        Some(second) => Err(second.inexpressible("a second set,")),
+        None => Ok(as_changes(set)),
     }
 }
 
-fn updated(before: Element<'_>, after: Element<'_>) -> Result<Vec<String>, Unsaid> {
+fn update_commands(before: Element<'_>, after: Element<'_>) -> Result<Vec<String>, Inexpressible> {
     if !before.has_the_same_attributes(after) || before.attribute("class") != Some("stonith") {
-        return Err(before.unsaid("attributes"));
+        return Err(before.inexpressible("attributes"));
     }
     let mut parameters = Vec::new();
     let mut meta = Vec::new();
     let mut of_operations = Operations::default();
-    for pair in pairs(Some(before), Some(after)) {
+    for pair in pair_children(Some(before), Some(after)) {
         if !pair.differs() {
             continue;
         }
-        match pair.either().map(Element::tag) {
+        match pair.latest().map(Element::tag) {
             Some(tag @ "instance_attributes") => {
-                parameters.extend(first_set(pair, before, tag)?);
+                parameters.extend(first_set_changes(pair, before, tag)?);
             }
-            Some(tag @ "meta_attributes") => meta.extend(first_set(pair, before, tag)?),
+            Some(tag @ "meta_attributes") => meta.extend(first_set_changes(pair, before, tag)?),
             Some("operations") => of_operations.compare(pair, before)?,
-            _ => return Err(pair.unsaid()),
+            _ => return Err(pair.inexpressible()),
         }
     }
-    let id = quoted(after, required(after, "id")?)?;
-    let parameters = words(after, &parameters)?;
-    let update = parameters + &of_operations.changed + &meta_words(after, &meta)?;
+    let id = quoted(after, required_attribute(after, "id")?)?;
+    let parameters = format_arguments(after, &parameters)?;
+    let update = parameters + &of_operations.changed + &meta_arguments(after, &meta)?;
     let mut commands = Vec::new();
     if !update.is_empty() {
         commands.push(format!("stonith update {id}{update}"));
@@ -229,36 +251,36 @@ fn updated(before: Element<'_>, after: Element<'_>) -> Result<Vec<String>, Unsai
     Ok(commands)
 }
 
-fn meta_words(device: Element<'_>, meta: &[Change<'_>]) -> Result<String, Unsaid> {
-    Ok(match words(device, meta)? {
+fn meta_arguments(device: Element<'_>, meta: &[Change<'_>]) -> Result<String, Inexpressible> {
+    Ok(match format_arguments(device, meta)? {
         none if none.is_empty() => none,
         some => format!(" meta{some}"),
     })
 }
 
-/// The changes of a set, where it is the first of its kind, which pcs changes.
-fn first_set<'t>(
-    pair: Pair<'t>,
+/// Returns the changes in an nvset. It must be the first with its tag, because pcs changes only that one.
+fn first_set_changes<'t>(
+    pair: ElementPair<'t>,
     device: Element<'t>,
     tag: &str,
-) -> Result<Vec<Change<'t>>, Unsaid> {
+) -> Result<Vec<Change<'t>>, Inexpressible> {
     let first = device.children_named(tag).next();
     if first.map(Element::index) != pair.before.map(Element::index) {
-        return Err(pair.unsaid());
+        return Err(pair.inexpressible());
     }
     for set in [pair.before, pair.after].into_iter().flatten() {
-        only(set, &["id"], &["nvpair"])?;
+        allow_only(set, &["id"], &["nvpair"])?;
     }
-    changed_words(&pairs(pair.before, pair.after))
+    changed_values(&pair_children(pair.before, pair.after))
 }
 
-fn changed_words<'t>(pairs: &[Pair<'t>]) -> Result<Vec<Change<'t>>, Unsaid> {
+fn changed_values<'t>(pairs: &[ElementPair<'t>]) -> Result<Vec<Change<'t>>, Inexpressible> {
     let differing = pairs.iter().filter(|pair| pair.differs());
     let after = differing.clone().filter_map(|pair| pair.after);
-    let after: Result<Vec<_>, _> = after.map(plain_pair).collect();
-    let mut changes = given(after?);
+    let after: Result<Vec<_>, _> = after.map(name_and_value).collect();
+    let mut changes = as_changes(after?);
     for before in differing.filter_map(|pair| pair.before) {
-        let (name, _) = plain_pair(before)?;
+        let (name, _) = name_and_value(before)?;
         if !changes.iter().any(|(changed, _)| *changed == name) {
             changes.push((name, None));
         }
@@ -266,12 +288,12 @@ fn changed_words<'t>(pairs: &[Pair<'t>]) -> Result<Vec<Change<'t>>, Unsaid> {
     Ok(changes)
 }
 
-fn given(words: Vec<Word<'_>>) -> Vec<Change<'_>> {
+fn as_changes(words: Vec<NameValue<'_>>) -> Vec<Change<'_>> {
     let words = words.into_iter();
     words.map(|(name, value)| (name, Some(value))).collect()
 }
 
-/// What changes in the operations of a device.
+/// The changed, added and removed operations of a device.
 #[derive(Default)]
 struct Operations {
     changed: String,
@@ -280,28 +302,29 @@ struct Operations {
 }
 
 impl Operations {
-    fn compare(&mut self, pair: Pair<'_>, device: Element<'_>) -> Result<(), Unsaid> {
+    fn compare(&mut self, pair: ElementPair<'_>, device: Element<'_>) -> Result<(), Inexpressible> {
         for list in [pair.before, pair.after].into_iter().flatten() {
-            only(list, &[], &["op"])?;
+            allow_only(list, &[], &["op"])?;
         }
         let old = operations(device)?;
-        for op in pairs(pair.before, pair.after) {
+        for op in pair_children(pair.before, pair.after) {
             if !op.differs() {
                 continue;
             }
             match (op.before, op.after) {
-                (None, Some(after)) => self.added.push(op_words(after)?),
+                (None, Some(after)) => self.added.push(operation_arguments(after)?),
                 (Some(before), Some(after)) => {
                     let name = operation(before)?.0;
                     let mut named = old.iter().filter(|op| op.attribute("name") == Some(name));
                     let is_first = named.next().map(|op| op.span()) == Some(before.span());
                     if !is_first || operation(after)?.0 != name {
-                        return Err(op.unsaid());
+                        return Err(op.inexpressible());
                     }
-                    self.changed.extend([" op", &op_words(after)?]);
+                    self.changed.extend([" op", &operation_arguments(after)?]);
                 }
                 (Some(before), None) => {
-                    self.removed.push(quoted(before, required(before, "id")?)?);
+                    self.removed
+                        .push(quoted(before, required_attribute(before, "id")?)?);
                 }
                 (None, None) => {}
             }
@@ -310,12 +333,15 @@ impl Operations {
     }
 }
 
-fn op_words(op: Element<'_>) -> Result<String, Unsaid> {
+fn operation_arguments(op: Element<'_>) -> Result<String, Inexpressible> {
     let (name, options) = operation(op)?;
-    Ok(format!(" {name}{}", words(op, &given(options))?))
+    Ok(format!(
+        " {name}{}",
+        format_arguments(op, &as_changes(options))?
+    ))
 }
 
-fn target(level: Element<'_>, target: &LevelTarget<'_>) -> Result<String, Unsaid> {
+fn target_argument(level: Element<'_>, target: &LevelTarget<'_>) -> Result<String, Inexpressible> {
     match target {
         LevelTarget::Node(name) => quoted(level, name),
         LevelTarget::Pattern(pattern) => quoted(level, &format!("regexp%{pattern}")),
@@ -323,12 +349,12 @@ fn target(level: Element<'_>, target: &LevelTarget<'_>) -> Result<String, Unsaid
     }
 }
 
-/// Names with their values. An empty value is how pcs is told to remove.
-fn words(element: Element<'_>, changes: &[Change<'_>]) -> Result<String, Unsaid> {
+/// Renders `name=value` arguments. An empty value makes pcs remove the setting.
+fn format_arguments(element: Element<'_>, changes: &[Change<'_>]) -> Result<String, Inexpressible> {
     let mut text = String::new();
     for (name, value) in changes {
         let value = match value {
-            Some("") => return Err(element.unsaid(&format!("the empty `{name}`"))),
+            Some("") => return Err(element.inexpressible(&format!("the empty `{name}`"))),
             Some(value) => quoted(element, value)?,
             None => String::new(),
         };
@@ -337,10 +363,10 @@ fn words(element: Element<'_>, changes: &[Change<'_>]) -> Result<String, Unsaid>
     Ok(text)
 }
 
-/// A word as a shell reads it.
-fn quoted(element: Element<'_>, text: &str) -> Result<String, Unsaid> {
+/// Quotes a word for the shell. Rejects control characters.
+fn quoted(element: Element<'_>, text: &str) -> Result<String, Inexpressible> {
     if text.chars().any(char::is_control) {
-        return Err(element.unsaid("a line end, or another control character,"));
+        return Err(element.inexpressible("a line end, or another control character,"));
     }
     Ok(cib_model::text::shell_word(text))
 }

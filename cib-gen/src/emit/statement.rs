@@ -1,62 +1,65 @@
-//! Elements as commands can say them: whatever is left over in one is an error, and never lost.
+//! Extracts the parts of elements that crmsh and pcs commands can express. Anything else is an error, so nothing is
+//! silently dropped.
 
-use super::changes::Unsaid;
+use super::changes::Inexpressible;
 use super::tree::Element;
 
 /// A name and a value.
-pub(super) type Word<'t> = (&'t str, &'t str);
+pub(super) type NameValue<'t> = (&'t str, &'t str);
 
 impl Element<'_> {
-    /// The error of a format that cannot say something of this element.
-    pub(super) fn unsaid(self, what: &str) -> Unsaid {
-        Unsaid {
+    /// Returns the error for a format that cannot express a part of this element.
+    pub(super) fn inexpressible(self, what: &str) -> Inexpressible {
+        Inexpressible {
             what: format!("{what} in {self}"),
             place: self.span(),
         }
     }
 }
 
-/// Refuses an element that has attributes or children beyond these.
-pub(super) fn only(
+/// Fails if the element has attributes or children other than the listed ones.
+pub(super) fn allow_only(
     element: Element<'_>,
     attributes: &[&str],
     children: &[&str],
-) -> Result<(), Unsaid> {
+) -> Result<(), Inexpressible> {
     let mut own = element.attributes();
     if let Some((name, _)) = own.find(|(name, _)| !attributes.contains(name)) {
-        return Err(element.unsaid(&format!("`{name}`")));
+        return Err(element.inexpressible(&format!("`{name}`")));
     }
     match element
         .children()
         .find(|child| !children.contains(&child.tag()))
     {
-        Some(child) => Err(element.unsaid(&format!("a `{}`", child.tag()))),
+        Some(child) => Err(element.inexpressible(&format!("a `{}`", child.tag()))),
         None => Ok(()),
     }
 }
 
-/// What a set of names and values has, where no rule, score or reference is in it.
-pub(super) fn plain_set(set: Element<'_>) -> Result<Vec<Word<'_>>, Unsaid> {
-    only(set, &["id"], &["nvpair"])?;
-    set.children().map(plain_pair).collect()
+/// Returns the pairs of an nvset. Fails if it has a rule, score or reference.
+pub(super) fn nvset_pairs(set: Element<'_>) -> Result<Vec<NameValue<'_>>, Inexpressible> {
+    allow_only(set, &["id"], &["nvpair"])?;
+    set.children().map(name_and_value).collect()
 }
 
-/// A name with its value.
-pub(super) fn plain_pair(pair: Element<'_>) -> Result<Word<'_>, Unsaid> {
-    only(pair, &["id", "name", "value"], &[])?;
+/// Returns the name and value of an `nvpair`.
+pub(super) fn name_and_value(pair: Element<'_>) -> Result<NameValue<'_>, Inexpressible> {
+    allow_only(pair, &["id", "name", "value"], &[])?;
     let word = pair.attribute("name").zip(pair.attribute("value"));
-    let (name, value) = word.ok_or_else(|| pair.unsaid("a missing name or value"))?;
+    let (name, value) = word.ok_or_else(|| pair.inexpressible("a missing name or value"))?;
     check_name(pair, name)?;
     Ok((name, value))
 }
 
-/// The name of an operation, and its options.
-pub(super) fn operation(operation: Element<'_>) -> Result<(&str, Vec<Word<'_>>), Unsaid> {
+/// Returns the name and options of an operation.
+pub(super) fn operation(
+    operation: Element<'_>,
+) -> Result<(&str, Vec<NameValue<'_>>), Inexpressible> {
     if let Some(child) = operation.children().next() {
-        return Err(operation.unsaid(&format!("a `{}`", child.tag())));
+        return Err(operation.inexpressible(&format!("a `{}`", child.tag())));
     }
     let name = operation.attribute("name");
-    let name = name.ok_or_else(|| operation.unsaid("a missing name"))?;
+    let name = name.ok_or_else(|| operation.inexpressible("a missing name"))?;
     check_name(operation, name)?;
     let options = operation.attributes();
     let options: Vec<_> = options
@@ -68,23 +71,26 @@ pub(super) fn operation(operation: Element<'_>) -> Result<(&str, Vec<Word<'_>>),
     Ok((name, options))
 }
 
-/// The operations of a resource; its lists of them must not refer to others.
-pub(super) fn operations(resource: Element<'_>) -> Result<Vec<Element<'_>>, Unsaid> {
+/// Returns the operations of a resource. Fails if an `operations` element has attributes, such as `id-ref`.
+pub(super) fn operations(resource: Element<'_>) -> Result<Vec<Element<'_>>, Inexpressible> {
     let mut operations = Vec::new();
     for list in resource.children_named("operations") {
-        only(list, &[], &["op"])?;
+        allow_only(list, &[], &["op"])?;
         operations.extend(list.children());
     }
     Ok(operations)
 }
 
-/// An attribute that has to be there.
-pub(super) fn required<'t>(element: Element<'t>, name: &str) -> Result<&'t str, Unsaid> {
+/// Returns the value of an attribute. Fails if it is missing or empty.
+pub(super) fn required_attribute<'t>(
+    element: Element<'t>,
+    name: &str,
+) -> Result<&'t str, Inexpressible> {
     let value = element.attribute(name).filter(|value| !value.is_empty());
-    value.ok_or_else(|| element.unsaid(&format!("a missing `{name}`")))
+    value.ok_or_else(|| element.inexpressible(&format!("a missing `{name}`")))
 }
 
-/// The node, or the kind of nodes, that a level is for.
+/// The target of a fencing level: a node name, a pattern or a node attribute.
 pub(super) enum LevelTarget<'t> {
     Node(&'t str),
     Pattern(&'t str),
@@ -98,7 +104,7 @@ pub(super) struct Level<'t> {
     pub(super) devices: Vec<&'t str>,
 }
 
-pub(super) fn level(level: Element<'_>) -> Result<Level<'_>, Unsaid> {
+pub(super) fn level(level: Element<'_>) -> Result<Level<'_>, Inexpressible> {
     const ATTRIBUTES: [&str; 7] = [
         "id",
         "index",
@@ -108,29 +114,31 @@ pub(super) fn level(level: Element<'_>) -> Result<Level<'_>, Unsaid> {
         "target-attribute",
         "target-value",
     ];
-    only(level, &ATTRIBUTES, &[])?;
+    allow_only(level, &ATTRIBUTES, &[])?;
     let [node, pattern, attribute, value] =
         [3, 4, 5, 6].map(|at: usize| level.attribute(ATTRIBUTES[at]));
     let target = match (node, pattern, attribute, value) {
         (Some(node), None, None, None) => LevelTarget::Node(node),
         (None, Some(pattern), None, None) => LevelTarget::Pattern(pattern),
         (None, None, Some(name), Some(value)) => LevelTarget::Attribute(name, value),
-        _ => return Err(level.unsaid("no target, or several")),
+        _ => return Err(level.inexpressible("no target, or several")),
     };
-    let devices = required(level, "devices")?.split(',').map(str::trim);
+    let devices = required_attribute(level, "devices")?
+        .split(',')
+        .map(str::trim);
     Ok(Level {
         target,
-        index: required(level, "index")?,
+        index: required_attribute(level, "index")?,
         devices: devices.filter(|device| !device.is_empty()).collect(),
     })
 }
 
-/// Tools split at `=`, and take signs before it for something else.
-fn check_name(element: Element<'_>, name: &str) -> Result<(), Unsaid> {
+/// Accepts only plain names: crmsh and pcs split at `=`, and give special meaning to symbols before it.
+fn check_name(element: Element<'_>, name: &str) -> Result<(), Inexpressible> {
     let fits = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-' | b'.');
     let starts = name.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_');
     if starts && name.bytes().all(fits) {
         return Ok(());
     }
-    Err(element.unsaid(&format!("the name `{name}`")))
+    Err(element.inexpressible(&format!("the name `{name}`")))
 }

@@ -1,14 +1,14 @@
-//! A configuration as elements, whatever the model knows of them: what is compared loses nothing.
+//! A generic element tree of a configuration, so that the comparison also covers elements unknown to the model.
 
 use std::fmt;
 
 use cib_model::Span;
 use cib_model::cib::{RawElement, RawNode};
 
-/// The element `<configuration>` and all in it.
+/// The `<configuration>` element and its descendants, in document order.
 pub(super) struct Tree<'a> {
     nodes: Vec<RawNode<'a>>,
-    /// For each element the index behind the last one in it.
+    /// For each element, the index after its last descendant.
     ends: Vec<usize>,
 }
 
@@ -28,7 +28,7 @@ impl<'a> Tree<'a> {
         Self { nodes, ends }
     }
 
-    /// None where there is no configuration.
+    /// Returns the `<configuration>` element, if there is one.
     pub(super) fn root(&self) -> Option<Element<'_>> {
         (!self.nodes.is_empty()).then_some(Element {
             nodes: &self.nodes,
@@ -59,7 +59,7 @@ impl<'t> Element<'t> {
         self.attribute("id")
     }
 
-    /// The place among the elements and comments of its parent.
+    /// Returns the element's position among its siblings, counting comments.
     pub(super) fn index(self) -> u32 {
         self.node().place.index
     }
@@ -94,13 +94,13 @@ impl<'t> Element<'t> {
         self.children().filter(move |child| child.tag() == tag)
     }
 
-    /// The element and all in it, for a text of its own.
+    /// Returns the nodes of the element and its descendants.
     pub(super) fn subtree(self) -> &'t [RawNode<'t>] {
         &self.nodes[self.at..self.ends[self.at]]
     }
 
-    /// Whether both, which stand equally deep, say the same. The order of attributes says nothing.
-    pub(super) fn says_the_same(self, other: Self) -> bool {
+    /// Whether two subtrees at the same depth are equal, ignoring attribute order.
+    pub(super) fn is_equivalent(self, other: Self) -> bool {
         let (own, others) = (self.subtree(), other.subtree());
         let same = |(own, other): (&RawNode<'_>, &RawNode<'_>)| {
             own.depth == other.depth
@@ -122,7 +122,7 @@ fn have_the_same_attributes(own: &RawNode<'_>, other: &RawNode<'_>) -> bool {
 }
 
 impl fmt::Display for Element<'_> {
-    /// For messages: what it is, and which.
+    /// Formats the element's tag and id for messages.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.id() {
             Some(id) => write!(f, "`{}` `{id}`", self.tag()),

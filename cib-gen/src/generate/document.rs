@@ -1,4 +1,4 @@
-//! A plan as a configuration of its own.
+//! Renders a plan as a new, standalone CIB.
 
 use cib_model::Cib;
 use cib_model::cib::{
@@ -12,11 +12,11 @@ use crate::base::release::schema_for;
 use crate::generate::elements;
 use crate::plan::Plan;
 
-/// Writes a whole configuration that has what is planned, and nothing else.
+/// Renders a complete CIB that contains only the plan.
 ///
-/// Its version is 0.1.0, that of `cibadmin --empty`: a cluster that anybody has configured refuses it, instead of losing
-/// what it has. It has no `crm_feature_set`, which an older Pacemaker would refuse and the cluster fills in; no nodes,
-/// which the cluster knows better; and an empty status.
+/// Its version is 0.1.0, like that of `cibadmin --empty`, so a configured cluster rejects it instead of losing its
+/// configuration. It omits `crm_feature_set`, which an older Pacemaker would reject, and the nodes: the cluster fills
+/// in both. The status is empty.
 pub(crate) fn document(plan: &Plan) -> String {
     let mut ids = Ids::default();
     let mut options = Vec::new();

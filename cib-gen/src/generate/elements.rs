@@ -1,15 +1,15 @@
-//! The elements that cib-gen writes, as values of the model.
+//! Builds the CIB elements that cib-gen writes.
 
 use cib_model::cib::{
     Attr, AttributeSet, FencingLevel, Location, NvPair, Operation, Operations, Primitive,
 };
 use cib_model::value::Score;
 
-use crate::base::ids::{Ids, ban_id, joined};
+use crate::base::ids::{Ids, ban_id, child_id};
 use crate::plan::{ClusterOption, Device, Level};
 use crate::spec::Monitor;
 
-/// The device itself.
+/// Builds the `primitive` of a fence device.
 pub(crate) fn primitive(device: &Device, ids: &mut Ids) -> Primitive<'static> {
     Primitive {
         id: Some(Attr::new(device.id.clone())),
@@ -31,13 +31,13 @@ fn parameters(device: &Device, ids: &mut Ids) -> AttributeSet<'static> {
     parameters_with(&device.id, &wanted, ids)
 }
 
-/// A set of parameters of the device of that id.
+/// Builds the `instance_attributes` of the device with the id `owner`.
 pub(crate) fn parameters_with(
     owner: &str,
     wanted: &[(&str, &str)],
     ids: &mut Ids,
 ) -> AttributeSet<'static> {
-    let id = ids.take(&joined(owner, "params"));
+    let id = ids.take(&child_id(owner, "params"));
     let pairs = wanted
         .iter()
         .map(|(name, value)| pair(owner, name, value, ids));
@@ -48,10 +48,10 @@ pub(crate) fn parameters_with(
     }
 }
 
-/// A name and its value, with an id made from its owner's.
+/// Builds an `nvpair` whose id is derived from its owner's.
 pub(crate) fn pair(owner: &str, name: &str, value: &str, ids: &mut Ids) -> NvPair<'static> {
     NvPair {
-        id: Some(Attr::new(ids.take(&joined(owner, name)))),
+        id: Some(Attr::new(ids.take(&child_id(owner, name)))),
         name: Some(Attr::new(name.to_owned())),
         value: Some(Attr::new(value.to_owned())),
         ..NvPair::default()
@@ -60,7 +60,7 @@ pub(crate) fn pair(owner: &str, name: &str, value: &str, ids: &mut Ids) -> NvPai
 
 pub(crate) fn monitor(owner: &str, monitor: &Monitor, ids: &mut Ids) -> Operation<'static> {
     Operation {
-        id: Some(Attr::new(ids.take(&joined(owner, "monitor")))),
+        id: Some(Attr::new(ids.take(&child_id(owner, "monitor")))),
         name: Some(Attr::new("monitor")),
         interval: Some(Attr::new(monitor.interval.clone())),
         timeout: Some(Attr::new(monitor.timeout.clone())),
@@ -68,7 +68,7 @@ pub(crate) fn monitor(owner: &str, monitor: &Monitor, ids: &mut Ids) -> Operatio
     }
 }
 
-/// What keeps the device off a node that it fences: a node should not be the one to ask for its own end.
+/// Builds the constraint that bans a device from its target, so that a node does not have to fence itself.
 pub(crate) fn ban(device: &Device, node: &str, ids: &mut Ids) -> Location<'static> {
     Location {
         id: Some(Attr::new(ids.take(&ban_id(&device.id)))),
@@ -79,7 +79,7 @@ pub(crate) fn ban(device: &Device, node: &str, ids: &mut Ids) -> Location<'stati
     }
 }
 
-/// A level of the fencing topology.
+/// Builds a `fencing-level` element.
 pub(crate) fn level(level: &Level) -> FencingLevel<'static> {
     FencingLevel {
         id: Some(Attr::new(level.id.clone())),
@@ -90,7 +90,7 @@ pub(crate) fn level(level: &Level) -> FencingLevel<'static> {
     }
 }
 
-/// A set of cluster options.
+/// Builds a `cluster_property_set` with the options.
 pub(crate) fn property_set(
     id: &str,
     options: &[ClusterOption],

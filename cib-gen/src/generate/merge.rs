@@ -1,4 +1,4 @@
-//! A plan into an existing configuration: text edits, so that everything else keeps its bytes.
+//! Merges a plan into the base as text edits, which leave all other bytes unchanged.
 
 mod device;
 mod edits;
@@ -7,7 +7,7 @@ mod sections;
 mod topology;
 
 use cib_model::text::{Edit, apply_edits};
-pub(crate) use device::own_monitor;
+pub(crate) use device::primitive_monitor;
 use edits::Merge;
 
 use crate::base::{Base, version};
@@ -20,31 +20,32 @@ use crate::plan::Plan;
 pub(crate) struct Merged {
     /// The whole configuration, ready for `cibadmin --replace --xml-pipe`.
     pub(crate) document: String,
-    /// What was changed of the configuration itself, in the order of the base.
+    /// The edits to the configuration section, in document order.
     pub(crate) edits: Vec<Edit>,
-    /// The base with these edits alone: its version and its status are still its own.
+    /// The base with only these edits applied; its version and status are unchanged.
     pub(crate) configuration: String,
-    /// What the user should know of it.
+    /// Notes for the user about the merge.
     pub(crate) notes: Vec<Note>,
 }
 
 /// Merges a plan into the base that it was made for.
 ///
-/// Two things change in any case: `num_updates`, so that the cluster refuses the document if somebody changed its
-/// configuration meanwhile; and the status, of which only the nodes stay that are not online. A status is what the
-/// cluster saw when it was asked; written back, it is believed, down to nodes that are gone by then. The cluster fills in
-/// by itself what its controllers tell it; of a node that was stopped nobody tells it, and it would be fenced.
+/// Two things always change. `num_updates` is raised, so that the cluster rejects the document after a concurrent
+/// configuration change. The status is reduced to the offline nodes, because the cluster would trust a stale status,
+/// even for nodes that have since left. Controllers report the state of online nodes again, but a stopped node without
+/// a state would be fenced.
 ///
 /// # Errors
 ///
-/// [`Problem::Foreign`](crate::diagnostic::error::Problem::Foreign) where a device of somebody else would have to be changed;
-/// [`Problem::Version`](crate::diagnostic::error::Problem::Version) where the base's version is none that could be counted on from.
+/// [`Problem::Foreign`](crate::diagnostic::error::Problem::Foreign) if a device that cib-gen did not create would have
+/// to change, and [`Problem::Version`](crate::diagnostic::error::Problem::Version) if the base's version cannot be
+/// incremented.
 pub(crate) fn merge(plan: &Plan, base: &Base<'_>) -> Result<Merged, Error> {
-    let notes = foreign::judge(plan, base)?;
-    let updates = version::next_updates(base.cluster.cib)?;
+    let notes = foreign::check_foreign_devices(plan, base)?;
+    let updates = version::next_num_updates(base.cluster.cib)?;
     let edits = configuration_edits(plan, base);
-    let mut whole = planned(plan, base);
-    whole.envelope(updates);
+    let mut whole = apply_plan(plan, base);
+    whole.update_version_and_status(updates);
     Ok(Merged {
         document: apply_edits(base.source.text(), &whole.finish()),
         configuration: apply_edits(base.source.text(), &edits),
@@ -53,12 +54,12 @@ pub(crate) fn merge(plan: &Plan, base: &Base<'_>) -> Result<Merged, Error> {
     })
 }
 
-/// What changes but the version and the status.
+/// Returns the edits of a merge, except those to the version and status.
 pub(crate) fn configuration_edits(plan: &Plan, base: &Base<'_>) -> Vec<Edit> {
-    planned(plan, base).finish()
+    apply_plan(plan, base).finish()
 }
 
-fn planned<'b, 'c>(plan: &Plan, base: &'b Base<'c>) -> Merge<'b, 'c> {
+fn apply_plan<'b, 'c>(plan: &Plan, base: &'b Base<'c>) -> Merge<'b, 'c> {
     let mut merge = Merge::new(base);
     for id in plan.element_ids() {
         merge.ids.take(id);

@@ -1,19 +1,18 @@
-//! What comes out.
+//! The result of generating a configuration.
 
 use cib_model::text::Edit;
 
 use crate::plan::Plan;
 
-/// What was generated.
+/// A generated configuration, with its plan and edits.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Generated {
     /// The whole configuration, ready for `cibadmin --replace --xml-pipe`.
     pub document: String,
-    /// The document without the changes of version and status that every merge makes: what `--diff` compares with the
-    /// base.
+    /// The document without the version and status changes of a merge. `--diff` compares this with the base.
     pub configuration: String,
-    /// What was changed of the base; nothing where there is none.
+    /// The text edits applied to the base, or empty if there is no base.
     pub edits: Vec<Edit>,
-    /// What was planned.
+    /// The plan that the configuration implements.
     pub plan: Plan,
 }

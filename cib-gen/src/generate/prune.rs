@@ -1,5 +1,5 @@
-//! What cib-gen made and nobody asks for any more: removed before anything is planned, so that the plan sees the cluster as
-//! it will be.
+//! Removes stale devices and levels that cib-gen created. This runs before planning, so that the plan sees the pruned
+//! cluster.
 
 use cib_model::cib::{Edits, ElementSpans, FencingLevel};
 use cib_model::cluster::FenceDevice;
@@ -18,48 +18,47 @@ use crate::plan::existing::stale;
 use crate::plan::topology;
 use crate::spec::Spec;
 
-/// A base without what was removed from it.
+/// A base with its stale devices and levels removed.
 pub(crate) struct Pruned {
     pub(crate) source: SourceFile,
     removals: Vec<Edit>,
-    /// What was removed for its own sake: devices, and levels that are not theirs.
+    /// The ids to report: removed devices, and removed levels that do not use those devices.
     ids: Vec<String>,
     watchdogs: Option<Note>,
 }
 
-/// Removes the devices and levels of cib-gen's own that the specification no longer asks for, with their bans. None where
-/// nothing is to be removed.
-pub(crate) fn prune(
-    spec: &Spec,
-    surroundings: &ClusterContext<'_>,
-) -> Result<Option<Pruned>, Error> {
+/// Removes the devices, bans and levels that cib-gen created and the specification no longer needs. `None` if there are
+/// none.
+pub(crate) fn prune(spec: &Spec, context: &ClusterContext<'_>) -> Result<Option<Pruned>, Error> {
     if !spec.prune {
         return Ok(None);
     }
-    surroundings.read(|base, corosync| {
+    context.read(|base, corosync| {
         let Some(base) = base else { return Ok(None) };
         let membership = Membership::new(Some(&base.cluster), corosync);
         let planned = plan::devices(spec, &membership, &mut base.ids.clone())?;
-        let devices = stale::devices(&base.cluster, &planned);
-        let levels = stale::levels(spec, &base.cluster, &planned);
+        let devices = stale::stale_devices(&base.cluster, &planned);
+        let levels = stale::stale_levels(spec, &base.cluster, &planned);
         (!devices.is_empty() || !levels.is_empty())
-            .then(|| without(&devices, &levels, base))
+            .then(|| remove_elements(&devices, &levels, base))
             .transpose()
     })
 }
 
-/// The base without these devices and levels.
-fn without(
+/// Removes these devices and levels from the base.
+fn remove_elements(
     devices: &[&FenceDevice<'_>],
     levels: &[&FencingLevel<'_>],
     base: &Base<'_>,
 ) -> Result<Pruned, Error> {
     let source = base.source;
-    let parts = devices.iter().flat_map(|device| parts(device, base));
+    let parts = devices
+        .iter()
+        .flat_map(|device| device_elements(device, base));
     let own = levels.iter();
     let own = own.map(|level| (topology::id_of(level), level.place));
     let gone: Vec<_> = parts.chain(own).collect();
-    check_unnamed(&gone, base)?;
+    check_unreferenced(&gone, base)?;
     let mut edits = Edits::new(source, base.cluster.cib);
     for (_, place) in &gone {
         edits.remove(*place);
@@ -68,25 +67,25 @@ fn without(
     Ok(Pruned {
         source: SourceFile::new(source.name(), apply_edits(source.text(), &removals)),
         removals,
-        ids: stale::ids(devices, levels),
-        watchdogs: watchdog::left_behind(levels, &base.cluster),
+        ids: stale::reported_ids(devices, levels),
+        watchdogs: watchdog::note_leftover_timeout(levels, &base.cluster),
     })
 }
 
-/// What goes with a device: itself and its own bans.
-fn parts<'b>(
+/// Returns the elements to remove with a device: its primitive and the bans that cib-gen created for it.
+fn device_elements<'b>(
     device: &'b FenceDevice<'b>,
     base: &'b Base<'b>,
 ) -> impl Iterator<Item = (&'b str, ElementSpans)> {
     let bans = base.cluster.cib.locations();
-    let bans = bans.filter(|location| ban::is_own_of(location, device.id()));
+    let bans = bans.filter(|location| ban::is_generated_ban_of(location, device.id()));
     let places = bans.map(|ban| ban.place);
     let places = places.chain([device.resource.primitive.place]);
     places.map(|place| (device.id(), place))
 }
 
-/// Refuses to remove what something else refers to.
-fn check_unnamed(gone: &[(&str, ElementSpans)], base: &Base<'_>) -> Result<(), Error> {
+/// Fails if a remaining element refers to one that would be removed.
+fn check_unreferenced(gone: &[(&str, ElementSpans)], base: &Base<'_>) -> Result<(), Error> {
     let is_gone = |span: Span| {
         let mut gone = gone.iter().map(|(_, place)| place.whole);
         gone.any(|gone| gone.start() <= span.start() && span.end() <= gone.end())
@@ -107,12 +106,15 @@ fn check_unnamed(gone: &[(&str, ElementSpans)], base: &Base<'_>) -> Result<(), E
 }
 
 impl Pruned {
-    /// What was made of the pruned base, as made of the base itself.
-    pub(crate) fn around(self, generated: Result<Generated, Error>) -> Result<Generated, Error> {
-        let mut generated = generated.map_err(|error| self.error(error))?;
+    /// Maps the edits or error of a merge into the pruned text back to the original base, and adds the removals.
+    pub(crate) fn map_to_base(
+        self,
+        generated: Result<Generated, Error>,
+    ) -> Result<Generated, Error> {
+        let mut generated = generated.map_err(|error| self.map_error(error))?;
         let later = std::mem::take(&mut generated.edits).into_iter();
         let later = later.map(|edit| Edit {
-            span: self.span(edit.span),
+            span: self.original_span(edit.span),
             text: edit.text,
         });
         let mut edits: Vec<_> = later.collect();
@@ -125,10 +127,10 @@ impl Pruned {
         Ok(generated)
     }
 
-    fn error(&self, error: Error) -> Error {
+    fn map_error(&self, error: Error) -> Error {
         let place = error.place.map(|place| match place.input {
             Input::Base => error::Place {
-                span: self.span(place.span),
+                span: self.original_span(place.span),
                 ..place
             },
             _ => place,
@@ -136,17 +138,19 @@ impl Pruned {
         Error { place, ..error }
     }
 
-    /// The bytes of the base that these bytes of the pruned text were. Where something was removed, what stands there now
-    /// stood behind it.
-    fn span(&self, span: Span) -> Span {
-        let start = self.before(span.start(), |removal, at| removal <= at);
+    /// Maps a span of the pruned text to the original base. A span that starts at a removal maps to the text after it.
+    fn original_span(&self, span: Span) -> Span {
+        let start = self.original_offset(span.start(), |removal, at| removal <= at);
         if span.start() == span.end() {
             return Span::new(start, start);
         }
-        Span::new(start, self.before(span.end(), |removal, at| removal < at))
+        Span::new(
+            start,
+            self.original_offset(span.end(), |removal, at| removal < at),
+        )
     }
 
-    fn before(&self, mut at: u32, counts: impl Fn(u32, u32) -> bool) -> u32 {
+    fn original_offset(&self, mut at: u32, counts: impl Fn(u32, u32) -> bool) -> u32 {
         for removal in &self.removals {
             if !counts(removal.span.start(), at) {
                 break;

@@ -6,16 +6,16 @@ use cib_model::input::Companions;
 use cib_model::value::Score;
 use cib_model::{Cluster, Span};
 
-use crate::base::membership::unlisted;
+use crate::base::membership::unlisted_member;
 use crate::diagnostic::error::{Error, Input, Problem};
 use crate::plan::{Device, Plan};
 
 const SYMMETRIC: &str = "symmetric-cluster";
 
-/// Refuses a result in which a device may run on no member but the one that it fences. The base has the places.
+/// Fails if no member except its target may run a device, or a guest cannot be fenced. Error spans refer to `base`.
 pub(crate) fn check(plan: &Plan, result: &Cluster<'_>, base: &Cluster<'_>) -> Result<(), Error> {
     for device in &plan.devices {
-        let Some(others) = others(plan, device, result) else {
+        let Some(others) = candidate_nodes(plan, device, result) else {
             continue;
         };
         let Some(own) = result.fence_device(&device.id) else {
@@ -27,7 +27,7 @@ pub(crate) fn check(plan: &Plan, result: &Cluster<'_>, base: &Cluster<'_>) -> Re
         let placements: Vec<_> = placements.collect();
         let forbidden = |placement: &PlacementScore<'_>| placement.is_allowed() == Some(false);
         if placements.iter().all(forbidden) {
-            return Err(nobody(device, &placements, base));
+            return Err(no_allowed_node_error(device, &placements, base));
         }
     }
     check_guests(plan, result, base)
@@ -36,7 +36,7 @@ pub(crate) fn check(plan: &Plan, result: &Cluster<'_>, base: &Cluster<'_>) -> Re
 /// Refuses a result in which a guest cannot be fenced. The only node of a cluster gets a note instead: its device is
 /// ready for the second node.
 fn check_guests(plan: &Plan, result: &Cluster<'_>, base: &Cluster<'_>) -> Result<(), Error> {
-    let is_guest = |name: &str| plan.devices.iter().any(|device| device.is_for(name));
+    let is_guest = |name: &str| plan.devices.iter().any(|device| device.has_target(name));
     let companions = Companions::default();
     let mut unfenceable = result.unfenceable_nodes(&companions);
     let found = unfenceable.find(|fencing| is_guest(&fencing.node.name));
@@ -86,9 +86,14 @@ fn check_guests(plan: &Plan, result: &Cluster<'_>, base: &Cluster<'_>) -> Result
     Err(Problem::Unfenceable { node, reason, help }.at(Input::Base, span))
 }
 
-/// The members that may have to run the device. None where they are not known, and where there is but one.
-fn others<'c>(plan: &Plan, device: &Device, result: &Cluster<'c>) -> Option<Vec<ClusterNode<'c>>> {
-    // A node fences itself only when nobody else can; with several targets each may fence the others.
+/// Returns the members that could run the device against its targets. `None` if they are unknown or there is only one
+/// node.
+fn candidate_nodes<'c>(
+    plan: &Plan,
+    device: &Device,
+    result: &Cluster<'c>,
+) -> Option<Vec<ClusterNode<'c>>> {
+    // A node fences itself only as a last resort. The targets of a shared device can fence each other.
     let is_other = |node: &ClusterNode<'_>| match (device.targets.as_slice(), &device.bans) {
         ([target], bans) if bans.is_empty() => !node.is_named(&target.node),
         (_, bans) => !bans.iter().any(|ban| node.is_named(ban)),
@@ -98,7 +103,7 @@ fn others<'c>(plan: &Plan, device: &Device, result: &Cluster<'c>) -> Option<Vec<
         let others: Vec<_> = others.cloned().collect();
         return (!others.is_empty()).then_some(others);
     }
-    // Where everything has to be allowed by name, the names in the constraints are all that may count.
+    // In an opt-in cluster without location rules, only nodes named in constraints can run the device.
     let by_name = |cluster: &Cluster<'_>| {
         let mut locations = cluster.cib.locations();
         locations.all(|location| location.rules.is_empty())
@@ -110,11 +115,15 @@ fn others<'c>(plan: &Plan, device: &Device, result: &Cluster<'c>) -> Option<Vec<
     let planned = planned.map(|target| target.node.clone());
     let named = result.cib.locations();
     let named = named.filter_map(|location| Some(location.node.as_ref()?.as_str().to_owned()));
-    let nodes = planned.chain(named).map(unlisted);
+    let nodes = planned.chain(named).map(unlisted_member);
     Some(nodes.filter(is_other).collect())
 }
 
-fn nobody(device: &Device, placements: &[PlacementScore<'_>], base: &Cluster<'_>) -> Error {
+fn no_allowed_node_error(
+    device: &Device,
+    placements: &[PlacementScore<'_>],
+    base: &Cluster<'_>,
+) -> Error {
     let mut reasons = placements.iter().flat_map(|placement| &placement.reasons);
     let forbids = |reason: &&LocationScore<'_>| reason.score < Some(Score::ZERO);
     let forbids = reasons.find(|reason| reason.score.is_some() && forbids(reason));

@@ -1,4 +1,4 @@
-//! Which domain is which node.
+//! Matches libvirt domains to cluster nodes.
 
 use cib_model::libvirt::{is_uuid, same_uuid};
 
@@ -7,12 +7,12 @@ use crate::diagnostic::error::{Error, InventoryProblem, Problem};
 use crate::diagnostic::note::Note;
 use crate::spec::{Guest, Monitor, check_node, split_guest};
 
-/// A domain that is a node.
+/// A domain that was matched to a cluster node.
 pub(super) struct Node<'i> {
     pub(super) domain: &'i FoundDomain,
     name: String,
-    /// What the user calls the domain.
-    called: Option<String>,
+    /// The name or UUID by which the user's mapping refers to the domain.
+    identifier: Option<String>,
 }
 
 impl Node<'_> {
@@ -27,9 +27,9 @@ impl Node<'_> {
             let uuid = self.domain.uuid.clone();
             uuid.ok_or_else(|| unknown().at(self.domain.place))
         };
-        let called = self.called.as_deref();
-        let domain = match (called, naming.by) {
-            (Some(called), _) if is_uuid(called) => called.to_owned(),
+        let identifier = self.identifier.as_deref();
+        let domain = match (identifier, naming.by) {
+            (Some(identifier), _) if is_uuid(identifier) => identifier.to_owned(),
             (_, CalledBy::Uuid) => uuid()?,
             (_, CalledBy::Name) => self.domain.name.clone(),
         };
@@ -38,7 +38,8 @@ impl Node<'_> {
             hypervisor,
             monitor,
             delay: None,
-            // Where the cluster may write the node otherwise, the domain is as libvirt writes it.
+            // Without a node list, the cluster may spell the node differently, so keep libvirt's spelling of the
+            // domain.
             domain_is_default: naming.nodes.is_some() && domain == self.name,
             domain,
             span: None,
@@ -46,43 +47,43 @@ impl Node<'_> {
     }
 }
 
-/// The nodes among the domains of each hypervisor.
+/// Matches domains to nodes, and returns the matches grouped by hypervisor.
 pub(super) fn assign<'i>(
     inventory: &'i Inventory,
     naming: &Naming<'_>,
     notes: &mut Vec<Note>,
 ) -> Result<Vec<Vec<Node<'i>>>, Error> {
-    let mut search = Search::new(inventory);
+    let mut matcher = DomainMatcher::new(inventory);
     for word in naming.mapping {
-        search.map(word)?;
+        matcher.apply_mapping(word)?;
     }
     match naming.nodes {
-        Some(known) => search.by_name(known)?,
-        None => search.all()?,
+        Some(known) => matcher.match_by_name(known)?,
+        None => matcher.match_all()?,
     }
-    search.leave_out_transient(notes)?;
+    matcher.skip_transient(notes)?;
     if let Some(nodes) = naming.nodes {
-        search.check_any(nodes)?;
-        search.note_others(notes);
+        matcher.check_any_matched(nodes)?;
+        matcher.note_unmatched(notes);
     }
-    Ok(search.nodes())
+    Ok(matcher.nodes())
 }
 
-struct Search<'i> {
+struct DomainMatcher<'i> {
     inventory: &'i Inventory,
     candidates: Vec<Candidate<'i>>,
 }
 
-/// A domain, and the node that it was found to be.
+/// A domain, and the node assigned to it so far.
 struct Candidate<'i> {
     hypervisor: usize,
     domain: &'i FoundDomain,
     node: Option<String>,
-    /// What the mapping calls the domain.
-    called: Option<String>,
+    /// The name or UUID by which the user's mapping refers to the domain.
+    identifier: Option<String>,
 }
 
-impl<'i> Search<'i> {
+impl<'i> DomainMatcher<'i> {
     fn new(inventory: &'i Inventory) -> Self {
         let found = inventory.found.iter().enumerate();
         let candidates = found.flat_map(|(hypervisor, found)| {
@@ -90,7 +91,7 @@ impl<'i> Search<'i> {
                 hypervisor,
                 domain,
                 node: None,
-                called: None,
+                identifier: None,
             })
         });
         Self {
@@ -99,24 +100,24 @@ impl<'i> Search<'i> {
         }
     }
 
-    /// A word of the mapping: `node:domain`.
-    fn map(&mut self, word: &str) -> Result<(), Error> {
-        let (node, Some(called)) = split_guest(word) else {
+    /// Applies one explicit `node:domain` mapping.
+    fn apply_mapping(&mut self, word: &str) -> Result<(), Error> {
+        let (node, Some(identifier)) = split_guest(word) else {
             return Err(InventoryProblem::NoMapping(word.to_owned()).at(None));
         };
-        if self.is_taken(node) {
+        if self.is_assigned(node) {
             return Err(Problem::GuestTwice(node.to_owned()).in_spec(None));
         }
-        let meant = self.positions(|domain| domain.is_called(called));
-        let [at] = meant[..] else {
-            let problem = if meant.is_empty() {
+        let matches = self.positions(|domain| domain.has_name_or_uuid(identifier));
+        let [at] = matches[..] else {
+            let problem = if matches.is_empty() {
                 InventoryProblem::NoSuchDomain {
                     node: node.to_owned(),
-                    domain: called.to_owned(),
+                    domain: identifier.to_owned(),
                     known: self.inventory.names(),
                 }
             } else {
-                self.several(node, &meant)
+                self.ambiguity_error(node, &matches)
             };
             return Err(problem.at(None));
         };
@@ -137,37 +138,38 @@ impl<'i> Search<'i> {
             return Err(problem.at(None));
         }
         candidate.node = Some(node.to_owned());
-        candidate.called = Some(called.to_owned());
+        candidate.identifier = Some(identifier.to_owned());
         Ok(())
     }
 
-    /// Every node that is not mapped is the domain of its name: written the same, or else in another case.
-    fn by_name(&mut self, nodes: &[String]) -> Result<(), Error> {
+    /// Assigns each unmapped node to the domain with the same name, preferring an exact match over a case-insensitive
+    /// one.
+    fn match_by_name(&mut self, nodes: &[String]) -> Result<(), Error> {
         for node in nodes {
-            if self.is_taken(node) {
+            if self.is_assigned(node) {
                 continue;
             }
             let exact = self.positions(|domain| domain.name == *node);
-            let meant = if exact.is_empty() {
+            let matches = if exact.is_empty() {
                 self.positions(|domain| domain.name.eq_ignore_ascii_case(node))
             } else {
                 exact
             };
-            let free: Vec<_> = meant
+            let free: Vec<_> = matches
                 .into_iter()
                 .filter(|&at| self.candidates[at].node.is_none())
                 .collect();
             match free[..] {
                 [] => {}
                 [at] => self.candidates[at].node = Some(node.clone()),
-                _ => return Err(self.several(node, &free).at(None)),
+                _ => return Err(self.ambiguity_error(node, &free).at(None)),
             }
         }
         Ok(())
     }
 
-    /// Every domain that is not mapped is a node of its name.
-    fn all(&mut self) -> Result<(), Error> {
+    /// Treats every unmapped domain as a node with the same name.
+    fn match_all(&mut self) -> Result<(), Error> {
         for at in 0..self.candidates.len() {
             let Candidate { domain, node, .. } = &self.candidates[at];
             if node.is_some() {
@@ -175,7 +177,7 @@ impl<'i> Search<'i> {
             }
             let twins = self.positions(|other| other.is_same(domain));
             if twins.len() > 1 {
-                return Err(self.several(&domain.name, &twins).at(domain.place));
+                return Err(self.ambiguity_error(&domain.name, &twins).at(domain.place));
             }
             if let Err(Problem::Name { name, reason, .. }) = check_node(&domain.name) {
                 let problem = Problem::Name {
@@ -195,8 +197,8 @@ impl<'i> Search<'i> {
         Ok(())
     }
 
-    /// A domain that nobody could start again would be lost when it is fenced.
-    fn leave_out_transient(&mut self, notes: &mut Vec<Note>) -> Result<(), Error> {
+    /// Skips transient domains, which could not be started again after fencing.
+    fn skip_transient(&mut self, notes: &mut Vec<Note>) -> Result<(), Error> {
         let mut domains = Vec::new();
         for candidate in &mut self.candidates {
             if candidate.domain.is_transient && candidate.node.take().is_some() {
@@ -213,7 +215,7 @@ impl<'i> Search<'i> {
         Ok(())
     }
 
-    fn check_any(&self, nodes: &[String]) -> Result<(), Error> {
+    fn check_any_matched(&self, nodes: &[String]) -> Result<(), Error> {
         if self.candidates.iter().any(|it| it.node.is_some()) {
             return Ok(());
         }
@@ -224,7 +226,7 @@ impl<'i> Search<'i> {
         Err(problem.at(None))
     }
 
-    fn note_others(&self, notes: &mut Vec<Note>) {
+    fn note_unmatched(&self, notes: &mut Vec<Note>) {
         let others = self.candidates.iter();
         let others = others.filter(|it| it.node.is_none() && !it.domain.is_transient);
         let domains: Vec<_> = others.map(|it| it.domain.name.clone()).collect();
@@ -240,34 +242,34 @@ impl<'i> Search<'i> {
                 nodes[candidate.hypervisor].push(Node {
                     domain: candidate.domain,
                     name,
-                    called: candidate.called,
+                    identifier: candidate.identifier,
                 });
             }
         }
         nodes
     }
 
-    fn is_taken(&self, node: &str) -> bool {
+    fn is_assigned(&self, node: &str) -> bool {
         let mut taken = self.candidates.iter().filter_map(|it| it.node.as_deref());
         taken.any(|taken| taken.eq_ignore_ascii_case(node))
     }
 
     fn positions(&self, is_meant: impl Fn(&FoundDomain) -> bool) -> Vec<usize> {
         let candidates = self.candidates.iter().enumerate();
-        let meant = candidates.filter(|(_, it)| is_meant(it.domain));
-        meant.map(|(at, _)| at).collect()
+        let matches = candidates.filter(|(_, it)| is_meant(it.domain));
+        matches.map(|(at, _)| at).collect()
     }
 
-    /// Why one node cannot be several domains: they are on several hypervisors, or are called nearly the same.
-    fn several(&self, node: &str, meant: &[usize]) -> InventoryProblem {
-        let meant = || meant.iter().map(|&at| &self.candidates[at]);
-        let mut hypervisors: Vec<_> = meant().map(|it| it.hypervisor).collect();
+    /// Returns the error for a node that matches several domains, on different hypervisors or with similar names.
+    fn ambiguity_error(&self, node: &str, matches: &[usize]) -> InventoryProblem {
+        let matches = || matches.iter().map(|&at| &self.candidates[at]);
+        let mut hypervisors: Vec<_> = matches().map(|it| it.hypervisor).collect();
         hypervisors.dedup();
         let node = node.to_owned();
         if let [_, _, ..] = hypervisors[..] {
             let uri = |at: usize| self.inventory.found[at].hypervisor.uri.clone();
             InventoryProblem::OnSeveral {
-                domain: meant()
+                domain: matches()
                     .map(|it| it.domain.name.clone())
                     .next()
                     .unwrap_or_default(),
@@ -275,16 +277,16 @@ impl<'i> Search<'i> {
                 uris: hypervisors.into_iter().map(uri).collect(),
             }
         } else {
-            let domains = meant().map(|it| it.domain.name.clone()).collect();
+            let domains = matches().map(|it| it.domain.name.clone()).collect();
             InventoryProblem::Alike { node, domains }
         }
     }
 }
 
 impl FoundDomain {
-    /// Whether virsh takes this for the domain.
-    fn is_called(&self, called: &str) -> bool {
-        let is = |uuid: &String| is_uuid(called) && same_uuid(uuid, called);
-        self.name == called || self.uuid.as_ref().is_some_and(is)
+    /// Whether `called` is the domain's name or UUID.
+    fn has_name_or_uuid(&self, identifier: &str) -> bool {
+        let is = |uuid: &String| is_uuid(identifier) && same_uuid(uuid, identifier);
+        self.name == identifier || self.uuid.as_ref().is_some_and(is)
     }
 }

@@ -1,4 +1,4 @@
-//! A domain in a file, as `virsh dumpxml` prints it.
+//! Reads a domain definition in the format of `virsh dumpxml`.
 
 use cib_model::input::FileKind;
 use cib_model::libvirt::{Domain, DomainText, LibvirtUri, is_readable_uuid};
@@ -7,7 +7,7 @@ use cib_model::{SourceFile, Span};
 use super::found::FoundDomain;
 use crate::diagnostic::error::{Error, Input, InventoryProblem, Place, Problem};
 
-/// Reads the file with this number; the domain has to be one of the driver that the URI names.
+/// Parses the domain file with the index `number`. The domain's type must match the URI's driver.
 pub(super) fn read(uri: &str, number: usize, file: &SourceFile) -> Result<FoundDomain, Error> {
     let input = Input::Domain(number);
     let refuse = |problem: InventoryProblem, span| problem.at(Some(Place { input, span }));
@@ -25,7 +25,7 @@ pub(super) fn read(uri: &str, number: usize, file: &SourceFile) -> Result<FoundD
     check_driver(uri, &domain).map_err(|(problem, span)| refuse(problem, span))?;
     Ok(FoundDomain {
         name: name.text.to_string(),
-        uuid: domain.uuid.as_ref().and_then(with_dashes),
+        uuid: domain.uuid.as_ref().and_then(normalize_uuid),
         is_transient: false,
         place: Some(Place {
             input,
@@ -34,7 +34,7 @@ pub(super) fn read(uri: &str, number: usize, file: &SourceFile) -> Result<FoundD
     })
 }
 
-/// Whether the driver of the URI manages domains of this type.
+/// Checks that the URI's driver manages domains of this type.
 fn check_driver(uri: &str, domain: &Domain<'_>) -> Result<(), (InventoryProblem, Span)> {
     let (kind, span) = match &domain.kind {
         Some(kind) => (kind.text.to_string(), kind.span),
@@ -55,9 +55,8 @@ fn check_driver(uri: &str, domain: &Domain<'_>) -> Result<(), (InventoryProblem,
     Err((problem, span))
 }
 
-/// The UUID as libvirt prints it, and as `virsh` takes it: files may have it without dashes, or in capitals. None where
-/// libvirt would not read it.
-fn with_dashes(uuid: &DomainText<'_>) -> Option<String> {
+/// Normalizes a UUID to lower case with dashes, as libvirt prints it. `None` if libvirt would reject it.
+fn normalize_uuid(uuid: &DomainText<'_>) -> Option<String> {
     if !is_readable_uuid(&uuid.text) {
         return None;
     }

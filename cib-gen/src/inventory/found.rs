@@ -1,11 +1,11 @@
-//! What was found on hypervisors, and how it is to be named.
+//! The domains found on hypervisors, and the options for matching them to nodes.
 
 use cib_model::libvirt::same_uuid;
 
 use crate::diagnostic::error::Place;
 use crate::spec::{Encryption, Hypervisor};
 
-/// The domains of some hypervisors.
+/// The libvirt domains of one or more hypervisors.
 ///
 /// ```
 /// use cib_gen::{Agent, Hypervisor, Inventory, Naming};
@@ -23,7 +23,7 @@ pub struct Inventory {
     pub(super) found: Vec<HypervisorDomains>,
 }
 
-/// What one hypervisor has.
+/// A hypervisor and its domains.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[doc(alias = "Found")]
 pub struct HypervisorDomains {
@@ -33,49 +33,49 @@ pub struct HypervisorDomains {
     pub domains: Vec<FoundDomain>,
 }
 
-/// A domain of libvirt.
+/// A libvirt domain, discovered or read from a file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FoundDomain {
-    /// What libvirt calls it.
+    /// The domain's name in libvirt.
     pub name: String,
-    /// What it is called however it is renamed, where that is known.
+    /// The domain's UUID, if known.
     pub uuid: Option<String>,
-    /// Whether libvirt forgets it when it ends, so that it cannot be started again.
+    /// Whether libvirt forgets the domain when it stops, so that it cannot be started again.
     pub is_transient: bool,
-    /// Where its file names it.
+    /// The location of the domain's name, if it was read from a file.
     pub place: Option<Place>,
 }
 
-/// How domains become nodes.
+/// Options for matching domains to cluster nodes.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Naming<'n> {
-    /// Nodes that are not called like their domains, each written `node:domain`, with a name or a UUID.
+    /// Explicit `node:domain` mappings, where the domain is a name or a UUID.
     pub mapping: &'n [&'n str],
-    /// The nodes of the cluster. Without them every domain is one.
+    /// The names of the cluster nodes. If `None`, every domain is a node.
     pub nodes: Option<&'n [String]>,
-    /// What the fence agent calls the domains that the mapping does not call otherwise.
+    /// Whether the fence agent identifies domains by name or UUID. A UUID in the mapping is always kept.
     pub by: CalledBy,
     /// Whether the connections to the hypervisors must be encrypted.
     pub encryption: Encryption,
 }
 
-/// What a fence agent calls a domain.
+/// The identifier by which a fence agent refers to a domain.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum CalledBy {
-    /// By its name, which people can read.
+    /// The domain's name, which is easier to read.
     #[default]
     Name,
-    /// By its UUID, which stays when the domain is renamed, and which no other domain gets.
+    /// The domain's UUID, which is unique and survives a rename.
     Uuid,
 }
 
 impl Inventory {
-    /// What was found, by hypervisor.
+    /// Creates an inventory from the domains of each hypervisor.
     pub fn new(found: Vec<HypervisorDomains>) -> Self {
         Self { found }
     }
 
-    /// What the domains are called.
+    /// Returns the names of all domains.
     pub(super) fn names(&self) -> Vec<String> {
         let domains = self.found.iter().flat_map(|found| &found.domains);
         domains.map(|domain| domain.name.clone()).collect()
@@ -83,7 +83,7 @@ impl Inventory {
 }
 
 impl FoundDomain {
-    /// Whether the two are one machine, as far as that can be told.
+    /// Whether both domains have the same name or UUID.
     pub(super) fn is_same(&self, other: &Self) -> bool {
         let uuids = self.uuid.as_ref().zip(other.uuid.as_ref());
         self.name == other.name || uuids.is_some_and(|(one, other)| same_uuid(one, other))

@@ -15,7 +15,7 @@ fn domain(name: &str) -> FoundDomain {
     }
 }
 
-fn found(uri: &str, domains: impl IntoIterator<Item = FoundDomain>) -> HypervisorDomains {
+fn hypervisor_with(uri: &str, domains: impl IntoIterator<Item = FoundDomain>) -> HypervisorDomains {
     HypervisorDomains {
         hypervisor: Hypervisor::new(uri, Agent::Libvirt, None),
         domains: domains.into_iter().collect(),
@@ -23,14 +23,17 @@ fn found(uri: &str, domains: impl IntoIterator<Item = FoundDomain>) -> Hyperviso
 }
 
 fn inventory(names: &[&str]) -> Inventory {
-    Inventory::new(vec![found(LXC, names.iter().copied().map(domain))])
+    Inventory::new(vec![hypervisor_with(
+        LXC,
+        names.iter().copied().map(domain),
+    )])
 }
 
-/// Two hypervisors that each have these.
-fn both(one: FoundDomain, other: FoundDomain) -> Inventory {
+/// Returns an inventory of two hypervisors with one domain each.
+fn two_hypervisors(one: FoundDomain, other: FoundDomain) -> Inventory {
     Inventory::new(vec![
-        found(LXC, [one]),
-        found("qemu+ssh://h2/system", [other]),
+        hypervisor_with(LXC, [one]),
+        hypervisor_with("qemu+ssh://h2/system", [other]),
     ])
 }
 
@@ -38,7 +41,7 @@ fn nodes(names: &[&str]) -> Vec<String> {
     names.iter().map(|&name| name.to_owned()).collect()
 }
 
-/// `node:domain` of each guest, and the notes.
+/// Returns each guest as `node:domain`, and the notes.
 #[track_caller]
 fn guests(
     inventory: &Inventory,
@@ -72,13 +75,13 @@ fn help(problem: &Problem) -> String {
 }
 
 #[test]
-fn without_nodes_every_domain_is_one_of_its_own_name() {
+fn every_domain_is_node_without_node_list() {
     let (all, notes) = guests(&inventory(&["Web1", "db"]), &["db1:db"], None);
     assert_eq!((all, notes), (nodes(&["Web1:Web1", "db1:db"]), Vec::new()));
 }
 
 #[test]
-fn where_nodes_are_known_a_domain_is_the_node_of_its_name_whatever_the_case() {
+fn matches_domains_to_nodes_ignoring_case() {
     let known = nodes(&["web1", "db1", "away"]);
     let (all, notes) = guests(
         &inventory(&["WEB1", "other", "vm-db"]),
@@ -90,13 +93,13 @@ fn where_nodes_are_known_a_domain_is_the_node_of_its_name_whatever_the_case() {
     assert_eq!(notes, [Note::DomainsLeftOut { domains }]);
     let (all, _) = guests(&inventory(&["WEB1", "web1"]), &[], Some(&known));
     assert_eq!(all, ["web1:web1"]);
-    // A node that is mapped is not its namesake.
+    // An explicit mapping takes precedence over a domain with the node's name.
     let (all, _) = guests(&inventory(&["web1", "x"]), &["web1:x"], Some(&known));
     assert_eq!(all, ["web1:x"]);
 }
 
 #[test]
-fn what_cannot_be_told_is_refused() {
+fn rejects_ambiguous_or_invalid_mappings() {
     let known = nodes(&["web1"]);
     let alike = problem(&inventory(&["WEB1", "Web1"]), &[], Some(&known));
     assert_eq!(
@@ -128,7 +131,7 @@ fn what_cannot_be_told_is_refused() {
 }
 
 #[test]
-fn a_domain_that_is_not_there_is_answered_with_the_nearest() {
+fn suggests_similar_name_for_missing_domain() {
     let problem = problem(&inventory(&["vm-web1", "vm-db"]), &["web1:vm-web2"], None);
     assert_eq!(
         problem.to_string(),
@@ -143,9 +146,9 @@ fn a_domain_that_is_not_there_is_answered_with_the_nearest() {
 }
 
 #[test]
-fn a_domain_on_two_hypervisors_is_refused() {
+fn rejects_domain_on_two_hypervisors() {
     let known = nodes(&["web1"]);
-    let same = |nodes| problem(&both(domain("web1"), domain("web1")), &[], nodes);
+    let same = |nodes| problem(&two_hypervisors(domain("web1"), domain("web1")), &[], nodes);
     for problem in [same(None), same(Some(&known))] {
         assert_eq!(
             problem.to_string(),
@@ -156,24 +159,24 @@ fn a_domain_on_two_hypervisors_is_refused() {
         uuid: Some(uuid.to_owned()),
         ..domain(name)
     };
-    let renamed = both(with("a", UUID), with("b", &UUID.to_uppercase()));
+    let renamed = two_hypervisors(with("a", UUID), with("b", &UUID.to_uppercase()));
     assert!(
         problem(&renamed, &[], None)
             .to_string()
             .contains(" exists on ")
     );
-    // Two machines of one name are told apart by their UUIDs; and others than the nodes do not matter.
+    // UUIDs distinguish two domains with the same name. Duplicates that are not nodes are ignored.
     let other = UUID.replace('4', "5");
-    let namesakes = both(with("vm", UUID), with("vm", &other));
+    let namesakes = two_hypervisors(with("vm", UUID), with("vm", &other));
     let mapping = [format!("n1:{UUID}"), format!("n2:{other}")];
     let (all, _) = guests(&namesakes, &[&mapping[0], &mapping[1]], None);
     assert_eq!(all, mapping);
-    let mut apart = both(domain("x"), domain("x"));
+    let mut apart = two_hypervisors(domain("x"), domain("x"));
     apart.found[0].domains.push(domain("web1"));
     assert_eq!(guests(&apart, &[], Some(&known)).0, ["web1:web1"]);
     let twice = Inventory::new(vec![
-        found(LXC, [domain("a")]),
-        found("lxc+ssh://h1", [domain("b")]),
+        hypervisor_with(LXC, [domain("a")]),
+        hypervisor_with("lxc+ssh://h1", [domain("b")]),
     ]);
     assert!(
         problem(&twice, &[], None)
@@ -183,7 +186,7 @@ fn a_domain_on_two_hypervisors_is_refused() {
 }
 
 #[test]
-fn a_transient_domain_is_left_out_or_refused() {
+fn skips_or_rejects_transient_domains() {
     let mut some = inventory(&["a", "b", "c"]);
     some.found[0].domains[1].is_transient = true;
     let domains = nodes(&["b"]);
@@ -200,7 +203,7 @@ fn a_transient_domain_is_left_out_or_refused() {
             .to_string()
             .contains("is transient")
     );
-    // One that is no node is nobody's business.
+    // A transient domain that is not a node is not reported.
     let (_, notes) = guests(&some, &[], Some(&nodes(&["a"])));
     assert_eq!(
         notes,
@@ -216,7 +219,7 @@ fn a_transient_domain_is_left_out_or_refused() {
 }
 
 #[test]
-fn a_pattern_chooses_by_name() {
+fn filters_domains_by_pattern() {
     let names = |pattern: &str| {
         inventory(&["web1", "web2", "db1"])
             .matching(pattern)
@@ -239,7 +242,7 @@ fn a_pattern_chooses_by_name() {
 }
 
 #[test]
-fn uuids_are_ids_on_request() {
+fn identifies_domains_by_uuid_on_request() {
     let mut some = inventory(&["a"]);
     let naming = Naming {
         by: CalledBy::Uuid,
@@ -253,9 +256,9 @@ fn uuids_are_ids_on_request() {
     assert_eq!(guests(&some, &mapping, None).0, mapping);
 }
 
-/// What is wrong with a file, and what stands there.
+/// Returns the error message for a domain file, and the text that it points at.
 #[track_caller]
-fn refused(uri: &str, text: &str) -> (String, String) {
+fn file_error(uri: &str, text: &str) -> (String, String) {
     let file = SourceFile::new("d.xml", text);
     let hypervisor = Hypervisor::new(uri, Agent::Libvirt, None);
     let error = Inventory::of_files(hypervisor, std::slice::from_ref(&file)).unwrap_err();
@@ -264,7 +267,7 @@ fn refused(uri: &str, text: &str) -> (String, String) {
 }
 
 #[test]
-fn files_of_each_driver_are_read() {
+fn reads_domain_files_of_each_driver() {
     for (uri, kind) in [
         (LXC, "lxc"),
         ("qemu+ssh://h/system", "kvm"),
@@ -287,32 +290,32 @@ fn files_of_each_driver_are_read() {
 }
 
 #[test]
-fn a_file_that_is_no_domain_of_the_hypervisor_is_refused_where_it_shows() {
+fn rejects_invalid_domain_file_with_span() {
     let pair = |error: &str, place: &str| (error.to_owned(), place.to_owned());
     assert_eq!(
-        refused(LXC, " <network/>"),
+        file_error(LXC, " <network/>"),
         pair("the file does not describe a libvirt domain", "")
     );
     assert_eq!(
-        refused(LXC, "hello").0,
+        file_error(LXC, "hello").0,
         "the file does not describe a libvirt domain"
     );
     assert_eq!(
-        refused(LXC, "<domain type='kvm'><name>a</name></domain>"),
+        file_error(LXC, "<domain type='kvm'><name>a</name></domain>"),
         pair(
             "the domain has the type `kvm`: the driver `lxc` of the URI does not manage it",
             "kvm"
         )
     );
     assert_eq!(
-        refused(LXC, "<domain type='lcx'><name>a</name></domain>"),
+        file_error(LXC, "<domain type='lcx'><name>a</name></domain>"),
         pair(
             "the domain has the type `lcx`, which libvirt does not support",
             "lcx"
         )
     );
     assert_eq!(
-        refused(LXC, "<domain><name>a</name></domain>"),
+        file_error(LXC, "<domain><name>a</name></domain>"),
         pair("the domain has no type", "domain")
     );
     for nameless in [
@@ -320,21 +323,25 @@ fn a_file_that_is_no_domain_of_the_hypervisor_is_refused_where_it_shows() {
         "<domain type='lxc'><name></name></domain>",
     ] {
         assert_eq!(
-            refused(LXC, nameless),
+            file_error(LXC, nameless),
             pair("the domain has no name", "domain")
         );
     }
     let state = "<domstatus state='running'><domain type='lxc'><name>a</name></domain></domstatus>";
-    assert!(refused(LXC, state).0.contains("state of a running domain"));
     assert!(
-        !refused(LXC, "<domain type='lxc'><name>a</domain>")
+        file_error(LXC, state)
+            .0
+            .contains("state of a running domain")
+    );
+    assert!(
+        !file_error(LXC, "<domain type='lxc'><name>a</domain>")
             .1
             .is_empty()
     );
 }
 
 #[test]
-fn a_domain_in_two_files_is_refused_at_the_second() {
+fn reports_duplicate_domain_in_second_file() {
     let file = |name: &str| {
         let text = format!("<domain type='lxc'><name>{name}</name><uuid>{UUID}</uuid></domain>");
         SourceFile::new(name, text)
@@ -354,7 +361,7 @@ fn a_domain_in_two_files_is_refused_at_the_second() {
 }
 
 #[test]
-fn whatever_is_in_a_file_is_a_domain_or_an_error() {
+fn malformed_domain_files_give_located_errors() {
     let whole = format!("<domain type='lxc'><name>é</name><uuid>{UUID}</uuid></domain>");
     let starts = (0..whole.len()).filter_map(|end| whole.get(..end));
     let odd = [
@@ -368,7 +375,7 @@ fn whatever_is_in_a_file_is_a_domain_or_an_error() {
         let error = Inventory::of_files(hypervisor, &[file]).unwrap_err();
         assert!(error.place.is_some(), "{text}");
     }
-    // A UUID that is none is nobody's.
+    // An invalid UUID is ignored.
     for uuid in ["", "x", "4dea"] {
         let text = format!("<domain type='lxc'><name>a</name><uuid>{uuid}</uuid></domain>");
         let hypervisor = Hypervisor::new(LXC, Agent::Libvirt, None);

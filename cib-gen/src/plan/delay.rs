@@ -1,4 +1,4 @@
-//! Who survives when two nodes lose sight of each other: the guest whose device waits.
+//! Plans the fencing delays that decide which of two nodes survives a split: the one whose fencing is delayed.
 
 use cib_model::cluster::{FenceDevice, base_delay, base_delay_may_be_map};
 use cib_model::value::{Duration, Scalar as _, Score};
@@ -15,57 +15,61 @@ use crate::diagnostic::error::{Error, Problem};
 use crate::diagnostic::note::Note;
 use crate::spec::{DELAY as USUAL, Spec};
 
-/// The most that a device of several nodes waits in a release that cannot give one of them a delay: long enough that
-/// the two draw the same only now and then, and half of what a whole fencing may take.
-const BY_CHANCE: &str = "30s";
+/// The `pcmk_delay_max` of a shared device if the release has no per-node delays. It is long enough to make a tie rare,
+/// and half of the default fencing timeout.
+const FALLBACK_RANDOM_DELAY: &str = "30s";
 
-/// The first release that reads a fixed delay of a device (`ChangeLog` of Pacemaker 1.1.18).
-const FIXED_DELAY: Version = Version::new(1, 1, 18);
+/// The first release that supports `pcmk_delay_base` (`ChangeLog` of Pacemaker 1.1.18).
+const DELAY_BASE_SINCE: Version = Version::new(1, 1, 18);
 
-/// What decides how long devices wait.
-pub(super) struct Race<'r, 'c> {
+/// Chooses the delays that prevent a fence race between two nodes.
+pub(super) struct DelayPlanner<'r, 'c> {
     pub(super) spec: &'r Spec,
     pub(super) membership: &'r Membership<'r, 'c>,
     pub(super) version: Version,
     pub(super) topology: Topology<'r, 'c>,
 }
 
-impl Race<'_, '_> {
-    /// Gives the delay to the devices against one node, where there are exactly two to race; or to all devices a random
-    /// one, where that is asked for.
-    pub(super) fn decide(
+impl DelayPlanner<'_, '_> {
+    /// In a two-node cluster, delays the devices that fence the protected node. With `delay-max`, gives all devices a
+    /// random delay instead.
+    pub(super) fn assign_delays(
         &self,
         devices: &mut [Device],
         notes: &mut Vec<Note>,
     ) -> Result<(), Error> {
         if let Some(most) = &self.spec.delay_max {
-            self.leave_to_chance(most, devices, notes);
+            self.assign_random_delays(most, devices, notes);
             return Ok(());
         }
-        let protected = self.protected(devices, notes);
+        let protected = self.protected_node(devices, notes);
         if let (Some((node, delay)), Some(cluster)) = (&protected, self.membership.cluster) {
-            self.note_doubts(cluster, node, delay, devices, notes);
+            self.note_competing_delays(cluster, node, delay, devices, notes);
         }
         let mut is_first = true;
         for device in devices.iter_mut() {
-            let own = protected.as_ref().filter(|(node, _)| device.is_for(node));
+            let own = protected
+                .as_ref()
+                .filter(|(node, _)| device.has_target(node));
             let parameters = match own {
-                Some((node, delay)) => self.delay(device, node, delay, is_first, notes)?,
-                None => vec![Parameter::none(DELAY)],
+                Some((node, delay)) => {
+                    self.delay_parameters(device, node, delay, is_first, notes)?
+                }
+                None => vec![Parameter::absent(DELAY)],
             };
             is_first &= own.is_none();
             device.parameters.extend(parameters);
         }
         let mut delays = devices.iter().filter_map(|own| own.parameter(DELAY));
-        if self.version < FIXED_DELAY && delays.next().is_some() {
+        if self.version < DELAY_BASE_SINCE && delays.next().is_some() {
             let version = self.version.to_string();
             notes.push(Note::DelayNotRead { version });
         }
         Ok(())
     }
 
-    /// A random delay on every device: who draws the longer one survives.
-    fn leave_to_chance(&self, most: &str, devices: &mut [Device], notes: &mut Vec<Note>) {
+    /// Gives every device a random delay. The node whose fencing is delayed longer survives.
+    fn assign_random_delays(&self, most: &str, devices: &mut [Device], notes: &mut Vec<Note>) {
         let helps = two_members(self.membership, devices).is_some();
         if !helps {
             notes.push(Note::RandomDelayLeftOut);
@@ -74,15 +78,15 @@ impl Race<'_, '_> {
             let random = if helps {
                 Parameter::new(DELAY_MAX, most)
             } else {
-                Parameter::none(DELAY_MAX)
+                Parameter::absent(DELAY_MAX)
             };
-            device.parameters.extend([Parameter::none(DELAY), random]);
+            device.parameters.extend([Parameter::absent(DELAY), random]);
         }
     }
 
-    /// What makes a device wait before it fences the node. Level by level: where the first way fails for both nodes, as
-    /// when the hosts cannot reach each other, the next one is a race again.
-    fn delay(
+    /// Returns the parameters that delay a device's fencing of `node`. Every level needs them: if the first fails for
+    /// both nodes, as when the hosts lose contact, the next is a race again.
+    fn delay_parameters(
         &self,
         device: &Device,
         node: &str,
@@ -94,12 +98,12 @@ impl Race<'_, '_> {
             return Ok(vec![Parameter::new(DELAY, delay)]);
         }
         if base_delay_may_be_map(self.version) {
-            let map = map(device, node, delay, self.version);
+            let map = per_node_delay(device, node, delay, self.version);
             return Ok(vec![Parameter::new(DELAY, map)]);
         }
-        // The delay of the way before sets them apart.
+        // The random delay of the previous level already separates the two nodes.
         if !is_first {
-            return Ok(vec![Parameter::none(DELAY)]);
+            return Ok(vec![Parameter::absent(DELAY)]);
         }
         let guest = self.spec.guests.iter().find(|guest| guest.delay.is_some());
         if guest.is_some() || self.spec.delay != USUAL {
@@ -114,13 +118,13 @@ impl Race<'_, '_> {
             device: device.id.clone(),
         });
         Ok(vec![
-            Parameter::none(DELAY),
-            Parameter::new(DELAY_MAX, BY_CHANCE),
+            Parameter::absent(DELAY),
+            Parameter::new(DELAY_MAX, FALLBACK_RANDOM_DELAY),
         ])
     }
 
-    /// What may still keep the protected node from surviving.
-    fn note_doubts(
+    /// Adds notes about other delays that could keep the protected node from surviving.
+    fn note_competing_delays(
         &self,
         cluster: &Cluster<'_>,
         node: &str,
@@ -133,15 +137,19 @@ impl Race<'_, '_> {
         }
         let random = devices.iter().filter(|device| {
             let mut targets = device.targets.iter();
-            targets.any(|target| target.node != *node) && is_random(cluster, device)
+            targets.any(|target| target.node != *node) && has_random_delay(cluster, device)
         });
         notes.extend(random.map(|device| Note::DelayNotCertain {
             device: device.id.clone(),
         }));
     }
 
-    /// The node that is to survive, and how long it is spared.
-    fn protected(&self, devices: &[Device], notes: &mut Vec<Note>) -> Option<(String, String)> {
+    /// Returns the node that should survive a split, and the delay for fencing it.
+    fn protected_node(
+        &self,
+        devices: &[Device],
+        notes: &mut Vec<Note>,
+    ) -> Option<(String, String)> {
         let Self {
             spec, membership, ..
         } = self;
@@ -165,7 +173,7 @@ impl Race<'_, '_> {
             return None;
         };
         if let Some(other) =
-            cluster.and_then(|cluster| self.other_with_delay(cluster, devices, members))
+            cluster.and_then(|cluster| self.foreign_device_with_delay(cluster, devices, members))
         {
             let device = other.id().to_owned();
             notes.push(Note::DelayElsewhere { device });
@@ -183,14 +191,14 @@ impl Race<'_, '_> {
 
     /// Returns a device that cib-gen did not create and whose delay decides a split. It counts only if Pacemaker is
     /// certain to use it first: without levels, it can choose a planned device instead.
-    fn other_with_delay<'d, 'c>(
+    fn foreign_device_with_delay<'d, 'c>(
         &self,
         cluster: &'d Cluster<'c>,
         devices: &[Device],
         members: &[String],
     ) -> Option<&'d FenceDevice<'c>> {
         let others = cluster.fence_devices().iter();
-        let stale = stale::devices(cluster, devices);
+        let stale = stale::stale_devices(cluster, devices);
         let mut others = others.filter(|device| {
             let is_stale = stale.iter().any(|own| own.id() == device.id());
             !is_stale && !is_planned(device, devices)
@@ -206,11 +214,11 @@ impl Race<'_, '_> {
     }
 }
 
-/// A delay for one of several nodes.
+/// Builds a per-node `pcmk_delay_base` value, such as `a2:0s;a:10s`.
 ///
-/// Releases before 3.0.2 compare only as many letters as the map has, so that `a` would count for `a2`, too; what stands
-/// first counts.
-fn map(device: &Device, node: &str, delay: &str, version: Version) -> String {
+/// Releases before 3.0.2 match names by prefix, so `a` would also apply to `a2`. The first match wins, so such nodes
+/// come first with `0s`.
+fn per_node_delay(device: &Device, node: &str, delay: &str, version: Version) -> String {
     let own = format!("{node}:{delay}");
     let others = device.targets.iter().filter(|target| target.node != node);
     let alike = others.filter(|target| base_delay(&own, &target.node, version) > Duration::ZERO);
@@ -219,7 +227,7 @@ fn map(device: &Device, node: &str, delay: &str, version: Version) -> String {
     entries.join(";")
 }
 
-/// The names of the members, if there are two.
+/// Returns the member names if the cluster has exactly two members.
 fn two_members(membership: &Membership<'_, '_>, devices: &[Device]) -> Option<Vec<String>> {
     let count = membership.count();
     if count.is_some_and(|count| count != 2) {
@@ -229,7 +237,7 @@ fn two_members(membership: &Membership<'_, '_>, devices: &[Device]) -> Option<Ve
     (members.len() == 2 || count.is_some()).then_some(members)
 }
 
-/// The names of the members: those that are known, else the guests and whoever has a device in the base.
+/// Returns the member names. If they are unknown, uses the guests and the targets of existing devices.
 pub(super) fn member_names(membership: &Membership<'_, '_>, devices: &[Device]) -> Vec<String> {
     if let Some(members) = membership.members() {
         return members;
@@ -240,7 +248,7 @@ pub(super) fn member_names(membership: &Membership<'_, '_>, devices: &[Device]) 
         .cluster
         .into_iter()
         .flat_map(Cluster::fence_devices)
-        // What is planned may no longer have the targets that it has.
+        // Skip planned devices, whose targets may change.
         .filter(|device| !is_planned(device, devices));
     let theirs = theirs.flat_map(FenceDevice::known_targets);
     let names = planned
@@ -257,15 +265,16 @@ pub(super) fn member_names(membership: &Membership<'_, '_>, devices: &[Device]) 
     members
 }
 
-/// Names every device that waits now, and no longer will.
+/// Adds a note for each existing device that loses its delay.
 pub(super) fn note_removed(cluster: &Cluster<'_>, devices: &[Device], notes: &mut Vec<Note>) {
     let without = devices.iter();
     for device in without.filter(|device| device.parameter(DELAY).is_none()) {
-        let waits = device.in_base(cluster).is_some_and(|own| {
+        let waits = device.existing_device(cluster).is_some_and(|own| {
             let delay = cluster.device_parameter(own, DELAY);
             let mut targets = device.targets.iter();
             delay.is_some()
-                && targets.any(|target| current(cluster, own, &target.node) != Some(Duration::ZERO))
+                && targets
+                    .any(|target| current_delay(cluster, own, &target.node) != Some(Duration::ZERO))
         });
         if waits {
             let device = device.id.clone();
@@ -274,8 +283,8 @@ pub(super) fn note_removed(cluster: &Cluster<'_>, devices: &[Device], notes: &mu
     }
 }
 
-/// How long a device waits before it fences its node. None where it has no delay, or one that cannot be read.
-pub(crate) fn current(
+/// Returns an existing device's fixed delay for a node. `None` if it is missing or invalid.
+pub(crate) fn current_delay(
     cluster: &Cluster<'_>,
     own: &FenceDevice<'_>,
     node: &str,
@@ -286,15 +295,16 @@ pub(crate) fn current(
     delays.map(|(base, _)| base).or_else(whole)
 }
 
-/// Whether a device of ours has a random delay from its user, which the merge leaves to it.
-fn is_random(cluster: &Cluster<'_>, device: &Device) -> bool {
-    let own = device.in_base(cluster);
+/// Whether the user gave the device a `pcmk_delay_max`, which the merge keeps.
+fn has_random_delay(cluster: &Cluster<'_>, device: &Device) -> bool {
+    let own = device.existing_device(cluster);
     let most = own.and_then(|own| cluster.device_parameter(own, DELAY_MAX));
     let most = most.and_then(|most| Duration::read(most.value.as_str()).ok());
     most.is_some_and(|most| most > Duration::ZERO)
 }
 
-/// Pacemaker wants its own delay to be twice as long as the device's (`lib/common/options.c`).
+/// Adds a note if `priority-fencing-delay` is less than twice the device's delay, as Pacemaker recommends
+/// (`lib/common/options.c`).
 fn note_priority_delay(cluster: &Cluster<'_>, delay: &str, notes: &mut Vec<Note>) {
     let priority = cluster.priority_fencing_delay().milliseconds();
     let delay = Duration::read(delay).map_or(0, Duration::milliseconds);
@@ -305,8 +315,8 @@ fn note_priority_delay(cluster: &Cluster<'_>, delay: &str, notes: &mut Vec<Note>
 
 const PRIORITY_DELAY: &str = "priority-fencing-delay";
 
-/// The option that spares whoever runs what matters more, where it is asked for.
-pub(super) fn by_priority(
+/// Plans `priority-fencing-delay`, if the specification requests it.
+pub(super) fn plan_priority_delay(
     spec: &Spec,
     base: Option<&Base<'_>>,
     version: Version,
@@ -322,14 +332,14 @@ pub(super) fn by_priority(
         };
         return Err(problem.in_spec(None));
     }
-    if base.is_some_and(|base| nothing_matters_more(&base.cluster)) {
+    if base.is_some_and(|base| has_no_priorities(&base.cluster)) {
         notes.push(Note::NoPriorities);
     }
-    options::with_value(base, version, PRIORITY_DELAY, delay)
+    options::plan_option(base, version, PRIORITY_DELAY, delay)
 }
 
-/// Whether there are resources, and none has a `priority`: then every node is worth the same.
-fn nothing_matters_more(cluster: &Cluster<'_>) -> bool {
+/// Whether there are resources but none has a `priority`, so that all nodes rank equally.
+fn has_no_priorities(cluster: &Cluster<'_>) -> bool {
     let mut resources = cluster.primitives().iter();
     let mut priorities = cluster.metas_in_force("priority");
     resources.any(|primitive| primitive.class() != "stonith")

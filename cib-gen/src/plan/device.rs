@@ -1,4 +1,4 @@
-//! A device that has to be there.
+//! A planned fence device and its targets.
 
 use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;
@@ -12,67 +12,70 @@ use crate::spec::Monitor;
 pub struct Device {
     /// The id of the primitive.
     pub id: String,
-    /// Whether the base has it already.
+    /// Whether the device already exists in the base.
     pub exists: bool,
-    /// Why it is not cib-gen's own, where it is somebody else's that does what is wanted.
+    /// Set if the device exists and matches, but cib-gen did not create it.
     pub(crate) foreign: Option<Foreign>,
-    /// The agent, as the attribute `type` of a primitive has it.
+    /// The agent's name, as in the primitive's `type` attribute.
     pub agent: String,
-    /// Whom it is to fence.
+    /// The nodes that the device fences.
     pub targets: Vec<Target>,
-    /// The parameters that cib-gen decides about.
+    /// The parameters that cib-gen manages.
     pub parameters: Vec<Parameter>,
     /// The monitor operation.
     pub monitor: Monitor,
-    /// The nodes that it is banned from, as the base writes them.
+    /// The nodes that the device is banned from, as spelled in the base.
     pub bans: Vec<String>,
 }
 
-/// A node, and what a hypervisor calls the machine.
+/// A node to fence, and its libvirt domain.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Target {
-    /// The node, as the base writes it.
+    /// The node name, as spelled in the base.
     pub node: String,
-    /// The domain of libvirt.
+    /// The name or UUID of the libvirt domain.
     pub domain: String,
 }
 
-/// Why a device is not cib-gen's own. It is used as it is; changed it is only where that was asked for.
+/// Describes a device that cib-gen did not create. Such a device is changed only with `--adopt`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Foreign {
-    /// The reason, in words.
+    /// The reason why the device counts as foreign, for messages.
     pub(crate) reason: &'static str,
-    /// Whether a change of the device would change nothing else.
+    /// Whether the device can be changed without affecting other resources.
     pub(crate) is_adoptable: bool,
-    /// Whether that was asked for.
-    pub(crate) is_adopted: bool,
+    /// Whether `--adopt` was given.
+    pub(crate) adopt_requested: bool,
 }
 
 impl Device {
-    /// The value of a parameter that cib-gen decides about; none for one that the device must not have, too.
+    /// Returns the planned value of a parameter. `None` if it is not managed or must be absent.
     pub fn parameter(&self, name: &str) -> Option<&str> {
         let mut parameters = self.parameters.iter();
         parameters.find(|own| own.name == name)?.value.as_deref()
     }
 
-    /// The agent, where it is one for guests of libvirt; none for a device of the second level.
+    /// Returns the agent if it fences libvirt guests, or `None` for a second-level device.
     pub(crate) fn guest_agent(&self) -> Option<Agent> {
         Agent::named(&self.agent)
     }
 
-    /// Whether it is to fence the node.
-    pub(crate) fn is_for(&self, node: &str) -> bool {
+    /// Whether the node is one of the device's targets.
+    pub(crate) fn has_target(&self, node: &str) -> bool {
         let mut targets = self.targets.iter();
         targets.any(|target| target.node.eq_ignore_ascii_case(node))
     }
 
-    /// The device of the base, where it has it already.
-    pub(crate) fn in_base<'d, 'c>(&self, cluster: &'d Cluster<'c>) -> Option<&'d FenceDevice<'c>> {
+    /// Returns the corresponding device in the base, if it exists.
+    pub(crate) fn existing_device<'d, 'c>(
+        &self,
+        cluster: &'d Cluster<'c>,
+    ) -> Option<&'d FenceDevice<'c>> {
         cluster.fence_device(&self.id).filter(|_| self.exists)
     }
 }
 
-/// Whether a device of the base is one of those that are planned.
+/// Whether an existing device is one of the planned devices.
 pub(super) fn is_planned(device: &FenceDevice<'_>, devices: &[Device]) -> bool {
     devices
         .iter()

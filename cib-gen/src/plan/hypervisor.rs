@@ -1,4 +1,4 @@
-//! A hypervisor has to be another machine than the nodes: it would be lost with them.
+//! Checks that no hypervisor is also a cluster node, because both would fail together.
 
 use std::net::IpAddr;
 
@@ -7,7 +7,7 @@ use crate::diagnostic::error::{Error, Problem};
 use crate::diagnostic::note::Note;
 use crate::spec::{Guest, Spec};
 
-/// Refuses a hypervisor that has the name of a node; one whose name may be that of a node is worth a note.
+/// Rejects a hypervisor with a node's name. Returns a note if the names differ only by a DNS domain.
 pub(super) fn check(
     guest: &Guest,
     spec: &Spec,
@@ -32,7 +32,8 @@ pub(super) fn check(
     }))
 }
 
-/// `a` for `a.example.org`; but nothing is short for an address.
+/// Whether `short` is the first label of the host name `long`, as `a` is of `a.example.org`. Never true for an IP
+/// address.
 fn is_short_for(short: &str, long: &str) -> bool {
     let Some((label, _)) = long.split_once('.') else {
         return false;

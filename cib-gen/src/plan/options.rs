@@ -1,4 +1,4 @@
-//! Cluster options: how each is spelled, and what of them has to be written.
+//! Plans cluster options, using the names that the target release supports.
 
 pub(super) mod fencing;
 pub(super) mod quorum;
@@ -11,27 +11,27 @@ use cib_model::{Cluster, Version, facts};
 use crate::base::Base;
 use crate::diagnostic::error::{Error, Input, Problem};
 
-/// A cluster option and the value that it has to have.
+/// A cluster option and its planned value.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ClusterOption {
-    /// Its name, as the release spells it that will read it.
+    /// The option's name in the target release.
     pub name: &'static str,
-    /// Its value.
+    /// The planned value.
     pub value: String,
 }
 
-/// The name under which a release reads an option, the new one where it reads both. None where it does not know it.
+/// Returns the option's name in a release, preferring the new name. `None` if the release lacks the option.
 pub(crate) fn option_name(name: &str, version: Version) -> Option<&'static str> {
     let mut spellings = facts::spellings(name, version);
     spellings.next().map(|option| option.name)
 }
 
-/// The option with that value, wherever it does not have it yet; nothing where the release does not know it.
+/// Returns the settings needed to give an option this value. Empty if it is already set or the release lacks it.
 ///
 /// # Errors
 ///
-/// [`Problem::ConditionalOptions`] where nothing that is written is certain.
-pub(crate) fn with_value(
+/// [`Problem::ConditionalOptions`] if a rule controls the set that would be changed.
+pub(crate) fn plan_option(
     base: Option<&Base<'_>>,
     version: Version,
     name: &str,
@@ -44,23 +44,23 @@ pub(crate) fn with_value(
     let Some(base) = base else {
         return Ok(option_name(name, version).map(option).into_iter().collect());
     };
-    let is_said = |setting: &Setting<'_>| {
+    let is_already_set = |setting: &Setting<'_>| {
         let known = facts::cluster_option(setting.name);
         let read = |text| known.and_then(|known| known.read(text, version));
         !setting.conditional && read(setting.value.as_str()) == read(value)
     };
-    let names = names_to_write(base, name, is_said)?;
+    let names = names_to_write(base, name, is_already_set)?;
     Ok(names.into_iter().map(option).collect())
 }
 
-/// The names under which an option has to be written.
+/// Returns the names under which an option must be written.
 ///
-/// Keeps the spelling that the base has: a release that reads only the old one must not go on without it because its
-/// version is not known here. Where it is not known, a spelling that only newer releases read must not say otherwise.
+/// Keeps the base's spelling, because the cluster may run a release that reads only the old name. If the release is
+/// unknown, a conflicting value under the new name is corrected too.
 pub(super) fn names_to_write(
     base: &Base<'_>,
     name: &str,
-    mut is_said: impl FnMut(&Setting<'_>) -> bool,
+    mut is_already_set: impl FnMut(&Setting<'_>) -> bool,
 ) -> Result<Vec<&'static str>, Error> {
     let cluster = &base.cluster;
     let read = cluster.option(name);
@@ -71,7 +71,7 @@ pub(super) fn names_to_write(
         names.extend(option_name(name, cluster.version));
     }
     for setting in [read, newer].into_iter().flatten() {
-        if !is_said(&setting) {
+        if !is_already_set(&setting) {
             names.extend(facts::cluster_option(setting.name).map(|option| option.name));
         }
     }
@@ -81,14 +81,14 @@ pub(super) fn names_to_write(
     Ok(names)
 }
 
-/// What the base has under one spelling of an option, whether its release reads that or not.
+/// Returns the base's setting with exactly this name, even if the target release ignores it.
 pub(crate) fn setting<'c>(cluster: &Cluster<'c>, name: &str) -> Option<Setting<'c>> {
     let settings = [cluster.option(name), cluster.unread_option(name)];
     let mut settings = settings.into_iter().flatten();
     settings.find(|setting| setting.name == name)
 }
 
-/// Where a rule decides about the set that wins, nothing that is written into it is certain.
+/// Fails if `cib-bootstrap-options` has a rule, because values written there might not apply.
 fn check_unconditional(cluster: &Cluster<'_>) -> Result<(), Error> {
     match cluster.bootstrap_options() {
         Some(set) if !set.rules.is_empty() => {
@@ -100,15 +100,15 @@ fn check_unconditional(cluster: &Cluster<'_>) -> Result<(), Error> {
     }
 }
 
-/// The id of the set that a value stands in.
-pub(super) fn set_of<'c>(cluster: &Cluster<'c>, setting: &Setting<'_>) -> &'c str {
+/// Returns the id of the option set that contains the setting.
+pub(super) fn set_id<'c>(cluster: &Cluster<'c>, setting: &Setting<'_>) -> &'c str {
     let mut sets = cluster.cib.property_sets();
     let set = sets.find(|set| contains(set, setting.pair));
     let id = set.and_then(|set| set.id.as_ref());
     id.map_or("", Attr::as_str)
 }
 
-/// Whether the pair stands in the set itself.
+/// Whether the pair is defined directly in this set.
 pub(crate) fn contains(set: &AttributeSet<'_>, pair: &NvPair<'_>) -> bool {
     set.pairs
         .iter()
@@ -120,7 +120,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_option_is_spelled_as_its_release_reads_it() {
+    fn option_names_follow_release() {
         let name = |name, release: &str| option_name(name, release.parse().unwrap());
         for (old, new) in [
             ("stonith-enabled", "fencing-enabled"),

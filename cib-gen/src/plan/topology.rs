@@ -1,4 +1,4 @@
-//! Which devices are tried against a guest, and in which order: levels, where there is more than one way.
+//! Plans the fencing levels for guests that have more than one fence device.
 
 use std::collections::HashSet;
 
@@ -8,27 +8,27 @@ use cib_model::{Cluster, Span};
 
 use super::device::Device;
 use crate::base::ids::{self, Ids};
-use crate::base::membership::node_of;
+use crate::base::membership::node_or_unlisted;
 use crate::diagnostic::error::{Error, Input, Problem};
 use crate::diagnostic::note::Note;
 use crate::spec::Spec;
 
-/// A level of the fencing topology: what is tried against a node when the levels before it have failed.
+/// A planned level of the fencing topology. It is tried after the node's lower levels have failed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Level {
     /// The id of the element.
     pub id: String,
-    /// Whether the base has it already.
+    /// Whether the level already exists in the base.
     pub exists: bool,
-    /// The node, as the base writes it.
+    /// The target node, as spelled in the base.
     pub node: String,
-    /// Its number, from 1 to 9.
+    /// The level's index, from 1 to 9.
     pub index: u8,
-    /// The devices, all of which have to succeed.
+    /// The ids of the devices, all of which must succeed.
     pub devices: Vec<String>,
 }
 
-/// The levels of all guests that have a second way, or levels in the base already.
+/// Plans the levels of all guests that have several devices, or already have levels in the base.
 pub(super) fn levels(
     spec: &Spec,
     cluster: Option<&Cluster<'_>>,
@@ -37,11 +37,11 @@ pub(super) fn levels(
     notes: &mut Vec<Note>,
 ) -> Result<Vec<Level>, Error> {
     let mut levels = Vec::new();
-    for node in nodes(devices) {
-        let wanted = wanted(spec, devices, node);
-        let known = cluster.map(|cluster| Known::new(cluster, node));
+    for node in target_nodes(devices) {
+        let wanted = wanted_devices(spec, devices, node);
+        let known = cluster.map(|cluster| ExistingLevels::new(cluster, node));
         let known = known.unwrap_or_default();
-        if let (Some(level), true) = (known.of_many, wanted.len() > 1) {
+        if let (Some(level), true) = (known.pattern_level, wanted.len() > 1) {
             let problem = Problem::LevelForMany {
                 level: id_of(level).to_owned(),
                 node: node.to_owned(),
@@ -49,45 +49,45 @@ pub(super) fn levels(
             return Err(problem.at(Input::Base, level.span()));
         }
         if wanted.len() > 1 || !known.levels.is_empty() {
-            levels.extend(known.with(node, &wanted, ids, notes)?);
+            levels.extend(known.plan_levels(node, &wanted, ids, notes)?);
         }
     }
     Ok(levels)
 }
 
-/// The guests, each once, in the order of the specification.
-pub(super) fn nodes(devices: &[Device]) -> Vec<&str> {
+/// Returns the target nodes in the order of the specification, without duplicates.
+pub(super) fn target_nodes(devices: &[Device]) -> Vec<&str> {
     let mut seen = HashSet::new();
     let targets = devices.iter().flat_map(|device| &device.targets);
     let nodes = targets.map(|target| target.node.as_str());
     nodes.filter(|node| seen.insert(*node)).collect()
 }
 
-/// What is to be tried against a node, in this order.
-pub(super) fn wanted<'d>(spec: &Spec, devices: &'d [Device], node: &str) -> Vec<&'d str> {
-    let own = devices.iter().filter(|device| device.is_for(node));
+/// Returns the ids of the devices to try against a node, in order.
+pub(super) fn wanted_devices<'d>(spec: &Spec, devices: &'d [Device], node: &str) -> Vec<&'d str> {
+    let own = devices.iter().filter(|device| device.has_target(node));
     let mut wanted: Vec<_> = own.map(|device| device.id.as_str()).collect();
     if spec.has_watchdog() {
-        // The fencer has it without a primitive (`daemons/fenced/fenced_cib.c`; tried with a live fencer).
+        // The fencer provides `watchdog` without a primitive (`daemons/fenced/fenced_cib.c`; tested with a live
+        // fencer).
         wanted.push(WATCHDOG);
     }
     wanted
 }
 
-/// A level of the base, by its index.
-type Found<'c> = (u8, &'c FencingLevel<'c>);
+/// An existing fencing level and its index.
+type IndexedLevel<'c> = (u8, &'c FencingLevel<'c>);
 
-/// What the base has for a node.
+/// The fencing levels that the base has for one node.
 #[derive(Default)]
-struct Known<'c> {
-    /// The levels that name it, by index.
-    levels: Vec<Found<'c>>,
-    /// Where none names it, a level that is for it by a pattern or an attribute. Levels that name it would put this one
-    /// out of force.
-    of_many: Option<&'c FencingLevel<'c>>,
+struct ExistingLevels<'c> {
+    /// The levels that target the node by name, sorted by index.
+    levels: Vec<IndexedLevel<'c>>,
+    /// A level that matches the node by pattern or attribute, if none names it. Adding named levels would override it.
+    pattern_level: Option<&'c FencingLevel<'c>>,
 }
 
-impl<'c> Known<'c> {
+impl<'c> ExistingLevels<'c> {
     fn new(cluster: &Cluster<'c>, node: &str) -> Self {
         let by_name = cluster.cib.fencing_levels();
         let by_name = by_name.filter(|level| names_node(level, node));
@@ -95,29 +95,32 @@ impl<'c> Known<'c> {
             .filter_map(|level| Some((level.valid_index()?, level)))
             .collect();
         levels.sort_by_key(|(index, _)| *index);
-        let of_many = match in_force(cluster, node) {
+        let pattern_level = match effective_levels(cluster, node) {
             _ if !levels.is_empty() => None,
             Some(levels) => levels.first().copied(),
-            // Any of those that name no node may be the one.
+            // The match cannot be evaluated offline, so any level without a `target` may apply.
             None => {
                 let mut all = cluster.cib.fencing_levels();
                 all.find(|level| level.target.is_none())
             }
         };
-        Self { levels, of_many }
+        Self {
+            levels,
+            pattern_level,
+        }
     }
 
-    /// The levels of cib-gen's own that have to be there: those that the base has, and new ones for devices that none
-    /// names. New ones come behind the levels of others.
-    fn with(
+    /// Plans cib-gen's levels for the node: its existing ones, and new ones for devices without a level. New levels
+    /// follow the user's.
+    fn plan_levels(
         &self,
         node: &str,
         wanted: &[&str],
         ids: &mut Ids,
         notes: &mut Vec<Note>,
     ) -> Result<Vec<Level>, Error> {
-        let found = self.found(node, wanted);
-        let theirs = self.others(node, &found);
+        let found = self.match_levels(node, wanted);
+        let theirs = self.foreign_levels(node, &found);
         notes.extend(theirs.iter().map(|(_, level)| Note::LevelOfOthers {
             node: node.to_owned(),
             level: id_of(level).to_owned(),
@@ -146,7 +149,7 @@ impl<'c> Known<'c> {
                 continue;
             };
             last = index;
-            if is_own(level, node) {
+            if is_generated(level, node) {
                 levels.push(Level {
                     id: id_of(level).to_owned(),
                     exists: true,
@@ -159,15 +162,15 @@ impl<'c> Known<'c> {
         Ok(levels)
     }
 
-    /// For each device the level that names it, whoever wrote that; else one of cib-gen's own that names none of them.
-    fn found(&self, node: &str, wanted: &[&str]) -> Vec<Option<Found<'c>>> {
+    /// Returns, for each wanted device, the existing level that lists it, or else an unused level that cib-gen created.
+    fn match_levels(&self, node: &str, wanted: &[&str]) -> Vec<Option<IndexedLevel<'c>>> {
         let naming = |device: &&str| {
             let mut levels = self.levels.iter().copied();
             levels.find(|(_, level)| names_device(level, device))
         };
         let mut found: Vec<_> = wanted.iter().map(naming).collect();
         let spare = self.levels.iter().copied().filter(|(_, level)| {
-            is_own(level, node) && !wanted.iter().any(|device| names_device(level, device))
+            is_generated(level, node) && !wanted.iter().any(|device| names_device(level, device))
         });
         let mut spare = spare.collect::<Vec<_>>().into_iter();
         for slot in found.iter_mut().filter(|slot| slot.is_none()) {
@@ -176,17 +179,21 @@ impl<'c> Known<'c> {
         found
     }
 
-    /// The levels of others that name none of our devices.
-    fn others(&self, node: &str, found: &[Option<Found<'c>>]) -> Vec<Found<'c>> {
+    /// Returns the user's levels that list none of the planned devices.
+    fn foreign_levels(
+        &self,
+        node: &str,
+        found: &[Option<IndexedLevel<'c>>],
+    ) -> Vec<IndexedLevel<'c>> {
         let is_found = |index: u8| found.iter().flatten().any(|(own, _)| *own == index);
         let levels = self.levels.iter().copied();
         levels
-            .filter(|(index, level)| !is_found(*index) && !is_own(level, node))
+            .filter(|(index, level)| !is_found(*index) && !is_generated(level, node))
             .collect()
     }
 }
 
-/// The lowest index between two that is free; where there is none, the lowest behind all.
+/// Returns the lowest free index between `last` and `later`, or else the one after the highest index in use.
 fn free_index(last: u8, later: Option<u8>, taken: &[u8]) -> Option<u8> {
     let end = later.unwrap_or(FencingLevel::HIGHEST_INDEX + 1);
     let mut between = (last + 1..end).filter(|index| !taken.contains(index));
@@ -197,9 +204,9 @@ fn free_index(last: u8, later: Option<u8>, taken: &[u8]) -> Option<u8> {
     between.next().or_else(behind)
 }
 
-/// The levels of the base that are in force for a node. None where only Pacemaker can tell.
-fn in_force<'c>(cluster: &Cluster<'c>, node: &str) -> Option<Vec<&'c FencingLevel<'c>>> {
-    cluster.levels_for(&node_of(cluster, node))
+/// Returns the existing levels that apply to a node. `None` if that cannot be determined offline.
+fn effective_levels<'c>(cluster: &Cluster<'c>, node: &str) -> Option<Vec<&'c FencingLevel<'c>>> {
+    cluster.levels_for(&node_or_unlisted(cluster, node))
 }
 
 pub(super) fn names_node(level: &FencingLevel<'_>, node: &str) -> bool {
@@ -211,8 +218,8 @@ fn names_device(level: &FencingLevel<'_>, device: &str) -> bool {
     level.device_names().any(|(name, _)| name == device)
 }
 
-/// Whether the level is one that cib-gen made, whatever is in it now.
-pub(super) fn is_own(level: &FencingLevel<'_>, node: &str) -> bool {
+/// Whether cib-gen created the level, regardless of its current devices.
+pub(super) fn is_generated(level: &FencingLevel<'_>, node: &str) -> bool {
     ids::is_level_id(id_of(level), node)
 }
 
@@ -224,9 +231,9 @@ pub(super) fn target_of<'c>(level: &'c FencingLevel<'_>) -> &'c str {
     level.target.as_ref().map_or("", Attr::as_str)
 }
 
-/// Whether the level is one that cib-gen made, and nothing is left of it without the device.
-pub(super) fn is_only_of(level: &FencingLevel<'_>, device: &str) -> bool {
-    is_own(level, target_of(level)) && devices_of(level).all(|name| name == device)
+/// Whether cib-gen created the level, and this is its only device.
+pub(super) fn is_generated_with_only(level: &FencingLevel<'_>, device: &str) -> bool {
+    is_generated(level, target_of(level)) && devices_of(level).all(|name| name == device)
 }
 
 pub(super) fn devices_of<'c>(level: &'c FencingLevel<'_>) -> impl Iterator<Item = &'c str> {
@@ -234,7 +241,7 @@ pub(super) fn devices_of<'c>(level: &'c FencingLevel<'_>) -> impl Iterator<Item 
     devices.split(',')
 }
 
-/// What the level has, if it has the device; its user may have added to it.
+/// Returns the level's devices if they include `device`, to keep the user's additions. Otherwise returns only `device`.
 fn devices_with(level: &FencingLevel<'_>, device: &str) -> Vec<String> {
     if names_device(level, device) {
         level
@@ -246,7 +253,7 @@ fn devices_with(level: &FencingLevel<'_>, device: &str) -> Vec<String> {
     }
 }
 
-/// The levels as they will be.
+/// The fencing topology after the merge: planned levels combined with those of the base.
 #[derive(Clone, Copy)]
 pub(super) struct Topology<'p, 'c> {
     pub(super) levels: &'p [Level],
@@ -254,10 +261,10 @@ pub(super) struct Topology<'p, 'c> {
 }
 
 impl Topology<'_, '_> {
-    /// Whether the fencer tries the device against the node, if it can fence it: where a node has levels, devices that
-    /// are in none are never tried.
-    pub(super) fn tries(&self, device: &str, node: &str) -> bool {
-        let Some(levels) = self.of(node) else {
+    /// Whether the topology lets the fencer use the device for the node. If a node has levels, devices outside them are
+    /// never tried.
+    pub(super) fn may_use(&self, device: &str, node: &str) -> bool {
+        let Some(levels) = self.levels_for(node) else {
             return true;
         };
         levels.is_empty() || levels.iter().any(|(_, names)| names.contains(&device))
@@ -265,9 +272,9 @@ impl Topology<'_, '_> {
 
     /// Whether the fencer uses the device against the node before any of the planned devices, or together with them.
     pub(super) fn is_first(&self, device: &str, planned: &[Device], node: &str) -> bool {
-        let levels = self.of(node).unwrap_or_default();
+        let levels = self.levels_for(node).unwrap_or_default();
         if levels.is_empty() {
-            return !planned.iter().any(|device| device.is_for(node));
+            return !planned.iter().any(|device| device.has_target(node));
         }
         let lowest = |is_meant: &dyn Fn(&str) -> bool| {
             let own = levels.iter();
@@ -279,14 +286,14 @@ impl Topology<'_, '_> {
         own.is_some_and(|own| planned.is_none_or(|planned| own <= planned))
     }
 
-    /// What will be tried against the node, by the number of the level: a planned one takes the place of what the base
-    /// has under its id. None where only Pacemaker can tell.
-    fn of(&self, node: &str) -> Option<Vec<(u8, Vec<&str>)>> {
+    /// Returns the node's levels as index and devices. A planned level replaces an existing one with the same id.
+    /// `None` if that cannot be determined offline.
+    fn levels_for(&self, node: &str) -> Option<Vec<(u8, Vec<&str>)>> {
         let own = self.levels.iter();
         let own = own.filter(|level| level.node.eq_ignore_ascii_case(node));
         let theirs = self
             .cluster
-            .map_or(Some(Vec::new()), |it| in_force(it, node))?;
+            .map_or(Some(Vec::new()), |it| effective_levels(it, node))?;
         let theirs = theirs
             .into_iter()
             .filter(|level| !self.levels.iter().any(|own| own.id == id_of(level)));
@@ -301,11 +308,11 @@ impl Topology<'_, '_> {
         Some(own.chain(theirs).collect())
     }
 
-    /// Names the planned devices that will never be tried.
+    /// Adds a note for each planned device that the topology never tries.
     pub(super) fn note_untried(&self, devices: &[Device], notes: &mut Vec<Note>) {
         for device in devices {
             let mut targets = device.targets.iter();
-            let untried = targets.find(|target| !self.tries(&device.id, &target.node));
+            let untried = targets.find(|target| !self.may_use(&device.id, &target.node));
             notes.extend(untried.map(|target| Note::NeverTried {
                 device: device.id.clone(),
                 node: target.node.clone(),

@@ -1,4 +1,4 @@
-//! Programs that ask and change nothing: as the checklist prints them for a person, and as the probe runs them.
+//! Read-only commands, which the checklist prints and the probe runs.
 
 use cib_model::secrets::has_secret;
 pub(crate) use cib_model::text::shell_word as quoted;
@@ -6,16 +6,16 @@ pub(crate) use cib_model::text::shell_word as quoted;
 use crate::agent::Agent;
 use crate::plan::{Device, Target};
 
-/// A program with its arguments, and what it reads from its stdin.
+/// A command to run: program, arguments and standard input.
 ///
-/// As with fence agents that Pacemaker runs, whatever may be secret is among what it reads, never among the arguments.
+/// Secrets are passed on stdin, never as arguments, just as Pacemaker passes them to fence agents.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Call {
-    /// Its name.
+    /// The program's name.
     pub program: String,
-    /// Its arguments.
+    /// The command-line arguments.
     pub args: Vec<String>,
-    /// `name=value` for each line that it reads; nothing is on its stdin where there is none.
+    /// The pairs to write to stdin, as one `name=value` line each.
     pub stdin: Vec<(String, String)>,
 }
 
@@ -28,15 +28,14 @@ impl Call {
         }
     }
 
-    /// What it reads, as bytes.
+    /// Returns the bytes to write to the program's stdin.
     pub fn input(&self) -> Vec<u8> {
         let lines = self.stdin.iter();
         let lines = lines.map(|(name, value)| format!("{name}={value}\n"));
         lines.collect::<String>().into_bytes()
     }
 
-    /// The command as a person gives it to a shell. In the place of a secret stands a variable of the shell, which the
-    /// first line asks for.
+    /// Formats the command for a shell. Secrets become shell variables, and preceding `read` commands prompt for them.
     pub fn line(&self) -> String {
         let args = self.args.iter().map(|arg| quoted(arg));
         let program: Vec<_> = [self.program.clone()].into_iter().chain(args).collect();
@@ -61,38 +60,38 @@ impl Call {
     }
 }
 
-/// The domains of a hypervisor, for people.
+/// Builds the `virsh` command that prints a table of all domains.
 pub(crate) fn list(uri: &str) -> Call {
     Call::new("virsh", ["-c", uri, "list", "--all"])
 }
 
-/// The names of its domains, one a line.
-pub(crate) fn names(uri: &str) -> Call {
+/// Builds the `virsh` command that prints all domain names, one per line.
+pub(crate) fn list_names(uri: &str) -> Call {
     Call::new("virsh", ["-q", "-c", uri, "list", "--all", "--name"])
 }
 
-/// What libvirt knows of a domain: its state, and whether it outlives being destroyed.
+/// Builds `virsh dominfo`, which shows a domain's state and whether it is persistent.
 pub(crate) fn dominfo(uri: &str, domain: &str) -> Call {
     Call::new("virsh", ["-q", "-c", uri, "dominfo", domain])
 }
 
-/// The number of a domain, another one after each start.
+/// Builds `virsh domid`. The id changes each time the domain starts.
 pub(crate) fn domid(uri: &str, domain: &str) -> Call {
     Call::new("virsh", ["-c", uri, "domid", domain])
 }
 
-/// Whether the device reaches what it fences through, as its monitor asks: only for agents of cluster-glue.
+/// Builds `stonith -S`, which checks the connection of a cluster-glue device, as its monitor does.
 pub(crate) fn glue_status(device: &Device) -> Call {
-    glue(device, "-S")
+    stonith_call(device, "-S")
 }
 
-/// Whom a device of cluster-glue says it can fence.
+/// Builds `stonith -l`, which lists the targets of a cluster-glue device.
 pub(crate) fn glue_hosts(device: &Device) -> Call {
-    glue(device, "-l")
+    stonith_call(device, "-l")
 }
 
-fn glue(device: &Device, action: &str) -> Call {
-    let own = passed_on(device).filter(|(name, value)| !has_secret(name, value));
+fn stonith_call(device: &Device, action: &str) -> Call {
+    let own = agent_parameters(device).filter(|(name, value)| !has_secret(name, value));
     let own = own.map(|(name, value)| format!("{name}={value}"));
     let mut args = vec!["-t".to_owned(), device.agent.clone()];
     args.extend(own);
@@ -104,35 +103,35 @@ fn glue(device: &Device, action: &str) -> Call {
     }
 }
 
-/// Whether a domain runs, asked through its fence agent: 0 where it runs, 2 where it does not. None for agents of
-/// cluster-glue, which cannot tell.
+/// Builds the agent's `status` call, which exits with 0 if the domain runs and 2 if not. `None` for cluster-glue
+/// agents, which lack it.
 pub(crate) fn domain_status(device: &Device, target: &Target) -> Option<Call> {
-    asked(device, "status", Some(target))
+    agent_call(device, "status", Some(target))
 }
 
-/// The domains that a fence agent sees. None for agents of cluster-glue.
-pub(crate) fn domains(device: &Device) -> Option<Call> {
-    asked(device, "list", None)
+/// Builds the agent's `list` call, which prints the domains. `None` for cluster-glue agents.
+pub(crate) fn agent_list(device: &Device) -> Option<Call> {
+    agent_call(device, "list", None)
 }
 
-/// Whether the machine that a device of the second level switches has power: `Status: ON`, and 0.
-pub(crate) fn board_status(device: &Device, plug: Option<&str>) -> Call {
-    fed(device.agent.as_str(), "status", plug, device)
+/// Builds the `status` call of a second-level device. It prints `Status: ON` and exits with 0 if the host has power.
+pub(crate) fn second_level_status(device: &Device, plug: Option<&str>) -> Call {
+    stdin_call(device.agent.as_str(), "status", plug, device)
 }
 
-fn asked(device: &Device, action: &str, target: Option<&Target>) -> Option<Call> {
+fn agent_call(device: &Device, action: &str, target: Option<&Target>) -> Option<Call> {
     let program = device.guest_agent().and_then(program)?;
     let domain = target.map(|target| target.domain.as_str());
-    Some(fed(program, action, domain, device))
+    Some(stdin_call(program, action, domain, device))
 }
 
-/// An agent that reads its parameters from stdin.
-fn fed(program: &str, action: &str, machine: Option<&str>, device: &Device) -> Call {
+/// Builds a call to an agent that reads its parameters from stdin.
+fn stdin_call(program: &str, action: &str, machine: Option<&str>, device: &Device) -> Call {
     let pair = |name: &str, value: &str| (name.to_owned(), value.to_owned());
     let mut stdin = vec![pair("action", action)];
-    // `plug` is newer than some agents in use, and no agent is without `port`.
+    // Use `port`, which every agent supports; older ones lack `plug`.
     stdin.extend(machine.map(|machine| pair("port", machine)));
-    stdin.extend(passed_on(device).map(|(name, value)| pair(name, value)));
+    stdin.extend(agent_parameters(device).map(|(name, value)| pair(name, value)));
     Call {
         program: program.to_owned(),
         args: Vec::new(),
@@ -140,13 +139,13 @@ fn fed(program: &str, action: &str, machine: Option<&str>, device: &Device) -> C
     }
 }
 
-/// The program of an agent that reads its parameters from stdin.
+/// Returns the agent's program name, or `None` for `external/libvirt`, which runs through `stonith`.
 pub(crate) fn program(agent: Agent) -> Option<&'static str> {
     (agent != Agent::Libvirt).then(|| agent.name())
 }
 
-/// The parameters that Pacemaker hands to the agent: all but its own.
-fn passed_on(device: &Device) -> impl Iterator<Item = (&str, &str)> {
+/// Returns the parameters that Pacemaker passes to the agent: all except `pcmk_*`.
+fn agent_parameters(device: &Device) -> impl Iterator<Item = (&str, &str)> {
     let parameters = device.parameters.iter();
     let set = parameters.filter_map(|own| Some((own.name.as_str(), own.value.as_deref()?)));
     set.filter(|(name, _)| !name.starts_with("pcmk_"))
@@ -157,7 +156,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_word_is_quoted_where_a_shell_would_read_it_otherwise() {
+    fn quotes_shell_metacharacters() {
         assert_eq!(quoted("lxc+ssh://root@h/"), "lxc+ssh://root@h/");
         assert_eq!(
             quoted("qemu+ssh://h/system?a=1&b"),
@@ -169,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn a_secret_is_asked_for_and_not_shown() {
+    fn shell_line_prompts_for_secrets() {
         let call = Call {
             program: "fence_virsh".to_owned(),
             args: Vec::new(),

@@ -1,21 +1,21 @@
 //! Translates the error messages of programs into a reason and advice.
 //!
-//! The messages are those of virsh 9.0, OpenSSH 9.2, fence-agents 4.12 and fence-virt 4.12, each tried.
+//! The messages were reproduced with virsh 9.0, OpenSSH 9.2, fence-agents 4.12 and fence-virt 4.12.
 
 use cib_model::facts;
 use cib_model::libvirt::LibvirtUri;
 use cib_model::secrets::has_secret;
 
 use super::Reply;
-use crate::diagnostic::text::either;
+use crate::diagnostic::text::quoted_alternatives;
 use crate::plan::Device;
 
-/// Why a node cannot fence a guest.
+/// A reason why this node cannot fence a guest.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Obstacle {
-    /// What is wrong.
+    /// A description of the problem.
     pub says: String,
-    /// What to do about it, if known.
+    /// The suggested fix, if known.
     pub help: Option<String>,
 }
 
@@ -28,156 +28,163 @@ impl Obstacle {
     }
 }
 
-/// How the connection was tried.
+/// The program through which a check connected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Way {
+pub(super) enum CheckKind {
     /// `virsh`, with the URI.
     Libvirt,
     /// `stonith`, which starts the agent of cluster-glue.
     Glue,
     /// `fence_virsh`, which logs in over ssh.
     Virsh,
-    /// `fence_xvm` or `fence_virt`, which ask `fence_virtd`.
+    /// `fence_xvm` or `fence_virt`, which contact `fence_virtd`.
     Virtd,
     /// The agent that fences a hypervisor.
     Board,
 }
 
-/// An error message of a program, and what it means.
-struct Meaning {
-    /// A part of the message.
+/// A known error message of a program, with its explanation.
+struct KnownError {
+    /// The substring that identifies the message.
     words: &'static str,
-    /// What is wrong. The URI or the agent follows in parentheses.
+    /// The explanation. The URI or agent is appended in parentheses.
     says: &'static str,
-    /// What to do.
+    /// The suggested fix.
     help: &'static str,
 }
 
 const REFUSED: &str = "Connection refused";
 
-/// The first match counts.
-const MEANINGS: &[Meaning] = &[
-    Meaning {
+/// The known error messages. The first match wins.
+const KNOWN_ERRORS: &[KnownError] = &[
+    KnownError {
         words: "Host key verification failed",
         says: "root's ssh does not know the host key",
         help: "as root on this node, connect once with ssh to the same host and port, compare the fingerprint, and answer yes",
     },
-    Meaning {
+    KnownError {
         words: "Permission denied",
         says: "SSH login without a password is refused",
         help: "add root's public key of this node to `authorized_keys` there; the key must have no passphrase, because the cluster has no ssh-agent",
     },
-    Meaning {
+    KnownError {
         words: "Cannot read CA certificate",
         says: "the TLS certificates are missing on this node",
         help: "copy them to /etc/pki/CA and /etc/pki/libvirt, as `cib-gen checklist` shows, or use `+ssh`",
     },
-    Meaning {
+    KnownError {
         words: "ertificate",
         says: "a TLS certificate is missing or rejected",
         help: "check the certificates of this node and of the hypervisor with the commands from `cib-gen checklist`",
     },
-    Meaning {
+    KnownError {
         words: "no connection driver available",
         says: "libvirt on the hypervisor does not support this driver",
         help: "correct the driver in the URI, or install the driver on the hypervisor",
     },
-    Meaning {
+    KnownError {
         words: "Could not resolve hostname",
         says: "this node cannot resolve the host name",
         help: "add the host to /etc/hosts, or use its IP address: fencing must not depend on a name server",
     },
-    Meaning {
+    KnownError {
         words: "Unable to resolve address",
         says: "this node cannot resolve the host name",
         help: "add the host to /etc/hosts, or use its IP address: fencing must not depend on a name server",
     },
-    Meaning {
+    KnownError {
         words: "No route to host",
         says: "this node cannot reach the host",
         help: "check the network between this node and the host, and the firewall of the host",
     },
-    Meaning {
+    KnownError {
         words: "Network is unreachable",
         says: "this node has no route to the host",
         help: "check the address, and `ip route` on this node",
     },
-    Meaning {
+    KnownError {
         words: "not found: Input/output error",
         says: "the host lacks a program that libvirt starts over ssh",
         help: "install `nc`, or libvirt 6.8 or later with `virt-ssh-helper`, on the hypervisor",
     },
-    Meaning {
+    KnownError {
         words: "Failed to connect socket",
         says: "libvirt is not running on the host",
         help: "start libvirt there; `cib-gen checklist` names its sockets",
     },
-    Meaning {
+    KnownError {
         words: "authentication failed",
         says: "libvirt requires a login that this node does not have",
         help: "use `+ssh` with a key, or create a SASL login for the node",
     },
-    Meaning {
+    KnownError {
         words: "Failed to start SASL",
         says: "libvirt requires a login that this node does not have",
         help: "use `+ssh` with a key, or create a SASL login for the node",
     },
-    // All that virsh reports if ssh ends before virsh has read the message of ssh.
-    Meaning {
+    // virsh reports only this if ssh exits before virsh has read its error message.
+    KnownError {
         words: "client socket is closed",
         says: "the connection ends before libvirt answers",
         help: "check that `sshd` runs there; as root on this node, `ssh -o BatchMode=yes` to the same host, user and port shows the reason",
     },
-    Meaning {
+    KnownError {
         words: "Unable to connect/login",
         says: "the SSH login fails",
         help: "as root on this node, `ssh -o BatchMode=yes` to the same host, user and port shows the reason",
     },
-    Meaning {
+    KnownError {
         words: "password script or identity file",
         says: "neither a key nor a password is set",
         help: "add `parameters = { identity_file = \"/root/.ssh/id_ed25519\" }` to the hypervisor, or `?keyfile=` to its URI",
     },
-    Meaning {
+    KnownError {
         words: "Identity file",
         says: "this node does not have the `identity_file`",
         help: "copy the key to every node, readable only by root",
     },
-    Meaning {
+    KnownError {
         words: "existing name/UUID",
         says: "`virsh` on the hypervisor does not find the domain",
         help: "check the name of the domain; the agent runs `virsh` without a URI, so `uri_default` in /etc/libvirt/libvirt.conf of the hypervisor may be missing",
     },
-    Meaning {
+    KnownError {
         words: "Invalid key file",
         says: "this node does not have the key of `fence_virtd`",
         help: "copy the key of `fence_virtd` from the hypervisor to the same path on every node",
     },
-    Meaning {
+    KnownError {
         words: "Timed out waiting for response",
         says: "`fence_virtd` does not answer",
         help: "check that `fence_virtd` runs with the same key, and that the firewalls allow the multicast request and the connection back to the node",
     },
-    Meaning {
+    KnownError {
         words: "Unable to connect to fence_virtd",
         says: "this node cannot connect to `fence_virtd`",
         help: "check that `fence_virtd` runs and listens on this address, and that the firewall allows the nodes",
     },
 ];
 
-/// What the failure of a program means.
-pub(super) fn meaning(reply: Option<&Reply>, way: Way, uri: &str, device: &Device) -> Obstacle {
+/// Explains why a check's program failed, and suggests a fix.
+pub(super) fn diagnose_failure(
+    reply: Option<&Reply>,
+    kind: CheckKind,
+    uri: &str,
+    device: &Device,
+) -> Obstacle {
     let agent = &device.agent;
-    let subject = match way {
-        Way::Libvirt => format!("`{uri}`"),
-        Way::Glue | Way::Virsh | Way::Virtd | Way::Board => format!("`{agent}`"),
+    let subject = match kind {
+        CheckKind::Libvirt => format!("`{uri}`"),
+        CheckKind::Glue | CheckKind::Virsh | CheckKind::Virtd | CheckKind::Board => {
+            format!("`{agent}`")
+        }
     };
     match reply {
         None => Obstacle {
             says: format!("{subject} was not checked"),
             help: None,
         },
-        Some(Reply::NotRun { reason }) => not_run(reason, way, agent),
+        Some(Reply::NotRun { reason }) => explain_missing_program(reason, kind, agent),
         Some(Reply::TimedOut { seconds }) => Obstacle::new(
             format!("{subject} does not answer within {seconds} seconds"),
             "connect from this node by hand: the host may be down, a firewall may drop the packets, or the service may hang",
@@ -187,22 +194,22 @@ pub(super) fn meaning(reply: Option<&Reply>, way: Way, uri: &str, device: &Devic
             stdout,
             stderr,
         }) => {
-            // `fence_xvm` complains on stdout.
-            let said = &*masked(&format!("{stdout}\n{stderr}"), device);
-            if way == Way::Libvirt && said.contains(REFUSED) {
-                return refused(uri, said);
+            // `fence_xvm` prints its errors to stdout.
+            let said = &*redact_output(&format!("{stdout}\n{stderr}"), device);
+            if kind == CheckKind::Libvirt && said.contains(REFUSED) {
+                return explain_refused_connection(uri, said);
             }
-            let mut known = MEANINGS.iter();
+            let mut known = KNOWN_ERRORS.iter();
             match known.find(|known| said.contains(known.words)) {
                 Some(known) => Obstacle::new(format!("{} ({subject})", known.says), known.help),
-                None => unknown(&subject, *code, said, way),
+                None => explain_unknown_failure(&subject, *code, said, kind),
             }
         }
     }
 }
 
-/// The output without the secrets of the device: some agents print the command that they ran.
-fn masked(printed: &str, device: &Device) -> String {
+/// Redacts the device's secrets in the output, because some agents print the command that they ran.
+fn redact_output(printed: &str, device: &Device) -> String {
     let parameters = device.parameters.iter();
     let secrets = parameters.filter_map(|own| Some((&own.name, own.value.as_deref()?)));
     let secrets = secrets.filter(|(name, value)| has_secret(name, value));
@@ -213,12 +220,12 @@ fn masked(printed: &str, device: &Device) -> String {
     })
 }
 
-fn not_run(reason: &str, way: Way, agent: &str) -> Obstacle {
-    let (program, packages) = match way {
-        Way::Libvirt => ("virsh", "`libvirt-clients` or `libvirt-client`".to_owned()),
-        Way::Glue => ("stonith", packages(agent)),
-        Way::Virsh | Way::Virtd => (agent, packages(agent)),
-        Way::Board => (agent, "that contains the agent".to_owned()),
+fn explain_missing_program(reason: &str, kind: CheckKind, agent: &str) -> Obstacle {
+    let (program, packages) = match kind {
+        CheckKind::Libvirt => ("virsh", "`libvirt-clients` or `libvirt-client`".to_owned()),
+        CheckKind::Glue => ("stonith", packages(agent)),
+        CheckKind::Virsh | CheckKind::Virtd => (agent, packages(agent)),
+        CheckKind::Board => (agent, "that contains the agent".to_owned()),
     };
     Obstacle::new(
         format!("`{program}` cannot run on this node: {reason}"),
@@ -226,14 +233,14 @@ fn not_run(reason: &str, way: Way, agent: &str) -> Obstacle {
     )
 }
 
-/// The packages that contain an agent, joined by "or".
+/// Returns the packages that contain an agent, joined by "or".
 pub(crate) fn packages(agent: &str) -> String {
     let packages: Vec<_> = facts::packages_of_agent(&format!("stonith:{agent}")).collect();
-    either(&packages)
+    quoted_alternatives(&packages)
 }
 
-/// Nothing listens. Which service should, depends on the transport.
-fn refused(uri: &str, said: &str) -> Obstacle {
+/// Explains a refused connection. The service to start depends on the transport.
+fn explain_refused_connection(uri: &str, said: &str) -> Obstacle {
     let parsed = LibvirtUri::parse(uri).ok();
     let transport = parsed.as_ref().map_or("", LibvirtUri::transport_name);
     let is_direct = parsed.as_ref().is_some_and(|uri| uri.direct().is_some());
@@ -249,14 +256,19 @@ fn refused(uri: &str, said: &str) -> Obstacle {
     Obstacle::new(format!("nothing listens on this port (`{uri}`)"), help)
 }
 
-/// The message of the program itself, if it is useful.
-fn unknown(subject: &str, code: Option<i32>, printed: &str, way: Way) -> Obstacle {
+/// Describes an unrecognized failure, quoting the program's last output line if it is useful.
+fn explain_unknown_failure(
+    subject: &str,
+    code: Option<i32>,
+    printed: &str,
+    kind: CheckKind,
+) -> Obstacle {
     let said: Vec<_> = printed
         .lines()
         .map(str::trim)
         .filter(|line| !line.is_empty())
         .collect();
-    let said = said.last().filter(|_| way != Way::Glue);
+    let said = said.last().filter(|_| kind != CheckKind::Glue);
     let end = code.map_or("a signal".to_owned(), |code| format!("exit status {code}"));
     let says = match said {
         Some(said) => format!(
@@ -265,11 +277,11 @@ fn unknown(subject: &str, code: Option<i32>, printed: &str, way: Way) -> Obstacl
         ),
         None => format!("{subject} fails with {end}"),
     };
-    let help = match way {
-        Way::Glue => {
+    let help = match kind {
+        CheckKind::Glue => {
             "run the command from `cib-gen checklist` by hand; the agent writes the reason to the system log"
         }
-        Way::Libvirt | Way::Virsh | Way::Virtd | Way::Board => {
+        CheckKind::Libvirt | CheckKind::Virsh | CheckKind::Virtd | CheckKind::Board => {
             "run the command from `cib-gen checklist` by hand"
         }
     };
@@ -284,7 +296,7 @@ mod tests {
     use crate::spec::{Encryption, Spec};
 
     #[track_caller]
-    fn said(uri: &str, stderr: &str) -> String {
+    fn diagnosis(uri: &str, stderr: &str) -> String {
         let spec = Spec::new(uri, ["a"], Encryption::Optional).unwrap();
         let plan = plan(&spec, &ClusterContext::default()).unwrap();
         let reply = Reply::Ended {
@@ -292,21 +304,21 @@ mod tests {
             stdout: String::new(),
             stderr: stderr.to_owned(),
         };
-        let obstacle = meaning(Some(&reply), Way::Libvirt, uri, &plan.devices[0]);
+        let obstacle = diagnose_failure(Some(&reply), CheckKind::Libvirt, uri, &plan.devices[0]);
         format!("{} / {}", obstacle.says, obstacle.help.unwrap())
     }
 
     #[test]
-    fn what_listens_depends_on_the_transport() {
+    fn advice_for_refused_connection_depends_on_transport() {
         let stderr = "error: unable to connect to server at 'h:16509': Connection refused";
-        assert!(said("lxc+tcp://h/", stderr).contains("virtproxyd-tcp.socket"));
-        assert!(said("lxc+tls://h/", stderr).contains("libvirtd-tls.socket"));
+        assert!(diagnosis("lxc+tcp://h/", stderr).contains("virtproxyd-tcp.socket"));
+        assert!(diagnosis("lxc+tls://h/", stderr).contains("libvirtd-tls.socket"));
         let stderr = "error: Cannot recv data: ssh: connect to host h port 22: Connection refused: Connection reset by peer";
-        assert!(said("lxc+ssh://h/", stderr).contains("`sshd`"));
+        assert!(diagnosis("lxc+ssh://h/", stderr).contains("`sshd`"));
     }
 
     #[test]
-    fn no_secret_is_told_that_an_agent_prints() {
+    fn redacts_secrets_in_agent_output() {
         let text = "[[hypervisor]]\nuri = \"qemu+ssh://h/system\"\nguests = [\"a\"]\n\
                     agent = \"fence_virsh\"\nparameters = { password = \"hunter2\" }\n";
         let spec = Spec::from_toml(text, Encryption::Required).unwrap();
@@ -316,9 +328,9 @@ mod tests {
             stdout: String::new(),
             stderr: "ERROR: failed: sshpass -p hunter2 ssh h".to_owned(),
         };
-        let obstacle = meaning(
+        let obstacle = diagnose_failure(
             Some(&reply),
-            Way::Virsh,
+            CheckKind::Virsh,
             "qemu+ssh://h/system",
             &plan.devices[0],
         );
@@ -329,14 +341,14 @@ mod tests {
     }
 
     #[test]
-    fn where_virsh_lost_the_words_of_ssh_it_is_said_how_to_hear_them() {
+    fn closed_socket_advises_running_ssh() {
         let stderr = "error: failed to connect to the hypervisor\nerror: internal error: client socket is closed\n";
-        assert!(said("lxc+ssh://h/", stderr).contains("ssh -o BatchMode=yes"));
+        assert!(diagnosis("lxc+ssh://h/", stderr).contains("ssh -o BatchMode=yes"));
     }
 
     #[test]
-    fn what_nobody_knows_is_told_in_the_words_of_the_program() {
-        let text = said(
+    fn quotes_unknown_error_messages() {
+        let text = diagnosis(
             "lxc+ssh://h/",
             "error: failed to connect\nerror: the moon is in the way\n",
         );

@@ -1,4 +1,4 @@
-//! The specification of what a configuration has.
+//! Converts the fence devices and options of a cluster into a specification.
 
 mod second;
 mod time;
@@ -9,8 +9,8 @@ use cib_model::cluster::FenceDevice;
 use cib_model::secrets::has_secret;
 use cib_model::value::{Duration, Scalar as _};
 use cib_model::{Cluster, facts};
-use time::{as_taken, monitor_of};
-use way::Found;
+use time::{accepted_duration, monitor_of};
+use way::ExistingDevice;
 
 use crate::agent::{Agent, Layout};
 use crate::base::ids;
@@ -22,25 +22,25 @@ use crate::spec::time::{
     check_delay, check_delay_max, check_fencing_timeout, check_priority_delay,
 };
 use crate::spec::{
-    Encryption, Guest, Hypervisor, NO_QUORUM_POLICY, Policy, Spec, are_own_ssh_options,
+    Encryption, Guest, Hypervisor, NO_QUORUM_POLICY, Policy, Spec, are_generated_ssh_options,
 };
 
 const PRIORITY: &str = "priority-fencing-delay";
 
 impl Spec {
-    /// The specification that would generate the fencing which a cluster has, and what it could not say. Delays and
-    /// monitors are in it where they are not as usual; secrets never are.
+    /// Derives a specification from a cluster's fencing, with notes about what it omits. It includes non-default delays
+    /// and monitors, but never secrets.
     ///
     /// # Errors
     ///
-    /// [`Problem::NoDevices`] where no device fences a guest of libvirt; [`Problem::NotSaid`] where there are such devices,
-    /// and none can be said.
+    /// [`Problem::NoDevices`] if no device fences a libvirt guest, and [`Problem::NotSaid`] if none of these devices
+    /// can be expressed.
     pub fn from_cluster(cluster: &Cluster<'_>) -> Result<(Self, Vec<Note>), Error> {
         read(cluster)
     }
 }
 
-/// The specification, and what it could not say.
+/// Derives the specification, and notes about the settings that it cannot express.
 fn read(cluster: &Cluster<'_>) -> Result<(Spec, Vec<Note>), Error> {
     let mut spec = Spec::empty();
     let mut notes = Vec::new();
@@ -49,12 +49,12 @@ fn read(cluster: &Cluster<'_>) -> Result<(Spec, Vec<Note>), Error> {
         let Some(agent) = Agent::named(device.agent()) else {
             continue;
         };
-        let found = Found {
+        let found = ExistingDevice {
             device,
             agent,
             cluster,
         };
-        match found.added_to(&spec, &mut notes) {
+        match found.add_to_spec(&spec, &mut notes) {
             Ok(with) => spec = with,
             Err(reason) => {
                 let id = device.id().to_owned();
@@ -67,23 +67,23 @@ fn read(cluster: &Cluster<'_>) -> Result<(Spec, Vec<Note>), Error> {
     if spec.guests.is_empty() {
         return Err(left_out.unwrap_or_else(|| Problem::NoDevices.in_spec(None)));
     }
-    // As a file has them: the guests of the first hypervisor, then those of the next.
+    // Group the guests by hypervisor, as a specification file does.
     spec.guests.sort_by_key(|guest| guest.hypervisor);
-    second::read(&mut spec, cluster, &mut notes);
-    spec.delay_max = by_chance(&spec, cluster);
-    protect(&mut spec, cluster);
-    spec.priority_delay = option(cluster, PRIORITY, check_priority_delay);
+    second::recover_second_levels(&mut spec, cluster, &mut notes);
+    spec.delay_max = common_random_delay(&spec, cluster);
+    recover_delay(&mut spec, cluster);
+    spec.priority_delay = duration_option(cluster, PRIORITY, check_priority_delay);
     let twice = spec.longest_delay().milliseconds().saturating_mul(2);
     let long = |text: &String| Duration::read(text).is_ok_and(|own| own.milliseconds() >= twice);
     spec.priority_delay = spec.priority_delay.filter(long);
-    spec.fencing_timeout = option(cluster, FENCING_TIMEOUT, check_fencing_timeout);
+    spec.fencing_timeout = duration_option(cluster, FENCING_TIMEOUT, check_fencing_timeout);
     spec.no_quorum_policy = policy(cluster);
     Ok((spec, notes))
 }
 
-impl Found<'_, '_> {
-    /// The specification with this device too, or why it cannot be said.
-    fn added_to(&self, spec: &Spec, notes: &mut Vec<Note>) -> Result<Spec, String> {
+impl ExistingDevice<'_, '_> {
+    /// Returns a copy of the specification with this device added, or the reason why it cannot be expressed.
+    fn add_to_spec(&self, spec: &Spec, notes: &mut Vec<Note>) -> Result<Spec, String> {
         let mut settings = self.cluster.parameters_of(self.device).into_iter();
         if settings.any(|setting| setting.conditional) {
             return Err("a rule controls its parameters".to_owned());
@@ -106,7 +106,9 @@ impl Found<'_, '_> {
         let refused = |error: Error| error.to_string();
         let mut spec = spec.clone();
         let known = spec.hypervisors.iter();
-        let known = known.enumerate().find(|(_, own)| same(own, &hypervisor));
+        let known = known
+            .enumerate()
+            .find(|(_, own)| can_share_table(own, &hypervisor));
         let at = match known {
             Some((at, _)) => at,
             None => spec
@@ -114,7 +116,7 @@ impl Found<'_, '_> {
                 .map_err(refused)?,
         };
         for target in targets {
-            let node = spelled(target.name, self.cluster);
+            let node = node_spelling(target.name, self.cluster);
             let plug = self.cluster.plug(self.device, target.name);
             let domain = plug.unwrap_or(target.name).to_owned();
             let guest = Guest {
@@ -143,13 +145,13 @@ impl Found<'_, '_> {
         }
     }
 
-    /// What else the agent is told, and the names of what must not be shown.
+    /// Returns the device's extra parameters, and the names of the secret ones, which are omitted.
     fn parameters(&self, uri: &str) -> (Vec<(String, String)>, Vec<String>) {
         let mut settings = self.cluster.parameters_of(self.device);
         settings.retain(|setting| {
             !way::is_in_uri(uri, self.agent, setting)
-                && !are_own_ssh_options(setting.value.as_str())
-                && !stops_nothing(setting)
+                && !are_generated_ssh_options(setting.value.as_str())
+                && !is_noop_action(setting)
                 && parameters::check_name(self.agent, setting.name).is_ok()
         });
         let is_secret = |setting: &Setting<'_>| {
@@ -159,7 +161,7 @@ impl Found<'_, '_> {
         let others = others.iter();
         let others = others.map(|own| (own.name.to_owned(), own.value.as_str().to_owned()));
         let mut others: Vec<_> = others.collect();
-        if self.agent == Agent::Virt && !self.says_way() {
+        if self.agent == Agent::Virt && !self.has_transport() {
             let (name, value) = address::CHANNEL;
             others.push((name.to_owned(), value.to_owned()));
         }
@@ -169,14 +171,15 @@ impl Found<'_, '_> {
     }
 }
 
-/// Whether a device only pretends to fence by this: nobody asks for that.
-fn stops_nothing(setting: &Setting<'_>) -> bool {
+/// Whether the setting overrides a fence action with one that leaves the node running.
+fn is_noop_action(setting: &Setting<'_>) -> bool {
     ["pcmk_reboot_action", "pcmk_off_action"].contains(&setting.name)
         && facts::leaves_node_running(setting.value.as_str())
 }
 
-/// A node's name as the configuration writes it. A `hostlist` has it in lower case for the agent's sake, so it counts last.
-fn spelled(name: &str, cluster: &Cluster<'_>) -> String {
+/// Returns the configuration's spelling of a node name. `hostlist` is the last resort, because it is always in lower
+/// case.
+fn node_spelling(name: &str, cluster: &Cluster<'_>) -> String {
     if let Some(node) = cluster.node(name) {
         return node.name.to_string();
     }
@@ -192,8 +195,8 @@ fn spelled(name: &str, cluster: &Cluster<'_>) -> String {
     found.unwrap_or(name).to_owned()
 }
 
-/// Whether both could be one table of a specification. One device for all guests is a table of its own.
-fn same(one: &Hypervisor, other: &Hypervisor) -> bool {
+/// Whether both fit into one `[[hypervisor]]` table. A shared device always needs its own table.
+fn can_share_table(one: &Hypervisor, other: &Hypervisor) -> bool {
     let watched_alike = Hypervisor {
         monitor: other.monitor.clone(),
         ..one.clone()
@@ -201,12 +204,12 @@ fn same(one: &Hypervisor, other: &Hypervisor) -> bool {
     one.layout == Layout::Guest && watched_alike == *other
 }
 
-/// The delay by chance of all devices, where it is one, and no device has another.
-fn by_chance(spec: &Spec, cluster: &Cluster<'_>) -> Option<String> {
+/// Returns `pcmk_delay_max` if all guest devices have the same value and none has a fixed delay.
+fn common_random_delay(spec: &Spec, cluster: &Cluster<'_>) -> Option<String> {
     let mut longest: Option<&str> = None;
     for device in cluster.fence_devices() {
         let mut guests = spec.guests.iter();
-        // What else can fence a guest is somebody else's, or a second way: neither says what is asked for.
+        // Ignore foreign and second-level devices, which do not reflect the specification.
         let is_said = guests.any(|guest| {
             spec.hypervisor_of(guest).agent.name() == device.agent()
                 && device.target(&guest.node).is_some()
@@ -222,22 +225,22 @@ fn by_chance(spec: &Spec, cluster: &Cluster<'_>) -> Option<String> {
         longest = Some(own);
     }
     let longest = longest?;
-    as_taken(longest, Duration::read(longest).ok()?, check_delay_max)
+    accepted_duration(longest, Duration::read(longest).ok()?, check_delay_max)
 }
 
-/// The value of an option, where it is certain and a specification takes it.
-fn option(
+/// Returns the value of a duration option, if it is unconditional and valid in a specification.
+fn duration_option(
     cluster: &Cluster<'_>,
     name: &str,
     check: impl Fn(&str) -> Result<(), Problem>,
 ) -> Option<String> {
     let option = cluster.option(name).filter(|own| !own.conditional)?;
     let text = option.value.as_str();
-    as_taken(text, Duration::read(text).ok()?, check)
+    accepted_duration(text, Duration::read(text).ok()?, check)
 }
 
-/// Names the guest whose device waits, where it is one.
-fn protect(spec: &mut Spec, cluster: &Cluster<'_>) {
+/// Recovers the fixed delay and its protected guest, if exactly one guest has a delay.
+fn recover_delay(spec: &mut Spec, cluster: &Cluster<'_>) {
     if spec.delay_max.is_some() {
         return;
     }
@@ -254,14 +257,14 @@ fn protect(spec: &mut Spec, cluster: &Cluster<'_>) {
         }
     }
     let [(at, delay)] = waiting[..] else { return };
-    let Some(text) = as_taken(&delay.to_string(), delay, check_delay) else {
+    let Some(text) = accepted_duration(&delay.to_string(), delay, check_delay) else {
         return;
     };
     let usual = Duration::read(&spec.delay);
     if at > 0 {
         spec.guests[at].delay = Some(text.clone());
     }
-    // What is said of nobody is said of the first guest, and counts as a delay that there may be.
+    // The top-level `delay` applies to the first guest, and also counts towards the longest delay.
     let is_said = at > 0 && usual.as_ref().is_ok_and(|usual| delay >= *usual);
     if !is_said && usual != Ok(delay) {
         spec.delay = text;

@@ -1,4 +1,4 @@
-//! The specification as a file: TOML, in which an unknown key is an error.
+//! Parses a specification from TOML. Unknown keys are errors.
 
 pub(super) mod table;
 mod write;
@@ -12,14 +12,14 @@ use cib_model::value::{Duration, Scalar as _};
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
-use table::{Override, parameters, span, taken};
+use table::{MonitorOverride, parameters, span, validated};
 use toml::Spanned;
 
 use super::hypervisor::second_level;
 use super::{Encryption, Guest, Hypervisor, Monitor, Policy, Spec, name, sbd, time};
 use crate::agent::{Agent, Layout};
 use crate::diagnostic::error::{Error, Problem};
-use crate::diagnostic::text::without_secrets;
+use crate::diagnostic::text::redact_uri;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
@@ -45,7 +45,7 @@ struct HypervisorTable {
     guests: Spanned<Vec<Spanned<Entry>>>,
     agent: Option<Agent>,
     layout: Option<Layout>,
-    /// In the order of their names.
+    /// Extra agent parameters, sorted by name.
     #[serde(default)]
     parameters: BTreeMap<Spanned<String>, Spanned<String>>,
     monitor_interval: Option<Spanned<String>>,
@@ -53,7 +53,7 @@ struct HypervisorTable {
     second_level: Option<Spanned<second_level::Table>>,
 }
 
-/// `"node"`, `"node:domain"`, or a table.
+/// An entry of `guests`: `"node"`, `"node:domain"` or a table.
 enum Entry {
     Text(String),
     Table(Box<Table>),
@@ -70,7 +70,7 @@ struct Table {
 }
 
 impl<'de> Deserialize<'de> for Entry {
-    /// Not an untagged enum, whose errors name neither the key nor the place.
+    /// Implemented by hand, because the errors of an untagged enum name neither the key nor its location.
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         struct EntryVisitor;
 
@@ -115,7 +115,7 @@ impl Spec {
     ///
     /// # Errors
     ///
-    /// As for [`Spec::new`], with the place in the text; and a key that is not known is one.
+    /// Fails like [`Spec::new`], and also for invalid TOML and unknown keys. The error has a span in `text`.
     pub fn from_toml(text: &str, encryption: Encryption) -> Result<Self, Error> {
         read(text, encryption)
     }
@@ -123,41 +123,41 @@ impl Spec {
 
 fn read(text: &str, encryption: Encryption) -> Result<Spec, Error> {
     let file: File = toml::from_str(text).map_err(|error| {
-        if let Some(error) = wrong_file::for_spec(text) {
+        if let Some(error) = wrong_file::detect_wrong_spec(text) {
             return error;
         }
         let span = error.span().as_ref().map(span);
-        Problem::Toml(without_secrets(&in_our_words(error.message()))).in_spec(span)
+        Problem::Toml(redact_uri(&reword_serde_error(error.message()))).in_spec(span)
     })?;
     let mut spec = Spec::empty();
-    times(&file, &mut spec)?;
+    read_durations(&file, &mut spec)?;
     if let Some(policy) = &file.no_quorum_policy {
         let place = span(&policy.span());
         let policy = Policy::read(policy.get_ref(), place);
         spec.no_quorum_policy = Some(policy.map_err(|problem| problem.in_spec(Some(place)))?);
     }
-    let monitor = Override {
+    let monitor = MonitorOverride {
         interval: file.monitor_interval,
         timeout: file.monitor_timeout,
     };
-    let monitor = monitor.over(&Monitor::default())?;
+    let monitor = monitor.apply_to(&Monitor::default())?;
     let sbd = file.sbd.as_ref();
     spec.sbd = sbd.map(|sbd| sbd::read(sbd, &monitor)).transpose()?;
-    // An empty text has no better place than its start.
+    // In an empty file, point the error at the start.
     let mut guests = Span::new(0, 0);
     for table in file.hypervisor {
         guests = span(&table.guests.span());
         let place = span(&table.uri.span());
-        let monitor = Override {
+        let monitor = MonitorOverride {
             interval: table.monitor_interval,
             timeout: table.monitor_timeout,
         }
-        .over(&monitor)?;
+        .apply_to(&monitor)?;
         let second_level = table.second_level;
         let second_level = second_level.map(|second| second_level::read(second, &monitor));
         let agent = table.agent.or(file.agent).unwrap_or_default();
         let layout = table.layout.or(file.layout);
-        let layout = layout.unwrap_or(agent.usual_layout());
+        let layout = layout.unwrap_or(agent.default_layout());
         let hypervisor = Hypervisor {
             uri: table.uri.into_inner(),
             agent,
@@ -170,31 +170,32 @@ fn read(text: &str, encryption: Encryption) -> Result<Spec, Error> {
         };
         let hypervisor = spec.add_hypervisor(hypervisor, encryption, Some(place))?;
         for entry in table.guests.into_inner() {
-            spec.add(guest(entry, hypervisor, &monitor, layout)?)?;
+            spec.add(parse_guest(entry, hypervisor, &monitor, layout)?)?;
         }
     }
     check_priority_delay(file.priority_fencing_delay.as_ref(), &spec)?;
     spec.check_sbd(file.sbd.map(|sbd| span(&sbd.span())))?;
-    spec.finished(Some(guests))
+    spec.finish(Some(guests))
 }
 
-/// The delays and the limit, all of the whole cluster.
-fn times(file: &File, spec: &mut Spec) -> Result<(), Error> {
-    if let Some(delay) = taken(file.delay.as_ref(), time::check_delay)? {
+/// Reads the cluster-wide delays and the fencing timeout.
+fn read_durations(file: &File, spec: &mut Spec) -> Result<(), Error> {
+    if let Some(delay) = validated(file.delay.as_ref(), time::check_delay)? {
         spec.delay = delay;
     }
-    spec.delay_max = taken(file.delay_max.as_ref(), time::check_delay_max)?;
+    spec.delay_max = validated(file.delay_max.as_ref(), time::check_delay_max)?;
     let priority = file.priority_fencing_delay.as_ref();
-    spec.priority_delay = taken(priority, time::check_priority_delay)?;
+    spec.priority_delay = validated(priority, time::check_priority_delay)?;
     let timeout = file.fencing_timeout.as_ref();
-    spec.fencing_timeout = taken(timeout, time::check_fencing_timeout)?;
+    spec.fencing_timeout = validated(timeout, time::check_fencing_timeout)?;
     match (&file.delay, &spec.delay_max) {
         (Some(delay), Some(_)) => Err(Problem::DelayAndRandom.in_spec(Some(span(&delay.span())))),
         _ => Ok(()),
     }
 }
 
-/// Pacemaker asks for twice as long as any device waits by itself (`lib/common/options.c`): else that decides.
+/// Checks that `priority-fencing-delay` is at least twice the longest device delay, which would otherwise decide
+/// (`lib/common/options.c`).
 fn check_priority_delay(value: Option<&Spanned<String>>, spec: &Spec) -> Result<(), Error> {
     let Some(value) = value else { return Ok(()) };
     let twice = spec.longest_delay().milliseconds().saturating_mul(2);
@@ -209,7 +210,7 @@ fn check_priority_delay(value: Option<&Spanned<String>>, spec: &Spec) -> Result<
     Err(problem.in_spec(Some(span(&value.span()))))
 }
 
-fn guest(
+fn parse_guest(
     entry: Spanned<Entry>,
     hypervisor: usize,
     monitor: &Monitor,
@@ -237,7 +238,7 @@ fn guest(
 }
 
 impl Table {
-    /// A guest that shares a device has no monitor of its own.
+    /// Rejects monitor settings for a guest that shares its device.
     fn check_monitor(&self, layout: Layout) -> Result<(), Error> {
         let own = [
             ("monitor-interval", &self.monitor_interval),
@@ -259,13 +260,13 @@ impl Table {
 }
 
 fn from_table(table: Table, hypervisor: usize, monitor: &Monitor) -> Result<Guest, Error> {
-    let delay = taken(table.delay.as_ref(), time::check_delay)?;
-    let monitor = Override {
+    let delay = validated(table.delay.as_ref(), time::check_delay)?;
+    let monitor = MonitorOverride {
         interval: table.monitor_interval,
         timeout: table.monitor_timeout,
     }
-    .over(monitor)?;
-    let domain = taken(table.domain.as_ref(), name::check_domain)?;
+    .apply_to(monitor)?;
+    let domain = validated(table.domain.as_ref(), name::check_domain)?;
     let place = span(&table.node.span());
     let node = table.node.into_inner();
     Ok(Guest {
@@ -279,8 +280,8 @@ fn from_table(table: Table, hypervisor: usize, monitor: &Monitor) -> Result<Gues
     })
 }
 
-/// TOML has keys where serde has fields.
-fn in_our_words(message: &str) -> String {
+/// Rewrites a serde error in TOML terms, such as "key" instead of "field".
+fn reword_serde_error(message: &str) -> String {
     let message = message.trim().replace('\n', "; ");
     for (theirs, ours) in [
         ("unknown field", "unknown key"),
@@ -291,11 +292,11 @@ fn in_our_words(message: &str) -> String {
             return format!("{ours}{rest}");
         }
     }
-    without_value(&message).unwrap_or(message)
+    reword_type_error(&message).unwrap_or(message)
 }
 
-/// What serde says of a value of the wrong type, without the value, which may be a secret and stands at the place anyway.
-fn without_value(message: &str) -> Option<String> {
+/// Rewrites serde's "invalid type" error without the value, which may be a secret.
+fn reword_type_error(message: &str) -> Option<String> {
     let rest = message.strip_prefix("invalid type: ")?;
     let (found, expected) = rest.rsplit_once(", expected ")?;
     let kind = found.split(['`', '"']).next()?.trim_end();
@@ -337,7 +338,7 @@ guests = [{ node = "D" }]
 "#;
 
     #[track_caller]
-    fn refused(text: &str) -> (String, String) {
+    fn error_and_span(text: &str) -> (String, String) {
         let error = Spec::from_toml(text, Encryption::Required).unwrap_err();
         let span = error.place.map_or(Span::NONE, |place| place.span);
         let source = SourceFile::new("t", text);
@@ -345,7 +346,7 @@ guests = [{ node = "D" }]
     }
 
     #[test]
-    fn the_nearest_level_decides() {
+    fn innermost_monitor_setting_wins() {
         let spec = Spec::from_toml(SPEC, Encryption::Required).unwrap();
         let all: Vec<_> = spec
             .guests()
@@ -370,23 +371,24 @@ guests = [{ node = "D" }]
     }
 
     #[test]
-    fn an_unknown_key_is_named_with_its_place() {
-        let (message, place) = refused("[[hypervisor]]\nuri = \"lxc+ssh://h/\"\ngusts = []\n");
+    fn unknown_key_error_has_span() {
+        let (message, place) =
+            error_and_span("[[hypervisor]]\nuri = \"lxc+ssh://h/\"\ngusts = []\n");
         assert!(
             message.starts_with("unknown key `gusts`, expected one of `uri`"),
             "{message}"
         );
         assert_eq!(place, "gusts");
         let text = SPEC.replace("domain", "dommain");
-        let (message, place) = refused(&text);
+        let (message, place) = error_and_span(&text);
         assert!(message.starts_with("unknown key `dommain`"), "{message}");
         assert_eq!(place, "dommain");
-        assert_eq!(refused("delays = \"1s\"").1, "delays");
+        assert_eq!(error_and_span("delays = \"1s\"").1, "delays");
     }
 
     #[test]
-    fn a_wrong_value_is_shown_where_it_stands() {
-        let replaced = |from: &str, to: &str| refused(&SPEC.replace(from, to)).1;
+    fn invalid_value_error_has_span() {
+        let replaced = |from: &str, to: &str| error_and_span(&SPEC.replace(from, to)).1;
         assert_eq!(replaced("vm-b", "12"), "\"b:12\"");
         assert_eq!(replaced("lxc+ssh://root@h1/", "lxc:///"), "\"lxc:///\"");
         assert_eq!(replaced("\"15s\"", "\"soon\""), "\"soon\"");
@@ -397,15 +399,15 @@ guests = [{ node = "D" }]
     }
 
     #[test]
-    fn a_password_in_the_wrong_place_is_not_shown() {
-        let (message, _) = refused("hypervisor = \"lxc+ssh://root:hunter2@h/\"");
+    fn redacts_misplaced_password() {
+        let (message, _) = error_and_span("hypervisor = \"lxc+ssh://root:hunter2@h/\"");
         assert!(!message.contains("hunter2"), "{message}");
     }
 
     #[test]
-    fn a_value_of_the_wrong_type_is_not_shown() {
+    fn type_error_omits_value() {
         let host = "[[hypervisor]]\nuri = \"lxc+ssh://h/\"\nguests = [\"a\"]\n";
-        let said = |text: &str| refused(&format!("{host}{text}")).0;
+        let said = |text: &str| error_and_span(&format!("{host}{text}")).0;
         for (text, expected) in [
             (
                 "parameters = { password = 4711 }",
@@ -433,10 +435,11 @@ guests = [{ node = "D" }]
     }
 
     #[test]
-    fn what_is_missing_or_no_toml_has_a_place() {
-        let (message, _) = refused("[[hypervisor]]\nuri = \"lxc+ssh://h/\"\n");
+    fn reports_missing_keys_and_syntax_errors() {
+        let (message, _) = error_and_span("[[hypervisor]]\nuri = \"lxc+ssh://h/\"\n");
         assert!(message.starts_with("missing key `guests`"), "{message}");
-        let (message, _) = refused("[hypervisor]\nuri = \"lxc+ssh://h/\"\nguests = [\"a\"]\n");
+        let (message, _) =
+            error_and_span("[hypervisor]\nuri = \"lxc+ssh://h/\"\nguests = [\"a\"]\n");
         assert!(message.contains("`[[hypervisor]]`"), "{message}");
         let error = Spec::from_toml("[[hypervisor\n", Encryption::Required).unwrap_err();
         assert_eq!(error.to_string(), "unclosed array table, expected `]]`");

@@ -1,24 +1,23 @@
-//! The nodes that are fenced.
+//! The guests of a specification, and the monitors of their devices.
 
 use cib_model::Span;
 
-/// A node of the cluster, and the domain of libvirt that it runs in. Where a specification names it does not count when two
-/// are compared.
+/// A cluster node and the libvirt domain that it runs in. Equality ignores its location in the file.
 #[derive(Debug, Clone, Eq)]
 pub struct Guest {
     /// The node's name in the cluster.
     pub node: String,
-    /// What libvirt calls the machine. Unless it was named, the base's spelling of the node counts instead.
+    /// The name or UUID of the libvirt domain. Defaults to the node name as the base spells it.
     pub domain: String,
-    /// Which of [`Spec::hypervisors`](crate::spec::Spec::hypervisors) it lives on.
+    /// The index of the guest's hypervisor in [`Spec::hypervisors`](crate::spec::Spec::hypervisors).
     pub hypervisor: usize,
-    /// How its device is watched, where it has one of its own.
+    /// The monitor of the guest's device, unless the device is shared.
     pub monitor: Monitor,
-    /// Makes this the guest that survives a split, after so long.
+    /// The delay for fencing this guest, which makes it survive a split.
     pub delay: Option<String>,
-    /// Whether the domain is only taken to be called like the node.
+    /// Whether the domain name was defaulted from the node name.
     pub(crate) domain_is_default: bool,
-    /// Where the guest is named in the specification.
+    /// The guest's location in the specification file.
     pub(crate) span: Option<Span>,
 }
 
@@ -45,17 +44,17 @@ impl PartialEq for Guest {
 /// The monitor operation of a device.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Monitor {
-    /// How often.
+    /// The time between two monitor runs.
     pub interval: String,
-    /// How long the agent may take.
+    /// The time limit for one monitor run.
     pub timeout: String,
 }
 
 impl Default for Monitor {
-    /// Once a minute, and a minute to answer.
+    /// Returns a monitor with an interval and timeout of 60 seconds.
     ///
-    /// The agent's `virsh` has no time limit of its own, and over ssh to a busy host the 20 seconds that its metadata
-    /// advertises are few: a device that fails for that is moved or stopped.
+    /// The agent's `virsh` has no time limit of its own. The 20 seconds in its metadata are too short for SSH to a busy
+    /// host, and a timeout would move or stop the device.
     fn default() -> Self {
         Self {
             interval: "60s".to_owned(),

@@ -1,4 +1,4 @@
-//! The machines that guests live on.
+//! The hypervisors of a specification.
 
 pub(crate) mod address;
 pub(super) mod connection;
@@ -14,56 +14,54 @@ use crate::agent::{Agent, Layout};
 use crate::diagnostic::error::Error;
 use crate::diagnostic::note::Note;
 
-/// The drivers of libvirt whose domains are no machines of their own.
+/// The libvirt drivers whose domains are containers.
 const CONTAINERS: [&str; 2] = ["lxc", "openvz"];
 
-/// A machine that guests live on, and how they are fenced through it.
+/// A host that runs guests, and the settings for fencing them through it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Hypervisor {
-    /// How libvirt is reached there.
+    /// The libvirt connection URI.
     pub uri: String,
-    /// The agent of its devices.
+    /// The fence agent for the guests.
     pub agent: Agent,
-    /// How many devices there are for its guests.
+    /// Whether the guests get one device each or share one.
     pub layout: Layout,
-    /// What else the agent is told, by name: parameters that do not follow from the guests and the URI.
+    /// Extra agent parameters that are not derived from the guests or the URI.
     pub parameters: Vec<(String, String)>,
-    /// How its devices are watched, where a guest does not say otherwise.
+    /// The monitor of the devices, unless a guest overrides it.
     pub monitor: Monitor,
-    /// How it is fenced itself, with all guests on it.
+    /// The device that fences the whole hypervisor, with all its guests.
     pub second_level: Option<SecondLevel>,
 }
 
 impl Hypervisor {
-    /// A hypervisor by its URI, whose agent has the layout that it usually has unless another is given, and which is
-    /// watched as usual.
+    /// Creates a hypervisor with the default monitor. `layout` defaults to the agent's usual layout.
     pub fn new(uri: &str, agent: Agent, layout: Option<Layout>) -> Self {
         Self {
             uri: uri.to_owned(),
             agent,
-            layout: layout.unwrap_or(agent.usual_layout()),
+            layout: layout.unwrap_or(agent.default_layout()),
             parameters: Vec::new(),
             monitor: Monitor::default(),
             second_level: None,
         }
     }
 
-    /// Whether the URI leads the agent from a node to its hypervisor. To be asked before somebody goes there: what is worth
-    /// knowing about a good one is returned.
+    /// Validates the URI for the agent, and returns any warnings. Call this before connecting to the hypervisor.
     ///
     /// # Errors
     ///
-    /// [`Problem::Uri`](crate::diagnostic::error::Problem::Uri) says what is wrong with it.
+    /// [`Problem::Uri`](crate::diagnostic::error::Problem::Uri) if the URI is invalid or unsuitable.
     pub fn check(&self, encryption: Encryption) -> Result<Vec<Note>, Error> {
         uri::check(&self.uri, self.agent, encryption).map_err(|problem| problem.in_spec(None))
     }
 
-    /// Whether its guests are containers, which share its kernel and its watchdog.
-    pub(crate) fn is_of_containers(&self) -> bool {
-        CONTAINERS.iter().any(|driver| self.is_of(driver))
+    /// Whether the guests are containers, which share the host's kernel and watchdog.
+    pub(crate) fn runs_containers(&self) -> bool {
+        CONTAINERS.iter().any(|driver| self.has_driver(driver))
     }
 
-    /// Whether both are the same machine, by whatever driver it is reached.
+    /// Whether both URIs have the same host, regardless of the driver.
     pub(crate) fn is_same_machine_as(&self, other: &Self) -> bool {
         self.host().eq_ignore_ascii_case(other.host())
     }

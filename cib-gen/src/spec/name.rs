@@ -1,16 +1,16 @@
-//! Which names the whole way down can carry: Pacemaker, cluster-glue, a shell script, virsh.
+//! Validates that node and domain names pass unchanged through Pacemaker, cluster-glue, a shell script and `virsh`.
 //!
-//! `hostlist` of `external/libvirt` is a list of words in a shell script; the fencer reads what the agent prints as it
-//! reads `pcmk_host_list` (`lib/fencing/st_client.c`, `stonith__parse_targets`).
+//! `external/libvirt` splits `hostlist` into shell words, and the fencer parses the agent's output like
+//! `pcmk_host_list` (`lib/fencing/st_client.c`, `stonith__parse_targets`).
 
 use cib_model::cluster::host_list_entries;
 
 use crate::diagnostic::error::Problem;
 
-/// What a name of a host can have (RFC 1035), and libvirt puts into a file's name.
+/// The maximum length of a host name (RFC 1035), and of the file name that libvirt derives from a domain name.
 const LONGEST: usize = 255;
 
-/// `node:domain`, or a node alone.
+/// Splits `node:domain` into the node and the optional domain.
 pub(crate) fn split(guest: &str) -> (&str, Option<&str>) {
     match guest.split_once(':') {
         Some((node, domain)) => (node, Some(domain)),
@@ -18,11 +18,11 @@ pub(crate) fn split(guest: &str) -> (&str, Option<&str>) {
     }
 }
 
-/// Whether the fencer and the agent find the node in a list.
+/// Checks that the fencer and the agent can find the node name in a host list.
 pub(crate) fn check_node(name: &str) -> Result<(), Problem> {
     let entries = host_list_entries(name);
     let read_back = matches!(entries.as_slice(), [entry] if entry.host == name);
-    let (reason, help) = if let Some(reason) = unfit(name) {
+    let (reason, help) = if let Some(reason) = invalid_name_reason(name) {
         (
             reason,
             "write the name that `crm_node --list` prints; if it is the same, rename the node",
@@ -43,15 +43,15 @@ pub(crate) fn check_node(name: &str) -> Result<(), Problem> {
     } else {
         return Ok(());
     };
-    Err(refused("node", name, reason, help))
+    Err(name_problem("node", name, reason, help))
 }
 
-/// Whether the agent can hand the domain to virsh, and means the same machine tomorrow.
+/// Checks that the agent can pass the domain to `virsh`, and that it is not a numeric id, which changes at each start.
 pub(super) fn check_domain(name: &str) -> Result<(), Problem> {
     let (reason, help) = if name.is_empty() {
         let help = "write the domain after the colon, or remove the colon";
         ("the name is empty", help)
-    } else if let Some(reason) = unfit(name) {
+    } else if let Some(reason) = invalid_name_reason(name) {
         (reason, "name the domain by its UUID")
     } else if name.bytes().all(|byte| byte.is_ascii_digit()) {
         (
@@ -61,10 +61,10 @@ pub(super) fn check_domain(name: &str) -> Result<(), Problem> {
     } else {
         return Ok(());
     };
-    Err(refused("domain", name, reason, help))
+    Err(name_problem("domain", name, reason, help))
 }
 
-fn unfit(name: &str) -> Option<&'static str> {
+fn invalid_name_reason(name: &str) -> Option<&'static str> {
     let fits = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '.' | '-');
     if name.is_empty() {
         Some("the name is empty")
@@ -89,7 +89,12 @@ fn unfit(name: &str) -> Option<&'static str> {
     }
 }
 
-fn refused(what: &'static str, name: &str, reason: &'static str, help: &'static str) -> Problem {
+fn name_problem(
+    what: &'static str,
+    name: &str,
+    reason: &'static str,
+    help: &'static str,
+) -> Problem {
     Problem::Name {
         what,
         name: name.to_owned(),
@@ -103,7 +108,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_that_a_list_cannot_carry_are_refused() {
+    fn rejects_node_names_invalid_in_host_lists() {
         let bad = [
             "",
             "a b",
@@ -130,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn a_domain_is_a_name_or_a_uuid_and_no_number() {
+    fn domain_must_be_name_or_uuid() {
         for name in ["", "12", "a b", "a:b", "a$b", "-x"] {
             assert!(check_domain(name).is_err(), "{name}");
         }

@@ -1,4 +1,4 @@
-//! What the cluster is to do without a majority.
+//! The `no-quorum-policy` of a specification.
 
 use cib_model::{Span, facts};
 
@@ -6,12 +6,12 @@ use crate::diagnostic::error::Problem;
 
 pub(crate) const NO_QUORUM_POLICY: &str = "no-quorum-policy";
 
-/// A value of `no-quorum-policy`. Where it is asked for does not count when two are compared.
+/// A value of `no-quorum-policy`. Equality ignores its location in the file.
 #[derive(Debug, Clone, Eq)]
 pub(crate) struct Policy {
-    /// As Pacemaker writes it.
+    /// The value in Pacemaker's spelling.
     pub(crate) value: &'static str,
-    /// Where it is asked for.
+    /// The location in the specification file.
     pub(crate) span: Option<Span>,
 }
 
@@ -22,7 +22,7 @@ impl PartialEq for Policy {
 }
 
 impl Policy {
-    /// A policy that some release knows. Case does not count, as for Pacemaker.
+    /// Parses a policy that any release supports. Ignores case, as Pacemaker does.
     pub(super) fn read(text: &str, span: Span) -> Result<Self, Problem> {
         let policy = Self::named(text).map(|policy| Self {
             span: Some(span),
@@ -34,7 +34,7 @@ impl Policy {
         })
     }
 
-    /// The policy of that name, which nobody asked for yet.
+    /// Looks up a policy by name, without a location.
     pub(crate) fn named(text: &str) -> Option<Self> {
         let value = values().find(|own| own.name.eq_ignore_ascii_case(text))?;
         Some(Self {

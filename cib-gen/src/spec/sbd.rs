@@ -1,38 +1,39 @@
-//! SBD: guests that stop themselves when they are told to, or when they have lost the others.
+//! The SBD settings of a specification. With SBD, a guest resets itself on request or when it loses contact with the
+//! others.
 
 use cib_model::value::{Duration, Scalar as _};
 use serde::Deserialize;
 use toml::Spanned;
 
-use super::file::table::{span, taken};
+use super::file::table::{span, validated};
 use super::{Monitor, time};
 use crate::diagnostic::error::{Error, Problem};
 
-/// The agent that leaves messages on disks.
+/// The agent that writes fencing messages to shared disks.
 pub(crate) const SBD_AGENT: &str = "fence_sbd";
-/// What the id of its device is made from.
+/// The name from which the SBD device's id is derived.
 pub(crate) const SBD_NAME: &str = "sbd";
 
-/// What fences guests through the SBD daemon that runs in each of them.
+/// Fencing through the SBD daemon that runs in each guest.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Sbd {
-    /// By a message on disks that all guests share.
+    /// Disk-based SBD: a message on shared disks makes the guest reset itself.
     Disks {
-        /// Their paths, the same in every guest.
+        /// The disk paths, which must be the same in every guest.
         devices: Vec<String>,
-        /// How long a message may take, as `sbd -d DISK dump` calls `msgwait`.
+        /// The time to wait for a message: `msgwait` in `sbd -d DISK dump`.
         message_wait: Option<String>,
-        /// How the device is watched.
+        /// The device's monitor operation.
         monitor: Monitor,
     },
-    /// Without a disk: who has lost quorum stops, and the others wait for that.
+    /// Diskless SBD: a node without quorum resets itself, and the others wait for that.
     Watchdog {
-        /// How long they wait.
+        /// The time that the other nodes wait.
         timeout: String,
     },
 }
 
-/// `[sbd]`
+/// The `[sbd]` table of a specification file.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub(super) struct Table {
@@ -41,7 +42,7 @@ pub(super) struct Table {
     watchdog_timeout: Option<Spanned<String>>,
 }
 
-/// The three that SBD reads at most (`sbd(8)`); with two, the loss of one would already be the loss of both.
+/// The allowed numbers of disks. SBD supports at most three (`sbd(8)`); with two, losing one is as bad as losing both.
 const DISKS: [usize; 2] = [1, 3];
 
 const WRONG_COUNT: &str = "has the wrong number of disks: SBD can use one or three";
@@ -58,8 +59,8 @@ pub(super) fn read(table: &Spanned<Table>, monitor: &Monitor) -> Result<Sbd, Err
         }
         (None, None) => return Err(wrong("has neither `devices` nor `watchdog-timeout`")),
         (Some(devices), None) => Sbd::Disks {
-            devices: disks(devices)?,
-            message_wait: taken(table.message_wait.as_ref(), time::check_message_wait)?,
+            devices: read_disks(devices)?,
+            message_wait: validated(table.message_wait.as_ref(), time::check_message_wait)?,
             monitor: monitor.clone(),
         },
         (None, Some(_)) if table.message_wait.is_some() => {
@@ -68,15 +69,15 @@ pub(super) fn read(table: &Spanned<Table>, monitor: &Monitor) -> Result<Sbd, Err
             ));
         }
         (None, Some(timeout)) => Sbd::Watchdog {
-            timeout: taken(Some(timeout), time::check_watchdog_timeout)?.unwrap_or_default(),
+            timeout: validated(Some(timeout), time::check_watchdog_timeout)?.unwrap_or_default(),
         },
     })
 }
 
-fn disks(devices: &Spanned<Vec<Spanned<String>>>) -> Result<Vec<String>, Error> {
+fn read_disks(devices: &Spanned<Vec<Spanned<String>>>) -> Result<Vec<String>, Error> {
     let mut paths: Vec<String> = Vec::new();
     for device in devices.get_ref() {
-        let path = taken(Some(device), check_disk)?.unwrap_or_default();
+        let path = validated(Some(device), check_disk)?.unwrap_or_default();
         if paths.contains(&path) {
             let problem = Problem::Sbd("has the same disk twice");
             return Err(problem.in_spec(Some(span(&device.span()))));
@@ -90,7 +91,7 @@ fn disks(devices: &Spanned<Vec<Spanned<String>>>) -> Result<Vec<String>, Error> 
     Ok(paths)
 }
 
-/// The agent gets a list with commas, and makes a line for a shell of it.
+/// Accepts only plain paths in `/dev/`, because the agent splits the list at commas and builds a shell command from it.
 fn check_disk(path: &str) -> Result<(), Problem> {
     let plain = |c: char| c.is_ascii_alphanumeric() || "/_.:+-@".contains(c);
     if path.starts_with("/dev/") && path.chars().all(plain) {
@@ -100,8 +101,8 @@ fn check_disk(path: &str) -> Result<(), Problem> {
 }
 
 impl Sbd {
-    /// Messages on disks that stand somewhere else than in a specification.
-    pub(crate) fn on(devices: Vec<String>, monitor: Monitor) -> Result<Self, Problem> {
+    /// Validates and creates disk-based SBD settings that do not come from a specification file.
+    pub(crate) fn with_disks(devices: Vec<String>, monitor: Monitor) -> Result<Self, Problem> {
         devices.iter().try_for_each(|path| check_disk(path))?;
         if !DISKS.contains(&devices.len()) {
             return Err(Problem::Sbd(WRONG_COUNT));
@@ -113,8 +114,8 @@ impl Sbd {
         })
     }
 
-    /// How long the fencer has to wait for it.
-    pub(crate) fn takes(&self) -> Option<Duration> {
+    /// Returns how long the fencer must wait for SBD, if known.
+    pub(crate) fn wait_time(&self) -> Option<Duration> {
         let text = match self {
             Self::Disks { message_wait, .. } => message_wait.as_deref(),
             Self::Watchdog { timeout } => Some(timeout.as_str()),

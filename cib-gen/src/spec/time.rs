@@ -1,13 +1,13 @@
-//! Lengths of time that Pacemaker and the agent can work with.
+//! Validates the durations of a specification.
 
 use cib_model::cluster::DEFAULT_FENCING_TIMEOUT;
 use cib_model::value::{Duration, Scalar as _};
 
 use crate::diagnostic::error::Problem;
 
-/// What `external/libvirt` asks for in its metadata, as the least.
-const LEAST_TIMEOUT: Duration = Duration::from_seconds(20);
-/// Pacemaker keeps lengths of time in a signed number of 32 bits, as milliseconds.
+/// The minimum timeout, as recommended by the metadata of `external/libvirt`.
+const MIN_TIMEOUT: Duration = Duration::from_seconds(20);
+/// The longest duration: Pacemaker stores milliseconds in a signed 32-bit integer.
 const LONGEST: Duration = Duration::from_seconds(2_147_483);
 const TOO_LONG: &str = "is longer than 24 days, the limit of Pacemaker";
 const NO_WAIT: &str = "is shorter than a second: both nodes would still fence at once";
@@ -23,7 +23,7 @@ pub(crate) fn check_interval(text: &str) -> Result<(), Problem> {
 pub(crate) fn check_timeout(text: &str) -> Result<(), Problem> {
     check("monitor-timeout", text, |time| {
         let short = "is shorter than the 20s that the agent recommends";
-        let short = (time < LEAST_TIMEOUT).then_some(short);
+        let short = (time < MIN_TIMEOUT).then_some(short);
         short.or((time > LONGEST).then_some(TOO_LONG))
     })
 }
@@ -36,8 +36,8 @@ pub(crate) fn check_delay_max(text: &str) -> Result<(), Problem> {
     check_wait("delay-max", text)
 }
 
-/// Twice a long delay may be more than what a fencing may take by default: where a release counts it as part of that,
-/// the time for fencing is raised.
+/// Validates `priority-fencing-delay`. It may exceed the default fencing timeout, which is raised for releases that
+/// count the delay.
 pub(crate) fn check_priority_delay(text: &str) -> Result<(), Problem> {
     check("priority-fencing-delay", text, |time| {
         let short = (time < SECOND).then_some(NO_WAIT);
@@ -60,7 +60,7 @@ fn check_wait(key: &'static str, text: &str) -> Result<(), Problem> {
 pub(crate) fn check_fencing_timeout(text: &str) -> Result<(), Problem> {
     check("fencing-timeout", text, |time| {
         let short = "is shorter than the 20s that the agent recommends";
-        let short = (time < LEAST_TIMEOUT).then_some(short);
+        let short = (time < MIN_TIMEOUT).then_some(short);
         short.or((time > LONGEST).then_some(TOO_LONG))
     })
 }
@@ -80,18 +80,18 @@ fn check_sbd(key: &'static str, text: &str) -> Result<(), Problem> {
     })
 }
 
-/// Only a number with a unit, or without: Pacemaker reads more, and otherwise than meant (`5month` is five minutes).
+/// Accepts only a number with an optional unit. Pacemaker accepts more, but misreads it: `5month` is five minutes.
 fn check(
     key: &'static str,
     text: &str,
-    judge: impl FnOnce(Duration) -> Option<&'static str>,
+    check_range: impl FnOnce(Duration) -> Option<&'static str>,
 ) -> Result<(), Problem> {
     let digits = text.bytes().take_while(u8::is_ascii_digit).count();
     let unit = text.get(digits..).unwrap_or_default();
     let plain = digits > 0 && ["", "ms", "s", "sec", "m", "min", "h", "hr"].contains(&unit);
     let reason = match Duration::read(text).ok().filter(|_| plain) {
         None => Some("is not a duration such as `30s` or `2min`"),
-        Some(time) => judge(time),
+        Some(time) => check_range(time),
     };
     match reason {
         None => Ok(()),
@@ -118,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_work_is_refused() {
+    fn rejects_out_of_range_durations() {
         assert!(check_timeout("19s").is_err());
         for text in ["2147484s", "600h", "99999999999999999999"] {
             assert!(

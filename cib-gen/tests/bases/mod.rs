@@ -1,4 +1,4 @@
-//! Bases to merge into, and what becomes of them.
+//! Test helpers that build base configurations and merge into them.
 
 #![allow(
     dead_code,
@@ -16,7 +16,7 @@ use cib_model::SourceFile;
 
 pub(crate) const URI: &str = "lxc+ssh://root@h/";
 
-/// Two hosts with two guests each, and what switches the hosts.
+/// A specification of two hosts, each with two guests and a second level.
 pub(crate) const TWO_HOSTS: &str = r#"
 [[hypervisor]]
 uri = "qemu+ssh://root@h1/system"
@@ -49,7 +49,7 @@ pub(crate) fn refused(base: &str, guests: &[&str]) -> (Problem, String) {
     (error.problem, place.unwrap_or_default())
 }
 
-/// A whole configuration around the sections `crm_config`, `nodes`, `resources` and `constraints`.
+/// Builds a CIB from the contents of `crm_config`, `nodes`, `resources` and `constraints`.
 pub(crate) fn cib([options, nodes, resources, constraints]: [&str; 4]) -> String {
     let section = |tag, content: &str| match content {
         "" => format!("<{tag}/>"),
@@ -80,7 +80,7 @@ pub(crate) fn nodes(names: &[&str]) -> String {
     names.iter().enumerate().map(node).collect()
 }
 
-/// A device as somebody might have it after a run of cib-gen and some changes.
+/// Builds an `external/libvirt` primitive with these parameters, followed by the XML in `rest`.
 pub(crate) fn device(id: &str, parameters: &[(&str, &str)], rest: &str) -> String {
     let pair = |(at, (name, value)): (usize, &(&str, &str))| {
         format!(r#"<nvpair id="{id}-p{at}" name="{name}" value="{value}"/>"#)
@@ -98,7 +98,7 @@ pub(crate) fn ban(rsc: &str, node: &str, score: &str) -> String {
     format!(r#"<rsc_location id="{rsc}-l" rsc="{rsc}" node="{node}" score="{score}"/>"#)
 }
 
-/// The text that edits put in, each with what gave way.
+/// Returns each edit as its old and new text.
 pub(crate) fn edits(base: &str, generated: &Generated) -> Vec<(String, String)> {
     let source = SourceFile::new("base", base);
     let edit =
@@ -116,7 +116,7 @@ pub(crate) fn with_status(base: &str, states: &str) -> String {
     base.replace("<status/>", &format!("<status>{states}</status>"))
 }
 
-/// What cib-lint finds above advice.
+/// Returns cib-lint's errors and warnings for a document.
 pub(crate) fn findings(document: &str) -> Vec<String> {
     let report = Linter::new(Config::default()).lint(&SourceFile::new("t", document));
     let worse = report

@@ -1,4 +1,4 @@
-//! Advice is tried, as its reader would try it: that of errors and notes here, and that of cib-lint's rules.
+//! Tests that the advice in errors, notes and cib-lint's rules can be followed.
 
 #![expect(
     clippy::unwrap_used,
@@ -16,12 +16,12 @@ use std::collections::BTreeSet;
 
 use cib_gen::Problem;
 
-/// What stands in backticks.
-pub(crate) fn pieces(text: &str) -> impl Iterator<Item = &str> {
+/// Returns the parts of a text that are in backticks.
+pub(crate) fn code_spans(text: &str) -> impl Iterator<Item = &str> {
     text.split('`').skip(1).step_by(2)
 }
 
-/// The name of a problem's variant.
+/// Returns the name of a problem's variant.
 pub(crate) fn name(problem: &Problem) -> String {
     let text = match problem {
         Problem::Inventory(own) => format!("{own:?}"),
@@ -31,15 +31,15 @@ pub(crate) fn name(problem: &Problem) -> String {
 }
 
 #[test]
-fn what_errors_and_notes_name_exists() {
+fn snippets_in_errors_and_notes_are_valid() {
     let mut named = BTreeSet::new();
     for tried in errors::all() {
         let said = match tried.outcome {
             Ok(notes) => notes.iter().map(ToString::to_string).collect(),
             Err(error) => Vec::from_iter(error.problem.help()),
         };
-        let pieces = said.iter().flat_map(|text| pieces(text));
-        // What the user wrote is no advice.
+        let pieces = said.iter().flat_map(|text| code_spans(text));
+        // Skip text quoted from the user's input, which is not advice.
         let own = pieces.filter(|piece| !tried.spec.contains(piece));
         named.extend(own.map(str::to_owned));
     }
@@ -48,17 +48,17 @@ fn what_errors_and_notes_name_exists() {
     named.extend(
         probed
             .iter()
-            .flat_map(|text| pieces(text))
+            .flat_map(|text| code_spans(text))
             .map(str::to_owned),
     );
-    let wrong = |piece: &String| Some((piece.clone(), pieces::complaint(piece)?));
+    let wrong = |piece: &String| Some((piece.clone(), pieces::validation_error(piece)?));
     let wrong: Vec<_> = named.iter().filter_map(wrong).collect();
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-/// So that no new problem goes without an input here.
+/// Ensures that every new `Problem` variant gets a test input.
 #[test]
-fn every_problem_is_among_the_errors() {
+fn every_problem_variant_has_test_input() {
     let tried = errors::all()
         .into_iter()
         .filter_map(|tried| tried.outcome.err());
@@ -75,7 +75,7 @@ fn every_problem_is_among_the_errors() {
             .filter_map(|line| line.strip_prefix("    "));
         let names = lines.filter(|line| line.starts_with(|c: char| c.is_ascii_uppercase()));
         for name in names.filter_map(|line| line.split(['(', ' ', ',']).next()) {
-            // `Inventory` is around the problems of the second file.
+            // `Inventory` only wraps the variants of the second file.
             assert!(
                 name == "Inventory" || tried.contains(name),
                 "no input has `{name}`"

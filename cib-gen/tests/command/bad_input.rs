@@ -1,4 +1,4 @@
-//! Input of any kind: never a panic, nothing on stdout but a whole result, and a reason that a person can act upon.
+//! Tests that bad input gives a useful error, and never a panic or partial output.
 
 #![expect(
     clippy::unwrap_used,
@@ -33,9 +33,9 @@ fn run(args: &[&str], stdin: impl Into<Vec<u8>>) -> Ran {
     invocation.run().unwrap()
 }
 
-/// Refused with these words, of which nothing is obeyed by a terminal.
+/// Asserts that the command fails with these words, and prints no control characters.
 #[track_caller]
-fn refused(args: &[&str], stdin: impl Into<Vec<u8>>, words: &[&str]) {
+fn assert_fails(args: &[&str], stdin: impl Into<Vec<u8>>, words: &[&str]) {
     let ran = run(args, stdin);
     assert_eq!((ran.code, &*ran.stdout), (2, ""), "{args:?}: {ran:?}");
     assert!(ran.stderr.starts_with("error: "), "{args:?}: {ran:?}");
@@ -46,8 +46,8 @@ fn refused(args: &[&str], stdin: impl Into<Vec<u8>>, words: &[&str]) {
     }
 }
 
-/// Each of the three files, read from stdin.
-fn in_turn() -> Vec<Vec<&'static str>> {
+/// Returns arguments that read each of the three input files from stdin.
+fn stdin_arguments() -> Vec<Vec<&'static str>> {
     vec![
         vec!["-"],
         vec!["--base", "-", "--uri", URI, "a", "b"],
@@ -56,8 +56,8 @@ fn in_turn() -> Vec<Vec<&'static str>> {
 }
 
 #[test]
-fn what_is_no_text_is_refused_whichever_file_it_is() {
-    for args in in_turn() {
+fn rejects_binary_or_empty_input_files() {
+    for args in stdin_arguments() {
         for (bytes, words) in [
             (&b"a\0b"[..], "binary"),
             (b"\x7fELF\x02\x01\x01\0", "binary"),
@@ -65,28 +65,28 @@ fn what_is_no_text_is_refused_whichever_file_it_is() {
             (b"\x1f\x8b\x08\x08", "truncated or damaged"),
             (b"PK\x03\x04", "archive"),
         ] {
-            refused(&args, bytes, &["<stdin>", words]);
+            assert_fails(&args, bytes, &["<stdin>", words]);
         }
     }
-    for args in &in_turn()[1..] {
-        refused(args, "", &["is empty"]);
-        refused(args, " \n\t\n", &["is empty"]);
+    for args in &stdin_arguments()[1..] {
+        assert_fails(args, "", &["is empty"]);
+        assert_fails(args, " \n\t\n", &["is empty"]);
     }
-    refused(&["-"], " \n", &["no guest is named"]);
+    assert_fails(&["-"], " \n", &["no guest is named"]);
 }
 
 #[test]
-fn a_file_that_cannot_be_read_is_named() {
+fn names_unreadable_file() {
     for flag in ["--base", "--corosync"] {
-        refused(
+        assert_fails(
             &[flag, "/nonexistent", "--uri", URI, "a"],
             "",
             &["cannot read /nonexistent"],
         );
-        refused(&[flag, "/", "--uri", URI, "a"], "", &["cannot read /"]);
+        assert_fails(&[flag, "/", "--uri", URI, "a"], "", &["cannot read /"]);
     }
-    refused(&["/"], "", &["cannot read /"]);
-    refused(
+    assert_fails(&["/"], "", &["cannot read /"]);
+    assert_fails(
         &["--base", "-", "--corosync", "-", "--uri", URI, "a"],
         "",
         &["only one"],
@@ -94,25 +94,25 @@ fn a_file_that_cannot_be_read_is_named() {
 }
 
 #[test]
-fn one_file_in_the_place_of_another_is_told() {
-    let [spec, base_, corosync] = [0, 1, 2].map(|at| in_turn().swap_remove(at));
+fn identifies_swapped_input_files() {
+    let [spec, base_, corosync] = [0, 1, 2].map(|at| stdin_arguments().swap_remove(at));
     let told = |what, flag| ["<stdin>:1:1", "not a specification", what, flag];
-    refused(&spec, base(), &told("a cluster configuration", "`--base`"));
-    refused(&spec, COROSYNC, &told("corosync.conf", "`--corosync`"));
+    assert_fails(&spec, base(), &told("a cluster configuration", "`--base`"));
+    assert_fails(&spec, COROSYNC, &told("corosync.conf", "`--corosync`"));
     let domain = "<domain type='lxc'><name>a</name></domain>";
-    refused(&spec, domain, &told("a libvirt domain", "--domains FILE"));
-    refused(&base_, SPEC, &["<stdin>:1:1"]);
-    refused(&base_, COROSYNC, &["<stdin>:1:1"]);
-    refused(
+    assert_fails(&spec, domain, &told("a libvirt domain", "--domains FILE"));
+    assert_fails(&base_, SPEC, &["<stdin>:1:1"]);
+    assert_fails(&base_, COROSYNC, &["<stdin>:1:1"]);
+    assert_fails(
         &corosync,
         base(),
         &["this is not a corosync.conf", "/etc/corosync/"],
     );
-    refused(&corosync, SPEC, &["this is not a corosync.conf"]);
+    assert_fails(&corosync, SPEC, &["this is not a corosync.conf"]);
 }
 
 #[test]
-fn names_that_nobody_can_fence_are_refused_with_the_reason() {
+fn rejects_invalid_guest_names_with_reason() {
     let long = "n".repeat(300);
     for (guest, words) in [
         ("a b", "by spaces"),
@@ -131,18 +131,18 @@ fn names_that_nobody_can_fence_are_refused_with_the_reason() {
         ("a\"b", "letters without accents"),
         ("$(reboot)", "letters without accents"),
     ] {
-        refused(&["--uri", URI, "--", guest], "", &[words]);
+        assert_fails(&["--uri", URI, "--", guest], "", &[words]);
         let spec = format!("[[hypervisor]]\nuri = \"{URI}\"\nguests = [\"ok\", {guest:?}]\n");
         let spec = spec
             .replace("\\u{", "\\u00")
             .replace("\\u00202e}", "\\u202e")
             .replace("\\u007}", "\\u0007");
-        refused(&["-"], spec, &[words, "<stdin>:3:17"]);
+        assert_fails(&["-"], spec, &[words, "<stdin>:3:17"]);
     }
 }
 
 #[test]
-fn a_name_becomes_an_id_that_xml_allows() {
+fn guest_names_become_valid_xml_ids() {
     for guest in ["1:one", "42node", "_x", "x.y-z_1", &"n".repeat(255)] {
         let ran = run(&["--uri", URI, guest, "other:vm"], "");
         assert_eq!(ran.code, 0, "{ran:?}");
@@ -154,7 +154,7 @@ fn a_name_becomes_an_id_that_xml_allows() {
 }
 
 #[test]
-fn what_is_deep_wide_or_long_takes_no_stack() {
+fn huge_inputs_do_not_overflow_stack() {
     let deep = |open: &str, close: &str| open.repeat(100_000) + &close.repeat(100_000);
     let section = |content: &str| {
         format!(
@@ -194,7 +194,7 @@ fn what_is_deep_wide_or_long_takes_no_stack() {
     }
 }
 
-/// A text after a few bytes were taken out, put in or repeated.
+/// Generates variants of a text with a few bytes deleted or inserted.
 fn damaged(text: String) -> impl Strategy<Value = String> {
     let piece = select(vec![
         "<",
@@ -240,17 +240,17 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(usual_or(100, 2_000)))]
 
     #[test]
-    fn what_is_printed_for_a_damaged_base_is_valid_for_cibadmin(base in damaged(base())) {
+    fn cibadmin_accepts_output_for_damaged_base(base in damaged(base())) {
         if !require("merges into damaged bases with cibadmin", &[Tool::Cibadmin]) {
             return Ok(());
         }
         let spec = Spec::new(URI, ["a", "b"], Encryption::Required).unwrap();
         let source = SourceFile::new("base", base.as_str());
-        let surroundings = ClusterContext { pacemaker: Some(Version::new(2, 1, 5)), ..ClusterContext::of(&source) };
-        if let Ok(generated) = generate(&spec, &surroundings) {
+        let context = ClusterContext { pacemaker: Some(Version::new(2, 1, 5)), ..ClusterContext::of(&source) };
+        if let Ok(generated) = generate(&spec, &context) {
             let file = CibFile::empty().unwrap();
             let ran = file.replace(generated.document).unwrap();
-            // 103: what remains of its numbers is older than an empty configuration.
+            // Exit status 103: the damaged version numbers are older than those of an empty CIB.
             prop_assert!([0, 103].contains(&ran.code), "{} {:?}", base, ran);
         }
     }
@@ -260,7 +260,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(400))]
 
     #[test]
-    fn a_damaged_base_is_refused_or_merged_into_whole(base in damaged(base())) {
+    fn damaged_base_is_rejected_or_fully_merged(base in damaged(base())) {
         let spec = Spec::new(URI, ["a", "b"], Encryption::Required).unwrap();
         let source = SourceFile::new("base", base);
         match generate(&spec, &ClusterContext::of(&source)) {
@@ -275,13 +275,13 @@ proptest! {
     }
 
     #[test]
-    fn a_damaged_specification_or_corosync_conf_is_refused_or_read(spec in damaged(SPEC.to_owned()), corosync in damaged(COROSYNC.to_owned())) {
+    fn damaged_spec_or_corosync_conf_never_gives_invalid_output(spec in damaged(SPEC.to_owned()), corosync in damaged(COROSYNC.to_owned())) {
         let spec = Spec::from_toml(&spec, Encryption::Required);
         let whole = Spec::from_toml(SPEC, Encryption::Required).unwrap();
         for spec in spec.iter().chain([&whole]) {
             let corosync = SourceFile::new("corosync.conf", corosync.as_str());
-            let surroundings = ClusterContext { corosync: Some(&corosync), ..ClusterContext::default() };
-            if let Ok(generated) = generate(spec, &surroundings) {
+            let context = ClusterContext { corosync: Some(&corosync), ..ClusterContext::default() };
+            if let Ok(generated) = generate(spec, &context) {
                 let source = SourceFile::new("t", generated.document);
                 let parsed = parse(&source).unwrap();
                 prop_assert!(schema::is_valid(&parsed, facts::schema("pacemaker-3.9").unwrap()));
@@ -290,13 +290,13 @@ proptest! {
     }
 
     #[test]
-    fn nothing_that_bytes_can_be_makes_it_panic(bytes in vec(any::<u8>(), 0..200)) {
+    fn arbitrary_bytes_never_panic(bytes in vec(any::<u8>(), 0..200)) {
         let whole = Spec::from_toml(SPEC, Encryption::Required).unwrap();
         let text = String::from_utf8_lossy(&bytes);
         let _ = Spec::from_toml(&text, Encryption::Optional);
         let _ = Spec::new(&text, [&*text], Encryption::Optional);
         let source = SourceFile::new("t", text);
-        let surroundings = ClusterContext { base: Some(&source), corosync: Some(&source), pacemaker: None };
-        prop_assert!(generate(&whole, &surroundings).is_err());
+        let context = ClusterContext { base: Some(&source), corosync: Some(&source), pacemaker: None };
+        prop_assert!(generate(&whole, &context).is_err());
     }
 }

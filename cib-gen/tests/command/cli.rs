@@ -1,4 +1,4 @@
-//! The command as its user sees it: exit status, what goes where, and what it says.
+//! Tests the command's exit status, stdout and stderr.
 
 use std::io::Read as _;
 use std::process::{Command, Stdio};
@@ -33,9 +33,9 @@ const BASE: &str = r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="
 </cib>
 "#;
 
-/// Refused: exit status 2, nothing on stdout, the reason on stderr.
+/// Asserts that the command exits with 2, prints nothing to stdout, and reports these reasons.
 #[track_caller]
-fn refused(args: &[&str], stdin: &str, reasons: &[&str]) {
+fn assert_fails(args: &[&str], stdin: &str, reasons: &[&str]) {
     let ran = cib_gen(args, stdin);
     assert_eq!((ran.code, &*ran.stdout), (2, ""), "{args:?}: {ran:?}");
     assert!(ran.stderr.starts_with("error: "), "{args:?}: {ran:?}");
@@ -48,15 +48,15 @@ fn refused(args: &[&str], stdin: &str, reasons: &[&str]) {
     }
 }
 
-/// The same with a hypervisor named.
+/// Asserts that merging into `base` fails with these reasons.
 #[track_caller]
-fn refused_merge(args: &[&str], base: &str, reasons: &[&str]) {
+fn assert_merge_fails(args: &[&str], base: &str, reasons: &[&str]) {
     let args = [&["--base", "-", "--uri", URI], args].concat();
-    refused(&args, base, reasons);
+    assert_fails(&args, base, reasons);
 }
 
 #[test]
-fn help_and_version_are_no_errors() {
+fn help_and_version_succeed() {
     for flag in ["--help", "--version"] {
         let ran = cib_gen(&[flag], "");
         assert_eq!((ran.code, &*ran.stderr), (0, ""));
@@ -74,7 +74,7 @@ fn completions_and_the_manual_page_are_printed() {
             assert!(ran.stdout.to_lowercase().contains(part), "{part}: {ran:?}");
         }
     }
-    // What a subcommand has in common with the command is described once.
+    // The manual page describes shared flags only once.
     assert_eq!(
         page.stdout
             .matches("Ask this hypervisor for its domains")
@@ -84,7 +84,7 @@ fn completions_and_the_manual_page_are_printed() {
 }
 
 #[test]
-fn a_wrong_command_line_is_refused() {
+fn rejects_invalid_arguments() {
     for args in [
         &[][..],
         &["--uri", URI],
@@ -97,12 +97,12 @@ fn a_wrong_command_line_is_refused() {
         &["--color", "sometimes", "--uri", URI, "a"],
         &["--uri", "lxc+ssh://h/", "--uri", URI, "a"],
     ] {
-        refused(args, "", &[]);
+        assert_fails(args, "", &[]);
     }
 }
 
 #[test]
-fn nothing_on_stderr_is_obeyed_by_a_terminal() {
+fn escapes_control_characters_on_stderr() {
     let evil = "\u{1b}[2J\u{202e}";
     let spec = "[[hypervisor]]\nuri = \"lxc+ssh://h/\"\nguests = [\"a\"]\n";
     let folder = tempfile::tempdir().unwrap();
@@ -130,29 +130,29 @@ fn nothing_on_stderr_is_obeyed_by_a_terminal() {
 }
 
 #[test]
-fn a_specification_beside_a_uri_is_no_guest() {
-    refused(&["--uri", URI, "cluster.toml"], "", &["`--uri`", "`.toml`"]);
-    refused(&["--uri", URI, "a", "b.toml"], "", &["`--uri`", "`.toml`"]);
+fn rejects_spec_file_combined_with_uri() {
+    assert_fails(&["--uri", URI, "cluster.toml"], "", &["`--uri`", "`.toml`"]);
+    assert_fails(&["--uri", URI, "a", "b.toml"], "", &["`--uri`", "`.toml`"]);
 }
 
 #[test]
-fn what_cannot_be_fenced_is_refused_with_the_reason() {
-    refused(&["--uri", "lxc:///", "a"], "", &["is local", "+ssh"]);
-    refused(&["--uri", "lxc+ssh//h/", "a"], "", &["no `:` after"]);
-    refused(
+fn rejects_unusable_uris_and_guests() {
+    assert_fails(&["--uri", "lxc:///", "a"], "", &["is local", "+ssh"]);
+    assert_fails(&["--uri", "lxc+ssh//h/", "a"], "", &["no `:` after"]);
+    assert_fails(
         &["--uri", "lxc+tcp://h/", "a"],
         "",
         &["not encrypted", "--allow-insecure"],
     );
-    refused(&["--uri", "qemu+ssh://h/", "a"], "", &["`/system`"]);
-    refused(&["--uri", URI, "a", "A"], "", &["named twice"]);
-    refused(&["--uri", URI, "a b"], "", &["separates names by spaces"]);
-    refused(&["--uri", URI, "on"], "", &["a state, not as a node"]);
-    refused(&["--uri", URI, "a:17"], "", &["changes at each start"]);
+    assert_fails(&["--uri", "qemu+ssh://h/", "a"], "", &["`/system`"]);
+    assert_fails(&["--uri", URI, "a", "A"], "", &["named twice"]);
+    assert_fails(&["--uri", URI, "a b"], "", &["separates names by spaces"]);
+    assert_fails(&["--uri", URI, "on"], "", &["a state, not as a node"]);
+    assert_fails(&["--uri", URI, "a:17"], "", &["changes at each start"]);
 }
 
 #[test]
-fn an_insecure_uri_goes_on_when_it_is_asked_for() {
+fn allow_insecure_accepts_tcp_with_warning() {
     let ran = cib_gen(&["--allow-insecure", "--uri", "lxc+tcp://h/", "a"], "");
     assert_eq!(ran.code, 0);
     assert!(ran.stdout.contains("lxc+tcp://h/"), "{ran:?}");
@@ -179,29 +179,29 @@ fn a_spec_is_read_from_a_file_or_from_stdin() {
 }
 
 #[test]
-fn errors_of_a_spec_have_a_place() {
+fn spec_errors_show_location() {
     let head = "[[hypervisor]]\nuri = \"lxc+ssh://h/\"\n";
     let spec = |rest: &str| format!("{head}{rest}");
-    refused(
+    assert_fails(
         &["-"],
         &spec("gusts = []"),
         &["unknown key `gusts`", "<stdin>:3:1", "`guests`"],
     );
-    refused(
+    assert_fails(
         &["-"],
         &spec("guests = [\"a\", \"a\"]"),
         &["named twice", "<stdin>:3:16"],
     );
-    refused(
+    assert_fails(
         &["-"],
         &spec("guests = [{ node = \"a\", dom = \"x\" }]"),
         &["unknown key `dom`", "<stdin>:3:25", "`domain`"],
     );
-    refused(&["-"], &spec("guests = [7]"), &["<stdin>:3:11"]);
-    refused(&["-"], "[[hypervisor]\n", &["<stdin>:1:"]);
-    refused(&["-"], "", &["no guest"]);
-    refused(&["-"], "\u{0}", &["binary"]);
-    refused(
+    assert_fails(&["-"], &spec("guests = [7]"), &["<stdin>:3:11"]);
+    assert_fails(&["-"], "[[hypervisor]\n", &["<stdin>:1:"]);
+    assert_fails(&["-"], "", &["no guest"]);
+    assert_fails(&["-"], "\u{0}", &["binary"]);
+    assert_fails(
         &["/nonexistent/spec.toml"],
         "",
         &["cannot read /nonexistent/spec.toml"],
@@ -210,7 +210,7 @@ fn errors_of_a_spec_have_a_place() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("s.toml");
     std::fs::write(&path, unknown).unwrap();
-    refused(
+    assert_fails(
         &["--base", "-", path.to_str().unwrap()],
         BASE,
         &["`nosuch` is not a node", "s.toml:3:16", "`a`, `b`, `c`"],
@@ -218,33 +218,33 @@ fn errors_of_a_spec_have_a_place() {
 }
 
 #[test]
-fn a_base_that_cannot_be_merged_into_is_refused() {
-    refused_merge(&["a"], "<cib>\n <x>\n</cib>", &["<stdin>:3:"]);
-    refused_merge(&["a"], "", &["is empty"]);
-    refused_merge(&["a"], "not XML", &["<stdin>:1:1"]);
-    refused_merge(
+fn rejects_unusable_base() {
+    assert_merge_fails(&["a"], "<cib>\n <x>\n</cib>", &["<stdin>:3:"]);
+    assert_merge_fails(&["a"], "", &["is empty"]);
+    assert_merge_fails(&["a"], "not XML", &["<stdin>:1:1"]);
+    assert_merge_fails(
         &["a"],
         "<resources/>",
         &["starts with `resources`", "cibadmin --query"],
     );
-    refused_merge(&["a"], "<!DOCTYPE cib><cib/>", &["document type"]);
-    refused_merge(&["nosuch"], BASE, &["`nosuch` is not a node"]);
+    assert_merge_fails(&["a"], "<!DOCTYPE cib><cib/>", &["document type"]);
+    assert_merge_fails(&["nosuch"], BASE, &["`nosuch` is not a node"]);
     let high = BASE.replace(r#"num_updates="3""#, r#"num_updates="2000000001""#);
-    refused_merge(&["a"], &high, &["overflow", "<stdin>:1:"]);
+    assert_merge_fails(&["a"], &high, &["overflow", "<stdin>:1:"]);
     let text = BASE.replace(r#"epoch="7""#, r#"epoch="x""#);
-    refused_merge(&["a"], &text, &["is not a number"]);
+    assert_merge_fails(&["a"], &text, &["is not a number"]);
     let args = ["--base", "/nonexistent/cib.xml", "--uri", URI, "a"];
-    refused(&args, "", &["cannot read /nonexistent/cib.xml"]);
+    assert_fails(&args, "", &["cannot read /nonexistent/cib.xml"]);
 }
 
 #[test]
-fn somebody_elses_device_for_the_same_guest_is_named() {
+fn error_names_conflicting_foreign_device() {
     let theirs = r#"<primitive id="p_fence_a" class="stonith" type="external/libvirt">
         <instance_attributes id="p"><nvpair id="p1" name="hostlist" value="A:vm"/></instance_attributes>
       </primitive>
     </resources>"#;
     let base = BASE.replace("</resources>", theirs);
-    refused_merge(
+    assert_merge_fails(
         &["a"],
         &base,
         &["`p_fence_a` already fences `a`", "<stdin>:20:20"],
@@ -252,34 +252,34 @@ fn somebody_elses_device_for_the_same_guest_is_named() {
 }
 
 #[test]
-fn a_specification_comes_out_of_a_configuration() {
+fn spec_from_recovers_specification() {
     let made = generated(&["a", "b:vm-b"], "");
     let ran = cib_gen(&["spec", "--from", "-"], &made);
     let expected =
         format!("[[hypervisor]]\nuri = \"{URI}\"\nguests = [\n  \"a\",\n  \"b:vm-b\",\n]\n");
     assert_eq!((ran.code, &*ran.stdout, &*ran.stderr), (0, &*expected, ""));
-    refused(&["spec"], "", &["--from"]);
-    refused(
+    assert_fails(&["spec"], "", &["--from"]);
+    assert_fails(
         &["spec", "--from", "-"],
         BASE,
         &["no fence device for libvirt guests", "--discover"],
     );
-    refused(&["spec", "--from", "-"], "<cib><x></cib>", &["<stdin>:1:"]);
-    refused(&["spec", "--from", "-"], "", &["is empty"]);
-    refused(&["spec", "--from", "/nonexistent"], "", &["cannot read"]);
+    assert_fails(&["spec", "--from", "-"], "<cib><x></cib>", &["<stdin>:1:"]);
+    assert_fails(&["spec", "--from", "-"], "", &["is empty"]);
+    assert_fails(&["spec", "--from", "/nonexistent"], "", &["cannot read"]);
     let local = made.replace(URI, "lxc:///");
-    refused(
+    assert_fails(
         &["spec", "--from", "-"],
         &local,
         &["is local", "<stdin>:10:"],
     );
-    // A name of a command wins over a file of that name.
-    refused(&["./spec"], "", &["cannot read ./spec"]);
+    // A subcommand's name takes precedence over a file with the same name.
+    assert_fails(&["./spec"], "", &["cannot read ./spec"]);
     assert!(generated(&["spec"], "").contains("\"fence-spec\""));
 }
 
 #[test]
-fn what_changes_the_cluster_is_said_on_stderr() {
+fn prints_notes_to_stderr() {
     let args = ["--quiet", "--base", "-", "--uri", URI, "a", "b"];
     let ran = cib_gen(&args, BASE);
     assert_eq!(ran.code, 0);
@@ -297,7 +297,7 @@ fn what_changes_the_cluster_is_said_on_stderr() {
 }
 
 #[test]
-fn a_diff_shows_what_changes_and_no_secret() {
+fn diff_shows_changes_and_redacts_secrets() {
     let diff = generated(&["--diff", "--base", "-", "a", "b"], BASE);
     assert!(diff.starts_with("--- <stdin>\n+++ <stdin>\n@@ "), "{diff}");
     assert!(
@@ -320,7 +320,7 @@ fn a_diff_shows_what_changes_and_no_secret() {
 }
 
 #[test]
-fn colour_is_for_terminals_and_on_request() {
+fn colour_only_for_terminal_or_on_request() {
     let diff = |flags: &[&str]| {
         let args = [flags, &["--diff", "--base", "-", "--uri", URI, "a"]].concat();
         Invocation::new(CIB_GEN)
@@ -344,7 +344,7 @@ fn colour_is_for_terminals_and_on_request() {
 }
 
 #[test]
-fn a_reader_that_stops_is_no_error() {
+fn closed_pipe_is_not_an_error() {
     let mut child = Command::new(CIB_GEN)
         .args(["--quiet", "--uri", URI])
         .args((0..2000).map(|number| format!("node{number}")))

@@ -1,6 +1,6 @@
-//! `--discover` and a real libvirt: what it asks, and what comes of the answer.
+//! Tests `--discover` against a real libvirt.
 //!
-//! Tried with libvirt 9.0 and Pacemaker 2.1.5 of Debian 12.
+//! Tested with libvirt 9.0 and Pacemaker 2.1.5 on Debian 12.
 
 #![expect(
     clippy::unwrap_used,
@@ -16,7 +16,7 @@ use cib_tests::run::Ran;
 use crate::common::{CIB_GEN, cib_gen, refused};
 
 const HOST: &str = "lxc+tcp://192.0.2.1/";
-/// The same host by its other address.
+/// A second address of the same host.
 const AGAIN: &str = "lxc+tcp://192.0.2.2/";
 
 fn discover(host: &LibvirtHost, args: &[&str]) -> Ran {
@@ -25,7 +25,7 @@ fn discover(host: &LibvirtHost, args: &[&str]) -> Ran {
 }
 
 #[test]
-fn what_a_host_has_is_as_if_it_had_been_written() {
+fn discovered_guests_equal_listed_guests() {
     let Some(host) = LibvirtHost::require("cib-gen --discover", &["web2", "web1", "db"]) else {
         return;
     };
@@ -38,7 +38,7 @@ fn what_a_host_has_is_as_if_it_had_been_written() {
     assert_eq!(found, written);
     assert_eq!(found.code, 0, "{found:?}");
 
-    // So is what virsh prints of a domain, and the file that libvirt keeps of it.
+    // The output of `virsh dumpxml` and libvirt's own domain file give the same result.
     let files = tempfile::tempdir().unwrap();
     let printed = files.path().join("db.xml");
     std::fs::write(&printed, host.virsh(&["dumpxml", "db"]).unwrap().stdout).unwrap();
@@ -70,7 +70,7 @@ fn what_a_host_has_is_as_if_it_had_been_written() {
 }
 
 #[test]
-fn a_host_that_says_nothing_is_not_waited_for_long() {
+fn discovery_times_out_on_silent_host() {
     let Some(host) = LibvirtHost::require("the limit of cib-gen --discover", &["a"]) else {
         return;
     };
@@ -79,15 +79,15 @@ fn a_host_that_says_nothing_is_not_waited_for_long() {
     let (ran, at_once) = host.counting("virsh", || discover(&host, &both));
     let silent = |uri| format!("no answer from `{uri}` within 20 seconds");
     refused(&ran, &[&silent(HOST), &silent(AGAIN)]);
-    // Nothing of virsh is left.
+    // Both ran in parallel, and no `virsh` process remains.
     assert_eq!(at_once, 2);
     let left = host.invocation("pgrep").args(["--exact", "virsh"]).run();
     assert_eq!(left.unwrap().code, 1);
 }
 
-/// Four nodes on two hypervisors, and on the first a container that is none and one that is transient.
+/// Uses four nodes on two hypervisors. The first also gets a container that is not a node, and a transient one.
 #[test]
-fn a_cluster_is_fenced_through_the_hypervisors_that_were_asked() {
+fn discovered_hypervisors_fence_live_cluster() {
     let site = Site::new(&[&["a1", "a2"], &["b1", "b2"]]);
     let Some(cluster) = Containers::require_site("fencing by what --discover finds", site) else {
         return;
@@ -128,7 +128,7 @@ fn a_cluster_is_fenced_through_the_hypervisors_that_were_asked() {
         "{generated:?}"
     );
 
-    // By UUID, each through its own host.
+    // Each node is fenced by UUID, through its own host.
     cluster.configure(&generated.stdout).unwrap();
     cluster.settle().unwrap();
     for node in ["a2", "b2"] {
@@ -139,7 +139,7 @@ fn a_cluster_is_fenced_through_the_hypervisors_that_were_asked() {
         assert_ne!(cluster.life(node).unwrap(), before, "{node}");
     }
 
-    // A container that nobody could start again is no guest, even if it is a node.
+    // A transient container is skipped, even if it is a node.
     on_first(
         "virsh -q -c lxc:/// destroy a2; virsh -q -c lxc:/// dumpxml --inactive a2 >/run/a2.xml; virsh -q -c lxc:/// undefine a2; virsh -q -c lxc:/// create /run/a2.xml",
     );

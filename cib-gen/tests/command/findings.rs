@@ -1,4 +1,4 @@
-//! What a user added to a device stays, and what is wrong with it is told.
+//! Tests that a merge keeps the user's additions to a device, and reports their mistakes.
 
 use std::fmt::Write as _;
 
@@ -12,7 +12,7 @@ use proptest::sample::{select, subsequence};
 
 use crate::common::{URI, cib_gen, refused};
 
-/// Two nodes, the device of `b` as cib-gen made it but for what is added to it.
+/// Builds a two-node base with cib-gen's device for `b`, plus the given additions.
 fn base(options: &str, more: &str, monitor: &str, constraints: &str, defaults: &str) -> String {
     format!(
         r#"<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.1" admin_epoch="0" epoch="5" num_updates="7"><configuration>
@@ -33,7 +33,7 @@ fn pair(name: &str, value: &str) -> String {
 }
 
 #[track_caller]
-fn said(base: &str, rule: &str) {
+fn assert_warns(base: &str, rule: &str) {
     for base in [base.to_owned(), merge(base).stdout] {
         let ran = merge(&base);
         assert_eq!(ran.code, 0, "{ran:?}");
@@ -70,15 +70,15 @@ fn refuses_device_with_error() {
 }
 
 #[test]
-fn what_a_user_added_to_a_device_and_is_wrong_is_told_also_when_nothing_changes() {
+fn warns_about_user_additions_on_every_run() {
     let off = r#"enabled="false""#;
-    said(&base("", "", off, "", ""), "fence-device-without-monitor");
+    assert_warns(&base("", "", off, "", ""), "fence-device-without-monitor");
     let clean = merge(&merge(&base("", "", "", "", "")).stdout);
     assert!(!clean.stderr.contains("warning"), "{clean:?}");
 }
 
 #[test]
-fn what_is_wrong_with_quorum_is_told_with_its_place() {
+fn reports_quorum_findings_with_location() {
     let conf = |quorum: &str| {
         format!(
             "totem {{\n  version: 2\n}}\nnodelist {{\n  node {{\n    name: a\n    nodeid: 1\n  }}\n  node {{\n    name: b\n    nodeid: 2\n  }}\n}}\nquorum {{\n  provider: corosync_votequorum\n{quorum}}}\n"
@@ -145,7 +145,7 @@ fn what_is_wrong_with_quorum_is_told_with_its_place() {
         "{told}"
     );
 
-    // Asked for, it is written, and told all the same.
+    // An explicitly requested policy is written, but still gets the warning.
     let spec = format!(
         "no-quorum-policy = \"ignore\"\n[[hypervisor]]\nuri = \"{URI}\"\nguests = [\"a\", \"b\"]\n"
     );
@@ -187,16 +187,16 @@ prop_compose! {
 }
 
 #[test]
-fn an_option_that_undoes_what_a_device_does_is_told() {
+fn warns_about_option_that_defeats_device() {
     let off = pair("stonith-action", "off");
-    said(&base(&off, "", "", "", ""), "libvirt-off-unverified");
+    assert_warns(&base(&off, "", "", "", ""), "libvirt-off-unverified");
 }
 
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(128))]
 
     #[test]
-    fn what_is_wrong_with_a_device_is_refused_or_told(base in random_base()) {
+    fn device_findings_are_fatal_or_reported(base in random_base()) {
         let ran = merge(&base);
         if ran.code == 2 {
             prop_assert_eq!(ran.stdout, "");

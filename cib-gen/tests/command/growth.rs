@@ -1,4 +1,4 @@
-//! The work grows with the number of guests, and not faster.
+//! Tests that the work is linear in the number of guests.
 
 use std::path::Path;
 
@@ -8,8 +8,8 @@ use cib_tests::tools::Tool;
 
 use crate::common::CIB_GEN;
 
-/// What grows with the number takes four times as much for four times as many, what grows with its square sixteen times.
-const MOST: u64 = 8;
+/// The highest accepted growth factor for four times the guests: linear work gives 4, quadratic work 16.
+const MAX_GROWTH: u64 = 8;
 
 fn specification(guests: usize) -> String {
     let names: Vec<_> = (0..guests).map(|at| format!("\"n{at}\"")).collect();
@@ -20,7 +20,7 @@ fn specification(guests: usize) -> String {
 }
 
 #[test]
-fn no_command_takes_the_square_of_the_guests() {
+fn work_is_linear_in_number_of_guests() {
     if !require("how the work for guests grows", &[Tool::Valgrind]) {
         return;
     }
@@ -29,6 +29,6 @@ fn no_command_takes_the_square_of_the_guests() {
             let counted = instructions::count(Path::new(CIB_GEN), arguments, specification(guests));
             counted.expect("valgrind runs").total
         });
-        assert!(many < few * MOST, "{arguments:?}: {few} and {many}");
+        assert!(many < few * MAX_GROWTH, "{arguments:?}: {few} and {many}");
     }
 }

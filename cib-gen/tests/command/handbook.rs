@@ -13,7 +13,7 @@ const HANDBOOK: &str = include_str!("../../../docs/cib-gen.md");
 const SPECIFICATION: &str = include_str!("../../../docs/specification.md");
 const LEVELS: &str = include_str!("../../../docs/levels.md");
 
-/// The first specification of a page.
+/// Returns the first example specification of a page.
 fn example(page: &str) -> (&str, Spec) {
     let (_, rest) = page.split_once("```toml\n").unwrap();
     let (text, _) = rest.split_once("```").unwrap();
@@ -67,7 +67,7 @@ fn every_flag_of_the_help_is_described() {
 }
 
 #[test]
-fn every_example_of_a_second_level_and_of_sbd_is_one() {
+fn second_level_and_sbd_examples_are_valid() {
     let examples = LEVELS.split("```toml\n").skip(1);
     let examples = examples.filter_map(|rest| rest.split("```").next());
     let guests = "[[hypervisor]]\nuri = \"qemu+ssh://root@h/system\"\nguests = [\"a\"]\n";

@@ -1,4 +1,4 @@
-//! The command as its users run it.
+//! End-to-end tests of the `cib-gen` command.
 
 mod advice;
 mod bad_input;

@@ -1,4 +1,4 @@
-//! `--format` and `--output`: what is printed, what is written, and what is left alone.
+//! Tests `--format` and `--output`.
 
 #![expect(
     clippy::unwrap_used,
@@ -28,7 +28,7 @@ fn mode(path: &Path) -> u32 {
 }
 
 #[test]
-fn a_file_gets_all_of_it_and_stdout_nothing() {
+fn output_goes_to_file_instead_of_stdout() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("new file.xml");
     let ran = run(&[], &path);
@@ -39,7 +39,7 @@ fn a_file_gets_all_of_it_and_stdout_nothing() {
     );
     assert_eq!(mode(&path), 0o600);
 
-    // A second run keeps who may read it, and what is a link.
+    // Overwriting keeps the file's permissions and follows symbolic links.
     fs::set_permissions(&path, fs::Permissions::from_mode(0o640)).unwrap();
     let link = folder.path().join("link");
     symlink(&path, &link).unwrap();
@@ -52,7 +52,7 @@ fn a_file_gets_all_of_it_and_stdout_nothing() {
 }
 
 #[test]
-fn what_is_refused_leaves_the_file_alone() {
+fn failure_leaves_output_file_unchanged() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("f");
     fs::write(&path, "theirs").unwrap();
@@ -78,7 +78,7 @@ fn what_is_refused_leaves_the_file_alone() {
 }
 
 #[test]
-fn nothing_is_written_over_what_it_is_made_from() {
+fn never_overwrites_input_files() {
     let folder = tempfile::tempdir().unwrap();
     let [spec, base, link] = ["s.toml", "b.xml", "l"].map(|name| folder.path().join(name));
     let text = format!("[[hypervisor]]\nuri = \"{URI}\"\nguests = [\"a\", \"b\"]\n");
@@ -96,14 +96,14 @@ fn nothing_is_written_over_what_it_is_made_from() {
         assert!(ran.stderr.contains("would overwrite"), "{ran:?}");
     }
     assert_eq!(fs::read_to_string(spec).unwrap(), text);
-    // A base may be brought up to date in its place.
+    // The base may be updated in place.
     let ran = cib_gen(&["--base", base, "--output", base, spec], "");
     assert_eq!(ran.code, 0, "{ran:?}");
     assert!(fs::read_to_string(base).unwrap().contains("fence-b"));
 }
 
 #[test]
-fn stdout_is_no_file_and_a_diff_no_format() {
+fn rejects_invalid_output_and_format_flags() {
     for args in [
         &["--output", "-"][..],
         &["--diff", "--output", "x"],
@@ -119,7 +119,7 @@ fn stdout_is_no_file_and_a_diff_no_format() {
 }
 
 #[test]
-fn a_configuration_without_version_is_warned_of() {
+fn configuration_format_warns_about_missing_version_check() {
     let args = ["--uri", URI, "--format", "configuration", "a"];
     let ran = cib_gen(&args, "");
     assert_eq!(ran.code, 0, "{ran:?}");
@@ -133,7 +133,7 @@ fn a_configuration_without_version_is_warned_of() {
 }
 
 #[test]
-fn a_format_that_lacks_words_prints_nothing_and_says_where() {
+fn inexpressible_change_fails_without_output() {
     let base = r#"<cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0"><configuration><crm_config/><nodes/><resources>
 <primitive id="fence-a" class="stonith" type="external/libvirt" description="é">
 <instance_attributes id="i"><nvpair id="h" name="hostlist" value="a"/><nvpair id="u" name="hypervisor_uri" value="lxc+ssh://old/"/></instance_attributes>
@@ -152,7 +152,7 @@ fn a_format_that_lacks_words_prints_nothing_and_says_where() {
 
 type Encode = fn(&str) -> Vec<u8>;
 
-/// A base whose options have a comment in another language, which its encoding has.
+/// Builds a base with a non-ASCII comment, after the given XML declaration.
 fn base(declaration: &str) -> String {
     let option = "<nvpair id=\"o-1\" name=\"stonith-enabled\" value=\"true\"/>";
     format!(
@@ -185,7 +185,7 @@ fn a_configuration_keeps_the_encoding_of_its_base() {
         let expected = generated(&["--base", "-", "a", "b"], &text);
         assert!(expected.contains("r\u{e9}union") && expected.contains("fence-a"));
         assert_eq!(fs::read(&output).unwrap(), encode(&expected));
-        // A patch is a document of its own.
+        // A patch is a separate document, so it is always UTF-8.
         assert_eq!(
             run(&[&args[..], &["--format", "patch"]].concat(), &output).code,
             0
@@ -196,7 +196,7 @@ fn a_configuration_keeps_the_encoding_of_its_base() {
 
 /// `cibadmin --replace --xml-pipe` cannot read UTF-16.
 #[test]
-fn what_is_printed_for_a_base_in_utf_16_is_utf_8() {
+fn utf_16_base_is_printed_as_utf_8() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("b.xml");
     let text = base("\u{feff}<?xml version=\"1.0\" encoding=\"UTF-16\"?>\n");

@@ -1,4 +1,4 @@
-//! `cib-gen probe` on a node beside a real libvirt: what can be fenced, what cannot, and that it waits for nobody.
+//! Tests `cib-gen probe` against a real libvirt: its verdicts and its time limits.
 
 #![expect(
     clippy::unwrap_used,
@@ -17,7 +17,7 @@ use cib_tests::tools::Tool;
 
 use crate::common::{CIB_GEN, cib_gen};
 
-/// A hypervisor of a specification.
+/// Builds a `[[hypervisor]]` table.
 fn hypervisor(uri: &str, guests: &str) -> String {
     format!("[[hypervisor]]\nuri = \"{uri}\"\nguests = [{guests}]\n")
 }
@@ -28,7 +28,7 @@ fn probe(host: &LibvirtHost, spec: &str) -> Ran {
     probe.limit(Duration::from_secs(1000)).run().unwrap()
 }
 
-/// The line of a node, from its verdict on.
+/// Returns the verdict column of a node's row in the probe's output.
 #[track_caller]
 fn verdict<'t>(ran: &'t Ran, node: &str) -> &'t str {
     let mut lines = ran.stdout.lines();
@@ -39,7 +39,7 @@ fn verdict<'t>(ran: &'t Ran, node: &str) -> &'t str {
 }
 
 #[test]
-fn every_guest_that_cannot_be_fenced_is_told_with_the_reason() {
+fn probe_reports_reason_for_each_failure() {
     let what = "cib-gen probe with libvirtd";
     if !require(what, &[Tool::Stonith, Tool::Ssh]) {
         return;
@@ -95,7 +95,7 @@ fn every_guest_that_cannot_be_fenced_is_told_with_the_reason() {
     ] {
         assert_eq!(verdict(&ran, node), expected, "{ran:?}");
     }
-    // On a machine that is busy virsh ends before it has read what ssh says.
+    // On a busy machine, virsh can exit before it has read the error message of ssh.
     let told = [
         "nothing listens on this port",
         "the connection ends before libvirt answers",
@@ -117,7 +117,7 @@ fn every_guest_that_cannot_be_fenced_is_told_with_the_reason() {
 }
 
 #[test]
-fn where_all_is_well_the_harmless_part_of_the_drill_prints_what_it_should() {
+fn harmless_checklist_commands_print_expected_output() {
     let what = "the drill with libvirtd";
     if !require(what, &[Tool::Stonith]) {
         return;
@@ -147,7 +147,7 @@ fn where_all_is_well_the_harmless_part_of_the_drill_prints_what_it_should() {
         let printed: &[&str] = match command {
             command if command.ends_with("list --all") => &[" a ", " vm-b "],
             command if command.ends_with("--persistent --name") => &["a\n", "vm-b\n"],
-            // Nobody has said that they should start with the host.
+            // No domain has autostart enabled.
             command if command.ends_with("--autostart --name") => &[],
             command if command.contains("dominfo") => &["Persistent:     yes"],
             command if command.ends_with("-S") => &[],
@@ -165,7 +165,7 @@ fn where_all_is_well_the_harmless_part_of_the_drill_prints_what_it_should() {
 }
 
 #[test]
-fn who_does_not_answer_is_waited_for_all_at_once_and_no_longer_than_said() {
+fn probe_checks_time_out_in_parallel() {
     let what = "cib-gen probe with a libvirtd that hangs";
     let Some(host) = LibvirtHost::require(what, &["a"]) else {
         return;
@@ -196,7 +196,7 @@ fn who_does_not_answer_is_waited_for_all_at_once_and_no_longer_than_said() {
 const SSH: &str = "lxc+ssh://root@192.0.2.1/";
 
 #[test]
-fn ssh_is_tried_as_the_cluster_would_and_asks_nobody() {
+fn probe_uses_ssh_without_prompting() {
     let what = "cib-gen probe through ssh";
     let tools = [
         Tool::Stonith,
@@ -235,7 +235,7 @@ fn ssh_is_tried_as_the_cluster_would_and_asks_nobody() {
     ] {
         let ran = host.login(step).unwrap();
         assert_eq!(ran.code, 0, "{ran:?}");
-        // With a terminal that a password could be asked at.
+        // Run with a terminal, so that ssh could prompt for a password.
         let script = host.invocation("script");
         let ran = script.args(["-qec", &command, "/dev/null"]).run().unwrap();
         assert_eq!(ran.code, 1, "{ran:?}");
@@ -260,7 +260,7 @@ fn ssh_is_tried_as_the_cluster_would_and_asks_nobody() {
 }
 
 #[test]
-fn a_second_level_that_fails_is_told_and_its_password_is_not() {
+fn probe_reports_failing_second_level_without_password() {
     let what = "cib-gen probe of a second level";
     if !require(what, &[Tool::Stonith, Tool::FenceVirsh]) {
         return;
@@ -268,7 +268,7 @@ fn a_second_level_that_fails_is_told_and_its_password_is_not() {
     let Some(host) = LibvirtHost::require(what, &["a", "vm-b"]) else {
         return;
     };
-    // Of the package that has all agents; it logs in as another one does.
+    // `fence_apc` is in the same package as `fence_virsh`, and logs in the same way.
     let second = "second-level = { agent = \"fence_apc\", parameters = \
                   { ip = \"192.0.2.1\", username = \"x\", password = \"hunter2\" }, plug = \"3\" }\n";
     let both = [
@@ -290,8 +290,8 @@ fn a_second_level_that_fails_is_told_and_its_password_is_not() {
     assert!(!all.contains("hunter2"), "{ran:?}");
 }
 
-/// What came of the questions about one guest, `a`, when its hypervisor has answered.
-fn asked(reply: Reply) -> [(Subject, Reply); 2] {
+/// Returns the replies for a reachable hypervisor with one guest, `a`, whose domain check gives `reply`.
+fn replies_with(reply: Reply) -> [(Subject, Reply); 2] {
     let names = Reply::Ended {
         code: Some(0),
         stdout: "a\n".to_owned(),
@@ -301,7 +301,7 @@ fn asked(reply: Reply) -> [(Subject, Reply); 2] {
 }
 
 #[test]
-fn a_uuid_is_the_same_however_it_is_written() {
+fn probe_matches_uuid_in_any_notation() {
     let text = "agent = \"fence_xvm\"\n[[hypervisor]]\nuri = \"lxc+ssh://h/\"\n\
                 guests = [\"a:1B5F1E643B8F4F2D9F110123456789AB\"]\n";
     let spec = Spec::from_toml(text, Encryption::Required).unwrap();
@@ -319,7 +319,7 @@ const TRANSIENT: &str =
     "<domain type='test'><name>a</name><memory>1024</memory><os><type>hvm</type></os></domain>";
 
 #[test]
-fn a_domain_that_is_gone_once_it_is_stopped_cannot_be_fenced() {
+fn probe_rejects_transient_domain() {
     if !require("a transient domain with virsh", &[Tool::Virsh]) {
         return;
     }
@@ -330,7 +330,7 @@ fn a_domain_that_is_gone_once_it_is_stopped_cannot_be_fenced() {
     let virsh = Invocation::new("virsh").args(["-q", "-c", "test:///default", &script]);
     let ran = virsh.run().unwrap();
     assert_eq!(ran.code, 0, "{ran:?}");
-    let replies = asked(Reply::Ended {
+    let replies = replies_with(Reply::Ended {
         code: Some(0),
         stdout: ran.stdout,
         stderr: ran.stderr,
@@ -346,7 +346,7 @@ fn a_domain_that_is_gone_once_it_is_stopped_cannot_be_fenced() {
 }
 
 #[test]
-fn a_specification_that_is_wrong_is_refused() {
+fn probe_and_checklist_reject_invalid_spec() {
     let local = "[[hypervisor]]\nuri = \"lxc:///\"\nguests = [\"a\"]\n";
     for (args, stdin, reason) in [
         (&["probe", "-"][..], "", "no guest"),
@@ -374,7 +374,7 @@ fn a_specification_that_is_wrong_is_refused() {
 }
 
 #[test]
-fn the_checklist_of_the_command_is_that_of_the_library() {
+fn checklist_command_matches_library() {
     let text = hypervisor("lxc+tcp://h/", r#""a", "b""#);
     let spec = Spec::from_toml(&text, Encryption::Optional).unwrap();
     let ran = cib_gen(&["checklist", "--allow-insecure", "-"], &text);
@@ -385,7 +385,7 @@ fn the_checklist_of_the_command_is_that_of_the_library() {
     assert!(ran.stderr.starts_with(warning), "{ran:?}");
 }
 
-/// The daemon that `fence_xvm` asks, with the file of the checklist; what it prints is in the file's place for logs.
+/// A script that starts `fence_virtd` with the checklist's configuration, read from stdin.
 const VIRTD: &str = "set -eu
 mkdir -p /run/cluster
 ip link set lo multicast on
@@ -402,7 +402,7 @@ exit 1
 ";
 
 #[test]
-fn fence_virtd_takes_the_file_that_is_printed_and_is_asked_for_the_domains() {
+fn fence_virtd_works_with_checklist_configuration() {
     let what = "fence_xvm with fence_virtd";
     if !require(what, &[Tool::FenceXvm, Tool::FenceVirtd]) {
         return;

@@ -1,4 +1,4 @@
-//! No output shows a secret of a specification or a base, but for the configuration itself and the commands that make it.
+//! Tests that secrets appear only in the generated configuration and its commands, never in other output.
 
 #![expect(
     clippy::unwrap_used,
@@ -48,8 +48,8 @@ const BASE: &str = r#"<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.1
 </cib>
 "#;
 
-/// A value that is no secret by its name, but has one in it.
-fn carrier() -> impl Strategy<Value = String> {
+/// Generates values with an embedded secret, such as a URI with a password.
+fn value_with_embedded_secret() -> impl Strategy<Value = String> {
     let forms = [
         "lxc+tls://root:SECRET@hv/",
         "https://root:SECRET@hv/with/a/long/path/that/no/message/shows/to/its/end/of/all",
@@ -60,7 +60,7 @@ fn carrier() -> impl Strategy<Value = String> {
     select(forms.to_vec()).prop_map(|form| form.replace("SECRET", SECRET))
 }
 
-/// A text in which one of the places has another value.
+/// Replaces the text between one occurrence of `before` and the next `behind` with `value`.
 fn replaced(text: &str, (before, behind): (&str, &str), at: Index, value: &str) -> String {
     let places: Vec<_> = text.match_indices(before).collect();
     let (start, _) = places[at.index(places.len())];
@@ -75,10 +75,10 @@ fn specification() -> impl Strategy<Value = String> {
     let named = named.prop_map(|(name, value, at)| {
         let value = value.replace("SECRET", SECRET);
         let pair = format!("{name}\" = \"{value}\", \"");
-        // Before a parameter with a quoted name, or among the guests, where it is an error.
+        // Insert before a parameter with a quoted name, or into the guest list, where it is an error.
         replaced(SPEC, (", \"", ""), at, &pair)
     });
-    let carried = (carrier(), any::<Index>());
+    let carried = (value_with_embedded_secret(), any::<Index>());
     let carried = carried.prop_map(|(value, at)| replaced(SPEC, ("= \"", "\""), at, &value));
     prop_oneof![named, carried]
 }
@@ -88,12 +88,12 @@ fn base() -> impl Strategy<Value = String> {
         let pair = format!("{name}\" value=\"{SECRET}\"");
         replaced(BASE, (" name=\"", "/>"), at, &pair)
     });
-    let carried = (carrier(), any::<Index>());
+    let carried = (value_with_embedded_secret(), any::<Index>());
     let carried = carried.prop_map(|(value, at)| replaced(BASE, ("=\"", "\""), at, &value));
     prop_oneof![named, carried]
 }
 
-/// The same secrets in every run.
+/// Runs `look` on generated texts, with a fixed seed.
 fn check(texts: impl Strategy<Value = String>, look: impl Fn(&str)) {
     let config = ProptestConfig {
         cases: 40,
@@ -111,7 +111,7 @@ fn check(texts: impl Strategy<Value = String>, look: impl Fn(&str)) {
 }
 
 #[track_caller]
-fn says_nothing(args: &[&str], stdin: &str) {
+fn assert_no_secret(args: &[&str], stdin: &str) {
     let ran = cib_gen(args, stdin);
     assert!((0..3).contains(&ran.code), "{args:?}: {ran:?}");
     assert_hidden(&format!("{args:?}"), &ran.stdout);
@@ -121,13 +121,13 @@ fn says_nothing(args: &[&str], stdin: &str) {
 #[test]
 fn no_secret_of_a_specification_is_shown() {
     check(specification(), |spec| {
-        says_nothing(&["--diff", "-"], spec);
-        says_nothing(&["--format", "json", "-"], spec);
-        says_nothing(&["checklist", "-"], spec);
+        assert_no_secret(&["--diff", "-"], spec);
+        assert_no_secret(&["--format", "json", "-"], spec);
+        assert_no_secret(&["checklist", "-"], spec);
         let made = cib_gen(&["-"], spec);
         assert_hidden("stderr", &made.stderr);
         if made.code == 0 {
-            says_nothing(&["spec", "--from", "-"], &made.stdout);
+            assert_no_secret(&["spec", "--from", "-"], &made.stdout);
         }
     });
 }
@@ -141,8 +141,8 @@ fn no_secret_of_a_base_is_shown() {
             &["--adopt", "--diff"],
             &["--format", "json"],
         ] {
-            says_nothing(&[wanted, &guests].concat(), base);
+            assert_no_secret(&[wanted, &guests].concat(), base);
         }
-        says_nothing(&["spec", "--from", "-"], base);
+        assert_no_secret(&["spec", "--from", "-"], base);
     });
 }

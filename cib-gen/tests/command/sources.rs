@@ -1,4 +1,4 @@
-//! Where guests come from beside a specification: files of domains, and a `virsh` that stands in for libvirt's.
+//! Tests `--domains` and `--discover`, using domain files and a fake `virsh`.
 
 #![expect(
     clippy::unwrap_used,
@@ -18,7 +18,7 @@ const QEMU: &str = "qemu+ssh://root@h2/system";
 const XEN: &str = "xen+ssh://root@h3/";
 const UUID: &str = "4dea22b3-1d52-d8f3-2516-782e98ab3fa0";
 
-/// As `virsh dumpxml` prints it, cut short.
+/// Returns a shortened domain definition in the format of `virsh dumpxml`.
 fn domain(kind: &str, name: &str) -> String {
     format!(
         "<domain type='{kind}' id='7'>\n  <name>{name}</name>\n  <uuid>{UUID}</uuid>\n  <memory unit='KiB'>65536</memory>\n\
@@ -26,8 +26,8 @@ fn domain(kind: &str, name: &str) -> String {
     )
 }
 
-/// Another domain than [`domain`].
-fn other(kind: &str, name: &str) -> String {
+/// Returns a definition like [`domain`], with a different UUID.
+fn other_domain(kind: &str, name: &str) -> String {
     domain(kind, name).replace(UUID, &UUID.replace('4', "5"))
 }
 
@@ -41,7 +41,7 @@ fn base(nodes: &[&str]) -> String {
     )
 }
 
-/// A folder with files by name.
+/// Creates a temporary folder with these files.
 fn folder(files: &[(&str, &str)]) -> TempDir {
     let folder = tempfile::tempdir().unwrap();
     for (name, text) in files {
@@ -50,7 +50,7 @@ fn folder(files: &[(&str, &str)]) -> TempDir {
     folder
 }
 
-/// `cib-gen` in a folder.
+/// Runs `cib-gen` in a folder, which also comes first in `PATH`.
 fn run(folder: &Path, args: &[&str]) -> Ran {
     let path = format!("{}:{SEARCH_PATH}", folder.display());
     Invocation::new(CIB_GEN)
@@ -61,7 +61,7 @@ fn run(folder: &Path, args: &[&str]) -> Ran {
         .unwrap()
 }
 
-/// The values of a parameter in what was printed, in order.
+/// Returns all values of a parameter in the printed configuration, in order.
 #[track_caller]
 fn values<'r>(ran: &'r Ran, name: &str) -> Vec<&'r str> {
     assert_eq!(ran.code, 0, "{ran:?}");
@@ -71,11 +71,11 @@ fn values<'r>(ran: &'r Ran, name: &str) -> Vec<&'r str> {
 }
 
 #[test]
-fn domains_of_each_driver_are_guests() {
+fn reads_guests_from_domain_files() {
     for (uri, kind) in [(URI, "lxc"), (QEMU, "kvm"), (QEMU, "qemu"), (XEN, "xen")] {
         let files = folder(&[
             ("web.xml", &domain(kind, "web")),
-            ("db.xml", &other(kind, "db")),
+            ("db.xml", &other_domain(kind, "db")),
         ]);
         let args = [
             "-q",
@@ -97,7 +97,7 @@ fn domains_of_each_driver_are_guests() {
 }
 
 #[test]
-fn a_hypervisor_has_other_guests_than_nodes() {
+fn skips_domains_that_are_not_nodes() {
     let nodes = base(&["WEB", "away"]);
     let corosync = "totem {\n version: 2\n cluster_name: c\n}\nnodelist {\n node {\n  ring0_addr: 10.0.0.1\n  name: WEB\n  nodeid: 1\n }\n \
                     node {\n  ring0_addr: 10.0.0.2\n  name: away\n  nodeid: 2\n }\n}\n";
@@ -105,7 +105,7 @@ fn a_hypervisor_has_other_guests_than_nodes() {
         ("cib.xml", &nodes),
         ("corosync.conf", corosync),
         ("web.xml", &domain("lxc", "web")),
-        ("printer.xml", &other("lxc", "printer")),
+        ("printer.xml", &other_domain("lxc", "printer")),
     ]);
     for known in [["--base", "cib.xml"], ["--corosync", "corosync.conf"]] {
         let args = [
@@ -134,17 +134,17 @@ fn a_hypervisor_has_other_guests_than_nodes() {
 }
 
 #[test]
-fn a_file_that_will_not_do_is_named_with_the_place() {
+fn invalid_domain_file_error_shows_location() {
     let files = folder(&[
         ("web.xml", &domain("lxc", "web")),
         ("again.xml", &domain("lxc", "web")),
-        ("vm.xml", &other("kvm", "vm")),
+        ("vm.xml", &other_domain("kvm", "vm")),
         (
             "state.xml",
             &format!("<domstatus>\n{}</domstatus>", domain("lxc", "a")),
         ),
         ("nameless.xml", "<domain type='lxc'>\n</domain>"),
-        ("blank.xml", &other("lxc", "two words")),
+        ("blank.xml", &other_domain("lxc", "two words")),
         ("broken.xml", "<domain type='lxc'>\n<name>a</nam></domain>"),
         ("cib.xml", "<cib/>"),
         ("empty.xml", ""),
@@ -193,7 +193,7 @@ fn a_file_that_will_not_do_is_named_with_the_place() {
 }
 
 #[test]
-fn a_mapping_to_nothing_is_refused_with_the_nearest_name() {
+fn mapping_to_missing_domain_suggests_name() {
     let files = folder(&[("web.xml", &domain("lxc", "vm-web"))]);
     let with = |word: &str| run(files.path(), &["--uri", URI, word, "--domains", "web.xml"]);
     refused(
@@ -215,7 +215,7 @@ fn a_mapping_to_nothing_is_refused_with_the_nearest_name() {
 }
 
 #[test]
-fn flags_that_do_not_go_together_are_refused() {
+fn rejects_conflicting_flags() {
     let files = folder(&[("web.xml", &domain("lxc", "web")), ("s.toml", "")]);
     for args in [
         &["--domains", "web.xml"][..],
@@ -260,8 +260,8 @@ fn an_agent_and_a_layout_can_be_chosen() {
     assert_eq!(values(&ran, "hostlist"), ["a,b"]);
 }
 
-/// A `virsh` that has this to say to each URI.
-fn virsh(script: &str) -> TempDir {
+/// Creates a folder with a fake `virsh` that runs this script.
+fn fake_virsh(script: &str) -> TempDir {
     let folder = folder(&[(
         "virsh",
         &format!("#!/bin/sh\n# --quiet --connect URI QUESTION\n{script}"),
@@ -271,7 +271,7 @@ fn virsh(script: &str) -> TempDir {
     folder
 }
 
-/// Two hypervisors; the first also has what is transient.
+/// A fake `virsh` script for two hypervisors; the first also has a transient domain.
 const TWO: &str = "case $3 in
 lxc*) echo '11111111-1111-1111-1111-111111111111 web2'
       echo '22222222-2222-2222-2222-222222222222 web1'
@@ -283,8 +283,8 @@ esac
 ";
 
 #[test]
-fn several_hypervisors_are_asked_and_guests_are_in_the_order_of_their_names() {
-    let folder = virsh(TWO);
+fn discovers_sorted_guests_on_several_hypervisors() {
+    let folder = fake_virsh(TWO);
     let both = ["--discover", URI, "--discover", QEMU];
     let ran = run(folder.path(), &both);
     assert_eq!(values(&ran, "hostlist"), ["web1", "web2", "db"]);
@@ -310,8 +310,8 @@ fn several_hypervisors_are_asked_and_guests_are_in_the_order_of_their_names() {
 }
 
 #[test]
-fn what_is_found_can_be_written_down_as_a_specification() {
-    let folder = virsh(TWO);
+fn discovery_can_be_saved_as_spec() {
+    let folder = fake_virsh(TWO);
     fs::write(
         folder.path().join("cib.xml"),
         base(&["web1", "web2", "db1"]),
@@ -336,7 +336,7 @@ fn what_is_found_can_be_written_down_as_a_specification() {
     assert_eq!(written, found);
     assert_eq!(values(&found, "hostlist").len(), 2);
 
-    // Where nobody knows how the cluster writes the nodes, the domains are as libvirt writes them.
+    // Without a node list, the specification names each domain explicitly, in libvirt's spelling.
     let text = |one: &str, other: &str| {
         format!("[[hypervisor]]\nuri = \"{URI}\"\nguests = [\n  \"{one}\",\n  \"{other}\",\n]\n")
     };
@@ -361,8 +361,8 @@ fn what_is_found_can_be_written_down_as_a_specification() {
 }
 
 #[test]
-fn a_domain_on_two_hypervisors_is_refused() {
-    let folder = virsh("echo '11111111-1111-1111-1111-111111111111 web'\necho '---'\n");
+fn rejects_domain_on_two_hypervisors() {
+    let folder = fake_virsh("echo '11111111-1111-1111-1111-111111111111 web'\necho '---'\n");
     let ran = run(folder.path(), &["--discover", URI, "--discover", QEMU]);
     refused(
         &ran,
@@ -381,9 +381,9 @@ fn a_domain_on_two_hypervisors_is_refused() {
 }
 
 #[test]
-fn a_hypervisor_that_gives_nothing_is_named_with_what_virsh_says() {
+fn discovery_error_quotes_virsh() {
     let failing = "case $3 in lxc*) echo 'error: failed to connect' >&2; echo 'error: no key' >&2; exit 1 ;; esac\necho ---\n";
-    let folder = virsh(failing);
+    let folder = fake_virsh(failing);
     let both = ["--discover", URI, "--discover", QEMU];
     let reasons = [
         URI,
@@ -394,15 +394,15 @@ fn a_hypervisor_that_gives_nothing_is_named_with_what_virsh_says() {
     let ran = run(folder.path(), &["--discover", QEMU]);
     refused(&ran, &["no domain is defined", QEMU]);
     for odd in ["echo Welcome\n", "printf '\\033[2Jx\\n---\\n'\n", ":\n"] {
-        let ran = run(virsh(odd).path(), &["--discover", URI]);
+        let ran = run(fake_virsh(odd).path(), &["--discover", URI]);
         refused(&ran, &["instead of a list"]);
         assert!(!ran.stderr.contains('\u{1b}'), "{ran:?}");
     }
 }
 
 #[test]
-fn a_uri_is_judged_before_anybody_is_asked() {
-    let folder = virsh("touch asked\n");
+fn validates_uri_before_running_virsh() {
+    let folder = fake_virsh("touch asked\n");
     for (uri, reason) in [
         ("lxc+tcp://h/", "--allow-insecure"),
         ("lxc+ext://h/?command=/tmp/x", "cannot tell"),
@@ -418,7 +418,7 @@ fn a_uri_is_judged_before_anybody_is_asked() {
 }
 
 #[test]
-fn without_virsh_it_says_what_to_install() {
+fn missing_virsh_names_package_to_install() {
     let ran = Invocation::new(CIB_GEN)
         .args(["--discover", URI])
         .env("PATH", "/nonexistent")
@@ -431,8 +431,8 @@ fn without_virsh_it_says_what_to_install() {
 }
 
 #[test]
-fn a_command_that_is_ended_ends_what_it_asks() {
-    let folder = virsh("echo $$ >new.$$; mv new.$$ asked; sleep 100 & wait\n");
+fn termination_also_kills_virsh() {
+    let folder = fake_virsh("echo $$ >new.$$; mv new.$$ asked; sleep 100 & wait\n");
     let script = format!(
         "{CIB_GEN} --discover {URI} & until test -e asked; do sleep 0.01; done
          kill -TERM $!; wait $!; echo $?

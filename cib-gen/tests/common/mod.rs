@@ -1,4 +1,4 @@
-//! What several test programs need.
+//! Helpers shared by the test programs that run the command.
 
 #![allow(
     dead_code,
@@ -7,13 +7,13 @@
 
 use cib_tests::run::{Invocation, Ran};
 
-/// The command.
+/// The path of the `cib-gen` binary.
 pub(crate) const CIB_GEN: &str = env!("CARGO_BIN_EXE_cib-gen");
 
-/// The hypervisor of the article, reached as it should be.
+/// A valid URI of an LXC hypervisor, reached over SSH.
 pub(crate) const URI: &str = "lxc+ssh://root@192.168.122.1/";
 
-/// Runs `cib-gen ARGS`, fed with `stdin`.
+/// Runs `cib-gen ARGS` with the given standard input.
 pub(crate) fn cib_gen(args: &[&str], stdin: &str) -> Ran {
     match Invocation::new(CIB_GEN).args(args).stdin(stdin).run() {
         Ok(ran) => ran,
@@ -25,7 +25,7 @@ pub(crate) fn cib_gen(args: &[&str], stdin: &str) -> Ran {
     }
 }
 
-/// `cib-gen --uri URI ARGS`, which has to print a configuration.
+/// Runs `cib-gen --uri URI ARGS`, asserts success, and returns its stdout.
 #[track_caller]
 pub(crate) fn generated(args: &[&str], base: &str) -> String {
     let args = [&["--uri", URI], args].concat();
@@ -34,7 +34,7 @@ pub(crate) fn generated(args: &[&str], base: &str) -> String {
     ran.stdout
 }
 
-/// Refused: exit status 2, nothing on stdout, and these on stderr.
+/// Asserts that the command exited with 2, printed nothing to stdout, and reported these reasons.
 #[track_caller]
 pub(crate) fn refused(ran: &Ran, reasons: &[&str]) {
     assert_eq!((ran.code, &*ran.stdout), (2, ""), "{ran:?}");
@@ -43,8 +43,8 @@ pub(crate) fn refused(ran: &Ran, reasons: &[&str]) {
     }
 }
 
-/// The three numbers of a document's version.
-pub(crate) fn triple(cib: &str) -> [u32; 3] {
+/// Returns a document's `admin_epoch`, `epoch` and `num_updates`.
+pub(crate) fn version_numbers(cib: &str) -> [u32; 3] {
     ["admin_epoch", "epoch", "num_updates"].map(|name| {
         let value = cib.split_once(&format!(" {name}=\""));
         let value = value.and_then(|(_, rest)| rest.split_once('"'));
@@ -54,7 +54,7 @@ pub(crate) fn triple(cib: &str) -> [u32; 3] {
     })
 }
 
-/// The configuration of a document: all between its tags.
+/// Returns the text of a document's configuration section.
 pub(crate) fn configuration(cib: &str) -> &str {
     let start = cib.find("<configuration").unwrap_or(cib.len());
     let end = cib.find("</configuration>").unwrap_or(cib.len());

@@ -1,4 +1,4 @@
-//! Devices of others that do what is asked for: used as they are, adopted, or refused; never doubled.
+//! Tests that matching foreign devices are reused, adopted or rejected, but never duplicated.
 
 #![expect(
     clippy::unwrap_used,
@@ -17,7 +17,7 @@ use crate::bases::{
     MONITOR, ON, URI, ban, cib, device, edits, merged, nodes, pairs, refused, spec,
 };
 
-/// The setup of the article as crmsh writes it, with what it forgot: the monitors, and a host in the URIs.
+/// A hand-written setup from the article that inspired the project, as crmsh stores it.
 const ARTICLE: &str = r#"<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.1" epoch="5" num_updates="7" admin_epoch="0">
   <configuration>
     <crm_config>
@@ -81,14 +81,19 @@ fn adopted(device: &str) -> Note {
     }
 }
 
-fn complete(id: &str) -> String {
+fn complete_device(id: &str) -> String {
     device(id, &[("hostlist", "a"), ("hypervisor_uri", URI)], MONITOR)
 }
 
 #[test]
-fn a_device_that_has_all_is_used_under_its_own_name() {
+fn reuses_complete_foreign_device() {
     let ban = ban("p_fence_a", "a", "-INFINITY");
-    let base = cib([ON, &nodes(&["a", "b", "c"]), &complete("p_fence_a"), &ban]);
+    let base = cib([
+        ON,
+        &nodes(&["a", "b", "c"]),
+        &complete_device("p_fence_a"),
+        &ban,
+    ]);
     let generated = merged(&base, &["a"]);
     assert_eq!(generated.configuration, base);
     assert_eq!(generated.plan.devices[0].id, "p_fence_a");
@@ -96,15 +101,15 @@ fn a_device_that_has_all_is_used_under_its_own_name() {
     assert!(notes.contains(&recognised("p_fence_a")), "{notes:?}");
     assert!(notes.contains(&Note::NothingToChange), "{notes:?}");
     assert!(!notes.contains(&adopted("p_fence_a")), "{notes:?}");
-    // Whatever it stands in.
-    let group = format!("<group id=\"g\">{}</group>", complete("p_fence_a"));
+    // A matching device is also reused inside a group.
+    let group = format!("<group id=\"g\">{}</group>", complete_device("p_fence_a"));
     let base = cib([ON, "", &group, &ban]);
     assert_eq!(merged(&base, &["a"]).edits, []);
 }
 
 #[test]
-fn what_lacks_something_is_refused_and_adopted_when_that_is_asked_for() {
-    let lacking = complete("p_fence_a").replace(URI, "lxc+ssh://root@old/");
+fn incomplete_foreign_device_requires_adopt() {
+    let lacking = complete_device("p_fence_a").replace(URI, "lxc+ssh://root@old/");
     let base = cib([ON, "", &lacking, ""]);
     let (problem, place) = refused(&base, &["a"]);
     assert!(matches!(problem, Problem::Foreign { .. }), "{problem:?}");
@@ -128,7 +133,7 @@ fn what_lacks_something_is_refused_and_adopted_when_that_is_asked_for() {
 }
 
 #[test]
-fn the_articles_own_setup_is_adopted_and_cibadmin_takes_it() {
+fn adopts_hand_written_crmsh_setup() {
     let uri = "lxc+tcp://192.168.122.1/";
     let guests = ["mon-conteneur", "mon-conteneur-2"];
     let spec = Spec::new(uri, guests, Encryption::Optional).unwrap();
@@ -160,7 +165,7 @@ fn the_articles_own_setup_is_adopted_and_cibadmin_takes_it() {
 }
 
 #[test]
-fn a_device_from_a_template_gets_what_it_lacks_itself() {
+fn adopting_template_device_changes_only_primitive() {
     let template = format!(
         r#"<template id="t" class="stonith" type="external/libvirt"><instance_attributes id="tp"><nvpair id="tp1" name="hypervisor_uri" value="{URI}"/></instance_attributes></template>"#
     );
@@ -174,15 +179,15 @@ fn a_device_from_a_template_gets_what_it_lacks_itself() {
     assert!(generated.document.contains(r#"<op id="st-a-monitor""#));
     assert!(!generated.document.contains("st-a-hypervisor_uri"));
     assert_eq!(merged(&generated.document, &["a"]).edits, []);
-    // What the template says otherwise, the primitive says itself.
+    // A differing value in the template is overridden in the primitive.
     let generated = merge(&spec(&["a"]).adopting(), &base.replace(URI, "lxc+ssh://x/")).unwrap();
     assert!(generated.document.contains("st-a-hypervisor_uri"));
     assert_eq!(merged(&generated.document, &["a"]).edits, []);
 }
 
 #[test]
-fn what_stands_in_a_group_is_not_changed_even_when_adopting() {
-    let group = format!("<group id=\"g\">{}</group>", complete("st-a"));
+fn never_adopts_device_in_group() {
+    let group = format!("<group id=\"g\">{}</group>", complete_device("st-a"));
     let error = merge(&spec(&["a"]).adopting(), &cib([ON, "", &group, ""])).unwrap_err();
     let Problem::Foreign {
         reason, adoptable, ..
@@ -197,7 +202,7 @@ fn what_stands_in_a_group_is_not_changed_even_when_adopting() {
 }
 
 #[test]
-fn a_shared_device_is_used_where_one_for_all_is_asked_for() {
+fn reuses_shared_device_for_hypervisor_layout() {
     let shared = device(
         "st-all",
         &[("hostlist", "a,b"), ("hypervisor_uri", URI)],
@@ -230,8 +235,8 @@ fn a_shared_device_is_used_where_one_for_all_is_asked_for() {
 }
 
 #[test]
-fn a_device_for_each_guest_is_not_doubled_by_one_for_all() {
-    let base = cib([ON, "", &complete("p_fence_a"), ""]);
+fn rejects_shared_device_duplicating_per_guest_device() {
+    let base = cib([ON, "", &complete_device("p_fence_a"), ""]);
     let spec = toml(
         "layout = \"hypervisor\"\n[[hypervisor]]\nuri = \"lxc+ssh://root@h/\"\nguests = [\"a\", \"b\"]",
     );
@@ -245,7 +250,7 @@ fn a_device_for_each_guest_is_not_doubled_by_one_for_all() {
 }
 
 #[test]
-fn a_device_of_another_agent_is_named_and_stays() {
+fn keeps_and_notes_device_of_other_agent() {
     let other = r#"<primitive id="st-a" class="stonith" type="fence_virsh"><instance_attributes id="i"><nvpair id="i1" name="ip" value="h"/><nvpair id="i2" name="pcmk_host_map" value="a:vm-a"/></instance_attributes></primitive>"#;
     let generated = merged(&cib([ON, "", other, ""]), &["a"]);
     assert!(generated.document.contains(other));

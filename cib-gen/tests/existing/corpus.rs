@@ -1,4 +1,4 @@
-//! Merges into real configurations, where somebody has some.
+//! Merges into a corpus of real configurations, if one is available.
 
 use cib_gen::{ClusterContext, Encryption, Problem, Spec, generate};
 use cib_model::cluster::NodeKind;
@@ -6,7 +6,7 @@ use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::corpus;
 
 #[test]
-fn real_configurations_take_a_merge_and_a_second_one_changes_nothing() {
+fn merge_into_real_configurations_is_idempotent() {
     let Some(files) = corpus::files("merges into real CIBs").unwrap() else {
         return;
     };

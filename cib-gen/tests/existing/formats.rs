@@ -1,6 +1,6 @@
-//! What the real tools make of each format.
+//! Applies each output format with the real tools.
 //!
-//! Tried with Pacemaker 2.1.5, crmsh 4.4.1 and pcs 0.11.5.
+//! Tested with Pacemaker 2.1.5, crmsh 4.4.1 and pcs 0.11.5.
 
 #![expect(
     clippy::unwrap_used,
@@ -20,12 +20,12 @@ use cib_tests::cib_file::CibFile;
 use cib_tests::run::{Invocation, Ran};
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
-use said::{said, steps};
+use said::{normalized, patch_operations};
 
 use crate::bases::{MONITOR, ON, ban, cib, device, nodes, option, spec};
 
-/// Something generated that makes one configuration of another.
-pub(crate) fn between(after: &str) -> Generated {
+/// Builds a `Generated` whose result is the given configuration.
+pub(crate) fn generated_with(after: &str) -> Generated {
     let fresh = generate(&spec(&["a"]), &ClusterContext::default()).unwrap();
     Generated {
         document: after.to_owned(),
@@ -35,16 +35,16 @@ pub(crate) fn between(after: &str) -> Generated {
     }
 }
 
-pub(crate) fn way(before: &str, after: &str, format: Format) -> Result<String, Problem> {
+pub(crate) fn emit_change(before: &str, after: &str, format: Format) -> Result<String, Problem> {
     let base = SourceFile::new("base", before);
-    emit(&between(after), Some(&base), format).map_err(|error| error.problem)
+    emit(&generated_with(after), Some(&base), format).map_err(|error| error.problem)
 }
 
-pub(crate) fn patched(file: &CibFile, patch: &str) -> Ran {
+pub(crate) fn apply_patch(file: &CibFile, patch: &str) -> Ran {
     file.cibadmin(&["--patch", "--xml-pipe"], patch).unwrap()
 }
 
-pub(crate) fn by_crmsh(file: &CibFile, definitions: &str) -> Ran {
+pub(crate) fn apply_crmsh(file: &CibFile, definitions: &str) -> Ran {
     let home = tempfile::tempdir().unwrap();
     Invocation::new("crm")
         .args(["configure", "load", "update", "-"])
@@ -55,7 +55,7 @@ pub(crate) fn by_crmsh(file: &CibFile, definitions: &str) -> Ran {
         .unwrap()
 }
 
-pub(crate) fn by_pcs(file: &CibFile, script: &str) -> Ran {
+pub(crate) fn apply_pcs(file: &CibFile, script: &str) -> Ran {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("script");
     std::fs::write(&path, script).unwrap();
@@ -70,8 +70,8 @@ pub(crate) fn by_pcs(file: &CibFile, script: &str) -> Ran {
 pub(crate) const VIP: &str = r#"<!-- theirs --><primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2"><!-- no ip yet --><meta_attributes id="vip-m"><nvpair id="vip-m-s" name="resource-stickiness" value="1"/></meta_attributes></primitive>"#;
 pub(crate) const TICKET: &str = r#"<rsc_ticket id="t" rsc="vip" ticket="T"/>"#;
 
-/// Configurations, each with the guests that it is to get.
-pub(crate) fn merges() -> Vec<(String, Spec)> {
+/// Returns pairs of a base and a specification to merge into it.
+pub(crate) fn merge_cases() -> Vec<(String, Spec)> {
     let two = || spec(&["a", "b:vm-b"]);
     let empty = CibFile::empty().unwrap().text().unwrap();
     let names = nodes(&["a", "b"]);
@@ -114,12 +114,12 @@ guests = ["b", "c:vm-c"]
 }
 
 #[test]
-fn crmsh_and_pcs_say_what_the_document_says() {
+fn all_formats_give_same_configuration() {
     let tools = [Tool::Cibadmin, Tool::Crm, Tool::Pcs, Tool::FenceVirsh];
     if !require("definitions for crmsh and scripts for pcs", &tools) {
         return;
     }
-    for (base, spec) in merges() {
+    for (base, spec) in merge_cases() {
         let source = SourceFile::new("base", base.as_str());
         let generated = generate(&spec, &ClusterContext::of(&source)).unwrap();
         let text = |format| emit(&generated, Some(&source), format).unwrap();
@@ -128,7 +128,7 @@ fn crmsh_and_pcs_say_what_the_document_says() {
         let replaced = file();
         let ran = replaced.replace(text(Format::Xml)).unwrap();
         assert_eq!(ran.code, 0, "{ran:?}");
-        let expected = said(&replaced.text().unwrap());
+        let expected = normalized(&replaced.text().unwrap());
 
         let configured = file();
         let args = ["--replace", "--scope", "configuration", "--xml-pipe"];
@@ -136,31 +136,38 @@ fn crmsh_and_pcs_say_what_the_document_says() {
             .cibadmin(&args, text(Format::Configuration))
             .unwrap();
         assert_eq!(ran.code, 0, "{ran:?}");
-        assert_eq!(said(&configured.text().unwrap()), expected);
+        assert_eq!(normalized(&configured.text().unwrap()), expected);
 
         let by_patch = file();
         let patch = text(Format::Patch);
-        assert_eq!(steps(&patch), steps(&crm_diff(&base, &generated.document)));
-        let ran = patched(&by_patch, &patch);
+        assert_eq!(
+            patch_operations(&patch),
+            patch_operations(&crm_diff(&base, &generated.document))
+        );
+        let ran = apply_patch(&by_patch, &patch);
         assert_eq!(ran.code, 0, "{ran:?}");
-        assert_eq!(said(&by_patch.text().unwrap()), expected);
+        assert_eq!(normalized(&by_patch.text().unwrap()), expected);
 
         let defined = file();
         let definitions = text(Format::Crmsh);
-        let ran = by_crmsh(&defined, &definitions);
+        let ran = apply_crmsh(&defined, &definitions);
         assert_eq!(ran.code, 0, "{definitions}\n{ran:?}");
-        assert_eq!(said(&defined.text().unwrap()), expected, "{definitions}");
+        assert_eq!(
+            normalized(&defined.text().unwrap()),
+            expected,
+            "{definitions}"
+        );
 
         let commanded = file();
         let script = text(Format::Pcs);
-        let ran = by_pcs(&commanded, &script);
+        let ran = apply_pcs(&commanded, &script);
         assert_eq!(ran.code, 0, "{script}\n{ran:?}");
-        assert_eq!(said(&commanded.text().unwrap()), expected, "{script}");
+        assert_eq!(normalized(&commanded.text().unwrap()), expected, "{script}");
     }
 }
 
 #[test]
-fn what_is_pruned_goes_by_patch_and_by_pcs() {
+fn patch_and_pcs_apply_pruning() {
     if !require("pruning by patch and by pcs", &[Tool::Cibadmin, Tool::Pcs]) {
         return;
     }
@@ -169,17 +176,17 @@ fn what_is_pruned_goes_by_patch_and_by_pcs() {
     let three = generate(&spec(&["a", "b", "c"]), &ClusterContext::of(&source)).unwrap();
     let source = SourceFile::new("base", three.configuration.as_str());
     let two = generate(&spec(&["a", "b"]).pruning(), &ClusterContext::of(&source)).unwrap();
-    let expected = said(&two.document);
+    let expected = normalized(&two.document);
     assert!(!two.document.contains("fence-c"), "{}", two.document);
     for (format, run) in [
-        (Format::Patch, patched as fn(&CibFile, &str) -> Ran),
-        (Format::Pcs, by_pcs),
+        (Format::Patch, apply_patch as fn(&CibFile, &str) -> Ran),
+        (Format::Pcs, apply_pcs),
     ] {
         let text = emit(&two, Some(&source), format).unwrap();
         let file = CibFile::with(source.text().as_bytes()).unwrap();
         let ran = run(&file, &text);
         assert_eq!(ran.code, 0, "{text}\n{ran:?}");
-        assert_eq!(said(&file.text().unwrap()), expected, "{text}");
+        assert_eq!(normalized(&file.text().unwrap()), expected, "{text}");
     }
     let problem = emit(&two, Some(&source), Format::Crmsh)
         .unwrap_err()

@@ -1,4 +1,4 @@
-//! What becomes of a configuration that is there already.
+//! Tests of merging into existing configurations.
 
 mod adopt;
 #[path = "../bases/mod.rs"]

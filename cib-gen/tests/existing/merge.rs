@@ -1,4 +1,4 @@
-//! What a merge changes, and what it leaves alone.
+//! Tests what a merge changes and what it preserves.
 
 use cib_gen::{ClusterContext, Encryption, Note, Spec, generate};
 use cib_model::{Cluster, SourceFile, parse};
@@ -6,7 +6,7 @@ use cib_model::{Cluster, SourceFile, parse};
 use crate::bases::{MONITOR, ON, URI, ban, cib, device, edits, merged, nodes, pairs, with_status};
 
 #[test]
-fn an_empty_base_gets_everything_in_its_own_layout() {
+fn merge_follows_indentation_and_line_endings() {
     let base = "<?xml version='1.0'?>\r\n<!-- é -->\r\n<cib epoch='1' num_updates='0' admin_epoch='0' validate-with='pacemaker-3.9'>\r\n\t<configuration>\r\n\t\t<crm_config />\r\n\t\t<nodes/>\r\n\t\t<resources>\r\n\t\t</resources>\r\n\t\t<constraints></constraints>\r\n\t</configuration>\r\n\t<status/>\r\n</cib>\r\n<!-- end -->";
     let base = format!("\u{feff}{base}");
     let document = merged(&base, &["a"]).document;
@@ -32,7 +32,7 @@ fn a_base_on_one_line_stays_on_one_line() {
 }
 
 #[test]
-fn what_is_there_already_gets_no_edit() {
+fn equivalent_existing_values_need_no_edit() {
     let resources = [
         device(
             "fence-a",
@@ -74,7 +74,7 @@ fn what_is_there_already_gets_no_edit() {
 }
 
 #[test]
-fn values_of_an_own_device_are_changed_where_they_stand() {
+fn updates_generated_device_in_place() {
     let user =
         r#"<meta_attributes id="mm"><nvpair id="mn" name="priority" value="5"/></meta_attributes>"#;
     let monitor = MONITOR.replace(r#"interval="60s" timeout="60s""#, r#"interval="2min""#);
@@ -126,7 +126,7 @@ fn new_values_are_escaped_for_the_quotes_around_them() {
 }
 
 #[test]
-fn what_an_own_device_lacks_is_added() {
+fn adds_missing_settings_to_generated_device() {
     let lacking = r#"<primitive id="fence-a" class="stonith" type="external/libvirt"><instance_attributes id="fence-a-params"><nvpair id="fence-a-hypervisor_uri" name="hostlist" value="a"/></instance_attributes></primitive>"#;
     let base = cib([ON, "", lacking, ""]);
     let generated = merged(&base, &["a"]);
@@ -144,7 +144,7 @@ fn what_an_own_device_lacks_is_added() {
 }
 
 #[test]
-fn ids_avoid_all_that_the_base_has() {
+fn new_ids_avoid_existing_ids() {
     let ipmi = r#"<primitive id="fence-a" class="stonith" type="fence_ipmilan"/><primitive id="fence-a-2" class="ocf" provider="p" type="t"><operations id="fence-a-3-ban"/></primitive>"#;
     let generated = merged(&cib([ON, "", ipmi, ""]), &["a"]);
     assert_eq!(generated.plan.devices[0].id, "fence-a-3");
@@ -163,7 +163,7 @@ fn ids_avoid_all_that_the_base_has() {
 }
 
 #[test]
-fn the_status_goes_but_for_nodes_that_are_away() {
+fn status_keeps_only_offline_nodes() {
     let online = r#"<node_state id="1" uname="a" in_ccm="true" crmd="online" join="member" expected="member"/>"#;
     let base = with_status(&cib([ON, "", "", ""]), online);
     let generated = merged(&base, &["a"]);
@@ -184,7 +184,7 @@ fn the_status_goes_but_for_nodes_that_are_away() {
 }
 
 #[test]
-fn nodes_are_written_as_the_base_writes_them() {
+fn uses_node_spelling_of_base() {
     let generated = merged(&cib([ON, &nodes(&["Web1"]), "", ""]), &["web1"]);
     let device = &generated.plan.devices[0];
     assert_eq!(
@@ -201,7 +201,7 @@ fn nodes_are_written_as_the_base_writes_them() {
 }
 
 #[test]
-fn a_device_that_would_only_pretend_to_fence_is_mended() {
+fn removes_noop_action_overrides() {
     let base = |name: &str, action: &str| {
         let parameters = [("hostlist", "a:a"), ("hypervisor_uri", URI), (name, action)];
         cib([
@@ -214,7 +214,7 @@ fn a_device_that_would_only_pretend_to_fence_is_mended() {
     for name in ["action", "pcmk_reboot_action", "pcmk_off_action"] {
         let pretends = merged(&base(name, "monitor"), &["a"]).document;
         assert!(!pretends.contains(name), "{pretends}");
-        // What fences is its user's.
+        // An override that really fences is kept.
         let fences = merged(&base(name, "off"), &["a"]).document;
         assert!(fences.contains(name), "{fences}");
     }

@@ -1,6 +1,6 @@
-//! Bases that are old, new, broken or strange: a right result, which `cibadmin` takes on that base, or a clear refusal.
+//! Tests that old, new, broken or unusual bases give either a result that `cibadmin` accepts, or a clear error.
 //!
-//! Tried with Pacemaker 2.1.5 of Debian 12.
+//! Tested with Pacemaker 2.1.5 on Debian 12.
 
 #![expect(
     clippy::unwrap_used,
@@ -24,16 +24,16 @@ fn with_head(head: &str) -> String {
 
 fn for_release(base: &str, release: &str) -> Result<Generated, Problem> {
     let source = SourceFile::new("base", base);
-    let surroundings = ClusterContext {
+    let context = ClusterContext {
         pacemaker: release.parse::<Version>().ok(),
         ..ClusterContext::of(&source)
     };
-    generate(&spec(&["a", "b"]), &surroundings).map_err(|error| error.problem)
+    generate(&spec(&["a", "b"]), &context).map_err(|error| error.problem)
 }
 
-/// Merges twice: the second time nothing changes. `cibadmin` has to take the result on the base.
+/// Merges into the base, and asserts that a second merge changes nothing and that `cibadmin` accepts the result.
 #[track_caller]
-fn accepted(base: &str) -> String {
+fn assert_accepted(base: &str) -> String {
     let document = merged(base, &["a", "b"]).document;
     assert_eq!(merged(&document, &["a", "b"]).edits, [], "{base}");
     let source = SourceFile::new("t", document.as_str());
@@ -47,7 +47,7 @@ fn accepted(base: &str) -> String {
     document
 }
 
-/// As Pacemaker 1.1.18 would have left it: the schema of its day, `master`, options that are gone since.
+/// A CIB from Pacemaker 1.1.18, with an old schema, `master` and options that were later removed.
 const OLD: &str = r#"<cib crm_feature_set="3.0.14" validate-with="pacemaker-1.2" epoch="7" num_updates="3" admin_epoch="0" cib-last-written="Mon Jan  8 10:00:00 2018" update-origin="a" update-client="crmd" update-user="hacluster" have-quorum="1" dc-uuid="1">
   <configuration>
     <crm_config>
@@ -79,13 +79,13 @@ const OLD: &str = r#"<cib crm_feature_set="3.0.14" validate-with="pacemaker-1.2"
 "#;
 
 #[test]
-fn a_base_of_pacemaker_1_stays_one() {
+fn preserves_pacemaker_1_syntax() {
     if !require("merges into old bases with cibadmin", &[Tool::Cibadmin]) {
         return;
     }
     for schema in ["pacemaker-1.2", "pacemaker-2.10"] {
         let base = OLD.replace("pacemaker-1.2", schema);
-        let document = accepted(&base);
+        let document = assert_accepted(&base);
         assert!(document.contains(r#"name="stonith-enabled" value="true""#));
         assert!(!document.contains("fencing-enabled"));
         assert!(document.contains("<master id=\"m\">"));
@@ -96,7 +96,7 @@ fn a_base_of_pacemaker_1_stays_one() {
 }
 
 #[test]
-fn a_schema_that_the_release_does_not_read_is_refused() {
+fn rejects_schema_unsupported_by_release() {
     if !require("schemas of old with cibadmin", &[Tool::Cibadmin]) {
         return;
     }
@@ -123,23 +123,23 @@ fn a_schema_that_the_release_does_not_read_is_refused() {
 }
 
 #[test]
-fn a_base_without_schema_is_taken_by_those_who_take_it() {
+fn base_without_schema_requires_release_before_3() {
     if !require("bases without schema with cibadmin", &[Tool::Cibadmin]) {
         return;
     }
     let none = with_head("validate-with=\"none\"");
     let missing = with_head("");
     for base in [&none, &missing] {
-        accepted(base);
+        assert_accepted(base);
         let error = for_release(base, "3.0.2").unwrap_err();
         assert!(matches!(error, Problem::Unread { .. }), "{error:?}");
     }
     assert_eq!(merged(&missing, &["a"]).plan.notes, [Note::NoSchema]);
-    accepted(&with_head("validate-with=\"pacemaker-next\""));
+    assert_accepted(&with_head("validate-with=\"pacemaker-next\""));
 }
 
 #[test]
-fn a_base_of_pacemaker_3_gets_the_names_of_its_release() {
+fn uses_option_names_of_pacemaker_3() {
     let spelled = |document: &str| {
         ["stonith-enabled", "fencing-enabled"]
             .map(|name| document.contains(&format!(r#"name="{name}" value="true""#)))
@@ -155,7 +155,7 @@ fn a_base_of_pacemaker_3_gets_the_names_of_its_release() {
         let newest = facts::schema("pacemaker-4.0").unwrap();
         assert!(schema::is_valid(&parse(&source).unwrap(), newest));
     }
-    // The schema alone tells no less than that.
+    // Without a feature set, the schema determines the minimum release.
     let unnamed = merged(&with_head("validate-with=\"pacemaker-4.0\""), &["a"]);
     assert_eq!(unnamed.plan.version, Version::new(3, 0, 0));
     let error = for_release(&known("3.20.5"), "2.1.5").unwrap_err();
@@ -174,7 +174,7 @@ fn a_base_of_pacemaker_3_gets_the_names_of_its_release() {
 }
 
 #[test]
-fn a_base_that_is_not_valid_is_refused_where_it_is_wrong() {
+fn rejects_invalid_base_with_span() {
     if !require("invalid bases with cibadmin", &[Tool::Cibadmin]) {
         return;
     }
@@ -218,7 +218,7 @@ fn a_base_that_is_not_valid_is_refused_where_it_is_wrong() {
 }
 
 #[test]
-fn a_base_with_text_between_its_elements_is_refused() {
+fn rejects_text_between_elements() {
     // `cibadmin` 2.1.5 crashes on it.
     let base = cib([ON, "", "", ""]).replace("<nodes", "text<nodes");
     for base in [base.replace("validate-with", "x:v"), base] {
@@ -229,7 +229,7 @@ fn a_base_with_text_between_its_elements_is_refused() {
 }
 
 #[test]
-fn how_a_base_is_laid_out_and_what_stands_between_is_no_matter() {
+fn accepts_any_whitespace_and_comments() {
     if !require("bases of any layout with cibadmin", &[Tool::Cibadmin]) {
         return;
     }
@@ -258,7 +258,7 @@ fn how_a_base_is_laid_out_and_what_stands_between_is_no_matter() {
         plain.replace("<status/>", "<status></status>"),
         plain.replace("<status/>", ""),
     ] {
-        let document = accepted(&base);
+        let document = assert_accepted(&base);
         assert_eq!(base.contains('\r'), document.contains("\r\n"));
         assert_eq!(
             base.starts_with('\u{feff}'),
@@ -271,12 +271,12 @@ fn how_a_base_is_laid_out_and_what_stands_between_is_no_matter() {
 const RULE: &str =
     r#"<rule id="r" score="1"><date_expression id="e" operation="gt" start="2030-01-01"/></rule>"#;
 
-/// Whether fencing is on for sure in what becomes of a base with these options; none where it is refused.
-fn fenced(options: &str) -> Option<String> {
+/// Merges into a base with these options, and asserts that fencing is enabled. `None` if the base is rejected.
+fn merge_with_options(options: &str) -> Option<String> {
     let base = cib([options, &nodes(&["a", "b"]), "", ""]);
     let source = SourceFile::new("base", base.as_str());
     match generate(&spec(&["a", "b"]), &ClusterContext::of(&source)) {
-        Ok(_) => Some(accepted(&base)),
+        Ok(_) => Some(assert_accepted(&base)),
         Err(error) => {
             assert!(error.place.is_some(), "{options}: {error}");
             assert!(error.problem.help().is_some());
@@ -286,7 +286,7 @@ fn fenced(options: &str) -> Option<String> {
 }
 
 #[test]
-fn wherever_the_option_stands_fencing_is_on_for_sure_or_it_is_said_why_not() {
+fn enables_fencing_in_any_set_or_fails() {
     if !require("options in other sets with cibadmin", &[Tool::Cibadmin]) {
         return;
     }
@@ -296,25 +296,25 @@ fn wherever_the_option_stands_fencing_is_on_for_sure_or_it_is_said_why_not() {
     let off = |id: &str| format!(r#"<nvpair id="{id}" name="stonith-enabled" value="false"/>"#);
     let boot = |content: &str| set("cib-bootstrap-options", "", content);
     for options in [
-        // A second set, whatever its score, does not win over the one that Pacemaker prefers.
+        // `cib-bootstrap-options` takes precedence over other sets, whatever their scores.
         boot("") + &set("high", " score=\"1000\"", &off("n")),
         set("high", " score=\"INFINITY\"", &off("n")) + &boot(&off("m")),
         set("low", " score=\"-5\"", &off("n")) + &set("high", " score=\"5\"", &off("m")),
         // A rule in another set.
         set("ruled", " score=\"1000\"", &format!("{RULE}{}", off("n"))),
         boot("") + &set("ruled", "", &format!("{RULE}{}", off("n"))),
-        // Twice in the set.
+        // The option is repeated within the set.
         boot(&(off("n") + &off("m"))),
-        // What is referred to stays.
+        // Elements referenced by `id-ref` are kept.
         boot(&off("n")) + &set("y", "", "<nvpair id-ref=\"n\"/>"),
         set("x", "", &off("n")) + "<cluster_property_set id-ref=\"x\"/>",
     ] {
-        assert!(fenced(&options).is_some(), "{options}");
+        assert!(merge_with_options(&options).is_some(), "{options}");
     }
     for options in [
         boot(&format!("{RULE}{}", off("n"))),
         set("x", "", &off("n")) + &boot("<nvpair id-ref=\"n\"/>"),
     ] {
-        assert_eq!(fenced(&options), None, "{options}");
+        assert_eq!(merge_with_options(&options), None, "{options}");
     }
 }

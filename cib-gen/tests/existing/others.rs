@@ -1,4 +1,4 @@
-//! What a merge does about what others made: their devices, constraints and nodes.
+//! Tests how a merge treats the user's devices, constraints and nodes.
 
 use cib_gen::{ClusterContext, Encryption, Note, Problem, Spec, generate};
 use cib_model::SourceFile;
@@ -6,7 +6,7 @@ use cib_model::SourceFile;
 use crate::bases::{MONITOR, ON, URI, ban, cib, device, merged, nodes, option, refused};
 
 #[test]
-fn what_is_not_cib_gens_is_refused_by_its_id() {
+fn rejects_conflicting_foreign_devices() {
     let foreign = |resources: &str, guests: &[&str]| {
         let (problem, place) = refused(&cib([ON, "", resources, ""]), guests);
         assert!(matches!(problem, Problem::Foreign { .. }), "{problem:?}");
@@ -38,7 +38,7 @@ fn what_is_not_cib_gens_is_refused_by_its_id() {
 }
 
 #[test]
-fn a_device_through_another_hypervisor_is_not_touched_and_named() {
+fn keeps_and_notes_device_of_other_hypervisor() {
     let shared = device(
         "st-all",
         &[("hostlist", "a,b"), ("hypervisor_uri", "lxc+ssh://other/")],
@@ -54,7 +54,7 @@ fn a_device_through_another_hypervisor_is_not_touched_and_named() {
 }
 
 #[test]
-fn what_no_plain_edit_can_change_is_refused() {
+fn rejects_overridden_parameters_and_options() {
     let overridden = format!(
         "{}{}",
         r#"<primitive id="other" class="ocf" provider="x" type="y"><instance_attributes id="shared"><nvpair id="s1" name="hostlist" value="a"/><nvpair id="s2" name="hypervisor_uri" value="x"/></instance_attributes></primitive>"#,
@@ -75,14 +75,14 @@ fn what_no_plain_edit_can_change_is_refused() {
 }
 
 #[test]
-fn a_guest_node_is_fenced_by_its_resource() {
+fn rejects_pacemaker_guest_node() {
     let guest = r#"<primitive id="vm" class="ocf" provider="heartbeat" type="VirtualDomain"><meta_attributes id="m"><nvpair id="m1" name="remote-node" value="g"/></meta_attributes></primitive>"#;
     let base = cib([ON, &nodes(&["a"]), guest, ""]);
     assert_eq!(refused(&base, &["g"]).0, Problem::GuestNode("g".to_owned()));
 }
 
 #[test]
-fn a_hypervisor_that_is_a_node_is_refused() {
+fn rejects_hypervisor_that_is_cluster_node() {
     let through = |host: &str, names: &[&str]| {
         let uri = format!("lxc+ssh://root@{host}/");
         let spec = Spec::new(&uri, ["a", "b.example"], Encryption::Required).unwrap();
@@ -113,7 +113,7 @@ fn a_hypervisor_that_is_a_node_is_refused() {
 }
 
 #[test]
-fn a_users_own_constraint_stays_and_is_overruled_by_a_ban() {
+fn ban_overrules_but_keeps_user_constraint() {
     let parameters = [("hostlist", "a"), ("hypervisor_uri", URI)];
     let own = device("fence-a", &parameters, MONITOR);
     for score in ["INFINITY", "100"] {
@@ -138,7 +138,7 @@ fn a_users_own_constraint_stays_and_is_overruled_by_a_ban() {
 }
 
 #[test]
-fn a_stopped_device_covers_nobody() {
+fn stopped_device_leaves_node_uncovered() {
     let role = r#"<meta_attributes id="r"><nvpair id="r1" name="target-role" value="Stopped"/></meta_attributes>"#;
     let stopped = device("st-c", &[("hostlist", "c"), ("hypervisor_uri", URI)], role);
     let base = cib([ON, &nodes(&["a", "b", "c"]), &stopped, ""]);
@@ -149,7 +149,7 @@ fn a_stopped_device_covers_nobody() {
 }
 
 #[test]
-fn a_device_that_nobody_may_run_is_refused() {
+fn rejects_device_that_cannot_run_anywhere() {
     let nobody = |options: &str, names: &[&str], resources: &str, constraints: &str| {
         let options = format!("{ON}{options}");
         let base = cib([&options, &nodes(names), resources, constraints]);

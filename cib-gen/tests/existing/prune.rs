@@ -1,4 +1,4 @@
-//! What cib-gen made and nobody asks for any more.
+//! Tests `--prune`, which removes stale elements that cib-gen created.
 
 #![expect(
     clippy::unwrap_used,
@@ -19,7 +19,7 @@ fn merge(spec: &Spec, base: &str) -> Result<Generated, Error> {
     generate(spec, &ClusterContext::of(&source))
 }
 
-/// Merged with what is no longer asked for removed; the edits are those of the base.
+/// Merges with pruning, and asserts that the edits apply to the original base.
 #[track_caller]
 fn pruned(base: &str, spec: &Spec) -> Generated {
     let generated = merge(&spec.clone().pruning(), base).unwrap();
@@ -27,8 +27,8 @@ fn pruned(base: &str, spec: &Spec) -> Generated {
     generated
 }
 
-/// A cluster of three as cib-gen made it, laid out in lines.
-fn three() -> String {
+/// Returns a generated three-node configuration, with one element per line.
+fn three_node_cib() -> String {
     let fresh = generate(&spec(&["a", "b", "c"]), &ClusterContext::default()).unwrap();
     let nodes = nodes(&["a", "b", "c"]);
     fresh
@@ -36,7 +36,7 @@ fn three() -> String {
         .replace("<nodes/>", &format!("<nodes>{nodes}</nodes>"))
 }
 
-/// The text from the start tag of that id to the line behind its end tag.
+/// Returns the text of the element with this id, starting at the preceding line break.
 fn element<'t>(text: &'t str, tag: &str, id: &str) -> &'t str {
     let start = text.find(&format!("<{tag} id=\"{id}\"")).unwrap();
     let line = text[..start].rfind('\n').unwrap();
@@ -54,32 +54,32 @@ fn in_layout(layout: &str, guests: &str) -> Spec {
     Spec::from_toml(&text, Encryption::Required).unwrap()
 }
 
-fn left(device: &str) -> Note {
+fn left_behind_note(device: &str) -> Note {
     Note::LeftBehind {
         id: device.to_owned(),
     }
 }
 
-fn gone(device: &str) -> Note {
+fn pruned_note(device: &str) -> Note {
     Note::Pruned {
         id: device.to_owned(),
     }
 }
 
 #[test]
-fn what_is_no_longer_asked_for_stays_and_is_named() {
-    let base = three();
+fn keeps_and_notes_stale_device() {
+    let base = three_node_cib();
     let generated = merged(&base, &["a", "b"]);
     assert_eq!(generated.edits, []);
     assert_eq!(
         generated.plan.notes,
-        [left("fence-c"), Note::NothingToChange]
+        [left_behind_note("fence-c"), Note::NothingToChange]
     );
 }
 
 #[test]
-fn with_prune_it_goes_with_its_ban_and_every_other_byte_stays() {
-    let base = three().replace("    <resources>", "    <resources><!-- of the host -->");
+fn prune_removes_only_device_and_ban() {
+    let base = three_node_cib().replace("    <resources>", "    <resources><!-- of the host -->");
     let generated = pruned(&base, &spec(&["a", "b"]));
     let expected = base
         .replace(element(&base, "primitive", "fence-c"), "")
@@ -88,7 +88,10 @@ fn with_prune_it_goes_with_its_ban_and_every_other_byte_stays() {
     let uncovered = Note::Uncovered {
         nodes: vec!["c".to_owned()],
     };
-    assert_eq!(generated.plan.notes, [gone("fence-c"), uncovered.clone()]);
+    assert_eq!(
+        generated.plan.notes,
+        [pruned_note("fence-c"), uncovered.clone()]
+    );
     let again = pruned(&generated.document, &spec(&["a", "b"]));
     assert_eq!(again.plan.notes, [uncovered, Note::NothingToChange]);
     if require("a pruned configuration with cibadmin", &[Tool::Cibadmin]) {
@@ -100,7 +103,7 @@ fn with_prune_it_goes_with_its_ban_and_every_other_byte_stays() {
 }
 
 #[test]
-fn a_switch_of_the_layout_leaves_nothing_and_keeps_the_delay() {
+fn layout_change_prunes_devices_and_keeps_delay() {
     let nodes = format!("<nodes>{}</nodes>", nodes(&["a", "b"]));
     let fresh = |spec: &Spec| {
         let fresh = generate(spec, &ClusterContext::default()).unwrap().document;
@@ -109,25 +112,28 @@ fn a_switch_of_the_layout_leaves_nothing_and_keeps_the_delay() {
     let each = in_layout("guest", "[\"a\", \"b\"]");
     let one = in_layout("hypervisor", "[\"a\", \"b\"]");
     let generated = pruned(&fresh(&each), &one);
-    assert_eq!(generated.plan.notes, [gone("fence-a"), gone("fence-b")]);
+    assert_eq!(
+        generated.plan.notes,
+        [pruned_note("fence-a"), pruned_note("fence-b")]
+    );
     assert_eq!(
         generated.plan.devices[0].parameter("pcmk_delay_base"),
         Some("a:10s")
     );
     assert!(!generated.document.contains("fence-a"));
     let back = pruned(&generated.document, &each);
-    assert_eq!(back.plan.notes, [gone("fence-h")]);
+    assert_eq!(back.plan.notes, [pruned_note("fence-h")]);
     assert!(back.document.contains("fence-b-ban") && !back.document.contains("fence-h"));
     assert_eq!(merge(&each, &back.document).unwrap().edits, []);
-    // Without it both stay, and the delay of the old ones decides.
+    // Without pruning, the old and the new devices both remain.
     let both = merge(&one, &fresh(&each)).unwrap();
-    assert!(both.plan.notes.contains(&left("fence-a")));
+    assert!(both.plan.notes.contains(&left_behind_note("fence-a")));
     assert_eq!(merge(&one, &both.document).unwrap().edits, []);
 }
 
 #[test]
-fn what_something_else_names_is_not_removed() {
-    let base = three();
+fn refuses_to_prune_referenced_device() {
+    let base = three_node_cib();
     let end = "  </configuration>";
     for (behind, text, named) in [
         (
@@ -199,7 +205,7 @@ fn what_something_else_names_is_not_removed() {
 }
 
 #[test]
-fn only_what_cib_gen_made_is_removed() {
+fn prunes_only_generated_devices() {
     let plain = |id: &str, agent: &str, host: &str| {
         format!(
             r#"<primitive id="{id}" class="stonith" type="{agent}"><instance_attributes id="{id}-p"><nvpair id="{id}-1" name="hostlist" value="{host}"/><nvpair id="{id}-2" name="hypervisor_uri" value="lxc+ssh://root@h9/"/></instance_attributes></primitive>"#
@@ -226,13 +232,13 @@ fn only_what_cib_gen_made_is_removed() {
     let base = cib([ON, "", &own.concat(), ""]);
     let generated = pruned(&base, &spec(&["a"]));
     for id in ["fence-z-2", "fence-h9", "fence-h8"] {
-        assert!(generated.plan.notes.contains(&gone(id)), "{id}");
+        assert!(generated.plan.notes.contains(&pruned_note(id)), "{id}");
         assert!(!generated.document.contains(id), "{id}");
     }
 }
 
 #[test]
-fn errors_of_what_is_left_have_their_place_in_the_base() {
+fn errors_after_pruning_point_into_original_base() {
     let theirs = r#"<primitive id="p_fence_a" class="stonith" type="external/libvirt"><instance_attributes id="i"><nvpair id="i1" name="hostlist" value="a"/></instance_attributes></primitive></resources>"#;
     let fresh = generate(&spec(&["b", "c"]), &ClusterContext::default())
         .unwrap()
@@ -244,13 +250,13 @@ fn errors_of_what_is_left_have_their_place_in_the_base() {
 }
 
 #[test]
-fn what_names_an_owned_device_survives_its_updates() {
+fn references_survive_device_updates() {
     let own = r#"<meta_attributes id="m"><nvpair id="m1" name="priority" value="5"/></meta_attributes><!-- mine --><utilization id="u"><nvpair id="u1" name="cpu" value="1"/></utilization>"#;
     let rest = r#"    <acls><acl_role id="r"><acl_permission id="p" kind="read" reference="fence-c"/><acl_permission id="q" kind="deny" xpath="//nvpair[@id='fence-c-hypervisor_uri']"/></acl_role></acls>
     <tags><tag id="fencing"><obj_ref id="fence-c"/><obj_ref id="fence-c-ban"/></tag></tags>
     <alerts><alert id="fence-d" path="/bin/true"/></alerts>
   </configuration>"#;
-    let base = three();
+    let base = three_node_cib();
     let device = element(&base, "primitive", "fence-c");
     let changed = device.replace(
         "<instance_attributes",
@@ -271,7 +277,7 @@ fn what_names_an_owned_device_survives_its_updates() {
     let (_, constraints) = behind.split_once("    </constraints>").unwrap();
     assert!(generated.configuration.starts_with(before.trim_end()));
     assert!(generated.configuration.ends_with(constraints));
-    // The alert has the id that the device would have.
+    // An alert already uses the id that the device would get.
     assert!(generated.document.contains(r#"<primitive id="fence-d-2""#));
     if require("what names owned devices, with cibadmin", &[Tool::Cibadmin]) {
         let file = CibFile::with(base.as_bytes()).unwrap();

@@ -1,4 +1,4 @@
-//! The specification of what is there, and back.
+//! Tests recovering a specification from a configuration, and merging it back.
 
 #![expect(
     clippy::unwrap_used,
@@ -32,8 +32,8 @@ fn spec(text: &str) -> Spec {
     Spec::from_toml(text, Encryption::Optional).unwrap()
 }
 
-/// A configuration as cib-gen makes it for these members.
-fn made(spec: &Spec, members: &[&str]) -> String {
+/// Generates a configuration that lists these members.
+fn generate_document(spec: &Spec, members: &[&str]) -> String {
     let fresh = generate(spec, &ClusterContext::default()).unwrap().document;
     fresh.replace("<nodes/>", &format!("<nodes>{}</nodes>", nodes(members)))
 }
@@ -62,7 +62,7 @@ guests = [
 "#;
 
 #[test]
-fn a_specification_is_written_as_a_person_would_write_it() {
+fn to_toml_is_minimal_and_round_trips() {
     assert_eq!(spec(BOTH).to_toml(), BOTH);
     let short = "[[hypervisor]]\nuri = \"lxc+ssh://root@h/\"\nguests = [\n  \"a\",\n]\n";
     assert_eq!(spec(short).to_toml(), short);
@@ -75,27 +75,36 @@ guests = ["a"]"#;
 }
 
 #[test]
-fn what_cib_gen_made_says_the_specification_again() {
+fn recovers_spec_from_generated_configuration() {
     let first =
         "[[hypervisor]]\nuri = \"lxc+ssh://root@h/\"\nguests = [\n  \"a\",\n  \"b:vm-b\",\n]\n";
-    assert_eq!(toml(&made(&spec(first), &["a", "b"])), first);
+    assert_eq!(toml(&generate_document(&spec(first), &["a", "b"])), first);
     let second = first.replace(
         "\"b:vm-b\"",
         "{ node = \"b\", domain = \"vm-b\", delay = \"15s\" }",
     );
-    assert_eq!(toml(&made(&spec(&second), &["a", "b"])), second);
+    assert_eq!(
+        toml(&generate_document(&spec(&second), &["a", "b"])),
+        second
+    );
     let usual = format!("delay = \"15s\"\n\n{first}");
-    assert_eq!(toml(&made(&spec(&usual), &["a", "b"])), usual);
+    assert_eq!(toml(&generate_document(&spec(&usual), &["a", "b"])), usual);
     let said = first.replace("\"a\"", "{ node = \"a\", delay = \"15s\" }");
-    assert_eq!(toml(&made(&spec(&said), &["a", "b"])), usual);
+    assert_eq!(toml(&generate_document(&spec(&said), &["a", "b"])), usual);
     let shared = first.replace("guests", "layout = \"hypervisor\"\nguests");
-    assert_eq!(toml(&made(&spec(&shared), &["a", "b"])), shared);
+    assert_eq!(
+        toml(&generate_document(&spec(&shared), &["a", "b"])),
+        shared
+    );
     let policy = format!("no-quorum-policy = \"freeze\"\n\n{first}");
-    assert_eq!(toml(&made(&spec(&policy), &["a", "b"])), policy);
+    assert_eq!(
+        toml(&generate_document(&spec(&policy), &["a", "b"])),
+        policy
+    );
 }
 
 #[test]
-fn the_second_way_to_fence_and_the_times_are_said_again() {
+fn recovers_second_levels_and_timeouts() {
     let tables = |second: &str| {
         ["1", "2"].map(|host| {
             let [a, b] = if host == "1" { ["a", "b"] } else { ["c", "d"] };
@@ -118,23 +127,23 @@ fn the_second_way_to_fence_and_the_times_are_said_again() {
             tables("")
         ),
     ] {
-        let found = recovered(&made(&spec(&text), &members)).unwrap();
+        let found = recovered(&generate_document(&spec(&text), &members)).unwrap();
         assert_eq!(found.spec.to_toml(), text);
         let lost =
             |note: &&Note| matches!(note, Note::WouldChange { .. } | Note::WouldBeRefused { .. });
         assert_eq!(found.notes.iter().find(lost), None);
     }
     let chance = "delay-max = \"20s\"\n\n[[hypervisor]]\nuri = \"lxc+ssh://h/\"\nguests = [\n  \"a\",\n  \"b\",\n]\n";
-    assert_eq!(toml(&made(&spec(chance), &["a", "b"])), chance);
+    assert_eq!(toml(&generate_document(&spec(chance), &["a", "b"])), chance);
     let secret = tables(board).replace("username", "password");
-    let found = recovered(&made(&spec(&secret), &members)).unwrap();
+    let found = recovered(&generate_document(&spec(&secret), &members)).unwrap();
     assert!(!found.to_toml().contains("password = "), "{found:?}");
     let unsaid = |note: &Note| matches!(note, Note::SecretNotSaid { .. });
     assert_eq!(found.notes.iter().filter(|note| unsaid(note)).count(), 2);
 }
 
 #[test]
-fn devices_of_others_are_said_too_and_what_would_change_is_noted() {
+fn recovers_foreign_devices_and_notes_differences() {
     let complete = [
         device(
             "p_fence_a",
@@ -159,7 +168,7 @@ fn devices_of_others_are_said_too_and_what_would_change_is_noted() {
     let base = cib([ON, &both, &complete.concat(), &bans.concat()]);
     let expected = "delay = \"5s\"\n\n[[hypervisor]]\nuri = \"lxc+ssh://h/\"\nguests = [\n  \"a\",\n  { node = \"b\", domain = \"vm-b\", delay = \"5s\" },\n]\n";
     assert_eq!(toml(&base), expected);
-    // Without the bans they would be refused.
+    // Without the bans, a merge would reject the devices.
     let base = cib([ON, &both, &complete.concat(), ""]);
     let found = recovered(&base).unwrap();
     assert!(
@@ -178,7 +187,7 @@ fn devices_of_others_are_said_too_and_what_would_change_is_noted() {
 }
 
 #[test]
-fn the_way_of_every_agent_is_found_again() {
+fn recovers_uri_for_every_agent() {
     let primitive = |id: &str, agent: &str, parameters: &[(&str, &str)]| {
         device(id, parameters, MONITOR).replace("external/libvirt", agent)
     };
@@ -228,12 +237,12 @@ fn the_way_of_every_agent_is_found_again() {
 }
 
 #[test]
-fn the_way_of_fence_virt_is_said_as_the_agent_goes() {
+fn recovers_fence_virt_transport() {
     let virt = |parameter| {
         let map = ("pcmk_host_map", "a:vm-a;b:b");
         device("st", &[parameter, map], MONITOR).replace("external/libvirt", "fence_virt")
     };
-    // Without a parameter it asks a channel of the machine.
+    // Without a transport parameter, the agent uses the VM channel.
     let text = toml(&cib([ON, "", &virt(("timeout", "20")), ""]));
     assert!(text.contains("channel_address = \"10.0.2.179\""), "{text}");
     let error = recovered(&cib([ON, "", &virt(("ipaddr", "h1")), ""])).unwrap_err();
@@ -241,7 +250,7 @@ fn the_way_of_fence_virt_is_said_as_the_agent_goes() {
         error.to_string(),
         "a specification cannot express the fence device `st`: its `ipaddr` is `h1`, and the agent connects only to IP addresses"
     );
-    // The device is called after the host, and the agent is told the address.
+    // The device's id has the host name, while `ipaddr` has the address.
     let text = r#"[[hypervisor]]
 uri = "qemu+ssh://root@h1.example.com/system"
 agent = "fence_virt"
@@ -251,11 +260,11 @@ guests = [
   "b",
 ]
 "#;
-    assert_eq!(toml(&made(&spec(text), &["a", "b"])), text);
+    assert_eq!(toml(&generate_document(&spec(text), &["a", "b"])), text);
 }
 
 #[test]
-fn a_secret_is_left_out_and_that_is_said() {
+fn omits_and_notes_secrets() {
     let parameters = [
         ("hostlist", "a"),
         ("hypervisor_uri", "lxc+ssh://h/"),
@@ -283,7 +292,7 @@ fn a_secret_is_left_out_and_that_is_said() {
 }
 
 #[test]
-fn what_cannot_be_said_is_refused_or_named() {
+fn rejects_or_notes_inexpressible_devices() {
     let none = cib([ON, &nodes(&["a"]), "", ""]);
     assert_eq!(recovered(&none).unwrap_err().problem, Problem::NoDevices);
     let local = device(
@@ -354,7 +363,7 @@ fn hypervisor() -> impl Strategy<Value = (String, String)> {
             }
             let mut own = Vec::new();
             if agent == "fence_virt" {
-                // Two hosts never have one address.
+                // Derive a unique address from the host name.
                 let bytes = host.bytes().map(|byte| format!("{byte:x}"));
                 own.push(format!("ipaddr = \"fd00::{}\"", bytes.collect::<Vec<_>>().join(":")));
             }
@@ -405,17 +414,17 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(500))]
 
     #[test]
-    fn every_specification_is_read_back_from_its_own_text(spec in any_spec()) {
+    fn random_specs_round_trip_through_toml(spec in any_spec()) {
         let text = spec.to_toml();
         let again = Spec::from_toml(&text, Encryption::Required).unwrap();
         prop_assert_eq!(&again, &spec, "{}", text);
     }
 
     #[test]
-    fn what_cib_gen_made_stays_as_it_is_by_its_own_specification(spec in any_spec(), known in any::<bool>()) {
+    fn merging_recovered_spec_changes_nothing(spec in any_spec(), known in any::<bool>()) {
         let Ok(fresh) = generate(&spec, &ClusterContext::default()) else { return Err(TestCaseError::reject("two devices for one guest")) };
         let members: Vec<_> = spec.guests().iter().map(|guest| guest.node.as_str()).collect();
-        let text = if known { made(&spec, &members) } else { fresh.document };
+        let text = if known { generate_document(&spec, &members) } else { fresh.document };
         let base = SourceFile::new("base", text);
         let merged = generate(&spec, &ClusterContext::of(&base));
         prop_assume!(merged.is_ok(), "{:?}", merged);
@@ -433,12 +442,12 @@ proptest! {
 }
 
 #[test]
-fn a_random_delay_is_said_whatever_else_fences_the_guests() {
+fn recovers_random_delay_despite_foreign_devices() {
     let spec = spec(
         "delay-max = \"12s\"\n[[hypervisor]]\nuri = \"lxc+ssh://root@h1/\"\nguests = [\"a\", \"b\"]\n",
     );
     let board = r#"<primitive id="board" class="stonith" type="fence_ipmilan"><instance_attributes id="bp"><nvpair id="b1" name="ip" value="bmc"/><nvpair id="b2" name="pcmk_host_list" value="a"/></instance_attributes></primitive></resources>"#;
-    let base = made(&spec, &["a", "b"]).replace("</resources>", board);
+    let base = generate_document(&spec, &["a", "b"]).replace("</resources>", board);
     assert!(
         toml(&base).starts_with("delay-max = \"12s\"\n"),
         "{}",
@@ -447,7 +456,7 @@ fn a_random_delay_is_said_whatever_else_fences_the_guests() {
 }
 
 #[test]
-fn the_second_way_of_a_guest_says_where_it_lives_if_its_device_does_not() {
+fn recovers_host_from_second_level_id() {
     let text = r#"[[hypervisor]]
 uri = "qemu+ssh://root@h1/system"
 agent = "fence_xvm"
@@ -464,13 +473,14 @@ guests = [
   "b",
 ]
 "#;
-    assert_eq!(toml(&made(&spec(text), &["a", "b"])), text);
+    assert_eq!(toml(&generate_document(&spec(text), &["a", "b"])), text);
 }
 
 #[test]
-fn a_second_way_that_is_nobodys_is_told() {
+fn notes_second_level_of_unknown_host() {
     let text = "[[hypervisor]]\nuri = \"lxc+ssh://root@h1/\"\nguests = [\"a\"]\nsecond-level = { agent = \"fence_ipmilan\", parameters = { ip = \"bmc\", password_script = \"/p\", username = \"u\" } }\n[[hypervisor]]\nuri = \"lxc+ssh://root@h2/\"\nguests = [\"b\"]\n";
-    let base = made(&spec(text), &["a", "b"]).replace("fence-host-h1", "fence-host-h9");
+    let base =
+        generate_document(&spec(text), &["a", "b"]).replace("fence-host-h1", "fence-host-h9");
     let notes = recovered(&base).unwrap().notes;
     let told =
         |note: &Note| matches!(note, Note::NotSaid(reason) if reason.contains("fence-host-h9"));
@@ -478,9 +488,9 @@ fn a_second_way_that_is_nobodys_is_told() {
 }
 
 #[test]
-fn what_makes_a_device_only_pretend_to_fence_is_not_asked_for() {
+fn does_not_recover_noop_action() {
     let text = "[[hypervisor]]\nuri = \"lxc+ssh://root@h/\"\nparameters = { pcmk_reboot_action = \"status\" }\nguests = [\"a\", \"b\"]\n";
-    let base = made(&spec(text), &["a", "b"]);
+    let base = generate_document(&spec(text), &["a", "b"]);
     assert!(base.contains("\"status\""));
     let recovered = recovered(&base).unwrap();
     assert!(!recovered.spec.to_toml().contains("status"));

@@ -1,11 +1,11 @@
-//! An error of the library quotes no secret of the configuration.
+//! Tests that library errors do not quote secrets of the configuration.
 
 use cib_gen::{ClusterContext, Encryption, Spec, generate, plan};
 use cib_model::SourceFile;
 
-/// In a tag that may have swallowed a pair, every value may be a password.
+/// If a damaged tag may contain parts of an `nvpair`, any of its values may be a password.
 #[test]
-fn what_may_be_a_password_is_masked() {
+fn redacts_possible_password_in_errors() {
     let spec = Spec::new("qemu+ssh://root@host/system", ["a"], Encryption::Required).unwrap();
     let text = r#"<cib validate-with="Quagga7Kumquat" nvpairepoch="1" num_updates="0" admin_epoch="0">
 <configuration><crm_config/><nodes/><resources/><constraints/></configuration><status/></cib>"#;

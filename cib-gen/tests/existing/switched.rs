@@ -1,5 +1,5 @@
-//! A specification that becomes another on the same cluster: what the first one left decides nothing, and goes with
-//! `--prune`.
+//! Tests changing the specification of a cluster: leftovers of the old one have no influence, and `--prune` removes
+//! them.
 
 #![expect(
     clippy::unwrap_used,
@@ -28,7 +28,7 @@ guests = ["a", "b"]
 const DISK: &str = "[sbd]\ndevices = [\"/dev/disk/by-id/x\"]\n";
 const WATCHDOG: &str = "[sbd]\nwatchdog-timeout = \"10s\"\n";
 
-fn two() -> String {
+fn two_node_cib() -> String {
     cib([ON, &nodes(&["a", "b"]), "", ""])
 }
 
@@ -39,7 +39,7 @@ fn merge(spec: &str, base: &str, prunes: bool) -> Result<Generated, Error> {
 }
 
 #[track_caller]
-fn made(spec: &str, base: &str) -> String {
+fn generate_document(spec: &str, base: &str) -> String {
     merge(spec, base, false).unwrap().document
 }
 
@@ -60,17 +60,17 @@ fn findings(document: &str) -> Vec<&'static str> {
 }
 
 #[test]
-fn a_second_way_that_is_left_behind_takes_no_delay_away() {
-    let before = made(&format!("{DISK}{VIRSH}"), &two());
+fn stale_second_level_does_not_remove_delay() {
+    let before = generate_document(&format!("{DISK}{VIRSH}"), &two_node_cib());
     let after = merge(VIRSH, &before, false).unwrap();
     assert_eq!(delays(&after), [("fence-a", "10s")]);
     assert_eq!(after.edits, []);
 }
 
 #[test]
-fn with_another_agent_the_new_devices_wait_whatever_the_old_ones_do() {
+fn new_agent_gets_delay_despite_stale_devices() {
     for sbd in ["", DISK, WATCHDOG] {
-        let before = made(&format!("{sbd}{VIRSH}"), &two());
+        let before = generate_document(&format!("{sbd}{VIRSH}"), &two_node_cib());
         let after = merge(OTHER_AGENT, &before, false).unwrap();
         assert_eq!(delays(&after), [("fence-a-2", "10s")], "{sbd}");
         assert_eq!(findings(&after.document), [""; 0], "{sbd}");
@@ -78,10 +78,10 @@ fn with_another_agent_the_new_devices_wait_whatever_the_old_ones_do() {
 }
 
 #[test]
-fn a_device_that_is_asked_only_after_ours_does_not_decide_who_survives() {
+fn ignores_foreign_delay_in_later_level() {
     let board = |level: &str| {
         let board = r#"<primitive id="board" class="stonith" type="fence_ipmilan"><instance_attributes id="bp"><nvpair id="b1" name="ip" value="bmc"/><nvpair id="b2" name="pcmk_host_list" value="a"/><nvpair id="b3" name="pcmk_delay_base" value="5s"/></instance_attributes></primitive>"#;
-        let made = made(OTHER_AGENT, &two());
+        let made = generate_document(OTHER_AGENT, &two_node_cib());
         let made = made.replace("</resources>", &format!("{board}</resources>"));
         let levels = format!("</constraints><fencing-topology>{level}</fencing-topology>");
         made.replace("</constraints>", &levels)
@@ -98,8 +98,8 @@ fn a_device_that_is_asked_only_after_ours_does_not_decide_who_survives() {
 }
 
 #[test]
-fn nothing_is_left_of_a_second_way_that_nobody_asks_for() {
-    let plain = made(VIRSH, &two());
+fn prune_removes_stale_second_level_completely() {
+    let plain = generate_document(VIRSH, &two_node_cib());
     let second = VIRSH.replace("\"a\", \"b\"]", "\"a\"]\nsecond-level = { agent = \"fence_ipmilan\", parameters = { ip = \"bmc\", username = \"u\", password_script = \"/p\" } }");
     let other = VIRSH.replace("h1", "h2").replace("\"a\", ", "");
     for (head, guests) in [
@@ -107,7 +107,7 @@ fn nothing_is_left_of_a_second_way_that_nobody_asks_for() {
         (WATCHDOG, VIRSH.to_owned()),
         ("", format!("{second}{other}")),
     ] {
-        let before = made(&format!("{head}{guests}"), &plain);
+        let before = generate_document(&format!("{head}{guests}"), &plain);
         assert!(before.contains("fencing-level"));
         let after = merge(VIRSH, &before, true).unwrap();
         assert!(
@@ -122,8 +122,8 @@ fn nothing_is_left_of_a_second_way_that_nobody_asks_for() {
 }
 
 #[test]
-fn a_cluster_that_goes_on_counting_on_watchdogs_is_told_so() {
-    let before = made(&format!("{WATCHDOG}{VIRSH}"), &two());
+fn notes_leftover_watchdog_timeout() {
+    let before = generate_document(&format!("{WATCHDOG}{VIRSH}"), &two_node_cib());
     let stays = Note::WatchdogsStay {
         name: "stonith-watchdog-timeout".to_owned(),
     };
@@ -140,13 +140,13 @@ fn a_cluster_that_goes_on_counting_on_watchdogs_is_told_so() {
 }
 
 #[test]
-fn a_guest_that_leaves_a_hypervisor_leaves_its_device_there() {
+fn moved_guest_leaves_old_host_device_stale() {
     let on_hosts = |first: &str, second: &str| {
         let one = VIRSH.replace("\"a\", \"b\"", first);
         let two = VIRSH.replace("h1", "h2").replace("\"a\", \"b\"", second);
         format!("layout = \"hypervisor\"\n{one}{two}")
     };
-    let before = made(&on_hosts("\"a\"", "\"b\""), &two());
+    let before = generate_document(&on_hosts("\"a\"", "\"b\""), &two_node_cib());
     let both = format!("layout = \"guest\"\n{VIRSH}");
     let after = merge(&both, &before, false).unwrap();
     let left = Note::LeftBehind {
@@ -165,7 +165,7 @@ fn a_guest_that_leaves_a_hypervisor_leaves_its_device_there() {
 }
 
 #[test]
-fn the_board_of_a_host_is_shared_by_its_guests_whatever_agent_they_have() {
+fn guests_share_second_level_with_any_agent() {
     for agent in ["external/libvirt", "fence_virt", "fence_xvm"] {
         for layout in ["guest", "hypervisor"] {
             let host = |host: &str, guests: &str| {
@@ -188,7 +188,11 @@ fn the_board_of_a_host_is_shared_by_its_guests_whatever_agent_they_have() {
                 .replace("@h1 }", &format!("{} }}", key("h1")))
                 .replace("@h2 }", &format!("{} }}", key("h2")));
             let base = cib([ON, &nodes(&["a", "b", "c"]), "", ""]);
-            assert_eq!(findings(&made(&text, &base)), [""; 0], "{text}");
+            assert_eq!(
+                findings(&generate_document(&text, &base)),
+                [""; 0],
+                "{text}"
+            );
         }
     }
 }

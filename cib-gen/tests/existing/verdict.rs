@@ -18,13 +18,13 @@ use proptest::sample::select;
 
 const NODES: [&str; 4] = ["a", "b", "c", "d"];
 
-/// An agent and its parameters. `@` stands for the targets.
+/// An agent and its parameters. `@` is a placeholder for the targets.
 type Kind = (&'static str, &'static [(&'static str, &'static str)]);
 
 const URI: &str = "hypervisor_uri";
 const LIST: (&str, &str) = ("pcmk_host_list", "@");
 
-/// Devices without a mistake of their own.
+/// Correctly configured devices.
 const SOUND: &[Kind] = &[
     (
         "external/libvirt",
@@ -86,7 +86,7 @@ const OPTIONS: &[&[(&str, &str)]] = &[
     ],
 ];
 
-/// The conditions of location constraints. `@` stands for a node.
+/// The conditions of location constraints. `@` is a placeholder for a node.
 const LOCATIONS: &[&str] = &[
     r#"node="@" score="-INFINITY">"#,
     r#"node="@" score="-INFINITY">"#,
@@ -108,7 +108,7 @@ fn pairs(owner: &str, pairs: &[(&str, &str)]) -> String {
 }
 
 prop_compose! {
-    /// A cluster with random devices of these kinds, location constraints and levels, and the number of its nodes.
+    /// Generates a cluster with random devices of these kinds, location constraints and levels, and its node count.
     fn cluster(kinds: Vec<Kind>)(
         count in 2..=4_usize,
         options in select(OPTIONS),
@@ -187,8 +187,8 @@ proptest! {
     fn generated_fencing_passes_lint_and_report((xml, count) in cluster(SOUND.to_vec())) {
         let spec = Spec::new("qemu+ssh://root@new/system", NODES[..count].iter().copied(), Encryption::Required).unwrap();
         let base = SourceFile::new("base.xml", xml);
-        let surroundings = ClusterContext { base: Some(&base), ..ClusterContext::default() };
-        let generated = generate(&spec, &surroundings);
+        let context = ClusterContext { base: Some(&base), ..ClusterContext::default() };
+        let generated = generate(&spec, &context);
         prop_assume!(generated.is_ok());
         let (errors, fencing) = check(&generated.unwrap().document);
         prop_assert!(errors.is_empty(), "{:?}", messages(&errors));

@@ -1,4 +1,4 @@
-//! What a specification may say of an agent, and what is said of that.
+//! Tests the validation of agents and their parameters in a specification.
 
 #![expect(
     clippy::unwrap_used,
@@ -14,7 +14,7 @@ use crate::bases::{ON, cib, findings};
 
 const PAGE: &str = include_str!("../../../docs/agents.md");
 
-/// The blocks of a page that are in that language.
+/// Returns the code blocks of a page that have this language.
 fn blocks<'p>(page: &'p str, language: &str) -> Vec<&'p str> {
     let start = format!("```{language}\n");
     let blocks = page.split(start.as_str()).skip(1);
@@ -24,7 +24,7 @@ fn blocks<'p>(page: &'p str, language: &str) -> Vec<&'p str> {
 }
 
 #[test]
-fn the_page_shows_what_is_generated_for_each_agent() {
+fn documented_examples_match_generated_devices() {
     let (specs, devices) = (blocks(PAGE, "toml"), blocks(PAGE, "xml"));
     assert_eq!((specs.len(), devices.len()), (4, 4));
     for (text, device) in specs.into_iter().zip(devices) {
@@ -40,14 +40,14 @@ fn the_page_shows_what_is_generated_for_each_agent() {
     }
 }
 
-/// A specification of one hypervisor.
+/// Builds a specification with one hypervisor and three guests.
 fn spec(agent: &str, uri: &str, rest: &str) -> String {
     format!(
         "[[hypervisor]]\nagent = \"{agent}\"\nuri = \"{uri}\"\nguests = [\"a\", \"b:vm-b\", \"c\"]\n{rest}\n"
     )
 }
 
-/// Why a specification is refused, what helps, and the place in it.
+/// Returns the message, the help and the highlighted text for an invalid specification.
 #[track_caller]
 fn refused(text: &str) -> (String, String, String) {
     let error = Spec::from_toml(text, Encryption::Required).unwrap_err();
@@ -57,7 +57,7 @@ fn refused(text: &str) -> (String, String, String) {
     (error.to_string(), help, source.slice(place.span).to_owned())
 }
 
-/// What is said beside a good specification.
+/// Returns the notes for a valid specification.
 #[track_caller]
 fn notes(text: &str) -> Vec<String> {
     let spec = Spec::from_toml(text, Encryption::Required).unwrap();
@@ -69,7 +69,7 @@ const NODES: &str = r#"<node id="1" uname="a"/><node id="2" uname="B"/><node id=
 const SSH: &str = "lxc+ssh://root@h1/?keyfile=/root/.ssh/fence";
 
 #[test]
-fn a_parameter_of_cib_gen_s_is_refused_where_it_stands() {
+fn rejects_managed_parameters_with_span() {
     for (agent, name, helps) in [
         ("external/libvirt", "hostlist", "`guests`"),
         ("external/libvirt", "hypervisor_uri", "`uri`"),
@@ -107,7 +107,7 @@ fn a_parameter_of_cib_gen_s_is_refused_where_it_stands() {
 }
 
 #[test]
-fn a_misspelt_parameter_is_answered_with_the_right_one_and_an_unknown_one_with_a_warning() {
+fn rejects_misspelt_and_notes_unknown_parameters() {
     for (agent, wrong, right) in [
         ("external/libvirt", "reset_metod", "reset_method"),
         ("fence_virsh", "login-timeout", "login_timeout"),
@@ -148,7 +148,7 @@ fn a_misspelt_parameter_is_answered_with_the_right_one_and_an_unknown_one_with_a
 }
 
 #[test]
-fn a_value_has_to_be_one() {
+fn rejects_invalid_parameter_values() {
     let value = |value: &str| {
         refused(&spec(
             "fence_xvm",
@@ -172,7 +172,7 @@ fn a_value_has_to_be_one() {
 }
 
 #[test]
-fn a_secret_is_taken_with_a_warning_and_never_shown() {
+fn accepts_secret_with_redacted_warning() {
     let text = spec(
         "fence_virsh",
         "qemu+ssh://h1/system",
@@ -191,7 +191,7 @@ fn a_secret_is_taken_with_a_warning_and_never_shown() {
 }
 
 #[test]
-fn fence_virsh_needs_a_way_to_log_in() {
+fn fence_virsh_requires_credentials() {
     let uri = "qemu+ssh://root@h1/system";
     let (message, help, place) = refused(&spec("fence_virsh", uri, ""));
     assert_eq!(
@@ -222,7 +222,7 @@ fn fence_virsh_needs_a_way_to_log_in() {
 }
 
 #[test]
-fn fence_virsh_reads_of_a_uri_what_is_a_word() {
+fn fence_virsh_rejects_unusable_uri_parts() {
     let uri = |uri: &str| refused(&spec("fence_virsh", uri, "")).0;
     assert!(uri("qemu+tls://h1/system").contains("does not use ssh"));
     assert!(uri("lxc+ssh://h1/?keyfile=/a%20b").contains("cannot be part of a command"));
@@ -237,7 +237,7 @@ fn fence_virsh_reads_of_a_uri_what_is_a_word() {
 }
 
 #[test]
-fn options_of_ssh_need_the_prompt_that_the_agent_waits_for() {
+fn ssh_options_require_expected_prompt() {
     let options = |options: &str| format!("parameters = {{ ssh_options = {options} }}");
     let (message, help, _) = refused(&spec("fence_virsh", SSH, &options("\"-x\"")));
     assert_eq!(
@@ -278,7 +278,7 @@ fn options_of_ssh_need_the_prompt_that_the_agent_waits_for() {
 }
 
 #[test]
-fn those_who_ask_a_daemon_do_not_go_by_the_uri() {
+fn fence_virt_agents_ignore_uri_transport() {
     for agent in ["fence_xvm", "fence_virt"] {
         for uri in [
             "qemu+tcp://192.0.2.1/system",
@@ -304,7 +304,7 @@ fn those_who_ask_a_daemon_do_not_go_by_the_uri() {
 }
 
 #[test]
-fn daemons_that_cannot_be_told_apart_are_refused() {
+fn rejects_indistinguishable_daemons() {
     let two = |agent: &str, first: &str, second: &str| {
         let table = |host: &str, node: &str, rest: &str| {
             format!(
@@ -339,7 +339,7 @@ fn daemons_that_cannot_be_told_apart_are_refused() {
 }
 
 #[test]
-fn fence_virt_is_told_an_address_and_never_a_name() {
+fn fence_virt_requires_ip_address() {
     let uri = "qemu+ssh://root@h1.example.com/system";
     let (message, help, place) = refused(&spec("fence_virt", uri, ""));
     assert_eq!(
@@ -347,7 +347,7 @@ fn fence_virt_is_told_an_address_and_never_a_name() {
         format!("the URI `{uri}` has a host name, and `fence_virt` connects only to IP addresses")
     );
     assert_eq!(place, format!("\"{uri}\""));
-    // The advice works, both ways.
+    // Both suggested fixes work.
     let beside = help.split('`').nth(3).unwrap();
     assert_eq!(notes(&spec("fence_virt", uri, beside)), [""; 0]);
     for address in ["192.0.2.1", "[fd00::1]"] {
@@ -387,7 +387,7 @@ fn fence_virt_is_told_an_address_and_never_a_name() {
 }
 
 #[test]
-fn a_device_that_was_told_a_name_gets_the_address() {
+fn merge_replaces_host_name_with_address() {
     let text = spec(
         "fence_virt",
         "qemu+ssh://h1/system",
@@ -405,7 +405,7 @@ fn a_device_that_was_told_a_name_gets_the_address() {
 }
 
 #[test]
-fn a_line_to_the_own_host_is_nothing_for_a_container_and_reaches_no_other_host() {
+fn local_transport_needs_vm_and_single_host() {
     let (message, help, place) = refused(&spec(
         "fence_virt",
         "lxc+ssh://h1/",
@@ -431,7 +431,7 @@ fn a_line_to_the_own_host_is_nothing_for_a_container_and_reaches_no_other_host()
 }
 
 #[test]
-fn a_hypervisor_with_one_device_is_named_once_and_its_guests_have_no_monitor_of_their_own() {
+fn shared_layout_rejects_duplicates_and_guest_monitors() {
     let shared = "layout = \"hypervisor\"\n";
     let table = "[[hypervisor]]\nuri = \"lxc+ssh://h1/\"\nguests = [\"a\"]\n";
     let twice = format!(
@@ -459,8 +459,8 @@ fn a_hypervisor_with_one_device_is_named_once_and_its_guests_have_no_monitor_of_
     }
 }
 
-/// Every agent with every layout, in a new configuration and in one that has nodes.
-fn all() -> Vec<(String, String)> {
+/// Generates a document for every agent and layout, both from scratch and from a base with nodes.
+fn all_agents_and_layouts() -> Vec<(String, String)> {
     let mut all = Vec::new();
     for agent in Agent::ALL {
         for layout in ["guest", "hypervisor"] {
@@ -488,22 +488,22 @@ fn all() -> Vec<(String, String)> {
 }
 
 #[test]
-fn cib_lint_finds_nothing_wrong_with_any_agent_and_layout() {
-    for (what, document) in all() {
+fn every_agent_and_layout_passes_lint() {
+    for (what, document) in all_agents_and_layouts() {
         assert_eq!(findings(&document), [""; 0], "{what}");
     }
 }
 
 #[test]
-fn pacemaker_takes_every_agent_and_layout() {
+fn pacemaker_accepts_every_agent_and_layout() {
     let tools = [Tool::CrmVerify, Tool::Xmllint, Tool::Schemas];
     if !require("every agent and layout with crm_verify and xmllint", &tools) {
         return;
     }
-    for (what, document) in all() {
+    for (what, document) in all_agents_and_layouts() {
         let valid = tools::relax_ng(document.as_str(), "pacemaker-3.9").unwrap();
         assert_eq!(valid.code, 0, "{what}: {valid:?}");
-        // With nodes and without a status, it plans to fence all of them.
+        // With nodes but no status, `crm_verify` would plan to fence them all, so skip those documents.
         if document.contains("<nodes/>") {
             let verified = tools::crm_verify(document.as_str()).unwrap();
             assert_eq!((verified.code, &*verified.stderr), (0, ""), "{what}");

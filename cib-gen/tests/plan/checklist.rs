@@ -1,4 +1,5 @@
-//! The checklist: a file for each agent and each way to it, and what it prints held to who reads it.
+//! Compares the checklist for each agent and transport with a snapshot, and checks its files and commands with real
+//! tools.
 
 #![expect(
     clippy::unwrap_used,
@@ -17,7 +18,7 @@ use cib_tests::run::Invocation;
 use cib_tests::skip::{require, unless_required};
 use cib_tests::tools::{self, Tool};
 
-/// What differs in the checklist differs by these.
+/// Named specifications that together cover all variants of the checklist.
 const SPECS: [(&str, &str); 14] = [
     (
         "libvirt-lxc-ssh",
@@ -117,14 +118,14 @@ fn spec(hypervisor: &str) -> Spec {
     Spec::from_toml(&text, Encryption::Optional).unwrap()
 }
 
-fn lines(spec: &Spec, surroundings: &ClusterContext<'_>) -> String {
-    checklist(spec, surroundings).unwrap().to_string()
+fn checklist_text(spec: &Spec, context: &ClusterContext<'_>) -> String {
+    checklist(spec, context).unwrap().to_string()
 }
 
 #[test]
-fn each_agent_and_each_way_to_it_has_its_list() {
+fn checklists_match_snapshots() {
     for (name, hypervisor) in SPECS {
-        let list = lines(&spec(hypervisor), &ClusterContext::default());
+        let list = checklist_text(&spec(hypervisor), &ClusterContext::default());
         let path =
             Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("tests/plan/checklists/{name}.md"));
         if std::env::var_os("UPDATE").is_some_and(|value| value == "1") {
@@ -142,10 +143,10 @@ fn each_agent_and_each_way_to_it_has_its_list() {
 }
 
 #[test]
-fn the_drill_knows_who_survives_and_who_may_run_where() {
+fn checklist_names_survivor_and_bans() {
     let shared =
         spec("uri = \"lxc+ssh://host1/\"\nlayout = \"hypervisor\"\nguests = [\"web1\", \"web10\"]");
-    let list = lines(&shared, &ClusterContext::default());
+    let list = checklist_text(&shared, &ClusterContext::default());
     assert!(
         list.contains("Expected: no output; `web1` survives every time"),
         "{list}"
@@ -153,7 +154,7 @@ fn the_drill_knows_who_survives_and_who_may_run_where() {
     let two = "uri = \"qemu+ssh://host1/system\"\nguests = [\"a\", \"b\"]\n\
                second-level = { agent = \"fence_ipmilan\", parameters = { ip = \"192.0.2.9\", username = \"fence\" } }\n\
                [[hypervisor]]\nuri = \"qemu+ssh://host2/system\"\nguests = [\"c\", \"d\"]\nlayout = \"hypervisor\"";
-    let list = lines(&spec(two), &ClusterContext::default());
+    let list = checklist_text(&spec(two), &ClusterContext::default());
     assert_eq!(
         list.matches("stonith_admin --list a\n").count(),
         1,
@@ -171,20 +172,20 @@ fn the_drill_knows_who_survives_and_who_may_run_where() {
 }
 
 #[test]
-fn certificates_and_logins_are_those_of_the_specification() {
+fn checklist_uses_configured_certificates_and_logins() {
     let tls =
         spec("uri = \"qemu+tls://host1/system?pkipath=/etc/cluster/pki\"\nguests = [\"a\", \"b\"]");
-    let list = lines(&tls, &ClusterContext::default());
+    let list = checklist_text(&tls, &ClusterContext::default());
     assert!(list.contains("`/etc/cluster/pki/clientkey.pem`"), "{list}");
     assert!(!list.contains("/etc/pki/libvirt/clientcert.pem"), "{list}");
     let password = spec(
         "uri = \"qemu+ssh://host1/system\"\nagent = \"fence_virsh\"\nguests = [\"a\"]\nparameters = { password_script = \"/p\" }",
     );
-    let list = lines(&password, &ClusterContext::default());
+    let list = checklist_text(&password, &ClusterContext::default());
     let sudo = spec(
         "uri = \"qemu+ssh://ops@host1/system\"\nagent = \"fence_virsh\"\nguests = [\"a\"]\nparameters = { identity_file = \"/k\", use_sudo = \"1\" }",
     );
-    let by_sudo = lines(&sudo, &ClusterContext::default());
+    let by_sudo = checklist_text(&sudo, &ClusterContext::default());
     assert!(
         by_sudo.contains("ops ALL=(root) NOPASSWD: /usr/bin/virsh"),
         "{by_sudo}"
@@ -197,15 +198,15 @@ fn certificates_and_logins_are_those_of_the_specification() {
 }
 
 #[test]
-fn no_secret_is_on_the_list() {
+fn checklist_contains_no_secrets() {
     for (name, hypervisor) in SPECS {
-        let list = lines(&spec(hypervisor), &ClusterContext::default());
+        let list = checklist_text(&spec(hypervisor), &ClusterContext::default());
         assert!(!list.contains("hunter2"), "{name}");
     }
 }
 
 #[test]
-fn every_command_is_one_for_a_shell() {
+fn checklist_commands_are_valid_shell() {
     for (name, hypervisor) in SPECS {
         let list = checklist(&spec(hypervisor), &ClusterContext::default()).unwrap();
         let sections = list
@@ -232,8 +233,8 @@ fn every_command_is_one_for_a_shell() {
     }
 }
 
-/// With addresses in the places for them, the first of them this machine's.
-fn filled(conf: &str) -> String {
+/// Replaces the address placeholders with loopback addresses, starting at 127.0.0.1.
+fn fill_addresses(conf: &str) -> String {
     let mut conf = conf.to_owned();
     for (at, node) in ["a", "b", "c"].iter().enumerate() {
         conf = conf.replace(
@@ -246,7 +247,7 @@ fn filled(conf: &str) -> String {
 }
 
 #[test]
-fn nobody_finds_fault_with_the_corosync_conf_that_is_printed() {
+fn sample_corosync_conf_is_valid() {
     let key = tempfile::NamedTempFile::new().unwrap();
     fs::write(key.path(), [b'k'; 256]).unwrap();
     let tool = require(
@@ -254,7 +255,7 @@ fn nobody_finds_fault_with_the_corosync_conf_that_is_printed() {
         &[Tool::Corosync],
     );
     for nodes in [&["a", "b"][..], &["a", "b", "c"], &["a"]] {
-        let conf = filled(&corosync_conf(nodes.iter().copied()));
+        let conf = fill_addresses(&corosync_conf(nodes.iter().copied()));
         let spec = Spec::new("lxc+ssh://h/", nodes.iter().copied(), Encryption::Required).unwrap();
         let cib = generate(&spec, &ClusterContext::default())
             .unwrap()
@@ -279,14 +280,14 @@ fn nobody_finds_fault_with_the_corosync_conf_that_is_printed() {
 }
 
 #[test]
-fn a_cluster_that_is_there_gives_its_names_numbers_and_addresses() {
+fn checklist_uses_existing_names_ids_and_addresses() {
     let base = SourceFile::new(
         "cib.xml",
         r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_config/>
 <nodes><node id="7" uname="Web1"/><node id="1" uname="web2"/><node id="3" uname="web3"/></nodes><resources/><constraints/></configuration><status/></cib>"#,
     );
     let guests = spec("uri = \"lxc+ssh://h/\"\nguests = [\"web1\", \"web2\"]");
-    let list = lines(&guests, &ClusterContext::of(&base));
+    let list = checklist_text(&guests, &ClusterContext::of(&base));
     for part in [
         "name: Web1\n              nodeid: 7",
         "name: web2\n              nodeid: 1",
@@ -300,11 +301,11 @@ fn a_cluster_that_is_there_gives_its_names_numbers_and_addresses() {
         .replace("ADDRESS_OF_web1", "192.0.2.11")
         .replace("ADDRESS_OF_web2", "fd00::12");
     let conf = SourceFile::new("corosync.conf", conf);
-    let surroundings = ClusterContext {
+    let context = ClusterContext {
         corosync: Some(&conf),
         ..ClusterContext::default()
     };
-    let list = lines(&guests, &surroundings);
+    let list = checklist_text(&guests, &context);
     assert!(!list.contains("totem {"), "{list}");
     assert!(
         list.contains(
@@ -315,7 +316,7 @@ fn a_cluster_that_is_there_gives_its_names_numbers_and_addresses() {
 }
 
 #[test]
-fn what_does_not_fit_the_cluster_is_refused() {
+fn checklist_rejects_unusable_base() {
     let base = SourceFile::new("cib.xml", "<resources/>");
     let guests = spec("uri = \"lxc+ssh://h/\"\nguests = [\"a\"]");
     let error = checklist(&guests, &ClusterContext::of(&base)).unwrap_err();
@@ -323,26 +324,26 @@ fn what_does_not_fit_the_cluster_is_refused() {
 }
 
 #[test]
-fn libvirt_takes_the_container_that_is_printed() {
+fn libvirt_accepts_sample_container_xml() {
     if !require("XML of a container with virsh", &[Tool::Virsh]) {
         return;
     }
     for domain in ["web1", "9d1bd1a5-3a3c-4b5e-8f0e-6a1f3c9d2b10"] {
-        // The driver that pretends knows no containers; what is in them it reads as all drivers do.
+        // libvirt's test driver does not support containers, but parses the rest of the XML as all drivers do.
         let xml = container_xml(domain).replace("type='lxc'", "type='test'");
         let ran = tools::define_domain(&xml.replace(">exe<", ">hvm<")).unwrap();
         assert_eq!(ran.code, 0, "{ran:?}");
     }
 }
 
-/// A certificate for `host1` in a folder with that of its authority.
+/// A script that creates a CA and a certificate for `host1` in the current folder.
 const CERTIFICATES: &str = "set -e
 openssl req -x509 -newkey rsa:2048 -nodes -keyout ca.key -out cacert.pem -subj /CN=authority -days 2
 openssl req -newkey rsa:2048 -nodes -keyout key -out request -subj /O=x/CN=host1
 openssl x509 -req -in request -CA cacert.pem -CAkey ca.key -CAcreateserial -out servercert.pem -days 2";
 
 #[test]
-fn the_certificate_of_a_host_is_judged_by_its_name() {
+fn certificate_command_verifies_host_name() {
     let folder = tempfile::tempdir().unwrap();
     let run = |script: &str| {
         let script = format!("cd '{}'; {script}", folder.path().display());
@@ -358,7 +359,7 @@ fn the_certificate_of_a_host_is_judged_by_its_name() {
         .iter()
         .find(|(name, _)| *name == "libvirt-qemu-tls")
         .unwrap();
-    let list = lines(&spec(hypervisor), &ClusterContext::default());
+    let list = checklist_text(&spec(hypervisor), &ClusterContext::default());
     let mut commands = list
         .lines()
         .map(str::trim)

@@ -1,4 +1,4 @@
-//! Whose device waits, and what is said of it.
+//! Tests which device gets a fencing delay, and the notes about it.
 
 use cib_gen::{ClusterContext, Encryption, Note, Problem, Spec, generate};
 use cib_model::{Cluster, SourceFile, parse};
@@ -6,7 +6,7 @@ use cib_model::{Cluster, SourceFile, parse};
 use crate::bases::{MONITOR, ON, URI, ban, cib, device, edits, merged, nodes, pairs, spec};
 
 #[test]
-fn a_third_node_takes_the_delay_away() {
+fn third_node_removes_delay() {
     let with_delay = "\n      <nvpair id=\"d\" name=\"pcmk_delay_base\" value=\"10s\"/>\n";
     let own = device(
         "fence-a",
@@ -32,7 +32,7 @@ fn a_third_node_takes_the_delay_away() {
 }
 
 #[test]
-fn where_the_nodes_are_not_known_those_with_a_device_count() {
+fn device_targets_count_as_members_without_nodes() {
     let both = merged(&cib([ON, "", "", ""]), &["a", "a-2"]).document;
     for guests in [&["a"][..], &["a", "a-2"]] {
         assert_eq!(merged(&both, guests).edits, [], "{guests:?}");
@@ -47,7 +47,7 @@ fn where_the_nodes_are_not_known_those_with_a_device_count() {
 }
 
 #[test]
-fn a_random_delay_on_the_other_device_is_told() {
+fn notes_random_delay_on_other_device() {
     let random = |id: &str| {
         let parameters = [
             ("hostlist", id.trim_start_matches("fence-")),
@@ -69,7 +69,7 @@ fn a_random_delay_on_the_other_device_is_told() {
 }
 
 #[test]
-fn a_delay_that_stands_elsewhere_is_overridden_there() {
+fn rejects_delay_included_by_id_ref() {
     let other = r#"<primitive id="x" class="stonith" type="z"><instance_attributes id="xi"><nvpair id="xd" name="pcmk_delay_base" value="5s"/><nvpair id="xl" name="pcmk_host_list" value="z"/></instance_attributes></primitive>"#;
     let own = device(
         "fence-a",
@@ -92,7 +92,7 @@ fn a_delay_that_stands_elsewhere_is_overridden_there() {
 }
 
 #[test]
-fn the_delay_moves_to_whoever_is_named_first() {
+fn delay_follows_first_guest() {
     let first = merged(&cib([ON, "", "", ""]), &["a", "b"]).document;
     let second = merged(&first, &["b", "a"]).document;
     let delays = |text: &str| {
@@ -151,16 +151,16 @@ fn another_delay_counts_only_in_the_first_level() {
     );
 }
 
-/// What a specification in TOML becomes for a release.
+/// Generates a configuration from a TOML specification for a Pacemaker release.
 fn for_release(spec: &str, release: &str) -> Result<cib_gen::Generated, cib_gen::Error> {
-    let surroundings = ClusterContext {
+    let context = ClusterContext {
         pacemaker: release.parse().ok(),
         ..ClusterContext::default()
     };
-    generate(&Spec::from_toml(spec, Encryption::Required)?, &surroundings)
+    generate(&Spec::from_toml(spec, Encryption::Required)?, &context)
 }
 
-/// The parameters of the first device that have to do with delays.
+/// Returns `pcmk_delay_base` and `pcmk_delay_max` of the first device.
 fn delays(generated: &cib_gen::Generated) -> [Option<&str>; 2] {
     let device = &generated.plan.devices[0];
     ["pcmk_delay_base", "pcmk_delay_max"].map(|name| device.parameter(name))
@@ -169,27 +169,23 @@ fn delays(generated: &cib_gen::Generated) -> [Option<&str>; 2] {
 const BOTH: &str = "[[hypervisor]]\nuri = \"lxc+ssh://root@h/\"\nguests = [\"n1\", \"n10\"]\n";
 
 #[test]
-fn a_delay_of_one_does_not_count_for_a_longer_name() {
+fn per_node_delay_avoids_prefix_match() {
     let shared = format!("layout = \"hypervisor\"\n{BOTH}");
     for (release, base) in [("2.1.5", "n10:0s;n1:10s"), ("3.0.2", "n1:10s")] {
         let fresh = for_release(&shared, release).unwrap();
         assert_eq!(delays(&fresh), [Some(base), None]);
         let base = SourceFile::new("base", fresh.document);
-        let surroundings = ClusterContext {
+        let context = ClusterContext {
             pacemaker: release.parse().ok(),
             ..ClusterContext::of(&base)
         };
         let spec = Spec::from_toml(&shared, Encryption::Required).unwrap();
-        assert_eq!(
-            generate(&spec, &surroundings).unwrap().edits,
-            [],
-            "{release}"
-        );
+        assert_eq!(generate(&spec, &context).unwrap().edits, [], "{release}");
     }
 }
 
 #[test]
-fn a_release_that_cannot_delay_one_of_several_leaves_it_to_chance_or_refuses() {
+fn old_release_uses_random_delay_for_shared_device() {
     let shared = format!("layout = \"hypervisor\"\n{BOTH}");
     let fresh = for_release(&shared, "2.1.1").unwrap();
     assert_eq!(delays(&fresh), [None, Some("30s")]);
@@ -208,7 +204,7 @@ fn a_release_that_cannot_delay_one_of_several_leaves_it_to_chance_or_refuses() {
 }
 
 #[test]
-fn chance_decides_where_it_is_asked_to() {
+fn delay_max_applies_to_all_devices() {
     let random = format!("delay-max = \"30s\"\n{BOTH}");
     let fresh = for_release(&random, "2.1.5").unwrap();
     assert_eq!(delays(&fresh), [None, Some("30s")]);
@@ -230,7 +226,7 @@ fn chance_decides_where_it_is_asked_to() {
 }
 
 #[test]
-fn who_matters_more_is_spared_twice_as_long_as_any_device_waits() {
+fn priority_delay_must_be_twice_device_delay() {
     let with = |priority: &str| format!("priority-fencing-delay = \"{priority}\"\n{BOTH}");
     let fresh = for_release(&with("30s"), "2.1.6").unwrap();
     let option = fresh.plan.options.last().unwrap();
@@ -254,7 +250,7 @@ fn who_matters_more_is_spared_twice_as_long_as_any_device_waits() {
 }
 
 #[test]
-fn the_limit_of_fencing_holds_the_delay_where_the_release_counts_it() {
+fn fencing_timeout_covers_device_delay() {
     let limit = |head: &str, release: &str| {
         let fresh = for_release(&format!("{head}{BOTH}"), release)?;
         let options = fresh.plan.options.into_iter();
@@ -282,15 +278,15 @@ fn the_limit_of_fencing_holds_the_delay_where_the_release_counts_it() {
 }
 
 #[test]
-fn the_limit_of_fencing_holds_every_delay_that_the_release_counts() {
+fn fencing_timeout_covers_priority_and_random_delays() {
     let limit = |text: &str, base: &str, release: &str| {
         let spec = Spec::from_toml(text, Encryption::Required)?;
         let base = SourceFile::new("base", base);
-        let surroundings = ClusterContext {
+        let context = ClusterContext {
             pacemaker: release.parse().ok(),
             ..ClusterContext::of(&base)
         };
-        let made = generate(&spec, &surroundings)?;
+        let made = generate(&spec, &context)?;
         let mut options = made.plan.options.into_iter();
         let limit = options.find(|option| option.name == "stonith-timeout");
         Ok::<_, cib_gen::Error>(limit.map(|option| option.value))
@@ -303,17 +299,17 @@ fn the_limit_of_fencing_holds_every_delay_that_the_release_counts() {
         cib([&options, &nodes(&["n1", "n10"]), "", ""])
     };
     let plain = cib([ON, &nodes(&["n1", "n10"]), "", ""]);
-    // Twice a long delay is more than the default allows.
+    // A long delay plus the priority delay exceeds the default timeout.
     let long = format!("delay = \"30s\"\npriority-fencing-delay = \"60s\"\n{BOTH}");
     assert_eq!(limit(&long, &plain, "2.1.5"), Ok(Some("110s".to_owned())));
     assert_eq!(limit(&long, &plain, "2.1.6"), Ok(None));
-    // The base's own counts as well.
+    // A `priority-fencing-delay` in the base counts too.
     assert_eq!(
         limit(BOTH, &priority("40s"), "2.1.5"),
         Ok(Some("70s".to_owned()))
     );
     assert_eq!(limit(BOTH, &priority("40s"), "2.1.6"), Ok(None));
-    // A release that cannot spare one of several leaves it to chance, for longer than the usual delay.
+    // A release without per-node delays uses a random delay, which is longer than the default one.
     let one = "[[hypervisor]]\nuri = \"lxc+ssh://root@h/\"\nlayout = \"hypervisor\"\nguests = [\"n1\", \"n10\"]\n";
     let old = priority("20s")
         .replace("3.16.1", "3.9.0")
@@ -322,12 +318,12 @@ fn the_limit_of_fencing_holds_every_delay_that_the_release_counts() {
 }
 
 #[test]
-fn a_release_that_reads_no_delay_is_named() {
-    let told = |release: &str| {
+fn notes_release_without_delay_support() {
+    let has_note = |release: &str| {
         let made = for_release(BOTH, release).unwrap();
         let mut notes = made.plan.notes.iter();
         notes.any(|note| matches!(note, Note::DelayNotRead { .. }))
     };
-    assert!(told("1.1.17"));
-    assert!(!told("1.1.18"));
+    assert!(has_note("1.1.17"));
+    assert!(!has_note("1.1.18"));
 }

@@ -1,4 +1,4 @@
-//! How a merge switches fencing on.
+//! Tests how a merge enables fencing.
 
 #![expect(
     clippy::unwrap_used,
@@ -10,9 +10,9 @@ use cib_model::{Cluster, SourceFile, parse};
 
 use crate::bases::{ON, cib, edits, merged, nodes, option, refused, spec, with_status};
 
-/// A merge after which fencing is on.
+/// Merges into the base, and asserts that fencing is enabled afterwards.
 #[track_caller]
-fn on(base: &str) -> Generated {
+fn merge_enabling_fencing(base: &str) -> Generated {
     let generated = merged(base, &["a"]);
     let source = SourceFile::new("t", generated.document.clone());
     let parsed = parse(&source).unwrap();
@@ -25,10 +25,10 @@ fn on(base: &str) -> Generated {
 }
 
 #[test]
-fn fencing_is_switched_on_in_the_set_that_wins() {
+fn enables_fencing_with_highest_precedence() {
     let off = |set| option(set, "stonith-enabled", "false");
     let in_place = cib([&off("cib-bootstrap-options"), "", "", ""]);
-    let generated = on(&in_place);
+    let generated = merge_enabling_fencing(&in_place);
     assert_eq!(
         edits(&in_place, &generated)[0],
         ("false".to_owned(), "true".to_owned())
@@ -42,7 +42,7 @@ fn fencing_is_switched_on_in_the_set_that_wins() {
         }]
     );
     let elsewhere = cib([&off("x"), "", "", ""]);
-    let generated = on(&elsewhere);
+    let generated = merge_enabling_fencing(&elsewhere);
     assert!(generated.document.contains(&off("x")));
     assert!(
         generated
@@ -54,20 +54,20 @@ fn fencing_is_switched_on_in_the_set_that_wins() {
         off("x"),
         option("cib-bootstrap-options", "no-quorum-policy", "stop")
     );
-    let generated = on(&cib([&beside, "", "", ""]));
+    let generated = merge_enabling_fencing(&cib([&beside, "", "", ""]));
     assert!(generated.document.contains(&off("x")));
 
     let enabled = option("x", "stonith-enabled", "Yes");
-    let generated = on(&cib([&enabled, "", "", ""]));
+    let generated = merge_enabling_fencing(&cib([&enabled, "", "", ""]));
     assert!(generated.document.contains(&enabled) && !generated.document.contains("cib-bootstrap"));
     assert_eq!(generated.plan.notes, []);
 }
 
 #[test]
-fn a_rule_does_not_decide_about_fencing() {
+fn overrides_or_rejects_conditional_fencing_option() {
     let off = option("x", "stonith-enabled", "false");
     let conditional = off.replace("<nvpair", r#"<rule id="r" score="1"><date_expression id="e" operation="gt" start="2030-01-01"/></rule><nvpair"#);
-    let generated = on(&cib([&conditional, "", "", ""]));
+    let generated = merge_enabling_fencing(&cib([&conditional, "", "", ""]));
     assert!(matches!(
         generated.plan.notes[..],
         [Note::FencingWasConditional { .. }]
@@ -89,7 +89,7 @@ fn a_rule_does_not_decide_about_fencing() {
 }
 
 #[test]
-fn the_option_is_spelled_as_the_release_reads_it() {
+fn fencing_option_name_follows_release() {
     let written = |options: &str, release: &str| {
         let source = SourceFile::new("base", cib([options, "", "", ""]));
         let document = generate(
@@ -116,7 +116,7 @@ fn the_option_is_spelled_as_the_release_reads_it() {
 }
 
 #[test]
-fn where_the_release_is_not_known_fencing_is_on_for_old_and_new() {
+fn unknown_release_enables_both_option_names() {
     let unknown = |options: &str| {
         let base = cib([options, "", "", ""]).replace(r#" crm_feature_set="3.16.1""#, "");
         let document = merged(&base, &["a"]).document;
@@ -152,7 +152,7 @@ fn where_the_release_is_not_known_fencing_is_on_for_old_and_new() {
 }
 
 #[test]
-fn who_would_be_fenced_at_once_is_named() {
+fn notes_nodes_that_will_be_fenced_immediately() {
     let states = r#"<node_state id="0" uname="a" in_ccm="true" crmd="online" join="member" expected="member"/>
         <node_state id="1" uname="stopped" in_ccm="false" crmd="offline" join="down" expected="down"/>
         <node_state id="2" uname="Lost" in_ccm="false" crmd="offline" join="down" expected="member"/>"#;

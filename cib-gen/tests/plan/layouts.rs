@@ -1,4 +1,4 @@
-//! Agents, and how many devices they get.
+//! Tests the devices planned for each agent and layout.
 
 #![expect(
     clippy::unwrap_used,
@@ -23,8 +23,8 @@ fn generated(spec: &str, base: Option<&str>) -> Generated {
     .unwrap()
 }
 
-/// What a device is told, and whom it is banned from.
-fn told(device: &Device) -> Vec<String> {
+/// Describes a device as a list of its id, parameters and bans.
+fn describe_device(device: &Device) -> Vec<String> {
     let parameters = device.parameters.iter();
     let parameters = parameters.filter_map(|own| Some((&own.name, own.value.as_ref()?)));
     let bans = device.bans.iter().map(|node| format!("not on {node}"));
@@ -51,7 +51,7 @@ guests = ["a", "B:vm-b"]
         "hypervisor_uri=lxc+ssh://root@h1/",
         "pcmk_delay_base=a:10s",
     ];
-    assert_eq!(told(&fresh.plan.devices[0]), expected);
+    assert_eq!(describe_device(&fresh.plan.devices[0]), expected);
     assert_eq!(generated(spec, Some(&fresh.document)).edits, []);
     let third = spec.replace("\"a\"", "\"a\", \"c\"");
     let third = generated(&third, Some(&fresh.document));
@@ -59,7 +59,7 @@ guests = ["a", "B:vm-b"]
 }
 
 #[test]
-fn guests_come_without_moving_those_who_are_there_and_stay_when_nobody_names_them() {
+fn shared_device_keeps_existing_targets_in_order() {
     for (agent, two, three) in [
         ("external/libvirt", "b,a:vm-a", "b,a:vm-a,c"),
         ("fence_virsh", "b:b;a:vm-a", "b:b;a:vm-a;c:c"),
@@ -97,7 +97,7 @@ fn guests_come_without_moving_those_who_are_there_and_stay_when_nobody_names_the
 }
 
 #[test]
-fn a_guest_that_moves_leaves_the_device_of_its_old_host() {
+fn moved_guest_is_removed_from_old_device() {
     let spec = |first: &str, second: &str| {
         let table = |host: &str, guests: &str| {
             format!("[[hypervisor]]\nuri = \"lxc+ssh://{host}/\"\nguests = [{guests}]\n")
@@ -112,7 +112,7 @@ fn a_guest_that_moves_leaves_the_device_of_its_old_host() {
 }
 
 #[test]
-fn the_device_of_a_node_is_not_taken_for_that_of_a_host() {
+fn numbered_guest_device_is_not_host_device() {
     let spec = |layout: &str| {
         format!(
             "layout = \"{layout}\"\n[[hypervisor]]\nuri = \"lxc+ssh://web/\"\nguests = [\"web-1\", \"web-2\"]\n"
@@ -130,8 +130,8 @@ fn the_device_of_a_node_is_not_taken_for_that_of_a_host() {
 }
 
 #[test]
-fn a_node_whose_name_begins_with_that_of_the_protected_one_does_not_wait() {
-    // As in the article; and the fencer compares only the letters that the map has.
+fn node_with_longer_name_gets_zero_delay() {
+    // One name is a prefix of the other, and the fencer matches the entries of the map by prefix.
     let spec = r#"
 layout = "hypervisor"
 [[hypervisor]]
@@ -149,7 +149,7 @@ guests = ["ct", "Ct-2"]
 }
 
 #[test]
-fn fence_virsh_takes_the_way_to_its_host_from_the_uri() {
+fn fence_virsh_parameters_come_from_uri() {
     let spec = r#"
 agent = "fence_virsh"
 [[hypervisor]]
@@ -168,7 +168,7 @@ parameters = { login_timeout = "15" }
         "login_timeout=15",
         "not on a",
     ];
-    assert_eq!(told(&fresh.plan.devices[0]), expected);
+    assert_eq!(describe_device(&fresh.plan.devices[0]), expected);
     assert_eq!(generated(spec, Some(&fresh.document)).edits, []);
 
     let plain = spec.replace(":2222", "");
@@ -180,9 +180,9 @@ parameters = { login_timeout = "15" }
     assert!(by_password.contains("password_script") && !by_password.contains("identity_file"));
 }
 
-/// What `virsh` on the hypervisor would not find by itself.
+/// `ssh_options` must select any driver that is not the default of `virsh` on the hypervisor.
 #[test]
-fn fence_virsh_is_told_which_driver_to_ask_where_virsh_would_not_know() {
+fn ssh_options_select_non_default_driver() {
     let spec = |uri: &str, parameters: &str| {
         format!(
             "agent = \"fence_virsh\"\n[[hypervisor]]\nuri = \"{uri}?keyfile=/k\"\nguests = [\"a\"]\nparameters = {{ {parameters} }}\n"
@@ -193,26 +193,26 @@ fn fence_virsh_is_told_which_driver_to_ask_where_virsh_would_not_know() {
         let options = generated.plan.devices[0].parameter("ssh_options");
         (options.map(str::to_owned), generated.document)
     };
-    let told = |uri: &str| {
+    let expected = |uri: &str| {
         Some(format!(
             r#"-t '/bin/bash -c "LIBVIRT_DEFAULT_URI={uri} PS1=\\[EXPECT\\]#\\  /bin/bash --noprofile --norc"'"#
         ))
     };
     let of = |uri: &str| options(&spec(uri, ""), None).0;
-    assert_eq!(of("lxc+ssh://root@h/"), told("lxc:///"));
-    assert_eq!(of("xen+ssh://h/system"), told("xen:///system"));
-    assert_eq!(of("qemu+ssh://admin@h/system"), told("qemu:///system"));
+    assert_eq!(of("lxc+ssh://root@h/"), expected("lxc:///"));
+    assert_eq!(of("xen+ssh://h/system"), expected("xen:///system"));
+    assert_eq!(of("qemu+ssh://admin@h/system"), expected("qemu:///system"));
     assert_eq!(of("qemu+ssh://root@h/system"), None);
     assert_eq!(
         options(&spec("qemu+ssh://admin@h/system", "use_sudo = \"1\""), None).0,
         None
     );
 
-    // What was written goes when it is no longer true, and what somebody else wrote stays.
+    // Generated `ssh_options` are removed when they no longer apply; the user's are kept.
     let (_, lxc) = options(&spec("lxc+ssh://h/", ""), None);
     let (_, qemu) = options(&spec("qemu+ssh://h/system", ""), Some(&lxc));
     assert!(lxc.contains("ssh_options") && !qemu.contains("ssh_options"));
-    // So does what an earlier release wrote; where it is still true it gets the new prompt, and that is said once.
+    // Options from an earlier cib-gen are removed too. If they still apply, they get the new prompt and one note.
     let earlier = lxc.replace(r"#\\  /bin", "# /bin");
     assert_ne!(earlier, lxc);
     let (_, qemu) = options(&spec("qemu+ssh://h/system", ""), Some(&earlier));
@@ -223,7 +223,7 @@ fn fence_virsh_is_told_which_driver_to_ask_where_virsh_would_not_know() {
     assert_eq!(again.configuration, lxc);
     let again = generated(&spec("lxc+ssh://h/", ""), Some(&lxc));
     assert_eq!(again.edits, []);
-    // A device of somebody else with the earlier prompt is used as it is.
+    // A foreign device with the old prompt is used unchanged.
     let theirs = earlier.replace("fence-a", "p_a");
     let used = generated(&spec("lxc+ssh://h/", ""), Some(&theirs));
     assert_eq!(used.edits, []);
@@ -233,7 +233,7 @@ fn fence_virsh_is_told_which_driver_to_ask_where_virsh_would_not_know() {
 }
 
 #[test]
-fn fence_virt_asks_the_host_unless_it_has_a_line_of_its_own() {
+fn fence_virt_uses_tcp_without_local_transport() {
     let spec = r#"
 agent = "fence_virt"
 [[hypervisor]]
@@ -246,18 +246,18 @@ guests = ["a", "b", "c"]
         "ipaddr=192.0.2.1",
         "pcmk_host_map=a:a;b:b;c:c",
     ];
-    assert_eq!(told(&tcp.plan.devices[0]), expected);
+    assert_eq!(describe_device(&tcp.plan.devices[0]), expected);
     let socket = generated(
         &format!("{spec}parameters = {{ vsock = \"2\" }}\n"),
         Some(&tcp.document),
     );
     let expected = ["fence-192.0.2.1", "pcmk_host_map=a:a;b:b;c:c", "vsock=2"];
-    assert_eq!(told(&socket.plan.devices[0]), expected);
+    assert_eq!(describe_device(&socket.plan.devices[0]), expected);
     assert!(!socket.document.contains("ipaddr"));
 }
 
 #[test]
-fn those_who_ask_a_daemon_get_one_device_a_hypervisor() {
+fn fence_xvm_defaults_to_shared_device() {
     let spec = r#"
 [[hypervisor]]
 uri = "qemu+ssh://root@h1/system"
@@ -271,6 +271,6 @@ parameters = { key_file = "/etc/cluster/h1.key" }
         "pcmk_host_map=a:a;b:b;c:c",
         "key_file=/etc/cluster/h1.key",
     ];
-    assert_eq!(told(&fresh.plan.devices[0]), expected);
+    assert_eq!(describe_device(&fresh.plan.devices[0]), expected);
     assert!(fresh.document.contains(r#"type="fence_xvm""#));
 }

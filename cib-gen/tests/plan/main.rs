@@ -1,4 +1,4 @@
-//! What is written for a specification.
+//! Tests of the plan for a specification.
 
 mod agents;
 #[path = "../bases/mod.rs"]

@@ -1,4 +1,4 @@
-//! What holds for every specification and every base.
+//! Property tests over random specifications and bases.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -17,9 +17,9 @@ use proptest::sample::select;
 const OWN: &str = "external/libvirt";
 
 prop_compose! {
-    /// A node's name that can be fenced, and its domain if that is another.
+    /// Generates a valid guest: `node` or `node:domain`.
     fn guest()(
-        // Often one that the base has a device for.
+        // Prefer names for which the base may already have a device.
         node in prop_oneof![2 => "[a-dA-B]", 1 => "[a-c]-2|a-ban|a-params", 1 => "[A-Za-z_][A-Za-z0-9_.-]{0,6}"],
         domain in option::of("[a-z][A-Za-z0-9_.-]{0,6}"),
     ) -> String {
@@ -45,7 +45,7 @@ fn uri() -> impl Strategy<Value = String> {
     (form, host).prop_map(|((before, after), host)| format!("{before}hypervisor-{host}{after}"))
 }
 
-/// Hypervisors with their guests, as a specification in TOML.
+/// Generates the TOML text of a specification.
 fn spec_text() -> impl Strategy<Value = String> {
     let times = option::of((60_u32..3600, 30_u32..120));
     let hypervisor = (vec(guest(), 1..4), times);
@@ -68,14 +68,14 @@ fn spec_text() -> impl Strategy<Value = String> {
     })
 }
 
-/// Specifications that are not refused; names that meet by chance are.
+/// Generates valid specifications, discarding those with colliding names.
 fn spec() -> impl Strategy<Value = Spec> {
     spec_text().prop_filter_map("two guests of one name", |text| {
         Spec::from_toml(&text, Encryption::Required).ok()
     })
 }
 
-/// Where a base has its line ends and its blanks.
+/// The line endings of a generated base.
 #[derive(Debug, Clone, Copy)]
 enum Layout {
     Lines,
@@ -84,7 +84,8 @@ enum Layout {
 }
 
 prop_compose! {
-    /// Somebody's configuration: options, other resources, a comment, a device that may look like ours, a status.
+    /// Generates a user's configuration: options, resources, a comment, devices that may resemble cib-gen's, and a
+    /// status.
     fn base()(
         layout in select(vec![Layout::Lines, Layout::WindowsLines, Layout::OneLine]),
         mark in any::<bool>(),
@@ -129,8 +130,8 @@ fn merge(spec: &Spec, base: &str) -> Option<Generated> {
     generate(spec, &ClusterContext::of(&source)).ok()
 }
 
-/// The text with the edits undone, from the back.
-fn undone(base: &str, generated: &Generated) -> String {
+/// Reverts the edits in the generated configuration, last edit first.
+fn revert_edits(base: &str, generated: &Generated) -> String {
     let mut text = generated.configuration.clone();
     let grown = |edits: &[Edit]| {
         let grown: usize = edits.iter().map(|edit| edit.text.len()).sum();
@@ -145,8 +146,8 @@ fn undone(base: &str, generated: &Generated) -> String {
     text
 }
 
-/// Every resource, option and constraint that is not cib-gen's, as XML by id.
-fn others(cib: &Cib<'_>, own: &BTreeSet<String>) -> BTreeMap<String, String> {
+/// Returns the XML of all primitives and location constraints that cib-gen does not manage, by id.
+fn unmanaged_elements(cib: &Cib<'_>, own: &BTreeSet<String>) -> BTreeMap<String, String> {
     let id = |id: &Option<Attr<'_, cib_model::value::Id>>| {
         id.as_ref().map_or("", Attr::as_str).to_owned()
     };
@@ -175,7 +176,7 @@ fn ids_of(cib: &str) -> Vec<String> {
             .unwrap_or_default()
             .to_owned()
     });
-    // The status has its own.
+    // Ids in the status section need not be unique.
     ids.filter(|id| id != "1").collect()
 }
 
@@ -183,13 +184,13 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(256))]
 
     #[test]
-    fn a_merge_keeps_every_byte_that_is_not_its_own(spec in spec(), base in base()) {
+    fn merge_preserves_all_other_bytes(spec in spec(), base in base()) {
         let Some(generated) = merge(&spec, &base) else { return Ok(()) };
-        prop_assert_eq!(undone(&base, &generated), &base[..]);
+        prop_assert_eq!(revert_edits(&base, &generated), &base[..]);
         let own = generated.plan.devices.iter().map(|device| device.id.clone()).collect();
         let (before, after) = (SourceFile::new("b", &*base), SourceFile::new("a", &*generated.document));
         let (before, after) = (parse(&before).unwrap(), parse(&after).unwrap());
-        prop_assert_eq!(others(&before.cib, &own), others(&after.cib, &own));
+        prop_assert_eq!(unmanaged_elements(&before.cib, &own), unmanaged_elements(&after.cib, &own));
     }
 
     #[test]
@@ -203,9 +204,9 @@ proptest! {
     }
 
     #[test]
-    fn what_was_adopted_and_pruned_stays_so_without_being_asked_for(spec in spec(), base in base()) {
+    fn adoption_and_pruning_persist_without_flags(spec in spec(), base in base()) {
         let Some(once) = merge(&spec.clone().adopting().pruning(), &base) else { return Ok(()) };
-        prop_assert_eq!(undone(&base, &once), &base[..]);
+        prop_assert_eq!(revert_edits(&base, &once), &base[..]);
         prop_assert_eq!(&apply_edits(&base, &once.edits), &once.configuration);
         let plain = merge(&spec, &once.document).unwrap();
         prop_assert_eq!(&plain.edits, &[]);
@@ -214,7 +215,7 @@ proptest! {
     }
 
     #[test]
-    fn ids_are_used_once(spec in spec(), base in base()) {
+    fn ids_are_unique(spec in spec(), base in base()) {
         let Some(generated) = merge(&spec, &base) else { return Ok(()) };
         let ids = ids_of(&generated.document);
         let different: BTreeSet<_> = ids.iter().collect();
@@ -222,7 +223,7 @@ proptest! {
     }
 
     #[test]
-    fn every_guest_has_a_device_and_at_most_one_a_delay(spec in spec(), base in base()) {
+    fn one_device_per_guest_and_at_most_one_delay(spec in spec(), base in base()) {
         let Some(generated) = merge(&spec, &base) else { return Ok(()) };
         let source = SourceFile::new("t", generated.document);
         let parsed = parse(&source).unwrap();
@@ -240,14 +241,14 @@ proptest! {
             delays += usize::from(cluster.device_parameter(device, "pcmk_delay_base").is_some());
         }
         prop_assert!(delays <= 1);
-        // The nodes are not known, so that whoever can be fenced counts.
+        // The base lists no nodes, so the targets of all devices count as members.
         let targets = cluster.fence_devices().iter().flat_map(FenceDevice::known_targets);
         let nodes: BTreeSet<_> = targets.map(|target| target.name.to_ascii_lowercase()).collect();
         prop_assert!(delays == 0 || nodes.len() == 2, "{:?}", nodes);
     }
 
     #[test]
-    fn cib_lint_finds_nothing_worth_a_warning_in_a_new_document(
+    fn new_document_passes_lint(
         spec in spec(),
         release in option::of(select(vec!["1.1.18", "2.0.0", "2.1.5", "3.0.1", "3.0.2"])),
     ) {
@@ -261,7 +262,7 @@ proptest! {
     }
 
     #[test]
-    fn no_text_makes_it_panic(text in ".{0,80}", base in "(<cib[ a-z=\"'0-9]{0,12}/?>|[<>/a-z &\"=é]{0,20}){0,4}") {
+    fn arbitrary_text_never_panics(text in ".{0,80}", base in "(<cib[ a-z=\"'0-9]{0,12}/?>|[<>/a-z &\"=é]{0,20}){0,4}") {
         let _ = Spec::from_toml(&text, Encryption::Optional);
         let _ = Spec::new(&text, [&*text], Encryption::Optional);
         let spec = Spec::new("lxc+ssh://h/", ["a"], Encryption::Required).unwrap();

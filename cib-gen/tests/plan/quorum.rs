@@ -1,4 +1,4 @@
-//! What of corosync.conf and of quorum gets into a plan, and what is said of it.
+//! Tests how `corosync.conf` and quorum affect the plan and its notes.
 
 #![expect(
     clippy::unwrap_used,
@@ -17,7 +17,7 @@ const PROVIDER: &str = "quorum {\n  provider: corosync_votequorum\n}\n";
 const TWO_NODE: &str = "quorum {\n  provider: corosync_votequorum\n  two_node: 1\n}\n";
 const DEVICE: &str = "quorum {\n  provider: corosync_votequorum\n  device {\n    model: net\n    net {\n      host: qnetd\n      algorithm: ffsplit\n    }\n  }\n}\n";
 
-/// A corosync.conf with these nodes; a nameless one is `""`.
+/// Builds a `corosync.conf` with these nodes. `""` gives a node without a name.
 fn conf(names: &[&str], quorum: &str) -> String {
     let node = |(at, name): (usize, &&str)| {
         let name = match *name {
@@ -31,22 +31,26 @@ fn conf(names: &[&str], quorum: &str) -> String {
     format!("totem {{\n  version: 2\n}}\nnodelist {{\n{nodes}}}\n{quorum}")
 }
 
-fn with(spec: &Spec, base: Option<&str>, corosync: &str) -> Result<Generated, Error> {
+fn generate_with_corosync(
+    spec: &Spec,
+    base: Option<&str>,
+    corosync: &str,
+) -> Result<Generated, Error> {
     let base = base.map(|base| SourceFile::new("base", base));
     let corosync = SourceFile::new("corosync.conf", corosync);
-    let surroundings = ClusterContext {
+    let context = ClusterContext {
         base: base.as_ref(),
         corosync: Some(&corosync),
         ..ClusterContext::default()
     };
-    generate(spec, &surroundings)
+    generate(spec, &context)
 }
 
 fn toml(text: &str) -> Spec {
     Spec::from_toml(text, Encryption::Required).unwrap()
 }
 
-/// A specification with this line before its hypervisor.
+/// Parses a two-guest specification that starts with this line.
 fn policy(line: &str) -> Result<Spec, Error> {
     let text = format!("{line}\n[[hypervisor]]\nuri = \"lxc+ssh://h/\"\nguests = [\"a\", \"b\"]\n");
     Spec::from_toml(&text, Encryption::Required)
@@ -59,8 +63,8 @@ fn delays(generated: &Generated) -> Vec<Option<&str>> {
         .collect()
 }
 
-/// What is written of `no-quorum-policy`.
-fn written(generated: &Generated) -> Option<&str> {
+/// Returns the planned value of `no-quorum-policy`.
+fn planned_policy(generated: &Generated) -> Option<&str> {
     let mut options = generated.plan.options.iter();
     let option = options.find(|option| option.name == "no-quorum-policy")?;
     Some(&option.value)
@@ -69,11 +73,12 @@ fn written(generated: &Generated) -> Option<&str> {
 const DLM: &str = r#"<primitive id="dlm" class="ocf" provider="pacemaker" type="controld"/>"#;
 
 #[test]
-fn a_guest_is_named_as_corosync_names_it_where_no_base_does() {
+fn uses_node_spelling_of_corosync_without_base() {
     let corosync = conf(&["Web1", "web2"], TWO_NODE);
     let empty = cib([ON, "", "", ""]);
     for base in [None, Some(empty.as_str())] {
-        let generated = with(&spec(&["web1", "WEB2:vm"]), base, &corosync).unwrap();
+        let generated =
+            generate_with_corosync(&spec(&["web1", "WEB2:vm"]), base, &corosync).unwrap();
         let devices = &generated.plan.devices;
         assert_eq!(devices[0].id, "fence-Web1");
         assert_eq!(devices[0].parameter("hostlist"), Some("web1:Web1"));
@@ -81,24 +86,26 @@ fn a_guest_is_named_as_corosync_names_it_where_no_base_does() {
         assert_eq!(devices[1].parameter("hostlist"), Some("web2:vm"));
     }
     let listed = cib([ON, &nodes(&["WEB1", "WEB2"]), "", ""]);
-    let generated = with(&spec(&["web1", "web2"]), Some(&listed), &corosync).unwrap();
+    let generated =
+        generate_with_corosync(&spec(&["web1", "web2"]), Some(&listed), &corosync).unwrap();
     assert_eq!(generated.plan.devices[0].id, "fence-WEB1");
 }
 
 #[test]
-fn a_guest_that_corosync_does_not_know_is_refused_at_its_place() {
+fn rejects_guest_missing_from_nodelist() {
     let text = "[[hypervisor]]\nuri = \"lxc+ssh://h/\"\nguests = [\"a\", \"c\"]\n";
-    let error = with(&toml(text), None, &conf(&["a", "b"], TWO_NODE)).unwrap_err();
+    let error =
+        generate_with_corosync(&toml(text), None, &conf(&["a", "b"], TWO_NODE)).unwrap_err();
     let known = vec!["a".to_owned(), "b".to_owned()];
     let name = "c".to_owned();
     assert_eq!(error.problem, Problem::NotInNodelist { name, known });
     let place = error.place.unwrap();
     assert_eq!(place.input, Input::Spec);
     assert_eq!(&text[place.span.range()], "\"c\"");
-    // A remote node is known by the resource that connects to it, and corosync knows nothing of it.
+    // A remote node is defined by its connection resource and is not in `corosync.conf`.
     let remote = r#"<primitive id="Far" class="ocf" provider="pacemaker" type="remote"/>"#;
     let base = cib([ON, "", remote, ""]);
-    let generated = with(
+    let generated = generate_with_corosync(
         &spec(&["a", "far"]),
         Some(&base),
         &conf(&["a", "b"], TWO_NODE),
@@ -107,54 +114,57 @@ fn a_guest_that_corosync_does_not_know_is_refused_at_its_place() {
 }
 
 #[test]
-fn nodes_of_corosync_that_nothing_fences_are_named() {
-    let generated = with(&spec(&["a"]), None, &conf(&["a", "b", "c"], PROVIDER)).unwrap();
+fn notes_corosync_nodes_without_device() {
+    let generated =
+        generate_with_corosync(&spec(&["a"]), None, &conf(&["a", "b", "c"], PROVIDER)).unwrap();
     let nodes = vec!["b".to_owned(), "c".to_owned()];
     assert_eq!(generated.plan.notes, [Note::Uncovered { nodes }]);
 }
 
 #[test]
-fn the_number_of_members_decides_about_the_delay() {
+fn delay_requires_exactly_two_members() {
     let wait = |guests: &[&str], names: &[&str]| {
-        let generated = with(&spec(guests), None, &conf(names, TWO_NODE)).unwrap();
+        let generated =
+            generate_with_corosync(&spec(guests), None, &conf(names, TWO_NODE)).unwrap();
         delays(&generated).iter().flatten().count()
     };
     assert_eq!(wait(&["a", "b"], &["a", "b"]), 1);
     assert_eq!(wait(&["a"], &["a", "b"]), 1);
     assert_eq!(wait(&["a", "b"], &["a", "b", "c"]), 0);
-    // Nameless nodes can be counted all the same.
+    // Nodes without names are still counted.
     assert_eq!(wait(&["a", "b"], &["", ""]), 1);
     assert_eq!(wait(&["a", "b"], &["", "", "c"]), 0);
 }
 
 #[test]
-fn a_quorum_device_makes_the_delay_needless_unless_it_is_asked_for() {
+fn quorum_device_replaces_default_delay() {
     let corosync = conf(&["a", "b"], DEVICE);
-    let generated = with(&spec(&["a", "b"]), None, &corosync).unwrap();
+    let generated = generate_with_corosync(&spec(&["a", "b"]), None, &corosync).unwrap();
     assert_eq!(delays(&generated), [None, None]);
     assert_eq!(generated.plan.notes, [Note::QuorumDeviceDecides]);
-    // Who ignores quorum does not heed the device either.
+    // A cluster that ignores quorum also ignores the quorum device.
     let ignored = option("cib-bootstrap-options", "no-quorum-policy", "ignore");
     let base = cib([&ignored, "", "", ""]);
-    let generated = with(&spec(&["a", "b"]), Some(&base), &corosync).unwrap();
+    let generated = generate_with_corosync(&spec(&["a", "b"]), Some(&base), &corosync).unwrap();
     assert_eq!(delays(&generated), [Some("10s"), None]);
     let asked = toml(
         "[[hypervisor]]\nuri = \"lxc+ssh://h/\"\nguests = [\"a\", { node = \"b\", delay = \"5s\" }]\n",
     );
-    let generated = with(&asked, None, &corosync).unwrap();
+    let generated = generate_with_corosync(&asked, None, &corosync).unwrap();
     assert_eq!(delays(&generated), [None, Some("5s")]);
 }
 
 #[test]
 fn two_nodes_get_no_policy() {
     for quorum in [TWO_NODE, PROVIDER, DEVICE] {
-        let generated = with(&spec(&["a", "b"]), None, &conf(&["a", "b"], quorum)).unwrap();
-        assert_eq!(written(&generated), None);
+        let generated =
+            generate_with_corosync(&spec(&["a", "b"]), None, &conf(&["a", "b"], quorum)).unwrap();
+        assert_eq!(planned_policy(&generated), None);
         assert!(!generated.document.contains("no-quorum-policy"));
     }
     let ignored = option("cib-bootstrap-options", "no-quorum-policy", "ignore");
     let base = cib([&ignored, "", "", ""]);
-    let generated = with(
+    let generated = generate_with_corosync(
         &spec(&["a", "b"]),
         Some(&base),
         &conf(&["a", "b"], TWO_NODE),
@@ -164,12 +174,12 @@ fn two_nodes_get_no_policy() {
 }
 
 #[test]
-fn a_cluster_with_dlm_freezes_wherever_the_lock_manager_stands() {
+fn dlm_sets_freeze_policy() {
     let group = format!(r#"<clone id="c"><group id="g">{DLM}</group></clone>"#);
     let template = r#"<template id="t" class="ocf" provider="pacemaker" type="controld"/><clone id="c"><primitive id="dlm" template="t"/></clone>"#;
     for resources in [DLM, group.as_str(), template] {
         let generated = bases::merged(&cib([ON, "", resources, ""]), &["a"]);
-        assert_eq!(written(&generated), Some("freeze"), "{resources}");
+        assert_eq!(planned_policy(&generated), Some("freeze"), "{resources}");
         let resource = "dlm".to_owned();
         assert_eq!(generated.plan.notes, [Note::FrozenForDlm { resource }]);
         let again = bases::merged(&generated.document, &["a"]);
@@ -178,16 +188,19 @@ fn a_cluster_with_dlm_freezes_wherever_the_lock_manager_stands() {
     for value in ["stop", "freeze", "ignore", "nonsense"] {
         let options = [ON, &option("x", "no-quorum-policy", value)].concat();
         let generated = bases::merged(&cib([&options, "", DLM, ""]), &["a"]);
-        assert_eq!(written(&generated), None, "{value}");
+        assert_eq!(planned_policy(&generated), None, "{value}");
     }
 }
 
 #[test]
-fn a_policy_is_written_when_it_is_asked_for() {
+fn writes_requested_quorum_policy() {
     for value in ["stop", "freeze", "ignore", "demote", "suicide", "Freeze"] {
         let spec = policy(&format!("no-quorum-policy = \"{value}\"")).unwrap();
         let generated = generate(&spec, &ClusterContext::default()).unwrap();
-        assert_eq!(written(&generated), Some(&*value.to_ascii_lowercase()));
+        assert_eq!(
+            planned_policy(&generated),
+            Some(&*value.to_ascii_lowercase())
+        );
         let base = SourceFile::new("t", generated.document);
         let again = generate(&spec, &ClusterContext::of(&base)).unwrap();
         assert_eq!(again.edits, []);
@@ -201,23 +214,23 @@ fn a_policy_is_written_when_it_is_asked_for() {
     let source = SourceFile::new("t", base.as_str());
     let generated = generate(&spec, &ClusterContext::of(&source)).unwrap();
     assert_eq!(edits(&base, &generated)[0], pairs([("stop", "freeze")])[0]);
-    // `Stop` and no value at all are not the same in a file, and say the same.
+    // A value that differs only in case is equivalent, and is not rewritten.
     let spec = policy("no-quorum-policy = \"stop\"").unwrap();
     let capital = cib([&stop.replace("\"stop\"", "\"STOP\""), "", "", ""]);
     let source = SourceFile::new("t", capital);
     let generated = generate(&spec, &ClusterContext::of(&source)).unwrap();
-    assert_eq!(written(&generated), None);
+    assert_eq!(planned_policy(&generated), None);
 }
 
 #[test]
-fn a_policy_is_spelled_as_the_release_reads_it_or_refused() {
+fn quorum_policy_name_follows_release() {
     let for_release = |value: &str, release: &str| {
         let spec = policy(&format!("no-quorum-policy = \"{value}\"")).unwrap();
-        let surroundings = ClusterContext {
+        let context = ClusterContext {
             pacemaker: release.parse::<Version>().ok(),
             ..ClusterContext::default()
         };
-        generate(&spec, &surroundings).map(|generated| written(&generated).unwrap().to_owned())
+        generate(&spec, &context).map(|generated| planned_policy(&generated).unwrap().to_owned())
     };
     assert_eq!(for_release("fence", "2.1.5").unwrap(), "suicide");
     assert_eq!(for_release("fence", "2.1.9").unwrap(), "fence");
@@ -238,13 +251,15 @@ fn a_policy_is_spelled_as_the_release_reads_it_or_refused() {
 }
 
 #[test]
-fn a_host_that_holds_half_of_the_members_is_named() {
+fn notes_host_with_half_the_members() {
     let four = |quorum: Option<&str>| {
         let spec = toml(
             "[[hypervisor]]\nuri = \"lxc+ssh://h1/\"\nguests = [\"a\", \"b\"]\n[[hypervisor]]\nuri = \"lxc+ssh://h2/\"\nguests = [\"c\", \"d\"]\n",
         );
         let generated = match quorum {
-            Some(quorum) => with(&spec, None, &conf(&["a", "b", "c", "d"], quorum)),
+            Some(quorum) => {
+                generate_with_corosync(&spec, None, &conf(&["a", "b", "c", "d"], quorum))
+            }
             None => generate(&spec, &ClusterContext::default()),
         };
         generated.unwrap().plan.notes
@@ -263,9 +278,9 @@ fn a_host_that_holds_half_of_the_members_is_named() {
 }
 
 #[test]
-fn a_corosync_conf_that_is_none_or_broken_is_refused_at_its_place() {
+fn rejects_invalid_corosync_conf_with_span() {
     let refused = |text: &str| {
-        let error = with(&spec(&["a"]), None, text).unwrap_err();
+        let error = generate_with_corosync(&spec(&["a"]), None, text).unwrap_err();
         let place = error.place.unwrap();
         assert_eq!(place.input, Input::Corosync);
         let source = SourceFile::new("t", text);
@@ -280,9 +295,9 @@ fn a_corosync_conf_that_is_none_or_broken_is_refused_at_its_place() {
     assert_eq!(line, 4);
 }
 
-/// What the scheduler makes of the loss of `b`, where `a` has quorum or not: whether it fences, and where the service of
-/// `a` is then.
-fn loss_of_b(policy: &str, quorum: &str) -> (bool, &'static str) {
+/// Simulates the loss of `b`, with or without quorum. Returns whether `b` is fenced, and where the service of `a` ends
+/// up.
+fn simulate_loss_of_b(policy: &str, quorum: &str) -> (bool, &'static str) {
     let service = r#"<primitive id="service" class="ocf" provider="heartbeat" type="Dummy"/>"#;
     let prefers = r#"<rsc_location id="l" rsc="service" node="a" score="100"/>"#;
     let base = cib(["", &nodes(&["a", "b"]), service, prefers]);
@@ -321,18 +336,18 @@ fn loss_of_b(policy: &str, quorum: &str) -> (bool, &'static str) {
 }
 
 #[test]
-fn what_the_handbook_says_of_the_policies_is_what_the_scheduler_does() {
+fn documented_quorum_policies_match_scheduler() {
     if !require("what policies do without quorum", &[Tool::CrmSimulate]) {
         return;
     }
-    // With `two_node` the one that is left has quorum: no policy is needed.
-    assert_eq!(loss_of_b("", "1"), (true, "on a"));
+    // With `two_node`, the surviving node keeps quorum, so no policy is needed.
+    assert_eq!(simulate_loss_of_b("", "1"), (true, "on a"));
     for (policy, outcome) in [
         ("", (false, "stopped")),
         ("no-quorum-policy = \"stop\"", (false, "stopped")),
         ("no-quorum-policy = \"freeze\"", (false, "on a")),
         ("no-quorum-policy = \"ignore\"", (true, "on a")),
     ] {
-        assert_eq!(loss_of_b(policy, "0"), outcome, "{policy}");
+        assert_eq!(simulate_loss_of_b(policy, "0"), outcome, "{policy}");
     }
 }

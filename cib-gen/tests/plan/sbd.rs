@@ -1,4 +1,4 @@
-//! SBD beside what fences through libvirt.
+//! Tests SBD as the second level behind the libvirt devices.
 
 #![expect(
     clippy::unwrap_used,
@@ -22,20 +22,24 @@ guests = ["b", "c"]
 const DISKS: &str = "[sbd]\ndevices = [\"/dev/disk/by-id/x\"]\n";
 const WATCHDOG: &str = "[sbd]\nwatchdog-timeout = \"10s\"\n";
 
-fn tried(spec: &str, base: Option<&str>, pacemaker: Option<Version>) -> Result<Generated, Error> {
+fn try_generate(
+    spec: &str,
+    base: Option<&str>,
+    pacemaker: Option<Version>,
+) -> Result<Generated, Error> {
     let spec = Spec::from_toml(spec, Encryption::Required)?;
     let base = base.map(|base| SourceFile::new("base", base));
-    let surroundings = ClusterContext {
+    let context = ClusterContext {
         base: base.as_ref(),
         pacemaker,
         ..ClusterContext::default()
     };
-    generate(&spec, &surroundings)
+    generate(&spec, &context)
 }
 
 #[track_caller]
 fn generated(sbd: &str, base: Option<&str>) -> Generated {
-    tried(&format!("{sbd}{GUESTS}"), base, None).unwrap()
+    try_generate(&format!("{sbd}{GUESTS}"), base, None).unwrap()
 }
 
 fn options(generated: &Generated) -> Vec<(&str, &str)> {
@@ -44,7 +48,7 @@ fn options(generated: &Generated) -> Vec<(&str, &str)> {
 }
 
 #[test]
-fn one_device_leaves_messages_for_all_guests() {
+fn one_sbd_device_fences_all_guests() {
     let fresh = generated(DISKS, None);
     let sbd = fresh.plan.devices.last().unwrap();
     assert_eq!(
@@ -63,7 +67,7 @@ fn one_device_leaves_messages_for_all_guests() {
 }
 
 #[test]
-fn a_message_that_takes_long_gets_its_time() {
+fn long_message_wait_raises_timeouts() {
     let limit = |wait: &str| {
         let spec = format!("{DISKS}message-wait = \"{wait}\"\n");
         let fresh = generated(&spec, None);
@@ -72,7 +76,7 @@ fn a_message_that_takes_long_gets_its_time() {
             .map(|name| sbd.parameter(name).map(str::to_owned))
     };
     assert_eq!(limit("50s"), [None, None]);
-    // A fifth more than the message takes, and what the agent itself needs.
+    // The timeout is `message-wait` plus 20%, plus the agent's own 20 seconds.
     assert_eq!(
         limit("2min"),
         [Some("164".to_owned()), Some("164".to_owned())]
@@ -80,7 +84,7 @@ fn a_message_that_takes_long_gets_its_time() {
 }
 
 #[test]
-fn a_node_that_stops_itself_is_waited_for() {
+fn diskless_sbd_sets_watchdog_timeout_and_levels() {
     let base = cib([ON, &nodes(&["a", "b", "c"]), "", ""]);
     let merged = generated(WATCHDOG, Some(&base));
     assert_eq!(options(&merged), [("stonith-watchdog-timeout", "10s")]);
@@ -97,7 +101,7 @@ fn a_node_that_stops_itself_is_waited_for() {
         ("stonith-watchdog-timeout", "90s"),
     ];
     assert_eq!(options(&long), expected);
-    let newest = tried(
+    let newest = try_generate(
         &format!("{WATCHDOG}{GUESTS}"),
         None,
         Some(Version::new(3, 0, 2)),
@@ -107,34 +111,34 @@ fn a_node_that_stops_itself_is_waited_for() {
 }
 
 #[test]
-fn a_cluster_without_sbd_is_not_told_to_count_on_watchdogs() {
+fn rejects_watchdog_if_sbd_is_not_running() {
     let none = option("cib-bootstrap-options", "have-watchdog", "false");
     let base = cib([&none, &nodes(&["a", "b", "c"]), "", ""]);
-    let error = tried(&format!("{WATCHDOG}{GUESTS}"), Some(&base), None).unwrap_err();
+    let error = try_generate(&format!("{WATCHDOG}{GUESTS}"), Some(&base), None).unwrap_err();
     assert_eq!(error.problem, Problem::NoWatchdog);
     assert_eq!(&base[error.place.unwrap().span.range()], "false");
 }
 
 #[test]
-fn two_nodes_with_nothing_but_watchdogs_are_warned_of() {
+fn warns_about_diskless_sbd_with_two_nodes() {
     let two = GUESTS.replace("\"b\", \"c\"", "\"b\"");
-    let fresh = tried(&format!("{WATCHDOG}{two}"), None, None).unwrap();
+    let fresh = try_generate(&format!("{WATCHDOG}{two}"), None, None).unwrap();
     assert!(fresh.plan.notes.contains(&Note::WatchdogsOfTwo));
 }
 
 #[test]
-fn a_disk_of_others_is_refused() {
+fn rejects_foreign_sbd_device() {
     let theirs = r#"<primitive id="stonith-sbd" class="stonith" type="fence_sbd"><instance_attributes id="i"><nvpair id="i1" name="devices" value="/dev/x"/></instance_attributes></primitive>"#;
     let base = cib([ON, &nodes(&["a", "b", "c"]), theirs, ""]);
-    let error = tried(&format!("{DISKS}{GUESTS}"), Some(&base), None).unwrap_err();
+    let error = try_generate(&format!("{DISKS}{GUESTS}"), Some(&base), None).unwrap_err();
     assert!(matches!(error.problem, Problem::Foreign { .. }), "{error}");
 }
 
 #[test]
-fn what_sbd_cannot_do_is_refused_at_its_place() {
+fn rejects_invalid_sbd_settings_with_span() {
     let refused = |sbd: &str, guests: &str| {
         let spec = format!("{sbd}{guests}");
-        let error = tried(&spec, None, None).unwrap_err();
+        let error = try_generate(&spec, None, None).unwrap_err();
         let place = error.place.map(|place| spec[place.span.range()].to_owned());
         (error.to_string(), place.unwrap_or_default())
     };

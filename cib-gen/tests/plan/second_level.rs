@@ -1,6 +1,6 @@
-//! What Pacemaker's own tools and a live fencer make of a second level.
+//! Tests the second level with Pacemaker's tools and a live fencer.
 //!
-//! Tried with Pacemaker 2.1.5 of Debian 12.
+//! Tested with Pacemaker 2.1.5 on Debian 12.
 
 #![expect(
     clippy::unwrap_used,
@@ -18,9 +18,9 @@ use cib_tests::tools::{self, Tool};
 
 use crate::bases::TWO_HOSTS;
 
-/// Two hosts of documentation (RFC 5737), of which the first answers that it is not there, and the second nothing; what
-/// fences them is a file.
-const NOBODY: &str = r#"
+/// Two unreachable hosts with RFC 5737 addresses: the first fails at once, the second hangs. Their second level only
+/// writes a file.
+const UNREACHABLE_HOSTS: &str = r#"
 delay = "3s"
 [[hypervisor]]
 uri = "lxc+tcp://192.0.2.1/"
@@ -40,7 +40,7 @@ fn document(spec: &str) -> String {
 }
 
 #[test]
-fn pacemaker_accepts_levels_and_keeps_each_device_off_what_it_stops() {
+fn pacemaker_accepts_levels_and_honours_bans() {
     let tools = [
         Tool::CrmVerify,
         Tool::Xmllint,
@@ -74,8 +74,8 @@ fn pacemaker_accepts_levels_and_keeps_each_device_off_what_it_stops() {
     }
 }
 
-/// The devices that the fencer asked somebody to use against a node, in their order.
-fn used(logs: &str, target: &str) -> Vec<String> {
+/// Returns the devices that the fencer requested for a target, in order, from its log.
+fn requested_devices(logs: &str, target: &str) -> Vec<String> {
     let wanted = format!("targeting {target} using ");
     let asked = logs
         .lines()
@@ -91,7 +91,7 @@ fn the_second_level_takes_over_when_the_host_is_down() {
     if !require("a second level", &[Tool::Stonith]) {
         return;
     }
-    let seed = document(NOBODY);
+    let seed = document(UNREACHABLE_HOSTS);
     let Some(cluster) = OneNodeCluster::require("a second level with a live fencer", Some(&seed))
     else {
         return;
@@ -107,7 +107,7 @@ fn the_second_level_takes_over_when_the_host_is_down() {
         (ran.unwrap(), start.elapsed())
     };
     if cluster.is_isolated() {
-        // A network on which nobody answers.
+        // Create a network that silently drops all packets.
         for line in [
             "link add silent type veth peer name lost",
             "address add 198.51.100.1/24 dev silent",
@@ -120,24 +120,30 @@ fn the_second_level_takes_over_when_the_host_is_down() {
             assert_eq!(ran.code, 0, "{line}: {ran:?}");
         }
     }
-    // The delay of the protected guest stands on both levels.
+    // Both levels delay the fencing of the protected guest.
     let (ran, took) = fence("a");
     assert_eq!(ran.code, 0, "{ran:?}");
     let logs = cluster.logs().unwrap();
-    assert_eq!(used(&logs, "a"), ["fence-a", "fence-host-192.0.2.1"]);
+    assert_eq!(
+        requested_devices(&logs, "a"),
+        ["fence-a", "fence-host-192.0.2.1"]
+    );
     assert!(took >= Duration::from_secs(6), "{took:?}");
     if !cluster.is_isolated() {
         return;
     }
-    // An agent that hangs is ended when its time is up, and the next level has time of its own.
+    // A hanging agent is killed at its timeout, and the next level gets its own time.
     let (ran, took) = fence("b");
     assert_eq!(ran.code, 0, "{ran:?}");
     let logs = cluster.logs().unwrap();
-    assert_eq!(used(&logs, "b"), ["fence-b", "fence-host-198.51.100.7"]);
+    assert_eq!(
+        requested_devices(&logs, "b"),
+        ["fence-b", "fence-host-198.51.100.7"]
+    );
     assert!(took >= Duration::from_secs(12), "{took:?}");
 }
 
-/// Guests that stop themselves.
+/// A specification with diskless SBD.
 const WATCHDOG: &str = r#"
 [sbd]
 watchdog-timeout = "5s"
@@ -146,14 +152,14 @@ uri = "qemu+tcp://192.0.2.1/system"
 guests = ["a", "b"]
 "#;
 
-/// A program that Pacemaker takes for the daemon of SBD.
-const LIKE_SBD: &str = "mkdir /run/sbd && cp /bin/sleep /run/sbd/sbd \
+/// A script that starts a dummy process, which Pacemaker mistakes for the SBD daemon.
+const FAKE_SBD: &str = "mkdir /run/sbd && cp /bin/sleep /run/sbd/sbd \
     && mount -t overlay overlay -o lowerdir=/run/sbd:/usr/sbin /usr/sbin \
     && { setsid setpriv --reuid=hacluster /usr/sbin/sbd 300 </dev/null >/dev/null 2>&1 & } \
     && sleep 1 && pidof sbd >/run/sbd.pid";
 
 #[test]
-fn a_guest_is_taken_for_stopped_when_its_watchdog_has_had_its_time() {
+fn guest_counts_as_fenced_after_watchdog_timeout() {
     let whole = document(WATCHDOG);
     assert!(
         whole.contains(r#"target="a" index="2" devices="watchdog""#),
@@ -163,7 +169,7 @@ fn a_guest_is_taken_for_stopped_when_its_watchdog_has_had_its_time() {
         .lines()
         .find(|line| line.contains("stonith-watchdog-timeout"))
         .unwrap();
-    // The daemons look for SBD only when the option is there, so that comes last.
+    // The daemons look for SBD only once the option is set, so set it last.
     let rest = r#"<nvpair id="rest" name="maintenance-mode" value="true"/>"#;
     let seed = whole.replace(option, rest);
     let what = "the watchdog as a level with a live fencer";
@@ -174,7 +180,7 @@ fn a_guest_is_taken_for_stopped_when_its_watchdog_has_had_its_time() {
         cib_tests::skip::announce(what, "namespaces of its own");
         return;
     }
-    let ran = cluster.run("sh", &["-c", LIKE_SBD], "").unwrap();
+    let ran = cluster.run("sh", &["-c", FAKE_SBD], "").unwrap();
     assert_eq!(ran.code, 0, "{ran:?}");
     let limit = Duration::from_secs(600);
     let fencer_knows = |device: &str| {
@@ -195,6 +201,6 @@ fn a_guest_is_taken_for_stopped_when_its_watchdog_has_had_its_time() {
     let ran = invocation.limit(limit).run().unwrap();
     let logs = cluster.logs().unwrap();
     assert_eq!(ran.code, 0, "{ran:?}\n{logs}");
-    assert_eq!(used(&logs, "a"), ["fence-a"]);
+    assert_eq!(requested_devices(&logs, "a"), ["fence-a"]);
     assert!(logs.contains("Waiting 5s for a to self-fence"), "{logs}");
 }

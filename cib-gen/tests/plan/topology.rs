@@ -1,4 +1,4 @@
-//! The second level of fencing, and what becomes of levels that are there already.
+//! Tests the planned fencing levels, and their interaction with existing ones.
 
 #![expect(
     clippy::unwrap_used,
@@ -23,25 +23,25 @@ guests = ["b"]
 second-level = { agent = "fence_ipmilan", parameters = { ip = "bmc2" } }
 "#;
 
-fn tried(spec: &str, base: Option<&str>) -> Result<Generated, Error> {
+fn try_generate(spec: &str, base: Option<&str>) -> Result<Generated, Error> {
     let spec = Spec::from_toml(spec, Encryption::Required)?;
     let base = base.map(|base| SourceFile::new("base", base));
-    let surroundings = ClusterContext {
+    let context = ClusterContext {
         base: base.as_ref(),
         ..ClusterContext::default()
     };
-    generate(&spec, &surroundings)
+    generate(&spec, &context)
 }
 
 #[track_caller]
 fn generated(spec: &str, base: Option<&str>) -> Generated {
-    tried(spec, base).unwrap()
+    try_generate(spec, base).unwrap()
 }
 
-/// Why a specification is refused, and the place in it or in the base.
+/// Returns the problem, and the text that it points at in the specification or the base.
 #[track_caller]
 fn refused(spec: &str, base: Option<&str>) -> (Problem, String) {
-    let error = tried(spec, base).unwrap_err();
+    let error = try_generate(spec, base).unwrap_err();
     let source = match error.place.map(|place| place.input) {
         Some(cib_gen::Input::Base) => base.unwrap(),
         _ => spec,
@@ -52,19 +52,19 @@ fn refused(spec: &str, base: Option<&str>) -> (Problem, String) {
     (error.problem, place.unwrap_or_default())
 }
 
-/// `node index devices` of each level.
+/// Formats each level as `node index devices`.
 fn levels(levels: &[Level]) -> Vec<String> {
     let level =
         |level: &Level| format!("{} {} {}", level.node, level.index, level.devices.join("+"));
     levels.iter().map(level).collect()
 }
 
-/// An empty configuration with these nodes, an element a line.
+/// Builds an empty configuration with these nodes, one element per line.
 fn empty(names: &[&str]) -> String {
     cib([ON, &nodes(names), "", ""]).replace("><", ">\n<")
 }
 
-/// A whole configuration with these nodes, resources and levels.
+/// Builds a configuration with these nodes, resources and levels.
 fn with_levels(names: &[&str], resources: &str, levels: &str) -> String {
     let base = cib([ON, &nodes(names), resources, ""]);
     let topology = format!("<fencing-topology>{levels}</fencing-topology></configuration>");
@@ -76,7 +76,7 @@ fn level(id: &str, target: &str, index: u8, devices: &str) -> String {
 }
 
 #[test]
-fn each_guest_is_fenced_through_its_host_and_then_with_it() {
+fn plans_guest_level_before_host_level() {
     let fresh = generated(TWO_HOSTS, None);
     let expected = [
         "a 1 fence-a",
@@ -105,7 +105,7 @@ fn each_guest_is_fenced_through_its_host_and_then_with_it() {
 }
 
 #[test]
-fn a_guest_of_the_host_cannot_fence_it() {
+fn rejects_second_level_without_outside_node() {
     let one = TWO_HOSTS
         .split("[[hypervisor]]")
         .take(2)
@@ -119,7 +119,7 @@ fn a_guest_of_the_host_cannot_fence_it() {
     assert!(place.contains("fence_ipmilan"), "{place}");
     let base = cib([ON, &nodes(&["a", "b"]), "", ""]);
     assert_eq!(refused(&one, Some(&base)).0, alone);
-    // Somebody outside, who is no guest of libvirt.
+    // A bare-metal node outside the host can fence it.
     let base = cib([ON, &nodes(&["a", "b", "metal"]), "", ""]);
     assert_eq!(generated(&one, Some(&base)).plan.levels.len(), 4);
 }
@@ -158,7 +158,7 @@ fn the_protected_guest_survives_a_split_by_either_level() {
 }
 
 #[test]
-fn levels_of_others_stay_and_ours_come_behind() {
+fn new_levels_follow_foreign_levels() {
     let pdu = r#"<primitive id="pdu" class="stonith" type="fence_apc"><instance_attributes id="pi"><nvpair id="p1" name="pcmk_host_map" value="a:1"/></instance_attributes></primitive>"#;
     let theirs = level("theirs", r#"target="A""#, 2, "pdu");
     let base = with_levels(&["a", "b"], pdu, &theirs);
@@ -178,14 +178,14 @@ fn levels_of_others_stay_and_ours_come_behind() {
     assert!(merged.plan.notes.contains(&note), "{:?}", merged.plan.notes);
     assert_eq!(generated(ONE_EACH, Some(&merged.document)).edits, []);
 
-    // Also without a second level: a device outside of all levels would never be tried.
+    // A level is added even without a second level, because a device outside all levels is never tried.
     let plain = "[[hypervisor]]\nuri = \"qemu+ssh://root@h1/system\"\nguests = [\"a\"]\n";
     let merged = generated(plain, Some(&base));
     assert_eq!(levels(&merged.plan.levels), ["a 3 fence-a"]);
 }
 
 #[test]
-fn a_level_of_others_that_has_our_device_is_ours_enough() {
+fn reuses_foreign_level_with_planned_device() {
     let first = generated(ONE_EACH, Some(&empty(&["a", "b"])));
     let renamed = first.document.replace("fence-a-level-", "my-level-");
     let again = generated(ONE_EACH, Some(&renamed));
@@ -194,12 +194,12 @@ fn a_level_of_others_that_has_our_device_is_ours_enough() {
         levels(&again.plan.levels),
         ["b 1 fence-b", "b 2 fence-host-h2"]
     );
-    // What a user adds to a level of ours stays.
+    // Devices that the user added to cib-gen's level are kept.
     let added = first
         .document
         .replace("devices=\"fence-a\"", "devices=\"fence-a,pdu\"");
     assert_eq!(generated(ONE_EACH, Some(&added)).edits, []);
-    // What is missing in front comes in front.
+    // A missing first level is inserted before the second.
     let line = first
         .document
         .lines()
@@ -213,7 +213,7 @@ fn a_level_of_others_that_has_our_device_is_ours_enough() {
 }
 
 #[test]
-fn levels_for_many_are_not_put_out_of_force() {
+fn does_not_override_pattern_levels() {
     let pattern = level("many", r#"target-pattern="[ab]""#, 1, "x");
     let base = with_levels(
         &["a", "b"],
@@ -237,7 +237,7 @@ fn levels_for_many_are_not_put_out_of_force() {
 }
 
 #[test]
-fn nine_levels_are_all() {
+fn fails_if_all_nine_levels_are_used() {
     let full: String = (1..=9)
         .map(|at| level(&format!("l{at}"), r#"target="a""#, at, "x"))
         .collect();
@@ -251,7 +251,7 @@ fn nine_levels_are_all() {
 }
 
 #[test]
-fn what_changes_in_the_specification_changes_where_it_stands() {
+fn spec_changes_update_values_in_place() {
     let first = generated(TWO_HOSTS, None).document;
     let edits = |spec: &str| {
         let changed = generated(spec, Some(&first));
@@ -277,7 +277,7 @@ fn what_changes_in_the_specification_changes_where_it_stands() {
     let other_agent = TWO_HOSTS.replace("fence_ipmilan", "fence_redfish");
     let twice = ("fence-host-h1", "fence-host-h1-2");
     assert_eq!(edits(&other_agent), pairs([twice, twice]));
-    // Without the plug each node is its own again, and the map goes.
+    // Without the plug, `pcmk_host_list` replaces `pcmk_host_map`.
     let plain = TWO_HOSTS.replace(" plug = \"7\",", "");
     let after = generated(&plain, Some(&first)).document;
     assert!(
@@ -288,7 +288,7 @@ fn what_changes_in_the_specification_changes_where_it_stands() {
 }
 
 #[test]
-fn devices_of_others_that_levels_leave_out_are_named() {
+fn notes_foreign_devices_excluded_by_levels() {
     let theirs = device(
         "theirs",
         &[("hostlist", "a,z"), ("hypervisor_uri", "lxc+ssh://x/")],
@@ -306,7 +306,7 @@ fn devices_of_others_that_levels_leave_out_are_named() {
 }
 
 #[test]
-fn a_device_of_others_that_does_the_same_is_refused() {
+fn rejects_foreign_second_level_device() {
     let theirs = r#"<primitive id="ipmi-h1" class="stonith" type="fence_ipmilan"><instance_attributes id="i"><nvpair id="i1" name="pcmk_host_list" value="a"/><nvpair id="i2" name="ip" value="bmc1"/></instance_attributes></primitive>"#;
     let base = cib([ON, &nodes(&["a", "b"]), theirs, ""]);
     let (problem, place) = refused(ONE_EACH, Some(&base));
@@ -315,7 +315,7 @@ fn a_device_of_others_that_does_the_same_is_refused() {
 }
 
 #[test]
-fn a_second_level_that_cannot_work_is_refused_at_its_place() {
+fn rejects_invalid_second_level_with_span() {
     let replaced = |from: &str, to: &str| {
         let (problem, place) = refused(&ONE_EACH.replacen(from, to, 1), None);
         (problem.to_string(), place)
@@ -363,7 +363,7 @@ fn a_second_level_that_cannot_work_is_refused_at_its_place() {
 }
 
 #[test]
-fn what_a_misspelt_second_level_was_meant_to_be_is_said() {
+fn suggests_fix_for_misspelt_second_level() {
     let helped = |from: &str, to: &str| {
         let (problem, _) = refused(&ONE_EACH.replacen(from, to, 1), None);
         (problem.to_string(), problem.help().unwrap())
@@ -376,7 +376,7 @@ fn what_a_misspelt_second_level_was_meant_to_be_is_said() {
 }
 
 #[test]
-fn what_is_not_known_of_a_second_level_is_taken() {
+fn accepts_unknown_second_level_parameters() {
     let unknown = |to: &str| {
         let fresh = generated(&ONE_EACH.replacen("ip = \"bmc1\"", to, 1), None);
         let notes = fresh.plan.notes.iter();
@@ -392,7 +392,7 @@ fn what_is_not_known_of_a_second_level_is_taken() {
             "cib-gen does not know the parameter `frobnicate` of `fence_ipmilan`: check that your version supports it"
         ]
     );
-    // Of an agent of one's own nothing is known at all.
+    // A custom agent has no known parameters, so there is no note.
     let own = ONE_EACH.replace("fence_ipmilan", "fence_our_own");
     let fresh = generated(&own.replace("ip =", "frobnicate ="), None);
     let notes = fresh.plan.notes.iter();
@@ -401,7 +401,7 @@ fn what_is_not_known_of_a_second_level_is_taken() {
 }
 
 #[test]
-fn a_limit_of_the_specification_stays_beside_the_one_that_is_worked_out() {
+fn explicit_timeout_is_kept_beside_computed_one() {
     let slow = "ip = \"bmc1\", power_timeout = \"60\", pcmk_off_timeout = \"100\"";
     let fresh = generated(&ONE_EACH.replacen("ip = \"bmc1\"", slow, 1), None);
     let mut devices = fresh.plan.devices.iter();
@@ -412,7 +412,7 @@ fn a_limit_of_the_specification_stays_beside_the_one_that_is_worked_out() {
 }
 
 #[test]
-fn a_secret_is_told_and_not_shown() {
+fn warns_about_secret_without_showing_it() {
     let spec = ONE_EACH.replacen("ip = \"bmc1\"", "ip = \"bmc1\", password = \"hunter2\"", 1);
     let fresh = generated(&spec, None);
     let note = fresh
@@ -428,7 +428,7 @@ fn a_secret_is_told_and_not_shown() {
 }
 
 #[test]
-fn what_is_no_longer_asked_for_goes_with_its_levels_where_that_is_asked_for() {
+fn prune_removes_stale_devices_with_their_levels() {
     let first = generated(TWO_HOSTS, None).document;
     let plain: String = TWO_HOSTS
         .lines()
@@ -467,7 +467,7 @@ fn what_is_no_longer_asked_for_goes_with_its_levels_where_that_is_asked_for() {
 }
 
 #[test]
-fn all_guests_of_a_machine_have_its_second_level_by_whatever_driver() {
+fn second_level_covers_guests_of_all_drivers() {
     let spec = r#"
 [[hypervisor]]
 uri = "xen+ssh://root@H1/"
@@ -488,7 +488,7 @@ guests = ["c"]
 }
 
 #[test]
-fn a_guest_that_moves_does_not_take_the_board_of_its_host_along() {
+fn moved_guest_loses_level_of_old_host() {
     let spec = |first: &str, second: &str| {
         format!(
             r#"

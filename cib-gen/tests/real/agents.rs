@@ -1,7 +1,6 @@
-//! What every agent needs, proved on containers that are really stopped and started: with exactly the parameters that
-//! cib-gen writes, by a cluster whose nodes these containers are.
+//! Tests each agent with the generated parameters, on a cluster of containers that are really stopped and started.
 //!
-//! Tried with fence-agents and fence-virt 4.12.1, OpenSSH 9.2, libvirt 9.0 and Pacemaker 2.1.5 of Debian 12.
+//! Tested with fence-agents and fence-virt 4.12.1, OpenSSH 9.2, libvirt 9.0 and Pacemaker 2.1.5 on Debian 12.
 
 #![expect(
     clippy::unwrap_used,
@@ -22,16 +21,16 @@ use tempfile::TempDir;
 const SSHD: &str = include_str!("agents/sshd.sh");
 const FENCE_VIRTD: &str = include_str!("agents/fence_virtd.sh");
 const HOST: &str = "10.77.0.1";
-/// A node that is fenced is back after 5 seconds.
+/// A generous time limit; a fenced node normally returns after 5 seconds.
 const LIMIT: Duration = Duration::from_secs(600);
 
-/// A cluster of two containers, and a folder that these and their hypervisor see.
-struct Place {
+/// A cluster of two containers, and a folder shared with their hypervisor.
+struct TestSite {
     cluster: Containers,
     folder: TempDir,
 }
 
-impl Place {
+impl TestSite {
     fn require(what: &str) -> Option<Self> {
         let tools = [
             Tool::FenceVirsh,
@@ -60,7 +59,7 @@ impl Place {
         path.display().to_string()
     }
 
-    /// Runs a script on the hypervisor, with the folder and more.
+    /// Runs a script on the hypervisor, with the shared folder and `args` as arguments.
     #[track_caller]
     fn on_hypervisor(&self, script: &str, args: &[&str]) {
         let shell = self.cluster.on_hypervisor("sh");
@@ -69,7 +68,7 @@ impl Place {
         assert_eq!(ran.code, 0, "{ran:?}");
     }
 
-    /// What is generated for the configuration that the cluster has.
+    /// Merges a specification into the cluster's current configuration.
     fn generated(&self, spec: &str) -> Generated {
         let spec = Spec::from_toml(spec, Encryption::Required).unwrap();
         let asked = self.cluster.on(NODES[0], "cibadmin").arg("--query");
@@ -77,7 +76,8 @@ impl Place {
         generate(&spec, &ClusterContext::of(&base)).unwrap()
     }
 
-    /// Whether the device that fences `node2` is started, and what came of a fencing.
+    /// Loads the CIB and fences `node2`. Returns whether the device started, the command's result, and whether the node
+    /// restarted.
     fn fence(&self, cib: &str, device: &str) -> (bool, Ran, bool) {
         self.cluster.configure(cib).unwrap();
         self.cluster.settle().unwrap();
@@ -115,8 +115,8 @@ impl Place {
 }
 
 #[test]
-fn fence_virsh_fences_a_container_with_what_is_generated() {
-    let Some(place) = Place::require("fence_virsh on a real container") else {
+fn fence_virsh_fences_real_container() {
+    let Some(place) = TestSite::require("fence_virsh on a real container") else {
         return;
     };
     let spec = |layout: &str, second: &str| {
@@ -126,7 +126,7 @@ fn fence_virsh_fences_a_container_with_what_is_generated() {
         )
     };
     place.assert_fenced(&spec("guest", "node2"), "fence-node2");
-    // Versions before 4.6.0 wait for a blank behind the prompt.
+    // Versions before 4.6.0 expect a space after the prompt.
     let device = &place.generated(&spec("guest", "node2")).plan.devices[1];
     let told = device.parameters.iter();
     let told = told.filter_map(|own| Some(format!("{}={}\n", own.name, own.value.as_ref()?)));
@@ -137,11 +137,11 @@ fn fence_virsh_fences_a_container_with_what_is_generated() {
         let ran = asked.run().unwrap();
         assert_eq!((ran.code, &*ran.stdout), (0, "Status: ON\n"), "{ran:?}");
     }
-    // By the name that nobody can change.
+    // Identify the domain by its UUID.
     let by_uuid = format!("node2:{}", place.uuid("node2"));
     place.assert_fenced(&spec("hypervisor", &by_uuid), "fence-10.77.0.1");
 
-    // Without the options of ssh virsh asks another driver; the monitor does not notice.
+    // Without the URI in `ssh_options`, virsh uses another driver, and the monitor does not notice.
     let document = place.generated(&spec("guest", "node2")).document;
     let without = document.replace("LIBVIRT_DEFAULT_URI=lxc:/// ", "");
     assert_ne!(without, document);
@@ -150,8 +150,8 @@ fn fence_virsh_fences_a_container_with_what_is_generated() {
 }
 
 #[test]
-fn the_agents_of_fence_virt_fence_a_container_with_what_is_generated() {
-    let Some(place) = Place::require("fence_xvm and fence_virt on a real container") else {
+fn fence_xvm_and_fence_virt_fence_real_container() {
+    let Some(place) = TestSite::require("fence_xvm and fence_virt on a real container") else {
         return;
     };
     let spec = |agent: &str, layout: &str, second: &str| {
@@ -169,7 +169,8 @@ fn the_agents_of_fence_virt_fence_a_container_with_what_is_generated() {
     place.on_hypervisor(FENCE_VIRTD, &["tcp", "lxc:///"]);
     place.assert_fenced(&spec("fence_virt", "guest", "node2"), "fence-node2");
 
-    // A daemon with the same key answers for guests that it does not know, and at once: why two hypervisors must differ.
+    // A daemon with the same key answers at once for guests that it does not know. That is why hypervisors need
+    // distinct settings.
     place.on_hypervisor(FENCE_VIRTD, &["multicast", "test:///default"]);
     let key = place.path("fence.key");
     let asked = |action: &str| {
@@ -178,7 +179,7 @@ fn the_agents_of_fence_virt_fence_a_container_with_what_is_generated() {
         agent.stdin(told).run().unwrap()
     };
     let status = asked("status");
-    // Where its last connection still has the port, it says so, and takes another.
+    // The agent may first report that its previous connection still uses the port.
     assert!(
         status.code == 2 && status.stdout.ends_with("Status: OFF\n"),
         "{status:?}"

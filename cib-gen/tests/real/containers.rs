@@ -1,7 +1,7 @@
-//! What cib-gen writes, on real clusters of LXC containers that libvirt stops and starts: `docs/layouts.md`.
+//! Tests the layouts of `docs/layouts.md` on real clusters of LXC containers.
 //!
-//! The specifications are those of that page, and what the page shows is what the tests saw. `UPDATE=1` writes it.
-//! Tried with Pacemaker 2.1.5, cluster-glue 1.0.12 and libvirt 9.0 of Debian 12.
+//! The specifications come from that page, and its sample output is compared with the tests' (`UPDATE=1` rewrites it).
+//! Tested with Pacemaker 2.1.5, cluster-glue 1.0.12 and libvirt 9.0 on Debian 12.
 
 #![expect(
     clippy::unwrap_used,

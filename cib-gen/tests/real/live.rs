@@ -1,6 +1,6 @@
-//! cib-gen and a live cluster: what it asks of one, and what one says to it.
+//! Tests `cib-gen --live`, and applies its output to a live cluster.
 //!
-//! Tried with Pacemaker 2.1.5 of Debian 12.
+//! Tested with Pacemaker 2.1.5 on Debian 12.
 
 #![expect(
     clippy::unwrap_used,
@@ -14,12 +14,12 @@ use cib_tests::run::{Invocation, Ran};
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
-use crate::common::{CIB_GEN, URI, configuration, generated, triple};
+use crate::common::{CIB_GEN, URI, configuration, generated, version_numbers};
 
-/// "Update was older than existing configuration"
+/// The exit status of `cibadmin` for "Update was older than existing configuration".
 const OLD: i32 = 103;
 
-/// crmsh wants to log, and the cluster's logs are in a memory file system of its own.
+/// The command that loads crmsh definitions. crmsh needs a log folder, which the cluster's private tmpfs lacks.
 const CRM: &str = "mkdir -p /var/log/crmsh && HOME=/run crm configure load update -";
 
 const THEIRS: &str = r#"<crm_config><cluster_property_set id="somebody">
@@ -38,8 +38,8 @@ fn replace(cluster: &OneNodeCluster, document: &str) -> i32 {
     cluster.run("cibadmin", &args, document).unwrap().code
 }
 
-/// Waits until the controller has its node back in the status, and nothing left to do.
-fn wait_for_rest(cluster: &OneNodeCluster) {
+/// Waits until the node is back in the status section and the controller is idle.
+fn wait_until_idle(cluster: &OneNodeCluster) {
     let at_rest = |it: &OneNodeCluster| {
         let cib = it.cib()?;
         Ok(it.is_idle()? && cib.contains("<node id=\"1\" uname=") && cib.contains("<node_state "))
@@ -50,9 +50,9 @@ fn wait_for_rest(cluster: &OneNodeCluster) {
         .unwrap();
 }
 
-/// Has the cluster write to its status, and to nothing else.
-fn move_status(cluster: &OneNodeCluster, attribute: &str) {
-    let before = triple(&cluster.cib().unwrap());
+/// Makes the cluster update its status section without changing the configuration.
+fn update_status(cluster: &OneNodeCluster, attribute: &str) {
+    let before = version_numbers(&cluster.cib().unwrap());
     let args = [
         "--name",
         attribute,
@@ -65,41 +65,41 @@ fn move_status(cluster: &OneNodeCluster, attribute: &str) {
     ];
     let ran = cluster.run("crm_attribute", &args, "").unwrap();
     assert_eq!(ran.code, 0, "{ran:?}");
-    let moved = |it: &OneNodeCluster| Ok(triple(&it.cib()?) != before);
+    let moved = |it: &OneNodeCluster| Ok(version_numbers(&it.cib()?) != before);
     let limit = Duration::from_secs(300);
     cluster
         .wait_until("the status has moved", limit, moved)
         .unwrap();
-    assert_eq!(triple(&cluster.cib().unwrap())[..2], before[..2]);
+    assert_eq!(version_numbers(&cluster.cib().unwrap())[..2], before[..2]);
 }
 
 #[test]
-fn a_live_cluster_takes_a_merge_unless_somebody_changed_its_configuration() {
+fn live_cluster_accepts_merge_without_concurrent_change() {
     let what = "cib-gen --live | cibadmin --replace";
     let Some(cluster) = OneNodeCluster::require(what, None) else {
         return;
     };
-    wait_for_rest(&cluster);
+    wait_until_idle(&cluster);
 
-    // As it is, and after the status has moved.
+    // The result is accepted even after a status update.
     let document = gen_live(&cluster).stdout;
-    move_status(&cluster, "first");
+    update_status(&cluster, "first");
     assert_eq!(replace(&cluster, &document), 0);
-    wait_for_rest(&cluster);
+    wait_until_idle(&cluster);
     let first = cluster.cib().unwrap();
     assert!(first.contains(&format!("fence-{NODE}")), "{first}");
 
-    // A second run changes nothing, and is taken as well.
+    // A second run changes nothing, and is accepted too.
     let again = gen_live(&cluster);
     assert!(again.stderr.contains("nothing to change"), "{again:?}");
-    move_status(&cluster, "second");
+    update_status(&cluster, "second");
     assert_eq!(replace(&cluster, &again.stdout), 0);
-    wait_for_rest(&cluster);
+    wait_until_idle(&cluster);
     let second = cluster.cib().unwrap();
     assert_eq!(configuration(&second), configuration(&first));
-    assert_eq!(triple(&second)[..2], triple(&first)[..2]);
+    assert_eq!(version_numbers(&second)[..2], version_numbers(&first)[..2]);
 
-    // Somebody's change in between has it refused, and stays.
+    // A concurrent configuration change makes the cluster reject the result, and is kept.
     let late = gen_live(&cluster).stdout;
     let changed = cluster
         .run("cibadmin", &["--modify", "--xml-pipe"], THEIRS)
@@ -108,13 +108,13 @@ fn a_live_cluster_takes_a_merge_unless_somebody_changed_its_configuration() {
     assert_eq!(replace(&cluster, &late), OLD);
     assert!(cluster.cib().unwrap().contains("somebody-theirs"));
 
-    // Asked again, cib-gen knows of it.
+    // A new run includes that change.
     assert_eq!(replace(&cluster, &gen_live(&cluster).stdout), 0);
     assert!(cluster.cib().unwrap().contains("somebody-theirs"));
 }
 
 #[test]
-fn a_live_fencer_finds_for_each_guest_the_device_that_was_made_for_it() {
+fn live_fencer_finds_device_of_each_guest() {
     let seed = generated(&["ct-a:vm-a", "Ct-B"], "");
     let Some(cluster) = OneNodeCluster::require("our devices with a live fencer", Some(&seed))
     else {
@@ -133,8 +133,8 @@ fn a_live_fencer_finds_for_each_guest_the_device_that_was_made_for_it() {
 }
 
 #[test]
-fn without_a_cluster_live_says_so() {
-    // Also on a machine that has one, or no cibadmin.
+fn live_fails_without_cluster() {
+    // `CIB_file` makes the query fail even on a machine with a running cluster.
     let ran = Invocation::new(CIB_GEN)
         .args(["--live", "--uri", URI, "a"])
         .env("CIB_file", "/nonexistent/cib.xml")
@@ -145,7 +145,7 @@ fn without_a_cluster_live_says_so() {
     assert!(ran.stderr.contains("--base"), "{ran:?}");
 }
 
-/// What `cib-gen --live` prints with these options.
+/// Runs `cib-gen --live` with these options, and returns its stdout.
 fn gen_with(cluster: &OneNodeCluster, options: &[&str]) -> String {
     let args = [&["--live"], options, &[NODE]].concat();
     let ran = cluster.run(CIB_GEN, &args, "").unwrap();
@@ -159,13 +159,13 @@ fn patch(cluster: &OneNodeCluster, patch: &str) -> i32 {
 }
 
 #[test]
-fn a_live_cluster_takes_a_patch_and_keeps_its_status() {
+fn live_cluster_accepts_patch_and_keeps_status() {
     let what = "cib-gen --live --format patch | cibadmin --patch";
     let Some(cluster) = OneNodeCluster::require(what, None) else {
         return;
     };
-    wait_for_rest(&cluster);
-    // Each release has its form of a patch, and this one takes both.
+    wait_until_idle(&cluster);
+    // The two releases get different patch versions, and the installed one accepts both.
     for (release, uris) in [
         ("2.1.5", [URI, "lxc+ssh://root@second/"]),
         ("3.0.2", ["lxc+ssh://root@third/", "lxc+ssh://root@fourth/"]),
@@ -176,12 +176,12 @@ fn a_live_cluster_takes_a_patch_and_keeps_its_status() {
         };
         let first = patch_for(uris[0]);
         let moved = format!("moved-{release}");
-        move_status(&cluster, &moved);
-        let before = triple(&cluster.cib().unwrap());
+        update_status(&cluster, &moved);
+        let before = version_numbers(&cluster.cib().unwrap());
         assert_eq!(patch(&cluster, &first), 0, "{first}");
         let cib = cluster.cib().unwrap();
         assert!(cib.contains(uris[0]) && cib.contains(&moved), "{cib}");
-        assert_eq!(triple(&cib)[..2], [before[0], before[1] + 1]);
+        assert_eq!(version_numbers(&cib)[..2], [before[0], before[1] + 1]);
         assert_eq!(patch(&cluster, &first), OLD, "{first}");
 
         let second = patch_for(uris[1]);
@@ -204,7 +204,7 @@ fn crmsh_and_pcs_change_a_live_cluster() {
     let Some(cluster) = OneNodeCluster::require(what, None) else {
         return;
     };
-    wait_for_rest(&cluster);
+    wait_until_idle(&cluster);
     let ways = [
         (URI, "crmsh", CRM),
         ("lxc+ssh://root@second/", "pcs", "sh -s"),
@@ -221,7 +221,7 @@ fn crmsh_and_pcs_change_a_live_cluster() {
 }
 
 #[test]
-fn pcs_pushes_all_at_once_and_leaves_what_others_changed() {
+fn pcs_cib_push_keeps_concurrent_changes() {
     let what = "what the handbook says of pcs cluster cib-push";
     if !require(what, &[Tool::Pcs]) {
         return;
@@ -229,8 +229,8 @@ fn pcs_pushes_all_at_once_and_leaves_what_others_changed() {
     let Some(cluster) = OneNodeCluster::require(what, None) else {
         return;
     };
-    wait_for_rest(&cluster);
-    // The set of the test's cluster stands first, where pcs would write to.
+    wait_until_idle(&cluster);
+    // pcs writes to the first option set, which here is the test cluster's own, so enable fencing beforehand.
     let on = ["--name", "stonith-enabled", "--update", "true"];
     assert_eq!(cluster.run("crm_attribute", &on, "").unwrap().code, 0);
     let recipe = format!(

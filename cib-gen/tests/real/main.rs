@@ -1,4 +1,4 @@
-//! What is written, judged by the real tools and by live clusters.
+//! Tests cib-gen's output with the real tools and on live clusters.
 
 mod agents;
 #[path = "../common/mod.rs"]

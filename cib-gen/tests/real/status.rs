@@ -1,6 +1,6 @@
-//! Whom a cluster fences when fencing is switched on, and what it makes of a status that a merge has written.
+//! Tests which nodes are fenced when fencing is enabled, and how a cluster treats the status of a merged document.
 //!
-//! Tried with Pacemaker 2.1.5 of Debian 12.
+//! Tested with Pacemaker 2.1.5 on Debian 12.
 
 #![expect(
     clippy::unwrap_used,
@@ -13,9 +13,9 @@ use cib_tests::cluster::{ClusterError, NODE, OneNodeCluster};
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
-use crate::common::{CIB_GEN, URI, cib_gen, triple};
+use crate::common::{CIB_GEN, URI, cib_gen, version_numbers};
 
-/// Fencing off, two nodes, the second in a state.
+/// Builds a two-node CIB with fencing disabled, and the given `node_state` for the second node.
 fn cluster_with(state: &str) -> String {
     format!(
         r#"<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.1" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1" dc-uuid="1"><configuration>
@@ -26,7 +26,7 @@ fn cluster_with(state: &str) -> String {
 }
 
 #[test]
-fn cib_gen_warns_of_just_those_that_the_scheduler_fences() {
+fn immediate_fencing_warning_matches_scheduler() {
     if !require("who is fenced at once", &[Tool::CrmSimulate]) {
         return;
     }
@@ -65,7 +65,7 @@ fn cib_gen_warns_of_just_those_that_the_scheduler_fences() {
     }
 }
 
-/// A cluster that fences, of which one node is at home and the other was stopped.
+/// A CIB with fencing enabled, one running node and one stopped node.
 const SEED: &str = r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
 <crm_config><cluster_property_set id="cib-bootstrap-options"><nvpair id="q" name="no-quorum-policy" value="ignore"/><nvpair id="on" name="stonith-enabled" value="true"/><nvpair id="sf" name="startup-fencing" value="true"/></cluster_property_set></crm_config>
 <nodes><node id="77" uname="stopped"/></nodes><resources/><constraints/></configuration><status/></cib>"#;
@@ -78,9 +78,8 @@ fn status_line(cluster: &OneNodeCluster) -> Result<String, ClusterError> {
     Ok(lines.collect::<Vec<_>>().join("\n"))
 }
 
-/// Replaces the configuration and watches until the cluster is at rest for a while: all that `crm_mon` said meanwhile of
-/// the node that was stopped.
-fn replaced(cluster: &OneNodeCluster, document: &str) -> Vec<String> {
+/// Replaces the CIB and waits until the cluster stays idle. Returns every `crm_mon` line seen for the stopped node.
+fn replace_and_watch(cluster: &OneNodeCluster, document: &str) -> Vec<String> {
     let args = ["--replace", "--xml-pipe"];
     let ran = cluster.run("cibadmin", &args, document).unwrap();
     assert_eq!(ran.code, 0, "{ran:?}");
@@ -102,7 +101,7 @@ fn replaced(cluster: &OneNodeCluster, document: &str) -> Vec<String> {
 }
 
 #[test]
-fn a_node_that_was_stopped_stays_offline_and_is_not_fenced() {
+fn stopped_node_is_not_fenced_after_replace() {
     let what = "a stopped node after cib-gen --live | cibadmin --replace";
     let Some(cluster) = OneNodeCluster::require(what, Some(SEED)) else {
         return;
@@ -122,15 +121,15 @@ fn a_node_that_was_stopped_stays_offline_and_is_not_fenced() {
         .unwrap();
     assert_eq!(document.code, 0, "{document:?}");
     assert!(!document.stderr.contains("is not online"), "{document:?}");
-    let seen = replaced(&cluster, &document.stdout);
+    let seen = replace_and_watch(&cluster, &document.stdout);
     assert!(offline(&cluster).unwrap(), "{seen:?}");
     assert!(!seen.concat().contains("UNCLEAN"), "{seen:?}");
     assert!(cluster.cib().unwrap().contains("fence-stopped"));
 
-    // The fact that this rests on: with an empty status the node counts as lost.
+    // Confirm the premise: with an empty status, the node counts as lost.
     let live = cluster.cib().unwrap();
     let (configuration, _) = live.split_once("<status>").unwrap();
-    let updates = triple(&live)[2];
+    let updates = version_numbers(&live)[2];
     let newer = format!("num_updates=\"{}\"", updates + 10_000);
     let empty = configuration.replacen(&format!("num_updates=\"{updates}\""), &newer, 1);
     let args = ["--replace", "--xml-pipe"];

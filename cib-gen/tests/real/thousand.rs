@@ -1,6 +1,6 @@
-//! Specifications and bases of chance, each judged by the real tools: some in every run, a thousand with `CIB_FULL=1`.
+//! Checks random specifications and bases with the real tools: 200 cases by default, 1000 with `CIB_FULL=1`.
 //!
-//! About 0.15 seconds of processor time for each. Tried with Pacemaker 2.1.5 of Debian 12.
+//! Each case takes about 0.15 seconds of CPU time. Tested with Pacemaker 2.1.5 on Debian 12.
 
 #![expect(
     clippy::unwrap_used,
@@ -20,11 +20,11 @@ use cib_tests::tools::Tool;
 use documents::Documents;
 use proptest::test_runner::{Config, RngSeed, TestRunner};
 
-/// What takes time is other programs, one after the other for each case.
+/// The number of threads. Most of the time is spent waiting for external programs.
 const WORKERS: u32 = 4;
 
 #[test]
-fn specifications_and_bases_of_chance_give_what_real_tools_take() {
+fn real_tools_accept_random_merges() {
     let tools = [
         Tool::Cibadmin,
         Tool::CrmSimulate,
@@ -37,22 +37,22 @@ fn specifications_and_bases_of_chance_give_what_real_tools_take() {
     let cases = usual_or(200, 1000);
     let work = |seed| {
         let config = Config {
-            // The same in every run, unless the environment asks for another (`PROPTEST_RNG_SEED`).
+            // Use a fixed seed, unless `PROPTEST_RNG_SEED` sets another.
             rng_seed: match Config::default().rng_seed {
                 RngSeed::Fixed(asked) => RngSeed::Fixed(asked + seed),
                 RngSeed::Random => RngSeed::Fixed(seed),
             },
             cases: cases / WORKERS,
-            // Of chance specifications and bases do not always fit: a case counts when there is a result to judge.
+            // A random specification often conflicts with its base; only cases with a result count.
             max_global_rejects: 10 * cases,
             max_shrink_iters: 100,
             failure_persistence: None,
             ..Config::default()
         };
-        let given = (specs::wanted(), bases::base());
+        let given = (specs::random_spec(), bases::base());
         let results = Documents::new();
         let judged = TestRunner::new(config).run(&given, |(wanted, recipe)| {
-            judge::judge(&wanted, recipe.as_ref(), &results)
+            judge::check_case(&wanted, recipe.as_ref(), &results)
         });
         judged.map_err(|error| error.to_string())?;
         results.check()

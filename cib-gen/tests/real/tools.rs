@@ -1,18 +1,18 @@
-//! What Pacemaker's own tools say of what cib-gen writes.
+//! Tests cib-gen's output with Pacemaker's offline tools.
 //!
-//! Tried with Pacemaker 2.1.5 and cluster-glue 1.0.12 of Debian 12.
+//! Tested with Pacemaker 2.1.5 and cluster-glue 1.0.12 on Debian 12.
 
 use cib_tests::cib_file::CibFile;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
-use crate::common::{self, configuration, generated, triple};
+use crate::common::{self, configuration, generated, version_numbers};
 
 const ARTICLE: [&str; 2] = ["mon-conteneur", "mon-conteneur-2"];
-/// "Update was older than existing configuration"
+/// The exit status of `cibadmin` for "Update was older than existing configuration".
 const OLD: i32 = 103;
 
-/// What somebody else does to the configuration meanwhile.
+/// A concurrent configuration change by another administrator.
 const THEIRS: &str = r#"<crm_config><cluster_property_set id="somebody">
   <nvpair id="somebody-theirs" name="theirs" value="x"/></cluster_property_set></crm_config>"#;
 
@@ -21,7 +21,7 @@ fn merged(base: &str) -> String {
 }
 
 #[test]
-fn a_new_document_is_valid_and_crm_verify_has_nothing_to_say() {
+fn new_document_passes_crm_verify_and_schema() {
     let tools = [Tool::CrmVerify, Tool::Xmllint, Tool::Schemas];
     if !require("new documents with crm_verify and xmllint", &tools) {
         return;
@@ -49,27 +49,27 @@ fn a_new_document_is_valid_and_crm_verify_has_nothing_to_say() {
 }
 
 #[test]
-fn a_new_document_replaces_an_empty_one_and_a_second_run_changes_nothing() {
+fn new_document_replaces_empty_cib_idempotently() {
     if !require("cibadmin --replace on an empty CIB", &[Tool::Cibadmin]) {
         return;
     }
     let file = CibFile::empty().unwrap();
     let fresh = generated(&ARTICLE, "");
-    assert_eq!(triple(&fresh), [0, 1, 0]);
+    assert_eq!(version_numbers(&fresh), [0, 1, 0]);
     assert_eq!(file.replace(fresh).unwrap().code, 0);
     let first = file.text().unwrap();
-    assert_eq!(triple(&first), [0, 2, 0]);
+    assert_eq!(version_numbers(&first), [0, 2, 0]);
 
     let again = merged(&first);
-    assert_eq!(triple(&again), [0, 2, 10_000]);
+    assert_eq!(version_numbers(&again), [0, 2, 10_000]);
     assert_eq!(file.replace(again).unwrap().code, 0);
     let second = file.text().unwrap();
     assert_eq!(configuration(&second), configuration(&first));
-    assert_eq!(triple(&second)[..2], [0, 2]);
+    assert_eq!(version_numbers(&second)[..2], [0, 2]);
 }
 
 #[test]
-fn a_merge_is_accepted_unless_somebody_changed_the_configuration_meanwhile() {
+fn cibadmin_rejects_merge_after_concurrent_change() {
     if !require("cibadmin --replace on a file that moves", &[Tool::Cibadmin]) {
         return;
     }
@@ -89,7 +89,7 @@ fn a_merge_is_accepted_unless_somebody_changed_the_configuration_meanwhile() {
 }
 
 #[test]
-fn a_new_document_is_refused_by_whoever_has_a_configuration() {
+fn configured_cluster_rejects_new_document() {
     if !require("cibadmin --replace on a configured CIB", &[Tool::Cibadmin]) {
         return;
     }
@@ -100,7 +100,7 @@ fn a_new_document_is_refused_by_whoever_has_a_configuration() {
 }
 
 #[test]
-fn what_a_base_lacks_is_made_in_a_way_that_cibadmin_takes() {
+fn cibadmin_accepts_added_sections() {
     let tools = [Tool::Cibadmin, Tool::Xmllint, Tool::Schemas];
     if !require("bases without sections", &tools) {
         return;
@@ -125,7 +125,7 @@ fn what_a_base_lacks_is_made_in_a_way_that_cibadmin_takes() {
 }
 
 #[test]
-fn every_device_starts_off_its_target_and_fences_it() {
+fn devices_run_on_other_node_and_fence_target() {
     if !require(
         "what crm_simulate does with our devices",
         &[Tool::CrmSimulate],

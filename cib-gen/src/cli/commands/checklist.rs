@@ -1,19 +1,19 @@
-//! `cib-gen checklist`: what has to be true outside the configuration.
+//! `cib-gen checklist`: prints the requirements outside the CIB.
 
 use crate::checklist::checklist;
 use crate::cli::arguments::ChecklistArguments;
-use crate::cli::message::{Failure, Messages, secrets};
+use crate::cli::message::{Failure, Messages, input_secrets};
 
 pub(in crate::cli) fn run(
     arguments: &ChecklistArguments,
     messages: &mut Messages,
 ) -> Result<String, Failure> {
     let files = arguments.cluster.read(arguments.source.files())?;
-    let surroundings = files.surroundings(None);
-    let (spec, file) = arguments.source.read(&surroundings)?;
-    let list = checklist(&spec, &surroundings)
-        .map_err(|error| Failure::located(error, file.as_ref(), &surroundings))?;
-    let secrets = secrets(file.as_ref(), &surroundings);
+    let context = files.context(None);
+    let (spec, file) = arguments.source.read(&context)?;
+    let list = checklist(&spec, &context)
+        .map_err(|error| Failure::located(error, file.as_ref(), &context))?;
+    let secrets = input_secrets(file.as_ref(), &context);
     for note in list.notes.iter().filter(|note| note.is_warning()) {
         messages.note(note, &secrets);
     }

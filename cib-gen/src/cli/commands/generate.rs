@@ -1,4 +1,4 @@
-//! `cib-gen SPEC`: a configuration, new or merged into what is there.
+//! `cib-gen SPEC`: generates a configuration, or merges fencing into an existing one.
 
 use std::io::{self, IsTerminal as _};
 
@@ -7,12 +7,12 @@ use cib_model::SourceFile;
 use clap::ColorChoice;
 
 use crate::cli::arguments::GenerateArguments;
-use crate::cli::message::{Failure, Messages, colored, secrets};
+use crate::cli::message::{Failure, Messages, input_secrets, use_color};
 use crate::cli::{findings, summary};
 use crate::generate::generate;
 use crate::generate::output::Generated;
 
-/// The configuration, or what changes in it. What else there is to say goes to stderr.
+/// Returns the configuration or its diff, for stdout. Notes and the summary go to stderr.
 pub(in crate::cli) fn run(
     arguments: &GenerateArguments,
     color: ColorChoice,
@@ -20,16 +20,16 @@ pub(in crate::cli) fn run(
 ) -> Result<Vec<u8>, Failure> {
     arguments.check_output()?;
     let files = arguments.cluster.read(arguments.source.files())?;
-    let surroundings = files.surroundings(arguments.pacemaker);
+    let context = files.context(arguments.pacemaker);
     let path = arguments.cluster.base.as_ref();
-    arguments.output.check_base(path, surroundings.base)?;
-    let (spec, file) = arguments.source.read(&surroundings)?;
-    let spec = arguments.allowed(spec);
-    let generated = generate(&spec, &surroundings)
-        .map_err(|error| Failure::located(error, file.as_ref(), &surroundings))?;
-    let secrets = secrets(file.as_ref(), &surroundings);
-    let findings = findings::of_concern(&generated, surroundings.corosync);
-    if let Some(error) = findings.iter().find(|finding| finding.is_refusal) {
+    arguments.output.check_base(path, context.base)?;
+    let (spec, file) = arguments.source.read(&context)?;
+    let spec = arguments.apply_merge_flags(spec);
+    let generated = generate(&spec, &context)
+        .map_err(|error| Failure::located(error, file.as_ref(), &context))?;
+    let secrets = input_secrets(file.as_ref(), &context);
+    let findings = findings::relevant_findings(&generated, context.corosync);
+    if let Some(error) = findings.iter().find(|finding| finding.is_fatal) {
         return Err(Failure::Refused {
             message: format!("the result would have an error: {}", error.message),
             help: error.help.clone(),
@@ -44,25 +44,23 @@ pub(in crate::cli) fn run(
         messages.finding(finding);
     }
     let output = if arguments.diff {
-        let color = colored(color, io::stdout().is_terminal());
-        diff_of(surroundings.base, &generated, color).into_bytes()
+        let color = use_color(color, io::stdout().is_terminal());
+        render_diff(context.base, &generated, color).into_bytes()
     } else {
-        let text = arguments
-            .output
-            .text(&generated, surroundings.base, messages);
-        let text = text.map_err(|error| Failure::located(error, file.as_ref(), &surroundings))?;
-        arguments.output.deliver(text, surroundings.base)?
+        let text = arguments.output.text(&generated, context.base, messages);
+        let text = text.map_err(|error| Failure::located(error, file.as_ref(), &context))?;
+        arguments.output.write_or_return(text, context.base)?
     };
     if !arguments.quiet {
-        for (heading, text) in summary::lines(&generated, &surroundings) {
+        for (heading, text) in summary::lines(&generated, &context) {
             messages.summary(heading, text, &secrets);
         }
     }
     Ok(output)
 }
 
-/// Without a base all is new.
-fn diff_of(base: Option<&SourceFile>, generated: &Generated, color: bool) -> String {
+/// Returns a unified diff from the base to the result. Without a base, every line is new.
+fn render_diff(base: Option<&SourceFile>, generated: &Generated, color: bool) -> String {
     let nothing = SourceFile::new("/dev/null", "");
     let name = base.map_or("generated", SourceFile::name);
     let after = SourceFile::new(name, generated.configuration.as_str());

@@ -12,24 +12,24 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
 use crate::base::context::ClusterContext;
 use crate::cli::arguments::ProbeArguments;
-use crate::cli::done::Done;
-use crate::cli::message::{Failure, Messages, secrets};
+use crate::cli::done::CommandOutput;
+use crate::cli::message::{Failure, Messages, input_secrets};
 use crate::cli::table;
 use crate::generate::plan;
 use crate::probe::command::Call;
 use crate::probe::{self, Obstacle, Question, Reply, Subject, Verdict};
 
-/// How long a program may take: the timeout that `external/libvirt` recommends for its status.
-const LIMIT: Duration = Duration::from_secs(20);
-/// How many programs run at once: sshd refuses connections if more than ten have not logged in yet (`MaxStartups`).
-const AT_ONCE: usize = 8;
+/// The time limit for each check: the timeout that `external/libvirt` recommends for `status`.
+const TIMEOUT: Duration = Duration::from_secs(20);
+/// The number of checks that run in parallel. sshd refuses connections beyond ten pending logins (`MaxStartups`).
+const MAX_PARALLEL: usize = 8;
 /// The exit status if a guest cannot be fenced, or if its second level fails.
 const FAILED: u8 = 1;
 
 pub(in crate::cli) fn run(
     arguments: &ProbeArguments,
     messages: &mut Messages,
-) -> Result<Done, Failure> {
+) -> Result<CommandOutput, Failure> {
     let nothing = ClusterContext::default();
     let (spec, file) = arguments.source.read(&nothing)?;
     let located = |error| Failure::located(error, file.as_ref(), &nothing);
@@ -37,13 +37,13 @@ pub(in crate::cli) fn run(
     if !is_root() {
         messages.warning("this probe does not run as root: the cluster fences as root, with root's keys, and may get other results");
     }
-    let secrets = secrets(file.as_ref(), &nothing);
+    let secrets = input_secrets(file.as_ref(), &nothing);
     for note in plan.notes.iter().filter(|note| note.is_warning()) {
         messages.note(note, &secrets);
     }
-    let bar = bar();
-    let mut replies = ask(&probe::connections(&spec), &bar);
-    replies.extend(ask(&probe::details(&spec, &plan, &replies), &bar));
+    let bar = progress_bar();
+    let mut replies = run_checks(&probe::connections(&spec), &bar);
+    replies.extend(run_checks(&probe::details(&spec, &plan, &replies), &bar));
     bar.finish_and_clear();
     let verdicts = probe::verdicts(&spec, &plan, &replies);
     let found: Vec<_> = verdicts.iter().flat_map(obstacles).collect();
@@ -54,8 +54,8 @@ pub(in crate::cli) fn run(
     for help in helps {
         messages.help(help);
     }
-    let table = table::of(&HEAD, &verdicts.iter().map(row).collect::<Vec<_>>());
-    Ok(Done {
+    let table = table::render(&HEAD, &verdicts.iter().map(verdict_row).collect::<Vec<_>>());
+    Ok(CommandOutput {
         bytes: table.into_bytes(),
         status: if found.is_empty() { 0 } else { FAILED },
     })
@@ -63,7 +63,7 @@ pub(in crate::cli) fn run(
 
 const HEAD: [&str; 4] = ["NODE", "DOMAIN", "DEVICE", "FROM THIS NODE"];
 
-fn row(verdict: &Verdict) -> [String; 4] {
+fn verdict_row(verdict: &Verdict) -> [String; 4] {
     let said = match (&verdict.problem, &verdict.state) {
         (Some(problem), _) => format!("CANNOT be fenced: {}", problem.says),
         (None, Some(state)) => format!("can be fenced ({state})"),
@@ -84,8 +84,8 @@ fn obstacles(verdict: &Verdict) -> impl Iterator<Item = &Obstacle> {
     verdict.problem.iter().chain(&verdict.second_level)
 }
 
-/// Draws nothing if stderr is not a terminal.
-fn bar() -> ProgressBar {
+/// Creates the progress bar, which is hidden if stderr is not a terminal.
+fn progress_bar() -> ProgressBar {
     let bar = ProgressBar::with_draw_target(Some(0), ProgressDrawTarget::stderr());
     if let Ok(style) = ProgressStyle::with_template("{bar:30} {pos} of {len} checks, {elapsed}") {
         bar.set_style(style);
@@ -94,8 +94,8 @@ fn bar() -> ProgressBar {
     bar
 }
 
-/// The replies, in the order of the questions.
-fn ask(questions: &[Question], bar: &ProgressBar) -> Vec<(Subject, Reply)> {
+/// Runs the checks in parallel and returns their replies in the original order.
+fn run_checks(questions: &[Question], bar: &ProgressBar) -> Vec<(Subject, Reply)> {
     bar.inc_length(questions.len() as u64);
     let next = AtomicUsize::new(0);
     let work = || {
@@ -105,12 +105,12 @@ fn ask(questions: &[Question], bar: &ProgressBar) -> Vec<(Subject, Reply)> {
             let Some(question) = questions.get(at) else {
                 return replies;
             };
-            replies.push((at, question.subject, reply(&question.call)));
+            replies.push((at, question.subject, run_call(&question.call)));
             bar.inc(1);
         }
     };
     let mut replies = thread::scope(|scope| {
-        let threads: Vec<_> = (0..AT_ONCE.min(questions.len()))
+        let threads: Vec<_> = (0..MAX_PARALLEL.min(questions.len()))
             .map(|_| scope.spawn(work))
             .collect();
         let ended = threads.into_iter().filter_map(|thread| thread.join().ok());
@@ -123,16 +123,16 @@ fn ask(questions: &[Question], bar: &ProgressBar) -> Vec<(Subject, Reply)> {
         .collect()
 }
 
-fn reply(call: &Call) -> Reply {
+fn run_call(call: &Call) -> Reply {
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-    match process::run_as_daemon(&call.program, &call.args, &call.input(), LIMIT) {
+    match process::run_as_daemon(&call.program, &call.args, &call.input(), TIMEOUT) {
         Ok(Some(answer)) => Reply::Ended {
             code: answer.status.code(),
             stdout: text(&answer.stdout),
             stderr: text(&answer.stderr),
         },
         Ok(None) => Reply::TimedOut {
-            seconds: LIMIT.as_secs(),
+            seconds: TIMEOUT.as_secs(),
         },
         Err(error) if error.kind() == ErrorKind::NotFound => Reply::NotRun {
             reason: "the program is not installed".to_owned(),
@@ -143,7 +143,7 @@ fn reply(call: &Call) -> Reply {
     }
 }
 
-/// Assumes root if `/proc` does not tell.
+/// Whether this process runs as root. Assumes so if `/proc` is unavailable.
 fn is_root() -> bool {
     fs::metadata("/proc/self").map_or(true, |process| process.uid() == 0)
 }

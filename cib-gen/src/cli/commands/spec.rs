@@ -1,50 +1,50 @@
-//! `cib-gen spec`: a specification of an existing configuration, or of existing domains.
+//! `cib-gen spec`: derives a specification from a configuration, or from existing domains.
 
 use std::ffi::OsStr;
 
 use crate::base::context::ClusterContext;
 use crate::cli::arguments::SpecArguments;
 use crate::cli::input;
-use crate::cli::message::{Failure, Messages, secrets};
+use crate::cli::message::{Failure, Messages, input_secrets};
 use crate::recover::recover;
 
-/// The specification. Its notes also go to stderr.
+/// Returns the specification as TOML, and prints its notes to stderr.
 pub(in crate::cli) fn run(
     arguments: &SpecArguments,
     messages: &mut Messages,
 ) -> Result<String, Failure> {
     match &arguments.from {
-        Some(file) => recovered(file, arguments, messages),
-        None => found(arguments, messages),
+        Some(file) => spec_from_configuration(file, arguments, messages),
+        None => spec_from_guests(arguments, messages),
     }
 }
 
-/// The specification of a configuration.
-fn recovered(
+/// Derives a specification from an existing configuration (`--from`).
+fn spec_from_configuration(
     file: &OsStr,
     arguments: &SpecArguments,
     messages: &mut Messages,
 ) -> Result<String, Failure> {
     let source = input::file(file)?;
     let recovered = recover(&source, arguments.pacemaker);
-    let surroundings = ClusterContext::of(&source);
-    let recovered = recovered.map_err(|error| Failure::located(error, None, &surroundings))?;
-    let secrets = secrets(None, &surroundings);
+    let context = ClusterContext::of(&source);
+    let recovered = recovered.map_err(|error| Failure::located(error, None, &context))?;
+    let secrets = input_secrets(None, &context);
     for note in &recovered.notes {
         messages.note(note, &secrets);
     }
     Ok(recovered.to_toml())
 }
 
-/// The specification of guests.
-fn found(arguments: &SpecArguments, messages: &mut Messages) -> Result<String, Failure> {
+/// Builds a specification from named or discovered guests.
+fn spec_from_guests(arguments: &SpecArguments, messages: &mut Messages) -> Result<String, Failure> {
     let files = arguments.cluster.read(arguments.guests.files())?;
-    let surroundings = files.surroundings(arguments.pacemaker);
-    let spec = arguments.guests.read(&arguments.words, &surroundings)?;
+    let context = files.context(arguments.pacemaker);
+    let spec = arguments.guests.read(&arguments.words, &context)?;
     let spec = spec.ok_or(Failure::Usage(
         "no guests: add `--from` with a configuration, or `--discover` or `--uri` with a hypervisor",
     ))?;
-    let secrets = secrets(None, &surroundings);
+    let secrets = input_secrets(None, &context);
     for note in &spec.notes {
         messages.note(note, &secrets);
     }

@@ -1,18 +1,18 @@
-//! What to do about a problem.
+//! Help texts that suggest a fix for each problem.
 
 mod base;
 mod plan;
 mod spec;
 
 use super::problem::Problem;
-use crate::diagnostic::text::disarmed;
+use crate::diagnostic::text::escape_unprintable;
 
 impl Problem {
-    /// What to do about it, where there is something to say.
+    /// Returns advice on how to fix the problem, if there is any.
     pub fn help(&self) -> Option<String> {
         let help = spec::help(self);
         let help = help.or_else(|| plan::help(self));
         let help = help.or_else(|| base::help(self))?;
-        Some(disarmed(&help))
+        Some(escape_unprintable(&help))
     }
 }

@@ -1,4 +1,4 @@
-//! Errors without secrets: programs that call the library write them into their logs.
+//! Redacts secrets in errors, which callers of the library may log.
 
 use cib_model::secrets::Secrets;
 
@@ -6,7 +6,7 @@ use super::{Error, Problem};
 
 impl Error {
     /// Masks the secrets in the names and values that the problem quotes from a configuration.
-    pub(crate) fn without(mut self, secrets: &Secrets<'_>) -> Self {
+    pub(crate) fn redact(mut self, secrets: &Secrets<'_>) -> Self {
         let hide = |value: &mut String| secrets.hide_in_value(value);
         match &mut self.problem {
             Problem::Unread {

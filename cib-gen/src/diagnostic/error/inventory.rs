@@ -1,141 +1,141 @@
-//! What is wrong with an inventory.
+//! Errors in turning libvirt domains into guests.
 
 use cib_model::text::suggest;
 
-use crate::diagnostic::text::{either, listed, some, without_secrets};
+use crate::diagnostic::text::{abbreviated_list, quoted_alternatives, quoted_list, redact_uri};
 
-/// Why domains are not guests.
+/// The reason why libvirt domains cannot be turned into a specification.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum InventoryProblem {
-    /// A file that is no domain's.
+    /// The file is not a libvirt domain definition.
     #[error("the file does not describe a libvirt domain")]
     NoDomainFile,
-    /// A file that libvirt keeps of a running domain.
+    /// The file is libvirt's runtime state of a domain, not its definition.
     #[error("the file has the state of a running domain, not its definition")]
     State,
-    /// A domain without a name.
+    /// The domain has no name.
     #[error("the domain has no name")]
     Nameless,
-    /// A type that libvirt does not have, empty where there is none.
-    #[error("the domain has {}", kind(.0))]
+    /// The domain type is unknown to libvirt, or missing (an empty string).
+    #[error("the domain has {}", describe_type(.0))]
     Type(String),
-    /// A type that another driver manages.
+    /// The domain type belongs to another driver than the URI's.
     #[error(
         "the domain has the type `{kind}`: the driver `{driver}` of the URI does not manage it"
     )]
     OtherDriver {
-        /// The type.
+        /// The domain type.
         kind: String,
         /// The driver of the URI.
         driver: String,
-        /// The drivers that manage it.
+        /// The drivers that manage this type.
         right: Vec<String>,
     },
-    /// Two files of one domain.
-    #[error("{}", twice(domain, first))]
+    /// Two files define the same domain.
+    #[error("{}", duplicate_message(domain, first))]
     FileTwice {
-        /// What the second calls it.
+        /// The domain's name in the second file.
         domain: String,
-        /// What the first calls it.
+        /// The domain's name in the first file.
         first: String,
     },
-    /// The same hypervisor twice.
-    #[error("the hypervisor of `{}` is repeated", without_secrets(.0))]
+    /// A hypervisor is listed twice.
+    #[error("the hypervisor of `{}` is repeated", redact_uri(.0))]
     HypervisorTwice(String),
-    /// There is nothing on the hypervisors.
-    #[error("no domain is defined on {}", listed(.0))]
+    /// The hypervisors have no domains.
+    #[error("no domain is defined on {}", quoted_list(.0))]
     NoDomains(Vec<String>),
-    /// The pattern is none.
+    /// The glob pattern is invalid.
     #[error("the pattern `{pattern}` is invalid: {reason} (character {at})")]
     Pattern {
-        /// The pattern.
+        /// The glob pattern.
         pattern: String,
-        /// What is wrong with it.
+        /// The syntax error.
         reason: &'static str,
-        /// Where, counted from 1.
+        /// The position of the error, counted from 1.
         at: usize,
     },
-    /// The pattern matches nothing.
+    /// The pattern matches no domain.
     #[error("no domain matches `{pattern}`")]
     NothingMatches {
-        /// The pattern.
+        /// The glob pattern.
         pattern: String,
-        /// The domains that there are.
+        /// The names of the existing domains.
         known: Vec<String>,
     },
-    /// A word that maps nothing.
+    /// A mapping does not have the form `NODE:DOMAIN`.
     #[error("`{0}` does not assign a domain to a node")]
     NoMapping(String),
-    /// A mapping to a domain that is not there.
+    /// A mapping refers to a domain that does not exist.
     #[error("the domain `{domain}` of the node `{node}` does not exist")]
     NoSuchDomain {
-        /// The node.
+        /// The node name.
         node: String,
-        /// Its domain.
+        /// The missing domain.
         domain: String,
-        /// The domains that there are.
+        /// The names of the existing domains.
         known: Vec<String>,
     },
-    /// Two nodes for one domain.
+    /// Two nodes are mapped to the same domain.
     #[error("the nodes `{first}` and `{second}` have the same domain `{domain}`")]
     DomainTwice {
-        /// The domain.
+        /// The shared domain.
         domain: String,
-        /// One node.
+        /// The first node.
         first: String,
-        /// The other.
+        /// The second node.
         second: String,
     },
-    /// A domain on several hypervisors.
+    /// A node's domain exists on several hypervisors.
     #[error(
         "the domain `{domain}` of the node `{node}` exists on several hypervisors: {}",
-        listed(uris)
+        quoted_list(uris)
     )]
     OnSeveral {
-        /// The domain.
+        /// The domain name.
         domain: String,
-        /// The node.
+        /// The node name.
         node: String,
-        /// The hypervisors.
+        /// The URIs of the hypervisors.
         uris: Vec<String>,
     },
-    /// Several domains that a node may be.
-    #[error("several domains match the node `{node}`: {}", listed(domains))]
+    /// Several domains match a node's name.
+    #[error("several domains match the node `{node}`: {}", quoted_list(domains))]
     Alike {
-        /// The node.
+        /// The node name.
         node: String,
-        /// The domains.
+        /// The matching domains.
         domains: Vec<String>,
     },
-    /// A domain that cannot be started again.
+    /// A mapped domain is transient, so it cannot be started again after fencing.
     #[error(
         "the domain `{domain}` of the node `{node}` is transient: it cannot be started again after a stop"
     )]
     Transient {
-        /// The domain.
+        /// The domain name.
         domain: String,
-        /// The node.
+        /// The node name.
         node: String,
     },
-    /// All that there is cannot be started again.
-    #[error("the domains of the nodes are transient ({}): they cannot be started again after a stop", some(.0))]
+    /// The domains of all nodes are transient.
+    #[error("the domains of the nodes are transient ({}): they cannot be started again after a stop", abbreviated_list(.0))]
     AllTransient(Vec<String>),
-    /// A domain whose UUID is not known.
+    /// A domain's UUID is required but unknown.
     #[error("the UUID of the domain `{0}` is unknown")]
     NoUuid(String),
-    /// None of the domains is a node.
+    /// No domain matches a cluster node.
     #[error("no domain has the name of a cluster node")]
     NoNodes {
-        /// The nodes.
+        /// The names of the cluster nodes.
         nodes: Vec<String>,
-        /// The domains.
+        /// The names of the domains.
         domains: Vec<String>,
     },
 }
 
 impl InventoryProblem {
-    /// What to do about it.
+    /// Returns advice on how to fix the problem.
     pub(crate) fn help(&self) -> String {
         match self {
             Self::NoDomainFile | Self::Nameless => {
@@ -154,7 +154,7 @@ impl InventoryProblem {
                 "convert the domain to another type: no current driver of libvirt manages this one".to_owned()
             }
             Self::OtherDriver { right, .. } => {
-                format!("use the URI of the hypervisor that has this domain; its driver is {}", either(right))
+                format!("use the URI of the hypervisor that has this domain; its driver is {}", quoted_alternatives(right))
             }
             Self::FileTwice { .. } => "name each domain once".to_owned(),
             Self::HypervisorTwice(_) => "name the hypervisor once".to_owned(),
@@ -164,13 +164,13 @@ impl InventoryProblem {
             Self::Pattern { .. } => {
                 "use `*`, `?`, `[abc]` and `[!abc]`, as in patterns for file names".to_owned()
             }
-            Self::NothingMatches { known, .. } => format!("use one of the existing domains: {}", some(known)),
+            Self::NothingMatches { known, .. } => format!("use one of the existing domains: {}", abbreviated_list(known)),
             Self::NoMapping(_) => {
                 "write `NODE:DOMAIN` if the names of node and domain differ; use `--match` to select domains".to_owned()
             }
             Self::NoSuchDomain { domain, known, .. } => {
                 did_you_mean(domain, known.iter().map(String::as_str))
-                    .unwrap_or_else(|| format!("use one of the existing domains: {}", some(known)))
+                    .unwrap_or_else(|| format!("use one of the existing domains: {}", abbreviated_list(known)))
             }
             Self::DomainTwice { .. } => "give each node its own domain: `NODE:DOMAIN`".to_owned(),
             Self::OnSeveral { .. } => {
@@ -185,14 +185,14 @@ impl InventoryProblem {
             }
             Self::NoNodes { nodes, domains } => format!(
                 "write `NODE:DOMAIN` for each node; nodes: {}; domains: {}",
-                some(nodes),
-                some(domains)
+                abbreviated_list(nodes),
+                abbreviated_list(domains)
             ),
         }
     }
 }
 
-fn kind(kind: &str) -> String {
+fn describe_type(kind: &str) -> String {
     if kind.is_empty() {
         "no type".to_owned()
     } else {
@@ -200,7 +200,7 @@ fn kind(kind: &str) -> String {
     }
 }
 
-fn twice(domain: &str, first: &str) -> String {
+fn duplicate_message(domain: &str, first: &str) -> String {
     if domain == first {
         format!("the domain `{domain}` is repeated")
     } else {

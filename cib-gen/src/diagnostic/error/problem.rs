@@ -1,447 +1,450 @@
-//! All that can be wrong, in words.
+//! All kinds of errors, with their messages.
 
 use cib_model::cib::{FencingLevel, Mention};
 
 use super::inventory::InventoryProblem;
 use crate::agent::{Agent, Layout};
-use crate::diagnostic::text::either;
+use crate::diagnostic::text::quoted_alternatives;
 
-/// What is wrong.
+/// The cause of an [`Error`](super::Error).
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum Problem {
-    /// The specification is no TOML, or has a key or a type that it should not have.
+    /// The specification is not valid TOML, or has an unknown key or a wrong type.
     #[error("{0}")]
     Toml(String),
-    /// The domains that were found are no guests.
+    /// The libvirt domains cannot be turned into guests.
     #[error(transparent)]
     Inventory(InventoryProblem),
-    /// There is nobody to fence.
+    /// The specification lists no guests.
     #[error("no guest is named")]
     NoGuests,
-    /// Nothing that a specification could name.
+    /// The configuration has no fence device from which to derive a specification.
     #[error("the configuration has no fence device for libvirt guests")]
     NoDevices,
-    /// A device that no specification could ask for.
+    /// A specification cannot express an existing fence device.
     #[error("a specification cannot express the fence device `{id}`: {reason}")]
     NotSaid {
-        /// The device.
+        /// The id of the device.
         id: String,
-        /// Why not.
+        /// The reason why it cannot be expressed.
         reason: String,
     },
-    /// A URI that does not lead to a hypervisor on another machine.
+    /// A URI is invalid, or does not lead to a remote hypervisor.
     #[error("the URI `{uri}` {reason}")]
     Uri {
-        /// The URI, without what must not be shown.
+        /// The URI, with secrets redacted.
         uri: String,
-        /// What is wrong with it.
+        /// The reason why the URI is rejected.
         reason: String,
-        /// What to do.
+        /// The suggested fix.
         help: String,
     },
-    /// A node or a domain that the agent could not be told of.
+    /// A node or domain name cannot be passed to the fence agent.
     #[error("the {what} `{name}` cannot be fenced: {reason}")]
     Name {
-        /// "node" or "domain".
+        /// The kind of name: "node" or "domain".
         what: &'static str,
-        /// The name.
+        /// The rejected name.
         name: String,
-        /// Why not.
+        /// The reason why the name is rejected.
         reason: &'static str,
-        /// What to do.
+        /// The suggested fix.
         help: &'static str,
     },
-    /// The same node twice.
+    /// A node is listed twice.
     #[error("the guest `{0}` is named twice")]
     GuestTwice(String),
-    /// Two nodes that would be one machine.
+    /// Two nodes have the same domain on the same hypervisor.
     #[error("the nodes `{first}` and `{second}` have the same domain: `{domain}` on `{uri}`")]
     DomainTwice {
-        /// The domain.
+        /// The shared domain.
         domain: String,
-        /// Its hypervisor.
+        /// The URI of its hypervisor.
         uri: String,
-        /// One node.
+        /// The first node.
         first: String,
-        /// The other.
+        /// The second node.
         second: String,
     },
-    /// A length of time that makes no sense.
+    /// A duration is invalid or out of range.
     #[error("`{key}` = `{value}` {reason}")]
     Time {
-        /// The key.
+        /// The key in the specification.
         key: &'static str,
-        /// What was written.
+        /// The value as written.
         value: String,
-        /// What is wrong with it.
+        /// The reason why the value is rejected.
         reason: &'static str,
     },
-    /// A word that is no policy.
+    /// The value of `no-quorum-policy` is unknown.
     #[error("Pacemaker does not support the `no-quorum-policy` `{value}`")]
     Policy {
-        /// What was written.
+        /// The value as written.
         value: String,
-        /// Those that there are.
+        /// The valid values.
         known: Vec<String>,
     },
-    /// A policy that the release does not know yet.
+    /// The target release does not support this `no-quorum-policy` yet.
     #[error("Pacemaker {version} does not support the `no-quorum-policy` `{value}`")]
     PolicyTooNew {
-        /// The policy.
+        /// The requested policy.
         value: String,
-        /// The release.
+        /// The target Pacemaker release.
         version: String,
-        /// Those that it knows.
+        /// The policies that this release supports.
         known: Vec<String>,
     },
-    /// Two guests that are to survive a split.
+    /// Two guests have a delay, but only one can survive a split.
     #[error(
         "the guests `{first}` and `{second}` both have a delay: only one guest can survive a split"
     )]
     DelayTwice {
-        /// One guest.
+        /// The first guest.
         first: String,
-        /// The other.
+        /// The second guest.
         second: String,
     },
-    /// A guest that is to survive, and chance that is to decide.
+    /// Both a fixed and a random delay are set.
     #[error(
         "both `delay` and `delay-max` are set: only one can decide which node survives a split"
     )]
     DelayAndRandom,
-    /// A device of several nodes cannot wait for one of them only.
+    /// The target release cannot delay only one target of a shared device.
     #[error(
         "Pacemaker {version} cannot delay the fencing of `{node}` alone: `{device}` also fences other nodes"
     )]
     DelayOfShared {
-        /// The release.
+        /// The target Pacemaker release.
         version: String,
-        /// The guest that is to survive.
+        /// The guest that should survive a split.
         node: String,
-        /// The device.
+        /// The id of the shared device.
         device: String,
     },
-    /// An agent that is no good for a second level.
+    /// The agent is unsuitable for fencing a hypervisor.
     #[error("the agent `{name}` {reason}")]
     SecondLevelAgent {
-        /// The agent.
+        /// The agent's name.
         name: String,
-        /// Why not.
+        /// The reason why it is unsuitable.
         reason: &'static str,
-        /// What to do.
+        /// The suggested fix.
         help: String,
     },
-    /// A parameter that the specification must not have, or not so.
+    /// An agent parameter is not allowed, or has an invalid value.
     #[error("the parameter `{name}` {reason}")]
     Parameter {
-        /// Its name.
+        /// The parameter's name.
         name: String,
-        /// What is wrong with it.
+        /// The reason why it is rejected.
         reason: &'static str,
-        /// What to do.
+        /// The suggested fix.
         help: String,
     },
     /// A connection parameter with which a device is certain to fail.
     #[error("the `{parameter}` of the fence device `{device}` {reason}")]
     Connection {
-        /// The device.
+        /// The id of the device.
         device: String,
-        /// The parameter.
+        /// The parameter's name.
         parameter: Box<str>,
-        /// What is wrong with it.
+        /// The reason why the connection would fail.
         reason: String,
-        /// What to do.
+        /// The suggested fix.
         help: String,
     },
-    /// A guest that could not be fenced in the result, because of what the base has.
+    /// Settings in the base would prevent fencing a guest.
     #[error("the node `{node}` could not be fenced: {reason}")]
     Unfenceable {
-        /// The guest.
+        /// The guest's node name.
         node: String,
-        /// What prevents it.
+        /// The reason why fencing would fail.
         reason: String,
-        /// What to do.
+        /// The suggested fix.
         help: String,
     },
-    /// A parameter without which the agent cannot work.
-    #[error("the fence agent `{agent}` requires {}", either(names))]
+    /// A required agent parameter is missing.
+    #[error("the fence agent `{agent}` requires {}", quoted_alternatives(names))]
     ParameterMissing {
-        /// The agent.
+        /// The agent's name.
         agent: String,
-        /// One of these has to be there.
+        /// Alternative parameter names, one of which is required.
         names: Vec<String>,
     },
-    /// A plug that `pcmk_host_map` cannot carry.
+    /// A plug name has characters that `pcmk_host_map` does not allow.
     #[error("`pcmk_host_map` cannot contain the plug `{0}`")]
     Plug(String),
-    /// One machine with two second levels, or two machines with one.
+    /// One machine has two different second levels, or two machines share one.
     #[error("the second levels of `{first}` and `{second}` {}", if first.eq_ignore_ascii_case(second) { "differ: both names are the same machine" } else { "are the same: the wrong machine would be fenced" })]
     SecondLevels {
-        /// One hypervisor.
+        /// The first hypervisor.
         first: String,
-        /// The other.
+        /// The second hypervisor.
         second: String,
     },
-    /// A device that could not log in to its hypervisor.
+    /// `fence_virsh` has neither a key nor a password for its hypervisor.
     #[error("`fence_virsh` cannot log in to `{host}`: neither a key nor a password is set")]
     NoLogin {
-        /// The hypervisor.
+        /// The hypervisor's host.
         host: String,
     },
-    /// Two devices that would be one.
+    /// A hypervisor with one shared device is listed twice.
     #[error("the hypervisor `{0}` is repeated: one fence device fences all its guests")]
     HypervisorTwice(String),
-    /// Two hypervisors that answer for each other.
+    /// Requests for two hypervisors would reach the same `fence_virtd`.
     #[error("`{}` sends the same request to `{first}` and `{second}`: the first to answer may not know the guest", agent.name())]
     SameDaemon {
-        /// One hypervisor.
+        /// The first hypervisor.
         first: String,
-        /// The other.
+        /// The second hypervisor.
         second: String,
-        /// The agent of both.
+        /// The agent that both use.
         agent: Agent,
     },
-    /// Nobody outlives the fencing of the hypervisor.
+    /// All nodes run on one hypervisor, so none would survive to fence it.
     #[error("every node is a guest of `{host}`: no node remains to fence it")]
     NobodyOutside {
-        /// The hypervisor.
+        /// The hypervisor's host.
         host: String,
     },
-    /// A table of SBD that says too little or too much.
+    /// The `[sbd]` table has missing or conflicting keys.
     #[error("`sbd` {0}")]
     Sbd(&'static str),
-    /// A disk that SBD cannot be told of.
+    /// A disk path cannot be passed to SBD.
     #[error("SBD cannot use the path `{0}` as a disk")]
     Disk(String),
-    /// A guest without a watchdog of its own.
+    /// SBD is requested for a container, which has no watchdog of its own.
     #[error("`{0}` is a container and has no watchdog: SBD cannot stop it")]
     SbdInContainer(String),
-    /// Two ways for one level.
+    /// A guest has both SBD and a second-level device.
     #[error("`{0}` has both SBD and the second level of its hypervisor")]
     SbdBesideSecondLevel(String),
-    /// The base says that SBD does not run.
+    /// According to `have-watchdog` in the base, SBD is not running.
     #[error(
         "SBD is not running in this cluster (`have-watchdog`): Pacemaker would stop on every node"
     )]
     NoWatchdog,
-    /// An option that the release does not have.
+    /// The target release does not support a cluster option.
     #[error("Pacemaker {version} does not support `{name}`")]
     NoSuchOption {
-        /// The option.
+        /// The option's name.
         name: &'static str,
-        /// The release.
+        /// The target Pacemaker release.
         version: String,
     },
-    /// A time that is too short for what it has to hold.
+    /// `fencing-timeout` is shorter than fencing can take.
     #[error("`fencing-timeout` = `{value}` is too short: {what} can take {needed}")]
     FencingTimeout {
-        /// What was written.
+        /// The value as written.
         value: String,
-        /// What is needed.
+        /// The minimum timeout.
         needed: String,
-        /// What needs it.
+        /// The steps that need this time, such as "the watchdog".
         what: &'static str,
     },
-    /// Levels that would be put out of force.
+    /// New levels for a node would override a level that matches it by pattern or attribute.
     #[error(
         "the fencing level `{level}` also applies to `{node}`: new levels for this node would replace it"
     )]
     LevelForMany {
-        /// The level.
+        /// The id of the existing level.
         level: String,
-        /// The guest.
+        /// The guest's node name.
         node: String,
     },
-    /// More levels than the fencer reads.
+    /// A node has no free fencing level index.
     #[error(
         "`{node}` has no free fencing level: Pacemaker reads only levels 1 to {}",
         FencingLevel::HIGHEST_INDEX
     )]
     NoLevelLeft {
-        /// The guest.
+        /// The guest's node name.
         node: String,
     },
-    /// A guest with a monitor that no device has.
+    /// A guest has its own monitor settings, but shares its device with other guests.
     #[error("`{key}` of `{node}` would have no effect: its fence device also fences other guests")]
     MonitorOfGuest {
-        /// The guest.
+        /// The guest's node name.
         node: String,
-        /// The key.
+        /// The key in the specification.
         key: &'static str,
     },
-    /// The base is not well-formed.
+    /// The XML is not well-formed.
     #[error("{0}")]
     Xml(String),
-    /// A file of another kind was named.
+    /// The wrong kind of file was given.
     #[error("{message}")]
     OtherFile {
-        /// What it is.
+        /// A message that names the file's real type.
         message: String,
-        /// Where such a file belongs, or how to get the right one.
+        /// Advice on which flag takes such a file, or how to get the right one.
         help: &'static str,
     },
-    /// The base is one section, or something else.
+    /// The base is not a complete CIB. Contains its root tag.
     #[error("the base starts with `{0}`: it is not a complete `cib`")]
     NotWhole(String),
-    /// The base's elements have a namespace, and Pacemaker's have none.
+    /// The base has a default XML namespace, which Pacemaker does not support.
     #[error("the base has a default namespace: Pacemaker would not recognize any of its elements")]
     Namespace,
-    /// A section that stands twice, or in the wrong place.
+    /// A section of the base is repeated or misplaced.
     #[error("`{0}` is repeated or misplaced in the base")]
     SectionTwice(String),
-    /// The base is a report, in which stars stand for secrets.
+    /// The base comes from a report in which secrets are replaced by asterisks.
     #[error("the base has asterisks instead of a secret: the cluster would lose the secret")]
     Masked,
-    /// The release that will read the result does not read such a document.
-    #[error("{}", unread(name, value, release))]
+    /// The target release would reject the base's schema or feature set.
+    #[error("{}", unread_message(name, value, release))]
     Unread {
-        /// The attribute of the base that says what it is written for.
+        /// The attribute: `validate-with` or `crm_feature_set`.
         name: &'static str,
-        /// Its value; empty where it is missing.
+        /// The attribute's value, or empty if it is missing.
         value: String,
-        /// The release.
+        /// The target Pacemaker release.
         release: String,
-        /// What to do.
+        /// The suggested fix.
         help: String,
     },
-    /// Something in the base that its schema does not allow, so that the cluster would refuse the result.
-    #[error("the base does not match its schema `{schema}`{}", within(element, id))]
+    /// The base violates its schema, so the cluster would reject the result.
+    #[error(
+        "the base does not match its schema `{schema}`{}",
+        element_suffix(element, id)
+    )]
     Invalid {
-        /// The schema.
+        /// The schema's name.
         schema: &'static str,
-        /// The element that is wrong.
+        /// The tag of the invalid element.
         element: String,
-        /// Its id; empty where it has none.
+        /// The element's id, or empty if it has none.
         id: String,
-        /// How many other places are wrong.
+        /// The number of further violations.
         others: usize,
     },
-    /// Text beside elements, on which `cibadmin` 2.1.5 crashes where it stands between sections.
+    /// The base has text between elements. `cibadmin` 2.1.5 crashes on text between sections.
     #[error("the base has text between its elements")]
     Text,
-    /// A number of the base's version that `cibadmin` would read otherwise than meant.
+    /// A version attribute of the base is not a number, or could overflow.
     #[error("`{name}` = `{value}` {reason}")]
     Version {
-        /// The attribute.
+        /// The attribute's name.
         name: &'static str,
-        /// Its value.
+        /// The attribute's value.
         value: String,
-        /// What is wrong with it.
+        /// The reason why the value is rejected.
         reason: &'static str,
     },
-    /// A name that the base does not know.
+    /// A guest is not a node in the base.
     #[error("`{name}` is not a node in the base")]
     NoSuchNode {
-        /// The name.
+        /// The guest's node name.
         name: String,
         /// The nodes of the base.
         known: Vec<String>,
     },
-    /// A text that is something else than a corosync.conf.
+    /// The file is not a `corosync.conf`.
     #[error("this is not a corosync.conf")]
     NotCorosync,
-    /// A corosync.conf that corosync itself would refuse.
+    /// corosync itself would reject the `corosync.conf`.
     #[error("corosync rejects this corosync.conf: {0}")]
     Corosync(String),
-    /// A name that corosync.conf does not know.
+    /// A guest is not in the node list of `corosync.conf`.
     #[error("`{name}` is not a node in the corosync.conf")]
     NotInNodelist {
-        /// The name.
+        /// The guest's node name.
         name: String,
-        /// The nodes of its list.
+        /// The nodes in `corosync.conf`.
         known: Vec<String>,
     },
-    /// A hypervisor that has a node's name.
+    /// A hypervisor has the name of a cluster node.
     #[error("the hypervisor of `{guest}` is the cluster node `{node}`: both would fail together")]
     HypervisorIsNode {
-        /// The guest.
+        /// The guest that runs on this hypervisor.
         guest: String,
-        /// The node.
+        /// The node with the hypervisor's name.
         node: String,
     },
-    /// A node that lives in a resource of the cluster.
+    /// The node is a Pacemaker guest node, which runs inside a cluster resource.
     #[error("`{0}` is a guest node: Pacemaker fences it by stopping the resource that it runs in")]
     GuestNode(String),
-    /// Somebody else's device does what ours would.
+    /// A device that cib-gen did not create already fences the guest.
     #[error("the fence device `{id}` already fences `{node}`, and {reason}")]
     Foreign {
-        /// The device.
+        /// The id of the device.
         id: String,
-        /// The guest.
+        /// The guest's node name.
         node: String,
-        /// Why it is not cib-gen's.
+        /// The reason why cib-gen does not manage the device.
         reason: &'static str,
-        /// What `--adopt` would set in it; nothing where it would not change it.
+        /// The settings that `--adopt` would change, or empty if the device cannot be adopted.
         adoptable: Box<[String]>,
     },
-    /// Somebody else's devices do the same in the other layout.
-    #[error("the fence device `{id}` already fences `{node}` through the same hypervisor, {}", with_others(*layout))]
+    /// A device that cib-gen did not create already fences the guest, with the other layout.
+    #[error("the fence device `{id}` already fences `{node}` through the same hypervisor, {}", describe_layout(*layout))]
     OtherLayout {
-        /// The device.
+        /// The id of the device.
         id: String,
-        /// The guest.
+        /// The guest's node name.
         node: String,
-        /// The layout that they have.
+        /// The layout of the existing device.
         layout: Layout,
     },
-    /// A device is to go, and something refers to it.
+    /// A device cannot be pruned, because another element refers to it.
     #[error("cannot remove `{device}`: the {} `{}` refers to `{}`", by.tag, by.owner, by.id)]
     StillNamed {
-        /// The device.
+        /// The id of the device.
         device: String,
-        /// What names it, or something in it.
+        /// The reference to the device, or to an element inside it.
         by: Box<Mention>,
     },
-    /// A device that would fence nobody.
-    #[error("no node can run the fence device `{device}`{}", forbidden(constraint.as_deref()))]
+    /// No node is allowed to run a fence device, except possibly its target.
+    #[error("no node can run the fence device `{device}`{}", ban_reason(constraint.as_deref()))]
     NobodyMayRun {
-        /// The device.
+        /// The id of the device.
         device: String,
         /// The node that it fences.
         node: String,
-        /// What forbids it, if not `symmetric-cluster`.
+        /// The id of the constraint that bans the device, or `None` if `symmetric-cluster` is the cause.
         constraint: Option<String>,
     },
-    /// A rule decides whether nodes are fenced, in the set that wins.
+    /// The cluster option set with the highest precedence has a rule. Contains the set's id.
     #[error("a rule controls the cluster options in `{0}`, which take precedence over all others")]
     ConditionalOptions(String),
-    /// The base overrides what was written to a device.
+    /// Other settings in the base would override a device's new parameters.
     #[error("other parameters would override the new ones of the fence device `{0}`")]
     Overridden(String),
-    /// A format that cannot say what changes.
+    /// The output format cannot express a change.
     #[error("the format `{format}` cannot express {what}")]
     NoWords {
-        /// Its name.
+        /// The format's name.
         format: &'static str,
-        /// What it cannot say.
+        /// A description of the change.
         what: String,
     },
-    /// The base overrides what was written to the options.
+    /// Another value in the base would override a new cluster option.
     #[error("another value would override the new value of the cluster option `{name}`")]
     OptionOverridden {
-        /// Its name.
+        /// The option's name.
         name: &'static str,
         /// The value that would be written.
         value: String,
     },
 }
 
-fn with_others(layout: Layout) -> &'static str {
+fn describe_layout(layout: Layout) -> &'static str {
     match layout {
         Layout::Hypervisor => "together with its other guests",
         Layout::Guest => "and each guest has its own device",
     }
 }
 
-fn unread(name: &str, value: &str, release: &str) -> String {
+fn unread_message(name: &str, value: &str, release: &str) -> String {
     match value {
         "" => format!("Pacemaker {release} rejects a configuration without `{name}`"),
         value => format!("Pacemaker {release} rejects a configuration with `{name}` = `{value}`"),
     }
 }
 
-fn within(element: &str, id: &str) -> String {
+fn element_suffix(element: &str, id: &str) -> String {
     match (element, id) {
         ("", _) => String::new(),
         (element, "") => format!(", in `{element}`"),
@@ -449,7 +452,7 @@ fn within(element: &str, id: &str) -> String {
     }
 }
 
-fn forbidden(constraint: Option<&str>) -> String {
+fn ban_reason(constraint: Option<&str>) -> String {
     match constraint {
         Some(id) => format!(" except its own target: `{id}` forbids it"),
         None => ": `symmetric-cluster` is false, and no location constraint allows it".to_owned(),

@@ -1,4 +1,4 @@
-//! A device that the base has already: its values where they stand, and what it lacks.
+//! Updates an existing device in place, and adds its missing settings.
 
 use cib_model::Span;
 use cib_model::cib::{Attr, Operation, Primitive};
@@ -11,32 +11,32 @@ use crate::plan::devices::ban;
 use crate::plan::{DELAY, Device, Parameter, current_delay};
 
 impl<'c> Merge<'_, 'c> {
-    /// Brings a device of cib-gen's own up to date. What else it has is its user's.
+    /// Updates the planned parameters and the monitor of an existing device. The user's other settings are kept.
     pub(super) fn update(&mut self, device: &Device) {
         let Some(own) = self.base.cluster.fence_device(&device.id) else {
             return;
         };
         for parameter in &device.parameters {
-            if !self.has(own, device, parameter) {
-                self.parameter(own, device, parameter);
+            if !self.has_parameter(own, device, parameter) {
+                self.set_parameter(own, device, parameter);
             }
         }
-        self.monitor(own.resource.primitive, device);
+        self.update_monitor(own.resource.primitive, device);
     }
 
-    /// What of a device of the base is not as planned, in words.
-    pub(super) fn lacking(&self, device: &Device) -> Vec<String> {
+    /// Describes the settings in which an existing device differs from the plan.
+    pub(super) fn missing_settings(&self, device: &Device) -> Vec<String> {
         let cluster = &self.base.cluster;
         let Some(own) = cluster.fence_device(&device.id) else {
             return Vec::new();
         };
         let parameters = device.parameters.iter();
-        let parameters = parameters.filter(|it| !self.has(own, device, it));
+        let parameters = parameters.filter(|it| !self.has_parameter(own, device, it));
         let mut lacking: Vec<_> = parameters.map(|it| format!("`{}`", it.name)).collect();
-        let monitor = own_monitor(own.resource.primitive);
+        let monitor = primitive_monitor(own.resource.primitive);
         if !monitor.is_some_and(|it| {
-            same_time(it.interval.as_ref(), &device.monitor.interval)
-                && same_time(it.timeout.as_ref(), &device.monitor.timeout)
+            same_duration(it.interval.as_ref(), &device.monitor.interval)
+                && same_duration(it.timeout.as_ref(), &device.monitor.timeout)
         }) {
             lacking.push("the monitor".to_owned());
         }
@@ -46,8 +46,8 @@ impl<'c> Merge<'_, 'c> {
         lacking
     }
 
-    /// Whether the device is told what it is to be told, in whatever words.
-    fn has(&self, own: &FenceDevice<'c>, device: &Device, parameter: &Parameter) -> bool {
+    /// Whether the existing device already has a value equivalent to the planned parameter.
+    fn has_parameter(&self, own: &FenceDevice<'c>, device: &Device, parameter: &Parameter) -> bool {
         let cluster = &self.base.cluster;
         let setting = cluster.device_parameter(own, &parameter.name);
         if parameter.name == DELAY {
@@ -62,15 +62,15 @@ impl<'c> Merge<'_, 'c> {
         match setting {
             Some(setting) => {
                 let text = setting.value.as_str();
-                // A device of somebody else is not refused for a prompt that works there.
-                let is_earlier = device.foreign.is_some() && parameter.was_said_by(text);
-                is_earlier || parameter.is_said_by(text, cluster.version)
+                // Do not reject a user's device for the old prompt, which works for them.
+                let is_earlier = device.foreign.is_some() && parameter.matches_legacy_value(text);
+                is_earlier || parameter.is_equivalent_to(text, cluster.version)
             }
             None => parameter.value.is_none(),
         }
     }
 
-    fn parameter(&mut self, own: &FenceDevice<'c>, device: &Device, parameter: &Parameter) {
+    fn set_parameter(&mut self, own: &FenceDevice<'c>, device: &Device, parameter: &Parameter) {
         let primitive = own.resource.primitive;
         let setting = self.base.cluster.device_parameter(own, &parameter.name);
         let setting =
@@ -78,16 +78,16 @@ impl<'c> Merge<'_, 'c> {
         match (setting, &parameter.value) {
             (Some(setting), Some(value)) => self.edits.set(setting.value, value),
             (Some(setting), None) => self.edits.remove(setting.pair.place),
-            (None, Some(value)) => self.new_parameter(primitive, device, &parameter.name, value),
-            // It stands elsewhere, and may stand there for others.
+            (None, Some(value)) => self.add_parameter(primitive, device, &parameter.name, value),
+            // Any delay is defined outside the primitive and may be shared, so override it here.
             (None, None) if parameter.name == DELAY => {
-                self.new_parameter(primitive, device, DELAY, "0s");
+                self.add_parameter(primitive, device, DELAY, "0s");
             }
             (None, None) => {}
         }
     }
 
-    fn new_parameter(
+    fn add_parameter(
         &mut self,
         primitive: &'c Primitive<'c>,
         device: &Device,
@@ -103,8 +103,8 @@ impl<'c> Merge<'_, 'c> {
         self.add(primitive.place, set.to_xml("instance_attributes"));
     }
 
-    fn monitor(&mut self, primitive: &'c Primitive<'c>, device: &Device) {
-        let Some(own) = own_monitor(primitive) else {
+    fn update_monitor(&mut self, primitive: &'c Primitive<'c>, device: &Device) {
+        let Some(own) = primitive_monitor(primitive) else {
             let monitor =
                 elements::monitor(&device.id, &device.monitor, &mut self.ids).to_xml("op");
             match primitive
@@ -115,18 +115,21 @@ impl<'c> Merge<'_, 'c> {
                 Some(list) => self.add(list.place, monitor),
                 None => self.add(
                     primitive.place,
-                    super::sections::wrapped("operations", &[monitor.trim_end().to_owned()]),
+                    super::sections::wrap_in_element(
+                        "operations",
+                        &[monitor.trim_end().to_owned()],
+                    ),
                 ),
             }
             return;
         };
         let monitor = &device.monitor;
-        if !same_time(own.interval.as_ref(), &monitor.interval) {
+        if !same_duration(own.interval.as_ref(), &monitor.interval) {
             let interval = own.interval.as_ref();
             self.edits
                 .set_or_add(own.place, interval, "interval", &monitor.interval);
         }
-        if !same_time(own.timeout.as_ref(), &monitor.timeout) {
+        if !same_duration(own.timeout.as_ref(), &monitor.timeout) {
             let timeout = own.timeout.as_ref();
             self.edits
                 .set_or_add(own.place, timeout, "timeout", &monitor.timeout);
@@ -135,24 +138,25 @@ impl<'c> Merge<'_, 'c> {
 
     /// Removes cib-gen's own ban from a device that had one target and now has several. With two nodes, the ban would
     /// leave the new target without fencing.
-    pub(super) fn lift_bans(&mut self, device: &Device) {
+    pub(super) fn remove_obsolete_bans(&mut self, device: &Device) {
         if !device.bans.is_empty() {
             return;
         }
         let locations = self.base.cluster.cib.locations();
-        for ban in locations.filter(|location| ban::is_own_of(location, &device.id)) {
+        for ban in locations.filter(|location| ban::is_generated_ban_of(location, &device.id)) {
             self.edits.remove(ban.place);
         }
     }
 
-    /// Sees to it that the device is banned from a node that it fences.
+    /// Ensures that the device is banned from a node that it fences.
     pub(super) fn ban(&mut self, device: &Device, node: &str) {
         let cluster = &self.base.cluster;
         if ban::is_banned(cluster, device, node) {
             return;
         }
         let mut locations = cluster.cib.locations();
-        if let Some(own) = locations.find(|location| ban::is_own(location, device, node)) {
+        if let Some(own) = locations.find(|location| ban::is_generated_ban(location, device, node))
+        {
             let ban = Score::MINUS_INFINITY.to_string();
             return self
                 .edits
@@ -163,8 +167,8 @@ impl<'c> Merge<'_, 'c> {
     }
 }
 
-/// The monitor that stands on the primitive, one that repeats before one that does not.
-pub(crate) fn own_monitor<'c>(primitive: &'c Primitive<'c>) -> Option<&'c Operation<'c>> {
+/// Returns the monitor defined on the primitive itself, preferring a recurring one.
+pub(crate) fn primitive_monitor<'c>(primitive: &'c Primitive<'c>) -> Option<&'c Operation<'c>> {
     let is_monitor = |operation: &&Operation<'_>| {
         operation
             .name
@@ -177,7 +181,7 @@ pub(crate) fn own_monitor<'c>(primitive: &'c Primitive<'c>) -> Option<&'c Operat
     recurring.or_else(|| primitive.own_operations().find(is_monitor))
 }
 
-fn same_time<T: Scalar<Value = Duration>>(attr: Option<&Attr<'_, T>>, wanted: &str) -> bool {
+fn same_duration<T: Scalar<Value = Duration>>(attr: Option<&Attr<'_, T>>, wanted: &str) -> bool {
     let own = attr.and_then(|attr| attr.get().ok());
     own.is_some() && own == Duration::read(wanted).ok()
 }

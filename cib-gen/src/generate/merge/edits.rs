@@ -1,4 +1,4 @@
-//! A merge under way: the edits so far.
+//! Collects the text edits of a merge.
 
 use cib_model::cib::{AttributeSet, Edits, ElementSpans};
 use cib_model::cluster::BOOTSTRAP_OPTIONS;
@@ -10,7 +10,7 @@ use crate::base::{Base, status};
 use crate::generate::elements;
 use crate::plan::{ClusterOption, Device, contains, option_setting};
 
-/// A merge under way.
+/// The state of a merge in progress: its edits, reserved ids and new elements.
 pub(super) struct Merge<'b, 'c> {
     pub(super) base: &'b Base<'c>,
     pub(super) edits: Edits<'c>,
@@ -31,7 +31,7 @@ impl<'b, 'c> Merge<'b, 'c> {
     pub(super) fn device(&mut self, device: &Device) {
         if device.exists {
             self.update(device);
-            self.lift_bans(device);
+            self.remove_obsolete_bans(device);
         } else {
             let primitive = elements::primitive(device, &mut self.ids);
             self.sections.resources.push(primitive.to_xml("primitive"));
@@ -61,7 +61,7 @@ impl<'b, 'c> Merge<'b, 'c> {
         }
     }
 
-    /// Adds a pair to a set, where it has the name that counts.
+    /// Appends an `nvpair` to an nvset.
     pub(super) fn add_pair(
         &mut self,
         set: &AttributeSet<'_>,
@@ -77,8 +77,8 @@ impl<'b, 'c> Merge<'b, 'c> {
         self.edits.append(parent, element);
     }
 
-    /// The version and the status.
-    pub(super) fn envelope(&mut self, updates: u32) {
+    /// Updates `num_updates` and the status section.
+    pub(super) fn update_version_and_status(&mut self, updates: u32) {
         let cib = self.base.cluster.cib;
         let attr = cib.num_updates.as_ref();
         self.edits
@@ -86,10 +86,10 @@ impl<'b, 'c> Merge<'b, 'c> {
         self.status();
     }
 
-    /// Only what nobody would tell the cluster again.
+    /// Reduces the status section to the states of offline nodes, which the cluster cannot rebuild.
     pub(super) fn status(&mut self) {
         let cib = self.base.cluster.cib;
-        let kept = status::kept(cib);
+        let kept = status::offline_states(cib);
         let is_bare = kept.node_states.is_empty();
         let text = kept.to_xml("status");
         let Some(status) = &cib.status else {

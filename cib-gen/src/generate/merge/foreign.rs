@@ -1,4 +1,4 @@
-//! Devices of others that do what is planned: used as they are, and changed only where that was asked for.
+//! Handles matching devices that cib-gen did not create. They are used unchanged, unless `--adopt` is given.
 
 use cib_model::cluster::FenceDevice;
 
@@ -8,26 +8,26 @@ use crate::diagnostic::error::{Error, Input, Problem};
 use crate::diagnostic::note::Note;
 use crate::plan::Plan;
 
-/// What becomes of each of them.
-pub(super) fn judge(plan: &Plan, base: &Base<'_>) -> Result<Vec<Note>, Error> {
+/// Returns a note for each foreign device that is reused or adopted. Fails if one needs changes that are not allowed.
+pub(super) fn check_foreign_devices(plan: &Plan, base: &Base<'_>) -> Result<Vec<Note>, Error> {
     let mut notes = Vec::new();
     for device in &plan.devices {
         let Some(foreign) = device.foreign else {
             continue;
         };
         let id = device.id.clone();
-        let lacking = Merge::new(base).lacking(device);
+        let lacking = Merge::new(base).missing_settings(device);
         if lacking.is_empty() {
             notes.push(Note::Recognised { device: id });
             continue;
         }
-        if !(foreign.is_adoptable && foreign.is_adopted) {
+        if !(foreign.is_adoptable && foreign.adopt_requested) {
             let adoptable = if foreign.is_adoptable {
                 lacking
             } else {
                 Vec::new()
             };
-            let span = device.in_base(&base.cluster).map(FenceDevice::span);
+            let span = device.existing_device(&base.cluster).map(FenceDevice::span);
             let targets = device.targets.first();
             let problem = Problem::Foreign {
                 id,

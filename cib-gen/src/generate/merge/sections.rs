@@ -1,4 +1,4 @@
-//! Where new elements go: into sections that are there, or into new ones at the place that the schema gives them.
+//! Inserts new elements into their sections, and creates missing sections in schema order.
 
 use cib_model::cib::{Configuration, Edits, ElementSpans};
 
@@ -16,7 +16,7 @@ pub(super) struct Additions {
 /// A section that may get new elements.
 struct Section {
     tag: &'static str,
-    /// Whether every configuration must have it: Pacemaker refuses one without (exit status 78 of `cibadmin`).
+    /// Whether the schema requires the section (`cibadmin` otherwise fails with exit status 78).
     required: bool,
     place: Option<ElementSpans>,
     additions: Vec<String>,
@@ -31,7 +31,7 @@ impl Additions {
             let sections = self.sections(&absent);
             let sections = sections.iter().filter(|section| section.is_needed());
             let sections: Vec<_> = sections.map(Section::element).collect();
-            let configuration = wrapped("configuration", &sections);
+            let configuration = wrap_in_element("configuration", &sections);
             match &cib.status {
                 Some(status) => edits.insert_before(status.place, configuration),
                 None => edits.append(cib.place, configuration),
@@ -46,7 +46,9 @@ impl Additions {
                     continue;
                 }
                 let later = places.iter().skip(at + 1).flatten().next();
-                let later = later.copied().or_else(|| first_behind(configuration));
+                let later = later
+                    .copied()
+                    .or_else(|| first_trailing_section(configuration));
                 match later {
                     Some(later) => edits.insert_before(later, section.element()),
                     None => edits.append(configuration.place, section.element()),
@@ -89,12 +91,12 @@ impl Section {
     }
 
     fn element(&self) -> String {
-        wrapped(self.tag, &self.additions)
+        wrap_in_element(self.tag, &self.additions)
     }
 }
 
-/// The first of the sections that stand behind all those that may get something new.
-fn first_behind(c: &Configuration<'_>) -> Option<ElementSpans> {
+/// Returns the first existing section that follows all those that a merge can add to.
+fn first_trailing_section(c: &Configuration<'_>) -> Option<ElementSpans> {
     let places = [
         c.rsc_defaults.as_ref().map(|s| s.place),
         c.op_defaults.as_ref().map(|s| s.place),
@@ -108,7 +110,7 @@ fn first_behind(c: &Configuration<'_>) -> Option<ElementSpans> {
         .min_by_key(|place| place.whole.start())
 }
 
-/// Whether an element has nothing in it but blanks.
+/// Whether an element's text has no content except whitespace.
 pub(super) fn is_empty(element: &str) -> bool {
     if element.ends_with("/>") && !element[1..].contains('<') {
         return true;
@@ -119,8 +121,8 @@ pub(super) fn is_empty(element: &str) -> bool {
         .is_some_and(|end| content[..end].trim().is_empty())
 }
 
-/// An element around others.
-pub(super) fn wrapped(tag: &str, children: &[String]) -> String {
+/// Wraps the children in an element with this tag, and indents them.
+pub(super) fn wrap_in_element(tag: &str, children: &[String]) -> String {
     if children.is_empty() {
         return format!("<{tag}/>");
     }

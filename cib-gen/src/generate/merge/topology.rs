@@ -1,4 +1,4 @@
-//! The levels of the guests.
+//! Merges the planned fencing levels.
 
 use cib_model::cib::Attr;
 
@@ -7,7 +7,7 @@ use crate::generate::elements;
 use crate::plan::Level;
 
 impl Merge<'_, '_> {
-    /// Adds a level, or brings one of cib-gen's own up to date. Its target and its index are what it is known by.
+    /// Adds a level, or updates the devices of one that cib-gen created. Its target and index never change.
     pub(super) fn level(&mut self, level: &Level) {
         if !level.exists {
             let element = elements::level(level).to_xml("fencing-level");

@@ -1,4 +1,4 @@
-//! What keeps a device off the node that it fences.
+//! Inspects the location constraints that ban a device from its target.
 
 use cib_model::Cluster;
 use cib_model::cib::{Attr, Location};
@@ -6,23 +6,23 @@ use cib_model::cluster::{LocationScore, PlacementScore};
 use cib_model::value::Score;
 
 use crate::base::ids;
-use crate::base::membership::{Membership, node_of};
+use crate::base::membership::{Membership, node_or_unlisted};
 use crate::diagnostic::note::Note;
 use crate::plan::device::Device;
 
-/// Whether the base bans the device from its node, by whatever constraint.
+/// Whether any constraint in the base bans the device from the node.
 pub(crate) fn is_banned(cluster: &Cluster<'_>, device: &Device, node: &str) -> bool {
     placement(cluster, device, node).is_some_and(|placement| placement.is_banned())
 }
 
-/// Whether the constraint is the ban that cib-gen made, whatever its score is now.
-pub(crate) fn is_own(location: &Location<'_>, device: &Device, node: &str) -> bool {
+/// Whether cib-gen created this constraint to ban the device from the node, regardless of its current score.
+pub(crate) fn is_generated_ban(location: &Location<'_>, device: &Device, node: &str) -> bool {
     let banned = location.node.as_ref().map_or("", Attr::as_str);
-    is_own_of(location, &device.id) && banned.eq_ignore_ascii_case(node)
+    is_generated_ban_of(location, &device.id) && banned.eq_ignore_ascii_case(node)
 }
 
-/// Whether the constraint is a ban that cib-gen made for the device of that id.
-pub(crate) fn is_own_of(location: &Location<'_>, device: &str) -> bool {
+/// Whether cib-gen created this constraint as a ban for the device with this id.
+pub(crate) fn is_generated_ban_of(location: &Location<'_>, device: &str) -> bool {
     let id = location.id.as_ref().map_or("", Attr::as_str);
     ids::is_ban_id(id, device)
         && location.rsc.as_ref().map(Attr::as_str) == Some(device)
@@ -41,8 +41,8 @@ pub(in crate::plan) fn note_only_node(
     (membership.count() == Some(1)).then(|| Note::OnlyNode { node: node.clone() })
 }
 
-/// Names the constraints of users that want a device where it will be banned from now on.
-pub(in crate::plan) fn note_overruled(
+/// Adds a note for each user constraint that prefers a node from which the device will be banned.
+pub(in crate::plan) fn note_overruled_constraints(
     cluster: &Cluster<'_>,
     devices: &[Device],
     notes: &mut Vec<Note>,
@@ -55,7 +55,7 @@ pub(in crate::plan) fn note_overruled(
             continue;
         };
         let draws = |reason: &&LocationScore<'_>| {
-            reason.score > Some(Score::ZERO) && !is_own(reason.location, device, node)
+            reason.score > Some(Score::ZERO) && !is_generated_ban(reason.location, device, node)
         };
         let draws = placement.reasons.iter().filter(draws);
         notes.extend(draws.map(|reason| {
@@ -73,8 +73,8 @@ pub(in crate::plan) fn note_overruled(
     }
 }
 
-/// How much a device of the base likes a node.
+/// Returns the location score of an existing device on a node.
 fn placement<'c>(cluster: &Cluster<'c>, device: &Device, node: &str) -> Option<PlacementScore<'c>> {
-    let own = device.in_base(cluster)?;
-    Some(cluster.placement(&own.resource, &node_of(cluster, node)))
+    let own = device.existing_device(cluster)?;
+    Some(cluster.placement(&own.resource, &node_or_unlisted(cluster, node)))
 }

@@ -1,4 +1,4 @@
-//! What fences guests through their hypervisors: one device for each, or one for all.
+//! Plans the devices that fence guests through their hypervisor: one per guest, or one shared device.
 
 use super::{parameters, shared};
 use crate::agent::Layout;
@@ -16,22 +16,22 @@ pub(in crate::plan) fn add(
     ids: &mut Ids,
     devices: &mut Vec<Device>,
 ) -> Result<(), Error> {
-    for wanted in wanted(spec) {
-        devices.push(wanted.device(membership, ids)?);
+    for wanted in wanted_devices(spec) {
+        devices.push(wanted.plan_device(membership, ids)?);
     }
     Ok(())
 }
 
-/// A device that has to be there.
-struct Wanted<'s> {
+/// A first-level device to plan: a hypervisor and the guests that it fences.
+struct WantedDevice<'s> {
     spec: &'s Spec,
     hypervisor: &'s Hypervisor,
     guests: Vec<&'s Guest>,
 }
 
-/// Every device that has to be there, each at the place of its first guest.
-fn wanted(spec: &Spec) -> Vec<Wanted<'_>> {
-    let mut all: Vec<Wanted<'_>> = Vec::new();
+/// Groups the guests into devices according to the layout, in the order of each device's first guest.
+fn wanted_devices(spec: &Spec) -> Vec<WantedDevice<'_>> {
+    let mut all: Vec<WantedDevice<'_>> = Vec::new();
     for guest in &spec.guests {
         let hypervisor = spec.hypervisor_of(guest);
         let shared = (hypervisor.layout == Layout::Hypervisor).then(|| {
@@ -40,7 +40,7 @@ fn wanted(spec: &Spec) -> Vec<Wanted<'_>> {
         });
         match shared.flatten() {
             Some(own) => own.guests.push(guest),
-            None => all.push(Wanted {
+            None => all.push(WantedDevice {
                 spec,
                 hypervisor,
                 guests: vec![guest],
@@ -50,11 +50,11 @@ fn wanted(spec: &Spec) -> Vec<Wanted<'_>> {
     all
 }
 
-impl Wanted<'_> {
-    fn device(&self, membership: &Membership<'_, '_>, ids: &mut Ids) -> Result<Device, Error> {
+impl WantedDevice<'_> {
+    fn plan_device(&self, membership: &Membership<'_, '_>, ids: &mut Ids) -> Result<Device, Error> {
         let targets = self.guests.iter().map(|guest| target(guest, membership));
         let mut targets = targets.collect::<Result<Vec<_>, _>>()?;
-        let name = self.name(&targets).to_owned();
+        let name = self.id_stem(&targets).to_owned();
         let cluster = membership.cluster;
         let known = match cluster {
             Some(cluster) => {
@@ -66,7 +66,7 @@ impl Wanted<'_> {
         let current = known.as_ref().zip(cluster);
         let current = current.and_then(|(id, cluster)| Some((cluster, cluster.fence_device(id)?)));
         if let Some((cluster, current)) = current {
-            shared::keep(&mut targets, current, self.spec, cluster);
+            shared::keep_existing_targets(&mut targets, current, self.spec, cluster);
         }
         let per_guest = self.hypervisor.layout == Layout::Guest;
         let monitor = match self.guests.as_slice() {
@@ -86,8 +86,8 @@ impl Wanted<'_> {
         })
     }
 
-    /// What the device is called after: its guest, or the host that it reaches.
-    fn name<'n>(&'n self, targets: &'n [Target]) -> &'n str {
+    /// Returns the name from which the device's id is derived: its guest or its host.
+    fn id_stem<'n>(&'n self, targets: &'n [Target]) -> &'n str {
         match (self.hypervisor.layout, targets) {
             (Layout::Guest, [target, ..]) => &target.node,
             _ => self.hypervisor.host(),
@@ -95,13 +95,13 @@ impl Wanted<'_> {
     }
 }
 
-/// The guest as the cluster writes it.
+/// Converts a guest to a target, with the cluster's spelling of the node name.
 pub(in crate::plan) fn target(
     guest: &Guest,
     membership: &Membership<'_, '_>,
 ) -> Result<Target, Error> {
-    let node = membership.name_of(guest)?;
-    // Libvirt's names differ by case: what nobody named is called as the cluster writes the node.
+    let node = membership.resolve_node_name(guest)?;
+    // libvirt names are case-sensitive, so a default domain name follows the cluster's spelling of the node.
     let domain = if guest.domain_is_default {
         node.clone()
     } else {

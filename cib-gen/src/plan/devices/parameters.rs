@@ -1,4 +1,4 @@
-//! What each agent is told, and when it is told the same in other words.
+//! Builds the parameters of each supported fence agent.
 
 use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;
@@ -7,24 +7,23 @@ use super::parameter::{HOST_MAP, HOSTLIST, Parameter, SSH_OPTIONS};
 use crate::agent::Agent;
 use crate::diagnostic::note::Note;
 use crate::plan::device::{Device, Target};
-use crate::spec::{ADDRESS, Hypervisor, are_own_ssh_options};
+use crate::spec::{ADDRESS, Hypervisor, are_generated_ssh_options};
 
 const IDENTITY_FILE: &str = "identity_file";
 
-/// All that the agent has to know of the guests and of the way to them, but for delays. `own` is the device of the base,
-/// where it has it already.
+/// Returns the agent's connection and target parameters, without delays. `own` is the existing device, if any.
 pub(in crate::plan) fn parameters(
     hypervisor: &Hypervisor,
     targets: &[Target],
     own: Option<(&Cluster<'_>, &FenceDevice<'_>)>,
 ) -> Vec<Parameter> {
     let mut parameters = match hypervisor.agent {
-        Agent::Libvirt => libvirt(&hypervisor.uri, targets),
-        Agent::Virsh => virsh(hypervisor, targets, own),
-        Agent::Xvm => vec![domains(targets)],
+        Agent::Libvirt => libvirt_parameters(&hypervisor.uri, targets),
+        Agent::Virsh => virsh_parameters(hypervisor, targets, own),
+        Agent::Xvm => vec![domain_map(targets)],
         Agent::Virt => {
             let address = virtd_address(hypervisor).into_iter();
-            address.chain([domains(targets)]).collect()
+            address.chain([domain_map(targets)]).collect()
         }
     };
     let others = hypervisor.parameters.iter();
@@ -32,7 +31,7 @@ pub(in crate::plan) fn parameters(
     parameters
 }
 
-fn libvirt(uri: &str, targets: &[Target]) -> Vec<Parameter> {
+fn libvirt_parameters(uri: &str, targets: &[Target]) -> Vec<Parameter> {
     let entries: Vec<_> = targets.iter().map(hostlist_entry).collect();
     vec![
         Parameter::new(HOSTLIST, entries.join(",")),
@@ -40,10 +39,10 @@ fn libvirt(uri: &str, targets: &[Target]) -> Vec<Parameter> {
     ]
 }
 
-/// The target as `external/libvirt` is told of it: `node`, or `node:domain` where they differ.
+/// Formats a `hostlist` entry for `external/libvirt`: `node`, or `node:domain` if the names differ.
 ///
-/// The node is in lower case, since cluster-glue 1.0.12 hands the agent a target in lower case and the agent
-/// compares it letter by letter; the fencer itself ignores case.
+/// The node is in lower case, because cluster-glue 1.0.12 lowercases the target and the agent compares it exactly. The
+/// fencer itself ignores case.
 fn hostlist_entry(target: &Target) -> String {
     let host = target.node.to_ascii_lowercase();
     if host == target.domain {
@@ -53,7 +52,7 @@ fn hostlist_entry(target: &Target) -> String {
     }
 }
 
-fn virsh(
+fn virsh_parameters(
     hypervisor: &Hypervisor,
     targets: &[Target],
     own: Option<(&Cluster<'_>, &FenceDevice<'_>)>,
@@ -61,54 +60,56 @@ fn virsh(
     let mut parameters = vec![
         Parameter::new("ip", hypervisor.host()),
         Parameter::new("username", hypervisor.user()),
-        Parameter::or_none("ipport", hypervisor.port()),
+        Parameter::optional("ipport", hypervisor.port()),
     ];
     if hypervisor.parameter(IDENTITY_FILE).is_none() {
-        parameters.push(Parameter::or_none(IDENTITY_FILE, hypervisor.keyfile()));
+        parameters.push(Parameter::optional(IDENTITY_FILE, hypervisor.keyfile()));
     }
-    parameters.push(domains(targets));
-    if hypervisor.tells_driver() {
+    parameters.push(domain_map(targets));
+    if hypervisor.sets_default_uri() {
         parameters.push(Parameter::new(SSH_OPTIONS, hypervisor.ssh_options()));
     } else if hypervisor.parameter(SSH_OPTIONS).is_none() {
-        // Others are the user's; ours would lead to the guests of another driver.
+        // Keep the user's `ssh_options`, but remove those that cib-gen wrote: they would select the wrong driver.
         let options = own.and_then(|(cluster, own)| cluster.device_parameter(own, SSH_OPTIONS));
-        let options = options.filter(|options| are_own_ssh_options(options.value.as_str()));
-        parameters.extend(options.map(|_| Parameter::none(SSH_OPTIONS)));
+        let options = options.filter(|options| are_generated_ssh_options(options.value.as_str()));
+        parameters.extend(options.map(|_| Parameter::absent(SSH_OPTIONS)));
     }
     parameters
 }
 
-/// Names the devices of cib-gen's own that get another prompt.
+/// Adds a note for each of cib-gen's devices whose `ssh_options` get the new prompt.
 pub(in crate::plan) fn note_prompts(
     cluster: &Cluster<'_>,
     devices: &[Device],
     notes: &mut Vec<Note>,
 ) {
     for device in devices.iter().filter(|device| device.foreign.is_none()) {
-        let own = device.in_base(cluster);
+        let own = device.existing_device(cluster);
         let options = own.and_then(|own| cluster.device_parameter(own, SSH_OPTIONS));
         let mut parameters = device.parameters.iter();
-        if options.is_some_and(|own| parameters.any(|it| it.was_said_by(own.value.as_str()))) {
+        if options
+            .is_some_and(|own| parameters.any(|it| it.matches_legacy_value(own.value.as_str())))
+        {
             let device = device.id.clone();
             notes.push(Note::PromptChanged { device });
         }
     }
 }
 
-/// Without this, `fence_virt` asks an address that only a channel of the machine has.
+/// Plans `ipaddr` for `fence_virt`, which otherwise defaults to the address of a VM channel.
 fn virtd_address(hypervisor: &Hypervisor) -> Option<Parameter> {
-    let over_tcp = hypervisor.own_host_way().is_none();
+    let over_tcp = hypervisor.local_transport().is_none();
     let is_open = hypervisor.parameter(ADDRESS).is_none();
-    is_open.then(|| Parameter::or_none(ADDRESS, over_tcp.then(|| hypervisor.host())))
+    is_open.then(|| Parameter::optional(ADDRESS, over_tcp.then(|| hypervisor.host())))
 }
 
-/// Which domain each node is.
-fn domains(targets: &[Target]) -> Parameter {
+/// Builds the `pcmk_host_map` from nodes to domains.
+fn domain_map(targets: &[Target]) -> Parameter {
     let entries = targets.iter();
     host_map(entries.map(|target| (target.node.as_str(), target.domain.as_str())))
 }
 
-/// What the agent calls each node. Semicolons: 2.1.5 takes a comma for a part of a name.
+/// Builds a `pcmk_host_map` from nodes to plugs. Uses semicolons, because 2.1.5 treats a comma as part of a name.
 pub(in crate::plan) fn host_map<'t>(
     entries: impl Iterator<Item = (&'t str, &'t str)>,
 ) -> Parameter {

@@ -1,4 +1,4 @@
-//! What fences a guest that its hypervisor cannot fence any more: a device for the hypervisor itself, or SBD.
+//! Plans the fallback devices for when a hypervisor cannot fence its guests: a device that fences the host, or SBD.
 
 use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;
@@ -14,7 +14,7 @@ use crate::plan::device::{Device, Target, is_planned};
 use crate::plan::existing::matching;
 use crate::spec::{Hypervisor, Monitor, SBD_AGENT, SBD_NAME, Sbd, SecondLevel, Spec};
 
-/// Adds the devices of the second level behind those of the first.
+/// Appends the second-level devices to the first-level ones.
 pub(in crate::plan) fn add(
     spec: &Spec,
     membership: &Membership<'_, '_>,
@@ -29,15 +29,15 @@ pub(in crate::plan) fn add(
         if earlier.any(|other| other.is_same_machine_as(hypervisor)) {
             continue;
         }
-        let wanted = of_hypervisor(spec, hypervisor, second, membership)?;
+        let wanted = hypervisor_device(spec, hypervisor, second, membership)?;
         if wanted.targets.is_empty() {
             continue;
         }
-        if nobody_is_outside(membership, devices, &wanted) {
+        if all_members_on_host(membership, devices, &wanted) {
             let host = hypervisor.host().to_owned();
             return Err(Problem::NobodyOutside { host }.in_spec(second.span));
         }
-        let device = wanted.device(membership.cluster, ids, devices)?;
+        let device = wanted.plan_device(membership.cluster, ids, devices)?;
         devices.push(device);
     }
     if let Some(Sbd::Disks {
@@ -46,16 +46,16 @@ pub(in crate::plan) fn add(
         ..
     }) = &spec.sbd
     {
-        let wanted = of_disks(spec, disks, monitor, membership)?;
-        devices.push(wanted.device(membership.cluster, ids, devices)?);
+        let wanted = sbd_device(spec, disks, monitor, membership)?;
+        devices.push(wanted.plan_device(membership.cluster, ids, devices)?);
     }
     Ok(())
 }
 
-/// A device that has to be there.
-struct Wanted<'s> {
+/// A second-level device to plan, before it is matched with the base.
+struct WantedDevice<'s> {
     agent: &'s str,
-    /// The id, unless it is taken.
+    /// The preferred id. It gets a numeric suffix if it is taken.
     id: String,
     targets: Vec<Target>,
     parameters: Vec<Parameter>,
@@ -63,12 +63,12 @@ struct Wanted<'s> {
     bans: Vec<String>,
 }
 
-fn of_hypervisor<'s>(
+fn hypervisor_device<'s>(
     spec: &'s Spec,
     hypervisor: &Hypervisor,
     second: &'s SecondLevel,
     membership: &Membership<'_, '_>,
-) -> Result<Wanted<'s>, Error> {
+) -> Result<WantedDevice<'s>, Error> {
     let guests = spec.guests.iter();
     let guests = guests.filter(|guest| spec.hypervisor_of(guest).is_same_machine_as(hypervisor));
     let targets = guests.map(|guest| target(guest, membership));
@@ -77,59 +77,59 @@ fn of_hypervisor<'s>(
     let mut parameters: Vec<_> = own
         .map(|(name, value)| Parameter::new(name, value))
         .collect();
-    parameters.extend(whom(&targets, second.plug.as_deref()));
-    Ok(Wanted {
+    parameters.extend(target_parameters(&targets, second.plug.as_deref()));
+    Ok(WantedDevice {
         agent: &second.agent,
         id: ids::host_device_id(hypervisor.host()),
         parameters,
         monitor: second.monitor.clone(),
-        // They go down with the machine.
+        // The guests go down with their host, so none of them may run its device.
         bans: targets.iter().map(|target| target.node.clone()).collect(),
         targets,
     })
 }
 
-fn of_disks<'s>(
+fn sbd_device<'s>(
     spec: &Spec,
     disks: &[String],
     monitor: &Monitor,
     membership: &Membership<'_, '_>,
-) -> Result<Wanted<'s>, Error> {
+) -> Result<WantedDevice<'s>, Error> {
     let targets = spec.guests.iter().map(|guest| target(guest, membership));
     let targets = targets.collect::<Result<Vec<_>, _>>()?;
     let mut parameters = vec![Parameter::new("devices", disks.join(","))];
-    parameters.extend(whom(&targets, None));
-    Ok(Wanted {
+    parameters.extend(target_parameters(&targets, None));
+    Ok(WantedDevice {
         agent: SBD_AGENT,
         id: ids::device_id(SBD_NAME),
         targets,
         parameters,
         monitor: monitor.clone(),
-        // Whoever is left has to be able to leave a message for any other.
+        // Any surviving node must be able to write a fencing message for any other.
         bans: Vec::new(),
     })
 }
 
-/// Whom the device fences: all the same machine, or each by its own name.
-fn whom(targets: &[Target], plug: Option<&str>) -> [Parameter; 2] {
+/// Returns the parameters that list the targets: `pcmk_host_map` if they share a plug, otherwise `pcmk_host_list`.
+fn target_parameters(targets: &[Target], plug: Option<&str>) -> [Parameter; 2] {
     let nodes = targets.iter().map(|target| target.node.as_str());
     let Some(plug) = plug else {
         let list = nodes.collect::<Vec<_>>().join(" ");
-        return [Parameter::new(HOST_LIST, list), Parameter::none(HOST_MAP)];
+        return [Parameter::new(HOST_LIST, list), Parameter::absent(HOST_MAP)];
     };
     let map = host_map(nodes.map(|node| (node, plug)));
-    [map, Parameter::none(HOST_LIST)]
+    [map, Parameter::absent(HOST_LIST)]
 }
 
-impl Wanted<'_> {
-    fn device(
+impl WantedDevice<'_> {
+    fn plan_device(
         self,
         cluster: Option<&Cluster<'_>>,
         ids: &mut Ids,
         planned: &[Device],
     ) -> Result<Device, Error> {
         let known = match cluster {
-            Some(cluster) => self.owned(cluster, planned)?,
+            Some(cluster) => self.find_generated_device(cluster, planned)?,
             None => None,
         };
         Ok(Device {
@@ -144,51 +144,58 @@ impl Wanted<'_> {
         })
     }
 
-    /// The device of the base that is cib-gen's own. Another one of the agent that can fence one of the guests is
-    /// refused: both would do the same.
-    fn owned(&self, cluster: &Cluster<'_>, planned: &[Device]) -> Result<Option<String>, Error> {
+    /// Returns the id of the matching device that cib-gen created earlier. Fails if another device with the same agent
+    /// can fence one of the guests.
+    fn find_generated_device(
+        &self,
+        cluster: &Cluster<'_>,
+        planned: &[Device],
+    ) -> Result<Option<String>, Error> {
         let mut owned: Option<String> = None;
         for device in cluster.fence_devices() {
             if device.agent() != self.agent || is_planned(device, planned) {
                 continue;
             }
             let is_ours = ids::is_numbered_id(device.id(), &self.id);
-            let Some(node) = self.fenced_by(device).or_else(|| is_ours.then_some("")) else {
+            let Some(node) = self
+                .first_shared_target(device)
+                .or_else(|| is_ours.then_some(""))
+            else {
                 continue;
             };
-            match why_not_own(device, cluster, is_ours, owned.is_some()) {
+            match reuse_obstacle(device, cluster, is_ours, owned.is_some()) {
                 None => owned = Some(device.id().to_owned()),
-                Some(reason) => return Err(matching::refusal(device, node, reason)),
+                Some(reason) => return Err(matching::foreign_device_error(device, node, reason)),
             }
         }
         Ok(owned)
     }
 
-    /// A guest that a device of the base may fence.
-    fn fenced_by(&self, device: &FenceDevice<'_>) -> Option<&str> {
+    /// Returns the first target that an existing device may be able to fence.
+    fn first_shared_target(&self, device: &FenceDevice<'_>) -> Option<&str> {
         let mut nodes = self.targets.iter().map(|target| target.node.as_str());
         nodes.find(|node| device.can_fence(node) != Some(false))
     }
 }
 
-/// Why a device of the base that does what is planned is not cib-gen's own; none where it is.
-fn why_not_own(
+/// Returns the reason why a matching device cannot be reused, or `None` if it can.
+fn reuse_obstacle(
     device: &FenceDevice<'_>,
     cluster: &Cluster<'_>,
     is_ours: bool,
     is_another: bool,
 ) -> Option<&'static str> {
-    matching::why_foreign(device, is_ours)
+    matching::foreign_reason(device, is_ours)
         .map(|(reason, _)| reason)
-        .or_else(|| matching::hindrance(device, cluster))
-        .or(is_another.then_some(matching::SAME))
+        .or_else(|| matching::unpredictable_reason(device, cluster))
+        .or(is_another.then_some(matching::DUPLICATE_REASON))
 }
 
-/// Whether all who could use the device are on the machine that it stops.
-fn nobody_is_outside(
+/// Whether all members run on the host that the device fences, so that none could use it.
+fn all_members_on_host(
     membership: &Membership<'_, '_>,
     devices: &[Device],
-    wanted: &Wanted<'_>,
+    wanted: &WantedDevice<'_>,
 ) -> bool {
     let inside = |node: &String| {
         let mut bans = wanted.bans.iter();

@@ -1,4 +1,4 @@
-//! A device that fences several guests, of which some come and some go.
+//! Updates the targets of a device that several guests share.
 
 use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;
@@ -7,9 +7,9 @@ use crate::diagnostic::note::Note;
 use crate::plan::device::{Device, Target};
 use crate::spec::Spec;
 
-/// Makes the targets of a device that the base has such that nothing moves: they keep its order, new ones stand behind,
-/// and no node loses its fencing because the specification does not name it, unless that was asked for.
-pub(in crate::plan) fn keep(
+/// Keeps the existing targets of a device in their order, and appends new ones. Targets missing from the specification
+/// are kept unless pruning is enabled.
+pub(in crate::plan) fn keep_existing_targets(
     targets: &mut Vec<Target>,
     current: &FenceDevice<'_>,
     spec: &Spec,
@@ -34,7 +34,7 @@ pub(in crate::plan) fn keep(
     targets.sort_by_key(|target| place(target).unwrap_or(known.len()));
 }
 
-/// Names every target that the specification does not.
+/// Adds a note for each target that is not in the specification.
 pub(in crate::plan) fn note_left_behind(devices: &[Device], spec: &Spec, notes: &mut Vec<Note>) {
     let targets = devices.iter();
     let targets = targets.flat_map(|device| device.targets.iter().map(move |it| (device, it)));

@@ -1,4 +1,4 @@
-//! Guests that stop themselves when they have lost the others: SBD without a disk.
+//! Plans diskless SBD, where a guest's watchdog resets it when it loses contact with the others.
 
 use cib_model::cib::FencingLevel;
 use cib_model::cluster::WATCHDOG;
@@ -17,10 +17,10 @@ use crate::spec::{Sbd, Spec};
 
 pub(crate) const OPTION: &str = "fencing-watchdog-timeout";
 
-/// The option that makes the others wait for the watchdog of a node that is lost.
+/// Plans the watchdog timeout option, which makes the other nodes wait for a lost node to reset itself.
 ///
-/// A node on which SBD does not run stops for good when it reads a positive value, so a base that says so is refused.
-pub(in crate::plan) fn decide(
+/// A positive value shuts Pacemaker down on a node without SBD, so a base with `have-watchdog=false` is rejected.
+pub(in crate::plan) fn plan_options(
     spec: &Spec,
     base: Option<&Base<'_>>,
     version: Version,
@@ -32,19 +32,22 @@ pub(in crate::plan) fn decide(
     if let Some(has) = has.filter(|has| Boolean::read(has.value.as_str()) == Ok(false)) {
         return Err(Problem::NoWatchdog.at(Input::Base, has.value.span()));
     }
-    options::with_value(base, version, OPTION, timeout)
+    options::plan_option(base, version, OPTION, timeout)
 }
 
-/// Whether the cluster still counts on watchdogs, whatever becomes of the levels that wait for them.
-pub(crate) fn left_behind(levels: &[&FencingLevel<'_>], cluster: &Cluster<'_>) -> Option<Note> {
+/// Returns a note if a watchdog level is stale but the cluster's watchdog timeout remains set.
+pub(crate) fn note_leftover_timeout(
+    levels: &[&FencingLevel<'_>],
+    cluster: &Cluster<'_>,
+) -> Option<Note> {
     let mut waits = levels.iter();
-    waits.find(|level| topology::is_only_of(level, WATCHDOG))?;
+    waits.find(|level| topology::is_generated_with_only(level, WATCHDOG))?;
     let (_, setting) = cluster.watchdog_timeout()?;
     let name = setting.name.to_owned();
     Some(Note::WatchdogsStay { name })
 }
 
-/// What has to be true outside of the configuration.
+/// Returns notes about SBD's requirements outside the CIB.
 pub(in crate::plan) fn notes(
     spec: &Spec,
     membership: &Membership<'_, '_>,

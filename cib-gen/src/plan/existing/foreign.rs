@@ -1,4 +1,4 @@
-//! The devices of others: which of them fence a guest too, and whether every node is fenced by somebody.
+//! Reports foreign devices that also fence a guest, and nodes without any fence device.
 
 use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;
@@ -9,8 +9,8 @@ use crate::diagnostic::note::Note;
 use crate::plan::device::{Device, is_planned};
 use crate::plan::topology::{self, Topology};
 
-/// Names the devices of others that can fence a guest too, and those that will no longer be tried.
-pub(in crate::plan) fn note(
+/// Adds notes for foreign devices that can also fence a guest, or that the new levels will exclude.
+pub(in crate::plan) fn note_foreign_devices(
     cluster: &Cluster<'_>,
     planned: &[Device],
     topology: Topology<'_, '_>,
@@ -26,12 +26,12 @@ pub(in crate::plan) fn note(
         if is_planned(other, planned) || is_stale {
             continue;
         }
-        for node in topology::nodes(planned) {
-            if other.can_fence(node) != Some(true) || !before.tries(other.id(), node) {
+        for node in topology::target_nodes(planned) {
+            if other.can_fence(node) != Some(true) || !before.may_use(other.id(), node) {
                 continue;
             }
             let (device, node) = (other.id().to_owned(), node.to_owned());
-            if !topology.tries(&device, &node) {
+            if !topology.may_use(&device, &node) {
                 notes.push(Note::NoLongerTried { device, node });
             } else if Agent::named(other.agent()).is_some() {
                 notes.push(Note::AlsoFencedBy { node, device });
@@ -40,18 +40,18 @@ pub(in crate::plan) fn note(
     }
 }
 
-/// The nodes that nothing can fence, neither what is planned nor what the base has.
-pub(in crate::plan) fn uncovered(
+/// Returns a note that lists the nodes that neither a planned nor an existing device can fence.
+pub(in crate::plan) fn note_uncovered_nodes(
     membership: &Membership<'_, '_>,
     devices: &[Device],
     topology: Topology<'_, '_>,
 ) -> Option<Note> {
     let is_fenced = |node: &String| {
-        let planned = devices.iter().any(|device| device.is_for(node));
+        let planned = devices.iter().any(|device| device.has_target(node));
         let cluster = membership.cluster;
         planned || cluster.is_some_and(|cluster| is_fenced_by_any(node, cluster, topology))
     };
-    let nodes = membership.fenced_from_outside()?.into_iter();
+    let nodes = membership.nodes_needing_device()?.into_iter();
     let nodes: Vec<_> = nodes.filter(|node| !is_fenced(node)).collect();
     (!nodes.is_empty()).then_some(Note::Uncovered { nodes })
 }
@@ -59,6 +59,6 @@ pub(in crate::plan) fn uncovered(
 fn is_fenced_by_any(node: &str, cluster: &Cluster<'_>, topology: Topology<'_, '_>) -> bool {
     cluster.fence_devices().iter().any(|device| {
         let stopped = cluster.is_stopped(&device.resource).is_some();
-        !stopped && device.can_fence(node) != Some(false) && topology.tries(device.id(), node)
+        !stopped && device.can_fence(node) != Some(false) && topology.may_use(device.id(), node)
     })
 }

@@ -1,4 +1,4 @@
-//! Which device of the base does what is wanted: cib-gen's own, or one that somebody gave another name.
+//! Finds the existing device that corresponds to a planned one, whether or not cib-gen created it.
 
 use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;
@@ -10,69 +10,71 @@ use crate::diagnostic::error::{Error, Input, Problem};
 use crate::plan::device::{Device, Foreign, Target, is_planned};
 use crate::spec::{Hypervisor, Spec};
 
-/// A device of the base that does what is wanted, or would with other values.
-pub(in crate::plan) struct Known {
+/// An existing device that corresponds to a planned one, although its parameters may differ.
+pub(in crate::plan) struct MatchedDevice {
     pub(in crate::plan) id: String,
-    /// Why it is not cib-gen's own.
+    /// Set if cib-gen did not create the device.
     pub(in crate::plan) foreign: Option<Foreign>,
 }
 
-pub(in crate::plan) const SAME: &str = "another device does the same";
+pub(in crate::plan) const DUPLICATE_REASON: &str = "another device does the same";
 
-/// The device of the base for these guests. A second one that does the same is refused.
+/// Finds the existing device for these targets. Fails if several devices match.
 pub(in crate::plan) fn find(
     (spec, hypervisor): (&Spec, &Hypervisor),
     name: &str,
     targets: &[Target],
     cluster: &Cluster<'_>,
-) -> Result<Option<Known>, Error> {
-    let search = Search {
+) -> Result<Option<MatchedDevice>, Error> {
+    let matcher = DeviceMatcher {
         spec,
         hypervisor,
         name,
         targets,
         cluster,
     };
-    let candidates = search.candidates();
-    let owned = candidates.iter().find(|device| search.owns(device));
+    let candidates = matcher.candidates();
+    let owned = candidates
+        .iter()
+        .find(|device| matcher.is_generated(device));
     let Some(found) = owned.or(candidates.first()) else {
         return Ok(None);
     };
     let mut others = candidates.iter().filter(|device| device.id() != found.id());
     if let Some(other) = others.next() {
-        return Err(refusal(other, name, SAME));
+        return Err(foreign_device_error(other, name, DUPLICATE_REASON));
     }
-    if let Some(hidden) = hindrance(found, cluster) {
-        return Err(refusal(found, name, hidden));
+    if let Some(hidden) = unpredictable_reason(found, cluster) {
+        return Err(foreign_device_error(found, name, hidden));
     }
-    Ok(Some(Known {
+    Ok(Some(MatchedDevice {
         id: found.id().to_owned(),
-        foreign: search.foreign(found),
+        foreign: matcher.foreign_status(found),
     }))
 }
 
-struct Search<'w, 'c> {
+struct DeviceMatcher<'w, 'c> {
     spec: &'w Spec,
     hypervisor: &'w Hypervisor,
-    /// What cib-gen would call the device after.
+    /// The guest or host name from which cib-gen derives the device's id.
     name: &'w str,
     targets: &'w [Target],
     cluster: &'w Cluster<'c>,
 }
 
-impl<'w, 'c> Search<'w, 'c> {
-    /// The devices that do what is wanted. One that cib-gen made for the other layout only counts where there is no other.
+impl<'w, 'c> DeviceMatcher<'w, 'c> {
+    /// Returns the matching devices. One that cib-gen created for the other layout is used only as a fallback.
     fn candidates(&self) -> Vec<&'w FenceDevice<'c>> {
         let agent = self.hypervisor.agent.name();
         let devices = self.cluster.fence_devices().iter();
-        let same = devices.filter(|device| device.agent() == agent && self.is_same(device));
+        let same = devices.filter(|device| device.agent() == agent && self.is_match(device));
         let same = same.filter(|device| !self.is_named_for_other_host(device));
         let (other_layout, named): (Vec<_>, Vec<_>) =
             same.partition(|device| self.is_of_other_layout(device));
         if named.is_empty() {
             return other_layout.into_iter().take(1).collect();
         }
-        // A device that fences one of the guests comes before one that only has the name.
+        // Prefer a device that fences one of the guests over one that only has a matching id.
         let fencing = named.iter().copied();
         let fencing: Vec<_> = fencing
             .filter(|device| self.shares_target(device))
@@ -80,7 +82,7 @@ impl<'w, 'c> Search<'w, 'c> {
         if fencing.is_empty() { named } else { fencing }
     }
 
-    fn is_same(&self, device: &FenceDevice<'_>) -> bool {
+    fn is_match(&self, device: &FenceDevice<'_>) -> bool {
         let hypervisor = self.hypervisor;
         match (hypervisor.layout, self.targets) {
             (Layout::Guest, _) => device.only_target().is_some_and(|only| only.is(self.name)),
@@ -94,13 +96,12 @@ impl<'w, 'c> Search<'w, 'c> {
             (Layout::Hypervisor, _) => {
                 device.fences_several()
                     && self.shares_target(device)
-                    && goes_through(device, hypervisor, self.cluster)
+                    && connects_to(device, hypervisor, self.cluster)
             }
         }
     }
 
-    /// Whether cib-gen gave the device its name when there was one for each guest, and now one for all is wanted; or the
-    /// other way round.
+    /// Whether the device's id shows that cib-gen created it for the other layout.
     fn is_of_other_layout(&self, device: &FenceDevice<'_>) -> bool {
         match self.hypervisor.layout {
             Layout::Guest => self.is_named_for_host(device),
@@ -108,12 +109,14 @@ impl<'w, 'c> Search<'w, 'c> {
         }
     }
 
-    /// A guest may be called like its host with a number behind it.
+    /// Whether the id is derived from the host name. Excludes guests with names such as `HOST-2`, whose ids look the
+    /// same.
     fn is_named_for_host(&self, device: &FenceDevice<'_>) -> bool {
         ids::is_device_id(device.id(), self.hypervisor.host()) && !is_named_for_guest(device)
     }
 
-    /// Whether cib-gen made it for a hypervisor that its only guest has left: it is that host's, whoever lives there now.
+    /// Whether cib-gen created the device for another hypervisor. It belongs to that host even if its guest has moved
+    /// away.
     fn is_named_for_other_host(&self, device: &FenceDevice<'_>) -> bool {
         stale::is_named_for_host(device, self.cluster)
             && !is_named_for_guest(device)
@@ -125,35 +128,35 @@ impl<'w, 'c> Search<'w, 'c> {
         targets.any(|target| device.target(&target.node).is_some())
     }
 
-    /// Whether it fences guests of the specification, but none of these.
+    /// Whether the device fences guests of the specification, but none of these targets.
     fn fences_other_guests(&self, device: &FenceDevice<'_>) -> bool {
         let mut guests = self.spec.guests.iter();
         !self.shares_target(device) && guests.any(|guest| device.target(&guest.node).is_some())
     }
 
-    fn owns(&self, device: &FenceDevice<'_>) -> bool {
-        self.foreign(device).is_none()
+    fn is_generated(&self, device: &FenceDevice<'_>) -> bool {
+        self.foreign_status(device).is_none()
     }
 
-    fn foreign(&self, device: &FenceDevice<'_>) -> Option<Foreign> {
+    fn foreign_status(&self, device: &FenceDevice<'_>) -> Option<Foreign> {
         let is_own_id =
             ids::is_device_id(device.id(), self.name) || self.is_of_other_layout(device);
-        let (reason, is_adoptable) = why_foreign(device, is_own_id)?;
+        let (reason, is_adoptable) = foreign_reason(device, is_own_id)?;
         Some(Foreign {
             reason,
             is_adoptable,
-            is_adopted: self.spec.adopt,
+            adopt_requested: self.spec.adopt,
         })
     }
 }
 
-/// Why a device is not cib-gen's own, and whether a change of it would change nothing else; none where it is.
-pub(in crate::plan) fn why_foreign(
+/// Returns why a device is foreign, and whether it can be adopted without side effects. `None` if cib-gen created it.
+pub(in crate::plan) fn foreign_reason(
     device: &FenceDevice<'_>,
     is_own_id: bool,
 ) -> Option<(&'static str, bool)> {
     if device.resource.container.is_some() {
-        // A ban of one is a ban of all that it stands with.
+        // Banning the device would also ban the rest of its group, clone or bundle.
         Some(("it is in a group, clone or bundle", false))
     } else if device.resource.template.is_some() {
         Some(("it is made from a template", true))
@@ -167,14 +170,14 @@ fn is_named_for_guest(device: &FenceDevice<'_>) -> bool {
     only.is_some_and(|only| ids::is_device_id(device.id(), only.name))
 }
 
-/// Refuses the devices of others that do what is wanted in another number: one for several guests where each is to have
-/// its own, or the other way round.
+/// Rejects foreign devices that already fence a guest with the other layout: shared instead of per guest, or the
+/// reverse.
 pub(in crate::plan) fn check_layouts(
     spec: &Spec,
     devices: &[Device],
     cluster: &Cluster<'_>,
 ) -> Result<(), Error> {
-    let stale = stale::devices(cluster, devices);
+    let stale = stale::stale_devices(cluster, devices);
     for other in cluster.fence_devices() {
         let is_stale = stale.iter().any(|device| device.id() == other.id());
         let is_stopped = cluster.is_stopped(&other.resource).is_some();
@@ -185,7 +188,7 @@ pub(in crate::plan) fn check_layouts(
             let hypervisor = spec.hypervisor_of(guest);
             hypervisor.agent.name() == other.agent()
                 && other.target(&guest.node).is_some()
-                && goes_through(other, hypervisor, cluster)
+                && connects_to(other, hypervisor, cluster)
         });
         if let Some(guest) = same {
             let problem = Problem::OtherLayout {
@@ -202,8 +205,8 @@ pub(in crate::plan) fn check_layouts(
     Ok(())
 }
 
-/// Whether a device of the same agent reaches the same host. Those that ask a daemon do not say.
-fn goes_through(device: &FenceDevice<'_>, hypervisor: &Hypervisor, cluster: &Cluster<'_>) -> bool {
+/// Whether the device connects to this hypervisor. Assumes so for the fence-virt agents, which do not name their host.
+fn connects_to(device: &FenceDevice<'_>, hypervisor: &Hypervisor, cluster: &Cluster<'_>) -> bool {
     match hypervisor.agent {
         Agent::Xvm | Agent::Virt => true,
         Agent::Libvirt | Agent::Virsh => cluster
@@ -212,8 +215,8 @@ fn goes_through(device: &FenceDevice<'_>, hypervisor: &Hypervisor, cluster: &Clu
     }
 }
 
-/// Why nobody can tell what the device does.
-pub(in crate::plan) fn hindrance(
+/// Returns a reason if a rule controls the device's parameters, which makes its behaviour unpredictable.
+pub(in crate::plan) fn unpredictable_reason(
     device: &FenceDevice<'_>,
     cluster: &Cluster<'_>,
 ) -> Option<&'static str> {
@@ -222,8 +225,8 @@ pub(in crate::plan) fn hindrance(
     has_rules.then_some("a rule controls its parameters")
 }
 
-/// Refuses a device of somebody else.
-pub(in crate::plan) fn refusal(
+/// Returns the error for a foreign device that conflicts with the plan.
+pub(in crate::plan) fn foreign_device_error(
     device: &FenceDevice<'_>,
     node: &str,
     reason: &'static str,

@@ -1,4 +1,4 @@
-//! Actions of devices of the base after which a node runs as before: fencing would report success and do nothing.
+//! Removes action overrides with which fencing would report success but leave the node running.
 
 use cib_model::Cluster;
 use cib_model::facts::{FenceAction, leaves_node_running};
@@ -6,10 +6,10 @@ use cib_model::facts::{FenceAction, leaves_node_running};
 use crate::plan::device::Device;
 use crate::plan::devices::parameter::Parameter;
 
-/// Forbids the parameters that make a device do such a thing instead of fencing.
-pub(in crate::plan) fn forbid_idle(devices: &mut [Device], cluster: &Cluster<'_>) {
+/// Plans the removal of parameters that replace `reboot` or `off` with an action that leaves the node running.
+pub(in crate::plan) fn remove_noop_actions(devices: &mut [Device], cluster: &Cluster<'_>) {
     for device in devices {
-        let Some(own) = device.in_base(cluster) else {
+        let Some(own) = device.existing_device(cluster) else {
             continue;
         };
         let asked = [FenceAction::Reboot, FenceAction::Off].into_iter();
@@ -17,7 +17,7 @@ pub(in crate::plan) fn forbid_idle(devices: &mut [Device], cluster: &Cluster<'_>
         let idle = replaced.filter(|setting| leaves_node_running(setting.value.as_str()));
         for setting in idle {
             if device.parameter(setting.name).is_none() {
-                let forbidden = Parameter::none(setting.name);
+                let forbidden = Parameter::absent(setting.name);
                 if !device.parameters.contains(&forbidden) {
                     device.parameters.push(forbidden);
                 }

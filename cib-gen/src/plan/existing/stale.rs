@@ -1,4 +1,4 @@
-//! Devices that cib-gen made for guests, hypervisors or a layout that the specification no longer has.
+//! Finds stale devices and levels: those that cib-gen created and the specification no longer needs.
 
 use cib_model::Cluster;
 use cib_model::cib::{Attr, FencingLevel};
@@ -10,28 +10,29 @@ use crate::plan::device::{Device, is_planned};
 use crate::plan::topology;
 use crate::spec::{SBD_AGENT, SBD_NAME, Spec};
 
-/// The devices of the base that are cib-gen's own, and not planned.
-pub(crate) fn devices<'b, 'c>(
+/// Returns the existing devices that cib-gen created and that are no longer planned.
+pub(crate) fn stale_devices<'b, 'c>(
     cluster: &'b Cluster<'c>,
     planned: &[Device],
 ) -> Vec<&'b FenceDevice<'c>> {
     let devices = cluster.fence_devices().iter();
-    let stale = devices.filter(|device| is_own(device, cluster) && !is_planned(device, planned));
+    let stale =
+        devices.filter(|device| is_generated(device, cluster) && !is_planned(device, planned));
     stale.collect()
 }
 
-/// The levels of the base that are cib-gen's own and that nobody asks for: those that name only what is not for the node,
-/// its host's board, say, when it has moved to another host; and the last one of a node that one device fences.
-pub(crate) fn levels<'c>(
+/// Returns the stale levels that cib-gen created. A level is stale if none of its devices is planned for its node, as
+/// after a move to another host, or if it is the last level of a node with a single device.
+pub(crate) fn stale_levels<'c>(
     spec: &Spec,
     cluster: &Cluster<'c>,
     planned: &[Device],
 ) -> Vec<&'c FencingLevel<'c>> {
-    let stale = devices(cluster, planned);
-    let is_for = |node: &str| planned.iter().any(|device| device.is_for(node));
+    let stale = stale_devices(cluster, planned);
+    let is_for = |node: &str| planned.iter().any(|device| device.has_target(node));
     let is_needless = |name: &str, node: &str| {
         if let Some(device) = planned.iter().find(|device| device.id == name) {
-            return !device.is_for(node);
+            return !device.has_target(node);
         }
         let is_stale = stale.iter().any(|device| device.id() == name);
         is_stale || name == WATCHDOG && !(spec.has_watchdog() && is_for(node))
@@ -39,16 +40,16 @@ pub(crate) fn levels<'c>(
     let (mut gone, mut left): (Vec<_>, Vec<_>) = cluster.cib.fencing_levels().partition(|level| {
         let mut names = topology::devices_of(level);
         let node = topology::target_of(level);
-        topology::is_own(level, node) && names.all(|name| is_needless(name, node))
+        topology::is_generated(level, node) && names.all(|name| is_needless(name, node))
     });
     left.retain(|level| level.valid_index().is_some());
-    for node in topology::nodes(planned) {
+    for node in topology::target_nodes(planned) {
         let mut own = left
             .iter()
             .filter(|level| topology::names_node(level, node));
         if let (Some(last), None) = (own.next(), own.next())
-            && let [only] = topology::wanted(spec, planned, node).as_slice()
-            && topology::is_only_of(last, only)
+            && let [only] = topology::wanted_devices(spec, planned, node).as_slice()
+            && topology::is_generated_with_only(last, only)
         {
             gone.push(*last);
         }
@@ -56,8 +57,11 @@ pub(crate) fn levels<'c>(
     gone
 }
 
-/// What nobody asks for, by id: devices, and the levels that are not theirs.
-pub(crate) fn ids(devices: &[&FenceDevice<'_>], levels: &[&FencingLevel<'_>]) -> Vec<String> {
+/// Returns the ids to report: the stale devices, and the stale levels that do not use them.
+pub(crate) fn reported_ids(
+    devices: &[&FenceDevice<'_>],
+    levels: &[&FencingLevel<'_>],
+) -> Vec<String> {
     let is_stale = |name: &str| devices.iter().any(|device| device.id() == name);
     let own = levels.iter();
     let own = own.filter(|level| !topology::devices_of(level).any(is_stale));
@@ -66,41 +70,41 @@ pub(crate) fn ids(devices: &[&FenceDevice<'_>], levels: &[&FencingLevel<'_>]) ->
     all.map(str::to_owned).collect()
 }
 
-/// A plain primitive with an id that cib-gen gives: that of its only guest, or that of its host.
-fn is_own(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> bool {
+/// Whether cib-gen created the device: a plain primitive whose id is derived from its only guest or its host.
+fn is_generated(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> bool {
     let resource = &device.resource;
     if resource.container.is_some() || resource.template.is_some() {
         return false;
     }
     if Agent::named(device.agent()).is_none() {
-        return is_of_second_level(device);
+        return is_generated_second_level(device);
     }
     let mut only = device.only_target().into_iter();
     only.any(|only| ids::is_device_id(device.id(), only.name)) || is_named_for_host(device, cluster)
 }
 
-/// Whether the ids are those that cib-gen gives to what fences a hypervisor, or leaves messages on disks.
-fn is_of_second_level(device: &FenceDevice<'_>) -> bool {
+/// Whether the device has the ids that cib-gen gives to a hypervisor or SBD device.
+fn is_generated_second_level(device: &FenceDevice<'_>) -> bool {
     let is_named = ids::is_host_device_id(device.id())
         || device.agent() == SBD_AGENT && ids::is_device_id(device.id(), SBD_NAME);
-    is_named && has_own_ids(device)
+    is_named && has_generated_ids(device)
 }
 
-/// Whether the id is one that cib-gen gives to a device for all guests of the host that it reaches.
+/// Whether the id is the one that cib-gen gives to the shared device of the host that it connects to.
 pub(crate) fn is_named_for_host(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> bool {
     match Agent::named(device.agent()) {
         None => false,
         Some(Agent::Libvirt | Agent::Virsh) => cluster
             .endpoint(device)
             .is_some_and(|endpoint| ids::is_device_id(device.id(), &endpoint.host)),
-        Some(Agent::Xvm | Agent::Virt) => has_own_ids(device),
+        Some(Agent::Xvm | Agent::Virt) => has_generated_ids(device),
     }
 }
 
-/// Whether the ids in the device are those that cib-gen gives, where no parameter says what it is named for.
-fn has_own_ids(device: &FenceDevice<'_>) -> bool {
+/// Whether the device and its nvset have ids in cib-gen's format. Used if no parameter names the host.
+fn has_generated_ids(device: &FenceDevice<'_>) -> bool {
     let mut sets = device.resource.primitive.instance_attributes.iter();
-    ids::host_of(device.id()).is_some()
+    ids::name_of_device_id(device.id()).is_some()
         && sets.any(|set| {
             let id = set.id.as_ref().map_or("", Attr::as_str);
             ids::is_part_id(id, device.id(), "params")

@@ -1,4 +1,4 @@
-//! Whether nodes are fenced at all: `stonith-enabled`, or `fencing-enabled` as it is called from Pacemaker 3.0.2 on.
+//! Enables fencing: `stonith-enabled`, or `fencing-enabled` in Pacemaker 3.0.2 and later.
 
 use cib_model::cib::Setting;
 use cib_model::cluster::ClusterNode;
@@ -11,14 +11,14 @@ use crate::diagnostic::error::Error;
 use crate::diagnostic::note::Note;
 use crate::plan::options;
 
-/// The name under which the view knows the option; it reads both.
+/// The option's canonical name. `Cluster` looks up both spellings under it.
 const OPTION: &str = "fencing-enabled";
 
-/// Whether nodes that were never seen are fenced; true by default.
+/// The option that controls whether unseen nodes are fenced; true by default.
 const STARTUP_FENCING: &str = "startup-fencing";
 
-/// Switches fencing on wherever it is not.
-pub(in crate::plan) fn decide(
+/// Returns the options needed to enable fencing, unless it is already enabled.
+pub(in crate::plan) fn plan_options(
     base: Option<&Base<'_>>,
     version: Version,
     notes: &mut Vec<Note>,
@@ -26,14 +26,14 @@ pub(in crate::plan) fn decide(
     let names = match base {
         None => options::option_name(OPTION, version).into_iter().collect(),
         Some(base) => options::names_to_write(base, OPTION, |setting| {
-            let off = off(&base.cluster, setting);
+            let off = note_if_disabled(&base.cluster, setting);
             let is_on = off.is_none();
             notes.extend(off);
             is_on
         })?,
     };
     if let Some(base) = base.filter(|_| !names.is_empty()) {
-        notes.extend(fenced_at_once(&base.cluster));
+        notes.extend(note_immediate_fencing(&base.cluster));
     }
     let on = |name| ClusterOption {
         name,
@@ -42,14 +42,14 @@ pub(in crate::plan) fn decide(
     Ok(names.into_iter().map(on).collect())
 }
 
-/// Why fencing is not on by this setting; nothing where it is.
-fn off(cluster: &Cluster<'_>, setting: &Setting<'_>) -> Option<Note> {
-    // A value that is no boolean counts as the default, which is true.
+/// Returns a note if this setting disables fencing or is conditional.
+fn note_if_disabled(cluster: &Cluster<'_>, setting: &Setting<'_>) -> Option<Note> {
+    // An invalid boolean falls back to the default, which is true.
     let enabled = Boolean::read(setting.value.as_str()).unwrap_or(true);
     if enabled && !setting.conditional {
         return None;
     }
-    let set = options::set_of(cluster, setting).to_owned();
+    let set = options::set_id(cluster, setting).to_owned();
     let name = setting.name.to_owned();
     Some(if setting.conditional {
         Note::FencingWasConditional { name, set }
@@ -59,9 +59,9 @@ fn off(cluster: &Cluster<'_>, setting: &Setting<'_>) -> Option<Note> {
     })
 }
 
-/// The members that the cluster takes for lost when it may fence, as far as the base's status tells.
-fn fenced_at_once(cluster: &Cluster<'_>) -> Vec<Note> {
-    if !status::is_known(cluster.cib) {
+/// Returns a note for each member that, according to the status, will be fenced as soon as fencing is enabled.
+fn note_immediate_fencing(cluster: &Cluster<'_>) -> Vec<Note> {
+    if !status::has_node_states(cluster.cib) {
         return Vec::new();
     }
     let startup = cluster.option(STARTUP_FENCING).filter(|s| !s.conditional);

@@ -1,4 +1,4 @@
-//! What the cluster does without a majority: `no-quorum-policy`, and who may lose the majority.
+//! Plans `no-quorum-policy`, and finds hosts whose failure would cost quorum.
 
 use cib_model::cluster::NoQuorumPolicy;
 use cib_model::corosync::{CorosyncConf, EvenSplit};
@@ -12,36 +12,36 @@ use crate::diagnostic::note::Note;
 use crate::plan::options;
 use crate::spec::{NO_QUORUM_POLICY, Policy, Spec};
 
-/// What a cluster with DLM does without quorum: nothing, until it is back. Stopping what stands on DLM would need the
-/// quorum that is lost (`dlm_controld(8)`).
+/// The `no-quorum-policy` for clusters with DLM. Stopping resources that depend on DLM would need quorum
+/// (`dlm_controld(8)`).
 const FREEZE: &str = "freeze";
 
-/// The option, where the specification asks for a value, or where nobody does and the base has DLM. Else the default,
-/// `stop`, is right: of two nodes with `two_node` each keeps quorum by itself.
-pub(in crate::plan) fn decide(
+/// Plans `no-quorum-policy`: the requested value, or `freeze` if the base has DLM and no policy. Otherwise the default
+/// `stop` is right, because with `two_node` each node keeps quorum alone.
+pub(in crate::plan) fn plan_options(
     spec: &Spec,
     base: Option<&Base<'_>>,
     version: Version,
     notes: &mut Vec<Note>,
 ) -> Result<Vec<ClusterOption>, Error> {
     if let Some(policy) = &spec.no_quorum_policy {
-        let value = spelled(policy, version)?;
-        return options::with_value(base, version, NO_QUORUM_POLICY, value);
+        let value = policy_name_in_release(policy, version)?;
+        return options::plan_option(base, version, NO_QUORUM_POLICY, value);
     }
     let cluster = base.map(|base| &base.cluster);
     let dlm = cluster
         .filter(|own| own.option(NO_QUORUM_POLICY).is_none())
-        .and_then(dlm);
+        .and_then(dlm_resource_id);
     match dlm {
         Some(resource) => {
             notes.push(Note::FrozenForDlm { resource });
-            options::with_value(base, version, NO_QUORUM_POLICY, FREEZE)
+            options::plan_option(base, version, NO_QUORUM_POLICY, FREEZE)
         }
         None => Ok(Vec::new()),
     }
 }
 
-/// Whether a part without quorum goes on as if it had it.
+/// Whether the effective `no-quorum-policy` is `ignore`.
 pub(in crate::plan) fn is_ignored(spec: &Spec, cluster: Option<&Cluster<'_>>) -> bool {
     let own = cluster.and_then(Cluster::no_quorum_policy);
     let own = own.is_some_and(|(policy, _)| policy == NoQuorumPolicy::Ignore);
@@ -49,8 +49,8 @@ pub(in crate::plan) fn is_ignored(spec: &Spec, cluster: Option<&Cluster<'_>>) ->
     asked.map_or(own, |policy| policy.value == "ignore")
 }
 
-/// The value as the release reads it: the new name of `suicide` is not yet known to every release in use.
-fn spelled(policy: &Policy, version: Version) -> Result<&'static str, Error> {
+/// Returns the policy's name in the target release. Older releases know `fence` only as `suicide`.
+fn policy_name_in_release(policy: &Policy, version: Version) -> Result<&'static str, Error> {
     let values = || {
         let option = facts::cluster_option(NO_QUORUM_POLICY);
         option.into_iter().flat_map(|option| option.values)
@@ -71,18 +71,18 @@ fn spelled(policy: &Policy, version: Version) -> Result<&'static str, Error> {
     }
 }
 
-/// The id of the lock manager, wherever it stands.
-fn dlm(cluster: &Cluster<'_>) -> Option<String> {
+/// Returns the id of the DLM resource (`ocf:pacemaker:controld`), if any.
+fn dlm_resource_id(cluster: &Cluster<'_>) -> Option<String> {
     let mut primitives = cluster.primitives().iter();
     let dlm = primitives.find(|own| own.is_agent("ocf", Some("pacemaker"), "controld"))?;
     Some(dlm.id().to_owned())
 }
 
-/// The hosts without which no majority is left, where there are several and nobody from outside votes.
+/// Returns a note that lists the hosts whose failure loses quorum, if there are several hosts and no quorum device.
 ///
-/// Of two nodes each has quorum without the other (`two_node`), and a tie-breaker was chosen by somebody who thought of
-/// halves.
-pub(in crate::plan) fn decisive_hosts(
+/// Two-node clusters are exempt (`two_node`), as are those with a tie-breaker, whose administrator has considered even
+/// splits.
+pub(in crate::plan) fn note_quorum_critical_hosts(
     spec: &Spec,
     membership: &Membership<'_, '_>,
 ) -> Option<Note> {

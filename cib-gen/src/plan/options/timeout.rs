@@ -1,4 +1,4 @@
-//! Whether fencing has the time that it needs: only where the default does not do, more is set.
+//! Raises the fencing timeouts if the current ones are too short.
 
 use cib_model::Version;
 use cib_model::cluster::{DEFAULT_FENCING_TIMEOUT, delay_uses_up_timeout};
@@ -13,11 +13,11 @@ use crate::plan::options;
 use crate::spec::{Sbd, Spec};
 
 pub(crate) const OPTION: &str = "fencing-timeout";
-/// What an agent needs at least, whatever it does: `external/libvirt` asks for it in its metadata.
-const AGENT: Duration = Duration::from_seconds(20);
+/// The minimum time for any agent action, as recommended by the metadata of `external/libvirt`.
+const MIN_AGENT_TIME: Duration = Duration::from_seconds(20);
 
-/// Gives devices that need longer a limit of their own, and the cluster one where that does not help.
-pub(in crate::plan) fn decide(
+/// Gives slow devices their own timeouts, and raises the cluster's fencing timeout if that is still needed.
+pub(in crate::plan) fn plan_options(
     spec: &Spec,
     base: Option<&Base<'_>>,
     version: Version,
@@ -29,26 +29,26 @@ pub(in crate::plan) fn decide(
     let limit = asked_time.or(known).unwrap_or(DEFAULT_FENCING_TIMEOUT);
     for device in devices.iter_mut() {
         let own = agent_time(spec, device);
-        let waits = if waits(device) {
+        let waits = if has_delay(device) {
             counted_delay(spec, base, version, device)
         } else {
             Duration::ZERO
         };
         let needed = own.plus(waits);
         if own > Duration::ZERO && needed > limit {
-            let seconds = seconds(needed.plus(AGENT)).to_string();
+            let seconds = seconds(needed.plus(MIN_AGENT_TIME)).to_string();
             let mut names = vec!["pcmk_off_timeout", "pcmk_reboot_timeout"];
-            // A limit of the specification's own stays.
+            // Keep a timeout that the specification sets explicitly.
             names.retain(|name| device.parameter(name).is_none());
             let limits = names.iter();
             let limits = limits.map(|name| Parameter::new(name, seconds.as_str()));
             device.parameters.extend(limits.collect::<Vec<_>>());
         }
     }
-    let (needed, what) = needed(spec, base, version, devices);
+    let (needed, what) = required_timeout(spec, base, version, devices);
     if needed <= limit {
         return match asked {
-            Some(asked) => options::with_value(base, version, OPTION, asked),
+            Some(asked) => options::plan_option(base, version, OPTION, asked),
             None => Ok(Vec::new()),
         };
     }
@@ -59,33 +59,32 @@ pub(in crate::plan) fn decide(
             what,
         }
         .in_spec(None)),
-        None => options::with_value(base, version, OPTION, &format!("{}s", seconds(needed))),
+        None => options::plan_option(base, version, OPTION, &format!("{}s", seconds(needed))),
     }
 }
 
-/// What fencing by a device without a limit of its own may take, and why.
-fn needed(
+/// Returns the fencing timeout needed by devices without their own, and the reason for it.
+fn required_timeout(
     spec: &Spec,
     base: Option<&Base<'_>>,
     version: Version,
     devices: &[Device],
 ) -> (Duration, &'static str) {
-    let waiting = devices.iter().filter(|device| waits(device));
+    let waiting = devices.iter().filter(|device| has_delay(device));
     let delays = waiting.map(|device| counted_delay(spec, base, version, device));
     let delay = delays.max().unwrap_or(Duration::ZERO);
     let watchdog = match &spec.sbd {
-        Some(sbd @ Sbd::Watchdog { .. }) => sbd.takes().unwrap_or(Duration::ZERO),
+        Some(sbd @ Sbd::Watchdog { .. }) => sbd.wait_time().unwrap_or(Duration::ZERO),
         _ => Duration::ZERO,
     };
     if watchdog > delay {
-        (watchdog.plus(AGENT), "the watchdog")
+        (watchdog.plus(MIN_AGENT_TIME), "the watchdog")
     } else {
-        (delay.plus(AGENT), "the delay and the agent")
+        (delay.plus(MIN_AGENT_TIME), "the delay and the agent")
     }
 }
 
-/// The delays that count as part of the time for fencing by a device that waits: its own, and that of the cluster, from the
-/// specification or the base.
+/// Returns the part of the fencing timeout that delays use up: the device's delay plus `priority-fencing-delay`.
 fn counted_delay(
     spec: &Spec,
     base: Option<&Base<'_>>,
@@ -105,18 +104,19 @@ fn counted_delay(
     own.plus(priority.or(known).unwrap_or(Duration::ZERO))
 }
 
-fn waits(device: &Device) -> bool {
+fn has_delay(device: &Device) -> bool {
     let mut delays = [DELAY, DELAY_MAX].into_iter();
     delays.any(|name| device.parameter(name).is_some())
 }
 
-/// What the parameters of an agent add up to, as fence-agents' `lib/fencing.py.py` reads them; zero where they say
-/// nothing. `power_timeout` is how long the machine may take: since 4.7.0 an agent that the fencer runs waits without a limit
-/// of its own, so that the fencer has to wait for as long. SBD asks for a fifth more than its messages take (SUSE Linux Enterprise High Availability, "Storage
-/// protection and SBD").
+/// Returns the time that an agent's own wait parameters add up to, as in fence-agents' `lib/fencing.py.py`.
+///
+/// `power_timeout` counts too: since 4.7.0, an agent run by the fencer has no limit of its own, so the fencer must wait
+/// that long. SBD needs 20% more than `msgwait` (SUSE Linux Enterprise High Availability, "Storage protection and
+/// SBD").
 fn agent_time(spec: &Spec, device: &Device) -> Duration {
     if device.agent == crate::spec::SBD_AGENT {
-        let takes = spec.sbd.as_ref().and_then(Sbd::takes);
+        let takes = spec.sbd.as_ref().and_then(Sbd::wait_time);
         let milliseconds = takes.map_or(0, Duration::milliseconds);
         return Duration::from_seconds(milliseconds.saturating_mul(6).div_ceil(5).div_ceil(1000));
     }
@@ -124,17 +124,17 @@ fn agent_time(spec: &Spec, device: &Device) -> Duration {
         return Duration::ZERO;
     }
     let given = |name| device.parameter(name)?.parse::<u64>().ok();
-    let of = |name| given(name).unwrap_or(0);
+    let seconds_of = |name| given(name).unwrap_or(0);
     let switches = if device.parameter("method") == Some("cycle") {
         1
     } else {
         2
     };
-    let waits = of("power_wait").saturating_mul(switches);
+    let waits = seconds_of("power_wait").saturating_mul(switches);
     Duration::from_seconds(
-        of("delay")
+        seconds_of("delay")
             .saturating_add(waits)
-            .saturating_add(of("power_timeout")),
+            .saturating_add(seconds_of("power_timeout")),
     )
 }
 

@@ -1,4 +1,4 @@
-//! The second way to fence, back from what cib-gen made for it.
+//! Recovers the second-level and SBD settings from the devices that cib-gen created.
 
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, WATCHDOG};
@@ -14,16 +14,16 @@ use crate::spec::hypervisor::second_level;
 use crate::spec::time::check_watchdog_timeout;
 use crate::spec::{SBD_AGENT, SBD_NAME, Sbd, SecondLevel, Spec};
 
-/// Says how the hypervisors are fenced themselves, and whether there is SBD.
-pub(super) fn read(spec: &mut Spec, cluster: &Cluster<'_>, notes: &mut Vec<Note>) {
+/// Adds the hypervisors' second levels and the SBD settings to the specification.
+pub(super) fn recover_second_levels(spec: &mut Spec, cluster: &Cluster<'_>, notes: &mut Vec<Note>) {
     for device in cluster.fence_devices() {
-        let hypervisors = fenced_by(spec, device);
+        let hypervisors = fenced_hypervisors(spec, device);
         if hypervisors.is_empty() {
-            notes.extend(left_out(spec, device));
+            notes.extend(note_unmatched_device(spec, device));
             continue;
         }
         match second_level(device, cluster, notes) {
-            Err(problem) => notes.push(not_said(device, &problem)),
+            Err(problem) => notes.push(inexpressible_note(device, &problem)),
             Ok(level) => {
                 for at in hypervisors {
                     spec.hypervisors[at].second_level = Some(level.clone());
@@ -38,9 +38,9 @@ pub(super) fn read(spec: &mut Spec, cluster: &Cluster<'_>, notes: &mut Vec<Note>
     if let Some(device) = disks {
         let paths = cluster.device_parameter(device, "devices");
         let paths = paths.map_or("", |paths| paths.value.as_str()).split(',');
-        match Sbd::on(paths.map(str::to_owned).collect(), monitor_of(device)) {
+        match Sbd::with_disks(paths.map(str::to_owned).collect(), monitor_of(device)) {
             Ok(sbd) => spec.sbd = Some(sbd),
-            Err(problem) => notes.push(not_said(device, &problem)),
+            Err(problem) => notes.push(inexpressible_note(device, &problem)),
         }
     }
     if let Err(error) = spec.check_sbd(None) {
@@ -49,8 +49,8 @@ pub(super) fn read(spec: &mut Spec, cluster: &Cluster<'_>, notes: &mut Vec<Note>
     }
 }
 
-/// The hypervisors that a device of cib-gen's own fences with their guests.
-fn fenced_by(spec: &Spec, device: &FenceDevice<'_>) -> Vec<usize> {
+/// Returns the indexes of the hypervisors for which cib-gen created this second-level device.
+fn fenced_hypervisors(spec: &Spec, device: &FenceDevice<'_>) -> Vec<usize> {
     let all = spec.hypervisors.iter().enumerate();
     let fenced = all.filter(|(at, hypervisor)| {
         let mut guests = spec.guests.iter().filter(|guest| guest.hypervisor == *at);
@@ -61,9 +61,9 @@ fn fenced_by(spec: &Spec, device: &FenceDevice<'_>) -> Vec<usize> {
     fenced.map(|(at, _)| at).collect()
 }
 
-/// A second way of cib-gen's own whose hypervisor no device of a guest names.
-fn left_out(spec: &Spec, device: &FenceDevice<'_>) -> Option<Note> {
-    let host = ids::fenced_host_of(device.id())?;
+/// Returns a note for a second-level device whose host matches no hypervisor of the specification.
+fn note_unmatched_device(spec: &Spec, device: &FenceDevice<'_>) -> Option<Note> {
+    let host = ids::host_of_host_device_id(device.id())?;
     let mut guests = spec.guests.iter();
     let is_meant = Agent::named(device.agent()).is_none()
         && guests.any(|guest| device.target(&guest.node).is_some());
@@ -81,7 +81,7 @@ fn second_level(
 ) -> Result<SecondLevel, Problem> {
     let mut parameters = Vec::new();
     for setting in cluster.parameters_of(device) {
-        if second_level::is_said_elsewhere(setting.name) {
+        if second_level::is_managed_parameter(setting.name) {
             continue;
         }
         if setting.is_hidden() || has_secret(setting.name, setting.value.as_str()) {
@@ -99,7 +99,7 @@ fn second_level(
     SecondLevel::new(device.agent(), parameters, plug, monitor_of(device))
 }
 
-/// SBD without a disk: a limit to wait for, and a level of cib-gen's own that waits for it.
+/// Recovers diskless SBD, which needs the watchdog timeout option and a watchdog level that cib-gen created.
 fn watchdog(spec: &Spec, cluster: &Cluster<'_>) -> Option<Sbd> {
     let timeout = cluster.option(WATCHDOG_TIMEOUT)?;
     let mut levels = cluster.cib.fencing_levels();
@@ -116,7 +116,7 @@ fn watchdog(spec: &Spec, cluster: &Cluster<'_>) -> Option<Sbd> {
     })
 }
 
-fn not_said(device: &FenceDevice<'_>, problem: &Problem) -> Note {
+fn inexpressible_note(device: &FenceDevice<'_>, problem: &Problem) -> Note {
     let id = device.id().to_owned();
     let reason = problem.to_string();
     Note::NotSaid(Problem::NotSaid { id, reason }.to_string())

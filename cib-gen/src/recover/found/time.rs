@@ -1,37 +1,38 @@
-//! Lengths of time, as far as a specification takes them.
+//! Converts the durations of a CIB into those that a specification accepts.
 
 use cib_model::cib::Attr;
 use cib_model::cluster::FenceDevice;
 use cib_model::value::{Duration, Scalar};
 
 use crate::diagnostic::error::Problem;
-use crate::generate::merge::own_monitor;
+use crate::generate::merge::primitive_monitor;
 use crate::spec::Monitor;
 use crate::spec::time::{check_interval, check_timeout};
 
-/// How a device is watched.
+/// Returns the device's monitor settings, with defaults for missing or unacceptable values.
 pub(super) fn monitor_of(device: &FenceDevice<'_>) -> Monitor {
     let usual = Monitor::default();
-    let Some(own) = own_monitor(device.resource.primitive) else {
+    let Some(own) = primitive_monitor(device.resource.primitive) else {
         return usual;
     };
     Monitor {
-        interval: said(own.interval.as_ref(), check_interval).unwrap_or(usual.interval),
-        timeout: said(own.timeout.as_ref(), check_timeout).unwrap_or(usual.timeout),
+        interval: duration_attribute(own.interval.as_ref(), check_interval)
+            .unwrap_or(usual.interval),
+        timeout: duration_attribute(own.timeout.as_ref(), check_timeout).unwrap_or(usual.timeout),
     }
 }
 
-/// A length of time as it stands there, or in words that a specification takes.
-fn said<T: Scalar<Value = Duration>>(
+/// Returns a duration attribute in a form that a specification accepts.
+fn duration_attribute<T: Scalar<Value = Duration>>(
     attr: Option<&Attr<'_, T>>,
     check: impl Fn(&str) -> Result<(), Problem>,
 ) -> Option<String> {
     let attr = attr?;
-    as_taken(attr.as_str(), attr.get().ok()?, check)
+    accepted_duration(attr.as_str(), attr.get().ok()?, check)
 }
 
-/// The text, or its time in other words, whichever a specification takes.
-pub(super) fn as_taken(
+/// Returns `text` if it passes `check`, or else the normalized duration if that does.
+pub(super) fn accepted_duration(
     text: &str,
     time: Duration,
     check: impl Fn(&str) -> Result<(), Problem>,

@@ -1,4 +1,4 @@
-//! What the tables of a specification have in common.
+//! Helpers shared by the TOML tables of a specification.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -11,16 +11,16 @@ use crate::spec::guest::Monitor;
 use crate::spec::hypervisor::parameters::check_value;
 use crate::spec::time;
 
-/// The monitor of one level, where it says otherwise than the level above.
-pub(in crate::spec) struct Override {
+/// The monitor settings of one table, which override those of the enclosing table.
+pub(in crate::spec) struct MonitorOverride {
     pub(in crate::spec) interval: Option<Spanned<String>>,
     pub(in crate::spec) timeout: Option<Spanned<String>>,
 }
 
-impl Override {
-    pub(in crate::spec) fn over(self, above: &Monitor) -> Result<Monitor, Error> {
-        let interval = taken(self.interval.as_ref(), time::check_interval)?;
-        let timeout = taken(self.timeout.as_ref(), time::check_timeout)?;
+impl MonitorOverride {
+    pub(in crate::spec) fn apply_to(self, above: &Monitor) -> Result<Monitor, Error> {
+        let interval = validated(self.interval.as_ref(), time::check_interval)?;
+        let timeout = validated(self.timeout.as_ref(), time::check_timeout)?;
         Ok(Monitor {
             interval: interval.unwrap_or_else(|| above.interval.clone()),
             timeout: timeout.unwrap_or_else(|| above.timeout.clone()),
@@ -28,7 +28,7 @@ impl Override {
     }
 }
 
-/// The parameters that are the agent's and not cib-gen's, each judged where it stands.
+/// Validates a `parameters` table. An error points at the offending name or value.
 pub(in crate::spec) fn parameters(
     table: &BTreeMap<Spanned<String>, Spanned<String>>,
     check_name: impl Fn(&str) -> Result<(), Problem>,
@@ -45,8 +45,8 @@ pub(in crate::spec) fn parameters(
     Ok(parameters)
 }
 
-/// A value that passes `check`; one that does not is an error at its place.
-pub(in crate::spec) fn taken(
+/// Validates an optional value with `check`, and attaches its span to any error.
+pub(in crate::spec) fn validated(
     value: Option<&Spanned<String>>,
     check: impl FnOnce(&str) -> Result<(), Problem>,
 ) -> Result<Option<String>, Error> {

@@ -1,4 +1,4 @@
-//! A specification as TOML.
+//! Writes a specification as TOML, omitting default values.
 
 use std::fmt::Write as _;
 
@@ -7,9 +7,8 @@ use toml::Value;
 use crate::agent::Agent;
 use crate::spec::{DELAY, Guest, Hypervisor, Monitor, Sbd, SecondLevel, Spec};
 
-/// What is as it would be anyway is left out.
 impl Spec {
-    /// The specification as a file: [`Spec::from_toml`] makes an equal one of it.
+    /// Renders the specification as TOML, which [`Spec::from_toml`] parses into an equal value.
     pub fn to_toml(&self) -> String {
         write(self)
     }
@@ -18,7 +17,7 @@ impl Spec {
 fn write(spec: &Spec) -> String {
     let mut top = String::new();
     if spec.delay != DELAY {
-        line(&mut top, "delay", &spec.delay);
+        push_line(&mut top, "delay", &spec.delay);
     }
     for (name, value) in [
         ("delay-max", &spec.delay_max),
@@ -26,19 +25,19 @@ fn write(spec: &Spec) -> String {
         ("fencing-timeout", &spec.fencing_timeout),
     ] {
         if let Some(value) = value {
-            line(&mut top, name, value);
+            push_line(&mut top, name, value);
         }
     }
-    let usual = usual_monitor(spec);
-    for (name, value) in otherwise(&usual, &Monitor::default()) {
-        line(&mut top, name, value);
+    let usual = top_level_monitor(spec);
+    for (name, value) in monitor_overrides(&usual, &Monitor::default()) {
+        push_line(&mut top, name, value);
     }
     if let Some(policy) = &spec.no_quorum_policy {
-        line(&mut top, "no-quorum-policy", policy.value);
+        push_line(&mut top, "no-quorum-policy", policy.value);
     }
     let tables = spec.hypervisors.iter().enumerate().map(|(at, hypervisor)| {
         let guests = spec.guests.iter().filter(|guest| guest.hypervisor == at);
-        table(hypervisor, &guests.collect::<Vec<_>>(), &usual)
+        hypervisor_table(hypervisor, &guests.collect::<Vec<_>>(), &usual)
     });
     let sbd = spec.sbd.as_ref().map(sbd).unwrap_or_default();
     let parts = [top, sbd].into_iter().chain(tables);
@@ -46,15 +45,15 @@ fn write(spec: &Spec) -> String {
     parts.join("\n")
 }
 
-/// What SBD has no key for is said at the top.
-fn usual_monitor(spec: &Spec) -> Monitor {
+/// Returns the top-level monitor settings. They come from the SBD device, because `[sbd]` has no monitor keys.
+fn top_level_monitor(spec: &Spec) -> Monitor {
     match &spec.sbd {
         Some(Sbd::Disks { monitor, .. }) => monitor.clone(),
         _ => Monitor::default(),
     }
 }
 
-fn table(hypervisor: &Hypervisor, guests: &[&Guest], usual: &Monitor) -> String {
+fn hypervisor_table(hypervisor: &Hypervisor, guests: &[&Guest], usual: &Monitor) -> String {
     let Hypervisor {
         uri,
         agent,
@@ -64,37 +63,41 @@ fn table(hypervisor: &Hypervisor, guests: &[&Guest], usual: &Monitor) -> String 
         second_level,
     } = hypervisor;
     let mut text = "[[hypervisor]]\n".to_owned();
-    line(&mut text, "uri", uri);
+    push_line(&mut text, "uri", uri);
     if *agent != Agent::default() {
-        line(&mut text, "agent", agent.name());
+        push_line(&mut text, "agent", agent.name());
     }
-    if *layout != agent.usual_layout() {
-        line(&mut text, "layout", layout.name());
+    if *layout != agent.default_layout() {
+        push_line(&mut text, "layout", layout.name());
     }
     if !parameters.is_empty() {
-        let _ = writeln!(text, "parameters = {}", pairs(parameters));
+        let _ = writeln!(text, "parameters = {}", inline_table(parameters));
     }
-    for (name, value) in otherwise(monitor, usual) {
-        line(&mut text, name, value);
+    for (name, value) in monitor_overrides(monitor, usual) {
+        push_line(&mut text, name, value);
     }
     if let Some(second) = second_level {
-        let _ = writeln!(text, "second-level = {}", second_level_of(second, monitor));
+        let _ = writeln!(
+            text,
+            "second-level = {}",
+            second_level_table(second, monitor)
+        );
     }
     text.push_str("guests = [\n");
     for guest in guests {
-        let _ = writeln!(text, "  {},", entry(guest, monitor));
+        let _ = writeln!(text, "  {},", guest_entry(guest, monitor));
     }
     text.push_str("]\n");
     text
 }
 
-fn second_level_of(second: &SecondLevel, usual: &Monitor) -> String {
+fn second_level_table(second: &SecondLevel, usual: &Monitor) -> String {
     let mut keys = vec![format!("agent = {}", quoted(&second.agent))];
     let plug = second.plug.iter().map(|plug| ("plug", plug.as_str()));
-    let others = plug.chain(otherwise(&second.monitor, usual));
+    let others = plug.chain(monitor_overrides(&second.monitor, usual));
     keys.extend(others.map(|(name, value)| format!("{name} = {}", quoted(value))));
     if !second.parameters.is_empty() {
-        keys.push(format!("parameters = {}", pairs(&second.parameters)));
+        keys.push(format!("parameters = {}", inline_table(&second.parameters)));
     }
     format!("{{ {} }}", keys.join(", "))
 }
@@ -110,24 +113,24 @@ fn sbd(sbd: &Sbd) -> String {
             let devices: Vec<_> = devices.iter().map(|device| quoted(device)).collect();
             let _ = writeln!(text, "devices = [{}]", devices.join(", "));
             if let Some(wait) = message_wait {
-                line(&mut text, "message-wait", wait);
+                push_line(&mut text, "message-wait", wait);
             }
         }
-        Sbd::Watchdog { timeout } => line(&mut text, "watchdog-timeout", timeout),
+        Sbd::Watchdog { timeout } => push_line(&mut text, "watchdog-timeout", timeout),
     }
     text
 }
 
-fn pairs(parameters: &[(String, String)]) -> String {
+fn inline_table(parameters: &[(String, String)]) -> String {
     let pairs = parameters.iter();
     let pairs: Vec<_> = pairs
-        .map(|(name, value)| format!("{} = {}", key(name), quoted(value)))
+        .map(|(name, value)| format!("{} = {}", toml_key(name), quoted(value)))
         .collect();
     format!("{{ {} }}", pairs.join(", "))
 }
 
-fn entry(guest: &Guest, usual: &Monitor) -> String {
-    let mut keys = otherwise(&guest.monitor, usual);
+fn guest_entry(guest: &Guest, usual: &Monitor) -> String {
+    let mut keys = monitor_overrides(&guest.monitor, usual);
     keys.splice(
         ..0,
         guest.delay.iter().map(|delay| ("delay", delay.as_str())),
@@ -150,8 +153,8 @@ fn entry(guest: &Guest, usual: &Monitor) -> String {
     format!("{{ {} }}", keys.join(", "))
 }
 
-/// What of a monitor is not as elsewhere.
-fn otherwise<'m>(monitor: &'m Monitor, usual: &Monitor) -> Vec<(&'static str, &'m str)> {
+/// Returns the monitor keys whose values differ from the inherited ones.
+fn monitor_overrides<'m>(monitor: &'m Monitor, usual: &Monitor) -> Vec<(&'static str, &'m str)> {
     let Monitor { interval, timeout } = monitor;
     let mut keys = Vec::new();
     if *interval != usual.interval {
@@ -163,7 +166,7 @@ fn otherwise<'m>(monitor: &'m Monitor, usual: &Monitor) -> Vec<(&'static str, &'
     keys
 }
 
-fn line(text: &mut String, key: &str, value: &str) {
+fn push_line(text: &mut String, key: &str, value: &str) {
     let _ = writeln!(text, "{key} = {}", quoted(value));
 }
 
@@ -171,7 +174,7 @@ fn quoted(text: &str) -> String {
     Value::from(text).to_string()
 }
 
-fn key(name: &str) -> String {
+fn toml_key(name: &str) -> String {
     let is_bare = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-');
     if !name.is_empty() && name.chars().all(is_bare) {
         name.to_owned()

@@ -1,4 +1,4 @@
-//! Files that were named in the place of a specification.
+//! Recognizes other kinds of files that were passed as a specification by mistake.
 
 use cib_model::SourceFile;
 use cib_model::input::{FileKind, OtherFormat};
@@ -6,14 +6,14 @@ use cib_model::xml::XmlRecovery;
 
 use crate::diagnostic::error::{Error, Problem};
 
-/// Where the file of a domain belongs.
+/// The help text for a domain file that was passed without `--domains`.
 pub(crate) const DOMAINS: &str = "add the URI of its hypervisor: `cib-gen --uri URI --domains FILE`, with a file of `virsh dumpxml --inactive`";
 const SHOWN: &str = "name a specification: docs/cib-gen.md shows one";
 
-/// What a text is that was named as the specification and is none.
-pub(crate) fn for_spec(text: &str) -> Option<Error> {
+/// Returns an error that names the file's real type, if it is recognizably not a specification.
+pub(crate) fn detect_wrong_spec(text: &str) -> Option<Error> {
     let source = SourceFile::new("", text);
-    // A configuration behind a prompt is one all the same.
+    // Also recognize a CIB that follows a pasted shell prompt.
     let behind = || XmlRecovery::of(&source).rest().map(|_| FileKind::Cib);
     let (name, help) = match (
         OtherFormat::of(&source),
@@ -45,7 +45,7 @@ mod tests {
     use crate::spec::{Encryption, Spec};
 
     #[test]
-    fn a_file_in_the_place_of_a_specification_is_named() {
+    fn identifies_wrong_file_given_as_spec() {
         for (text, name, help) in [
             ("<cib/>", "a cluster configuration", "--base"),
             (

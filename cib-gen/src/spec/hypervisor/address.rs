@@ -1,20 +1,20 @@
-//! The addresses that the agents of fence-virt connect to. They resolve no names: they read every address with `inet_pton`
-//! alone (fence-agents `agents/virt/client`; tried with 4.12.1 and 4.17.0 read).
+//! Validates the addresses of the fence-virt agents, which use only `inet_pton` and resolve no names (fence-agents
+//! `agents/virt/client`; tested with 4.12.1, source read in 4.17.0).
 
 use std::net::IpAddr;
 
 use crate::agent::Agent;
 use crate::diagnostic::error::Problem;
-use crate::diagnostic::text::without_secrets;
+use crate::diagnostic::text::redact_uri;
 use crate::spec::Hypervisor;
 
 /// The parameter of `fence_virt` with the address at which `fence_virtd` listens for TCP.
 pub(crate) const ADDRESS: &str = "ipaddr";
 
-/// The channel that `fence_virt` asks where it is told of no other way.
+/// The parameter and default address of the VM channel, which `fence_virt` uses if no other transport is set.
 pub(crate) const CHANNEL: (&str, &str) = ("channel_address", "10.0.2.179");
 
-/// Whether `fence_virt` and `fence_xvm` can reach the addresses that they are told.
+/// Checks that `fence_virt` and `fence_xvm` can use the configured addresses.
 pub(in crate::spec) fn check(hypervisor: &Hypervisor) -> Result<(), Problem> {
     match hypervisor.agent {
         Agent::Libvirt | Agent::Virsh => Ok(()),
@@ -36,7 +36,7 @@ fn check_numeric(hypervisor: &Hypervisor, name: &str) -> Result<(), Problem> {
     }
 }
 
-/// An IPv4 address that is not a multicast address is refused by the agent's own socket (tried).
+/// Checks `multicast_address`. The agent's socket rejects an IPv4 address that is not multicast (tested).
 fn check_multicast(hypervisor: &Hypervisor) -> Result<(), Problem> {
     const NAME: &str = "multicast_address";
     let address = hypervisor.parameter(NAME).map(address);
@@ -50,15 +50,15 @@ fn check_multicast(hypervisor: &Hypervisor) -> Result<(), Problem> {
     })
 }
 
-/// Without a parameter that says otherwise, the agent connects to the host of the URI.
+/// Checks that the URI's host is an IP address, unless a parameter gives `fence_virt` another address or transport.
 fn check_host(hypervisor: &Hypervisor) -> Result<(), Problem> {
     let host = hypervisor.host();
-    let is_told = hypervisor.parameter(ADDRESS).is_some() || hypervisor.own_host_way().is_some();
+    let is_told = hypervisor.parameter(ADDRESS).is_some() || hypervisor.local_transport().is_some();
     if is_told || is_address(host) {
         return Ok(());
     }
     Err(Problem::Uri {
-        uri: without_secrets(&hypervisor.uri),
+        uri: redact_uri(&hypervisor.uri),
         reason: "has a host name, and `fence_virt` connects only to IP addresses".to_owned(),
         help: format!(
             "write the IP address of `{host}` in the URI, or beside it: `parameters = {{ {ADDRESS} = \"192.0.2.1\" }}`"
@@ -70,7 +70,7 @@ fn is_address(text: &str) -> bool {
     address(text).is_some()
 }
 
-/// The agent takes no notice of blanks behind an address.
+/// Parses an IP address, ignoring trailing whitespace as the agent does.
 fn address(text: &str) -> Option<IpAddr> {
     text.trim_end().parse().ok()
 }

@@ -1,56 +1,56 @@
-//! The way to a hypervisor, as its URI tells it.
+//! Derives connection settings from a hypervisor's URI.
 
 use cib_model::libvirt::{LibvirtUri, UriPart};
 
 use crate::spec::Hypervisor;
 
-/// What makes a bare `virsh` ask this URI (libvirt `docs/uri.rst`).
+/// The environment variable that sets the default URI of `virsh` (libvirt `docs/uri.rst`).
 pub(crate) const DEFAULT_URI: &str = "LIBVIRT_DEFAULT_URI";
 
-/// The options that `fence_virsh` gives to ssh on its own: a shell that reads no profile, with the prompt that the agent
-/// waits for. Between the two halves it may be told variables.
+/// The default `ssh_options` of `fence_virsh`, which start a shell with no profile and the expected prompt. Environment
+/// variables go between the two halves.
 ///
-/// The prompt ends with a blank: fence-agents before 4.6.0 wait for it, and later ones take a prompt with or without
-/// (`agents/virsh/fence_virsh.py` of 4.2.1 and 4.12.1; tried with both patterns).
+/// The prompt ends with a space: fence-agents before 4.6.0 require it, and later ones accept it
+/// (`agents/virsh/fence_virsh.py` of 4.2.1 and 4.12.1; tested with both patterns).
 const SHELL: [&str; 2] = [
     r#"-t '/bin/bash -c ""#,
     r#"PS1=\\[EXPECT\\]#\\  /bin/bash --noprofile --norc"'"#,
 ];
 
-/// How cib-gen 0.1.0 ended them: without the blank.
-const EARLIER_END: &str = r#"PS1=\\[EXPECT\\]# /bin/bash --noprofile --norc"'"#;
+/// The second half of `ssh_options` as cib-gen 0.1.0 wrote it, without the space after the prompt.
+const LEGACY_SHELL_END: &str = r#"PS1=\\[EXPECT\\]# /bin/bash --noprofile --norc"'"#;
 
 impl Hypervisor {
-    /// The name or address of the machine, as the URI has it.
+    /// Returns the host name or address in the URI.
     pub fn host(&self) -> &str {
-        self.part(|uri| uri.host).unwrap_or_default()
+        self.uri_part(|uri| uri.host).unwrap_or_default()
     }
 
-    /// Who logs in there: whom the URI says, else root, as whom the cluster runs its agents.
+    /// Returns the user in the URI. Defaults to root, the user that runs the fence agents.
     pub(crate) fn user(&self) -> &str {
-        self.part(|uri| uri.user).unwrap_or("root")
+        self.uri_part(|uri| uri.user).unwrap_or("root")
     }
 
-    /// The port, where the URI says which.
+    /// Returns the port in the URI, if any.
     pub(crate) fn port(&self) -> Option<&str> {
-        self.part(|uri| uri.port)
+        self.uri_part(|uri| uri.port)
     }
 
-    /// The private key of ssh that the URI names.
+    /// Returns the SSH private key from the URI's `keyfile` parameter.
     pub(crate) fn keyfile(&self) -> Option<&str> {
-        self.part(|uri| {
+        self.uri_part(|uri| {
             let mut parameters = uri.parameters.into_iter();
             let key = parameters.find(|parameter| parameter.name.text == "keyfile");
             key.map(|key| key.value)
         })
     }
 
-    /// Whether its guests are of that driver.
-    pub(crate) fn is_of(&self, driver: &str) -> bool {
-        self.part(|uri| Some(uri.driver)) == Some(driver)
+    /// Whether the URI has this libvirt driver.
+    pub(crate) fn has_driver(&self, driver: &str) -> bool {
+        self.uri_part(|uri| Some(uri.driver)) == Some(driver)
     }
 
-    /// The URI of its guests on the machine itself; the same as elsewhere where that has no libvirt.
+    /// Returns the URI to use on the hypervisor itself. A host without a libvirt daemon keeps its remote URI.
     pub(crate) fn local_uri(&self) -> String {
         let uri = LibvirtUri::parse(&self.uri).ok();
         if uri.as_ref().is_some_and(|uri| uri.direct().is_some()) {
@@ -65,13 +65,13 @@ impl Hypervisor {
         })
     }
 
-    /// The options that make `fence_virsh` ask for the guests of this hypervisor, whatever `virsh` there would ask.
+    /// Returns the `ssh_options` that make `fence_virsh` use this hypervisor's driver instead of the default one.
     pub(crate) fn ssh_options(&self) -> String {
         let [before, after] = SHELL;
         format!("{before}{DEFAULT_URI}={} {after}", self.local_uri())
     }
 
-    fn part<'a>(
+    fn uri_part<'a>(
         &'a self,
         part: impl FnOnce(LibvirtUri<'a>) -> Option<UriPart<'a>>,
     ) -> Option<&'a str> {
@@ -80,9 +80,9 @@ impl Hypervisor {
     }
 }
 
-/// Whether these are [`Hypervisor::ssh_options`] of some hypervisor, in this release or an earlier one.
-pub(crate) fn are_own_ssh_options(text: &str) -> bool {
-    let ends = [SHELL[1], EARLIER_END].into_iter();
+/// Whether this or an earlier cib-gen generated the text as [`Hypervisor::ssh_options`].
+pub(crate) fn are_generated_ssh_options(text: &str) -> bool {
+    let ends = [SHELL[1], LEGACY_SHELL_END].into_iter();
     let mut uris = ends.filter_map(|end| {
         let uri = text.strip_prefix(SHELL[0])?.strip_suffix(end)?;
         uri.trim_end().strip_prefix(DEFAULT_URI)
@@ -90,10 +90,10 @@ pub(crate) fn are_own_ssh_options(text: &str) -> bool {
     uris.any(|uri| uri.starts_with('=') && !uri.contains(char::is_whitespace))
 }
 
-/// The same options as cib-gen 0.1.0 wrote them.
-pub(crate) fn earlier_ssh_options(options: &str) -> Option<String> {
+/// Converts generated `ssh_options` to the form that cib-gen 0.1.0 wrote.
+pub(crate) fn legacy_ssh_options(options: &str) -> Option<String> {
     let before = options.strip_suffix(SHELL[1])?;
-    Some(format!("{before}{EARLIER_END}"))
+    Some(format!("{before}{LEGACY_SHELL_END}"))
 }
 
 #[cfg(test)]
@@ -102,7 +102,7 @@ mod tests {
     use crate::spec::{Encryption, Spec};
 
     #[test]
-    fn the_agent_is_told_the_uri_that_a_person_there_would_use() {
+    fn ssh_options_use_local_uri() {
         for (uri, local) in [
             ("lxc+ssh://root@h", "lxc:///"),
             ("lxc+ssh://root@h/system", "lxc:///system"),
@@ -113,12 +113,12 @@ mod tests {
             let hypervisor = &spec.hypervisors()[0];
             assert_eq!(hypervisor.local_uri(), local);
             let options = hypervisor.ssh_options();
-            assert!(are_own_ssh_options(&options));
-            let earlier = earlier_ssh_options(&options).unwrap();
-            assert!(earlier != options && are_own_ssh_options(&earlier));
+            assert!(are_generated_ssh_options(&options));
+            let earlier = legacy_ssh_options(&options).unwrap();
+            assert!(earlier != options && are_generated_ssh_options(&earlier));
         }
         for text in ["", "-x", SHELL[0], SHELL[1], &SHELL.concat()] {
-            assert!(!are_own_ssh_options(text), "{text}");
+            assert!(!are_generated_ssh_options(text), "{text}");
         }
     }
 }

@@ -1,7 +1,7 @@
-//! Hosts that libvirt reaches without a daemon of its own there: ESX, vCenter, Hyper-V.
+//! Validates URIs of hosts that have no libvirt daemon: ESX, vCenter and Hyper-V.
 //!
-//! Sources: libvirt `docs/drvesx.rst`, `docs/drvhyperv.rst`, `docs/auth.rst`. Tried with `virsh` 9.0 and a server that
-//! only listens: it logs in with the user and the password in `auth.conf`, and asks a terminal where that has none.
+//! Sources: libvirt `docs/drvesx.rst`, `docs/drvhyperv.rst`, `docs/auth.rst`. Tested with `virsh` 9.0 and a stub
+//! server: it logs in with the credentials in `auth.conf`, and prompts on the terminal if there are none.
 
 use cib_model::facts::DirectDriver;
 use cib_model::libvirt::LibvirtUri;
@@ -9,29 +9,29 @@ use cib_model::libvirt::LibvirtUri;
 use crate::agent::Agent;
 use crate::diagnostic::note::Note;
 
-/// What is wrong with a URI, and what to do.
-pub(in crate::spec) type Refusal = (String, String);
+/// The reason why a URI is rejected, and the suggested fix.
+pub(in crate::spec) type UriRejection = (String, String);
 
-/// Whether the agent can do without a shell on such a host.
-pub(in crate::spec) fn check_agent(uri: &LibvirtUri<'_>, agent: Agent) -> Result<(), Refusal> {
+/// Rejects `fence_virsh` for a host without a libvirt daemon, because it runs `virsh` there.
+pub(in crate::spec) fn check_agent(uri: &LibvirtUri<'_>, agent: Agent) -> Result<(), UriRejection> {
     match uri.direct() {
         Some(direct) if agent == Agent::Virsh => Err((
             "leads to a host without `virsh`, which `fence_virsh` requires there".to_owned(),
             format!(
                 "write `agent = \"external/libvirt\"` for this hypervisor{}",
-                or_other_agent(direct)
+                other_agent_hint(direct)
             ),
         )),
         _ => Ok(()),
     }
 }
 
-/// Whether the URI is free of a transport. It has no password in it.
+/// Rejects a transport such as `+ssh` for a driver that uses HTTPS itself. `text` must not contain a password.
 pub(in crate::spec) fn check_transport(
     uri: &LibvirtUri<'_>,
     text: &str,
     direct: &DirectDriver,
-) -> Result<(), Refusal> {
+) -> Result<(), UriRejection> {
     let Some(written) = &uri.written_transport else {
         return Ok(());
     };
@@ -42,17 +42,17 @@ pub(in crate::spec) fn check_transport(
     );
     Err((
         reason,
-        format!("write `{driver}{rest}`{}", or_other_agent(direct)),
+        format!("write `{driver}{rest}`{}", other_agent_hint(direct)),
     ))
 }
 
-fn or_other_agent(direct: &DirectDriver) -> String {
+fn other_agent_hint(direct: &DirectDriver) -> String {
     direct.agent.map_or_else(String::new, |agent| {
         format!("; or use the agent `{agent}`, for which cib-gen writes no devices")
     })
 }
 
-/// What such a URI needs beside the host.
+/// Returns notes about the extra setup that a host without a libvirt daemon needs.
 pub(in crate::spec) fn notes(uri: &LibvirtUri<'_>, text: &str, agent: Agent) -> Vec<Note> {
     let Some((direct, host)) = uri.direct().zip(uri.host.as_ref()) else {
         return Vec::new();

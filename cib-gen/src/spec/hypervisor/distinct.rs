@@ -1,4 +1,4 @@
-//! Whether the hypervisors of a specification can be told apart.
+//! Checks that the hypervisors of a specification are distinguishable.
 
 use super::uri;
 use crate::agent::Layout;
@@ -7,8 +7,8 @@ use crate::diagnostic::note::Note;
 use crate::spec::{Hypervisor, Spec};
 
 impl Spec {
-    /// Whether a hypervisor would not answer for another one, nor get the same device.
-    pub(in crate::spec) fn check_apart(&self, hypervisor: &Hypervisor) -> Result<(), Problem> {
+    /// Rejects a hypervisor that would share a device or a `fence_virtd` with an earlier one.
+    pub(in crate::spec) fn check_distinct(&self, hypervisor: &Hypervisor) -> Result<(), Problem> {
         for other in &self.hypervisors {
             let same_agent = other.agent == hypervisor.agent;
             let shared = [other, hypervisor]
@@ -18,7 +18,7 @@ impl Spec {
                 return Err(Problem::HypervisorTwice(hypervisor.host().to_owned()));
             }
             let same = uri::same_hypervisor(&other.uri, &hypervisor.uri);
-            if same_agent && !same && hypervisor.asks_same_daemon_as(other) {
+            if same_agent && !same && hypervisor.shares_daemon_with(other) {
                 return Err(Problem::SameDaemon {
                     first: other.host().to_owned(),
                     second: hypervisor.host().to_owned(),
@@ -29,15 +29,15 @@ impl Spec {
         Ok(())
     }
 
-    /// A way that leads each node to its own hypervisor only is worth a note where there are several.
-    pub(in crate::spec) fn note_own_host(&mut self) {
+    /// Adds a note if there are several hosts, but a transport reaches only each node's own host.
+    pub(in crate::spec) fn note_local_transports(&mut self) {
         let first = self.hypervisors.first();
         let several = |own: &Hypervisor| first.is_some_and(|first| !first.is_same_machine_as(own));
         if !self.hypervisors.iter().any(several) {
             return;
         }
         let ways = self.hypervisors.iter();
-        let ways = ways.filter_map(|own| Some((own.host(), own.own_host_way()?)));
+        let ways = ways.filter_map(|own| Some((own.host(), own.local_transport()?)));
         let notes = ways.map(|(host, name)| Note::OwnHostOnly {
             host: host.to_owned(),
             name,

@@ -1,4 +1,4 @@
-//! What else an agent is told: parameters that do not follow from the guests and the URI.
+//! Validates the extra agent parameters of a specification.
 
 use cib_model::facts;
 use cib_model::text::suggest;
@@ -9,11 +9,10 @@ use crate::diagnostic::note::Note;
 
 const URI: &str = "set it in `uri`";
 const GUESTS: &str = "set it in `guests`, as `node:domain`";
-const DECIDED: &str = "remove the parameter";
+const REMOVE_HELP: &str = "remove the parameter";
 
-/// What cib-gen says itself, or Pacemaker fills in: a name, the agents for which that is so (all where there is none), and
-/// what to do instead.
-const OWNED: &[(&str, &[Agent], &str)] = &[
+/// Parameters that cib-gen or Pacemaker sets: the name, the affected agents (empty for all), and the help text.
+const MANAGED_PARAMETERS: &[(&str, &[Agent], &str)] = &[
     ("domain", &[Agent::Xvm, Agent::Virt], GUESTS),
     ("hostlist", &[], GUESTS),
     ("hypervisor_uri", &[], URI),
@@ -21,15 +20,15 @@ const OWNED: &[(&str, &[Agent], &str)] = &[
     ("ipaddr", &[Agent::Virsh], URI),
     ("ipport", &[Agent::Virsh], URI),
     ("login", &[Agent::Virsh], URI),
-    ("nodename", &[], DECIDED),
+    ("nodename", &[], REMOVE_HELP),
     (
         "pcmk_delay_base",
         &[],
         "write `delay` at the top, or for the guest that must survive",
     ),
     ("pcmk_delay_max", &[], "write `delay-max` at the top"),
-    ("pcmk_host_argument", &[], DECIDED),
-    ("pcmk_host_check", &[], DECIDED),
+    ("pcmk_host_argument", &[], REMOVE_HELP),
+    ("pcmk_host_check", &[], REMOVE_HELP),
     ("pcmk_host_list", &[], GUESTS),
     ("pcmk_host_map", &[], GUESTS),
     ("plug", &[], GUESTS),
@@ -37,7 +36,7 @@ const OWNED: &[(&str, &[Agent], &str)] = &[
     ("username", &[Agent::Virsh], URI),
 ];
 
-/// Whether the specification may set a parameter, and the agent reads it.
+/// Checks that the specification may set a parameter, and that the agent reads it.
 pub(crate) fn check_name(agent: Agent, name: &str) -> Result<Option<Note>, Problem> {
     let refuse = |reason, help: String| {
         Err(Problem::Parameter {
@@ -47,7 +46,7 @@ pub(crate) fn check_name(agent: Agent, name: &str) -> Result<Option<Note>, Probl
         })
     };
     let is_for = |agents: &[Agent]| agents.is_empty() || agents.contains(&agent);
-    let mut owned = OWNED.iter();
+    let mut owned = MANAGED_PARAMETERS.iter();
     if let Some((.., help)) = owned.find(|(own, agents, _)| *own == name && is_for(agents)) {
         return refuse("is set by cib-gen", (*help).to_owned());
     }
@@ -57,7 +56,7 @@ pub(crate) fn check_name(agent: Agent, name: &str) -> Result<Option<Note>, Probl
     check_known(agent.name(), name)
 }
 
-/// Whether the agent or Pacemaker reads a parameter; a misspelt one is refused.
+/// Checks that the agent or Pacemaker knows a parameter. A likely typo is an error; other unknown names get a note.
 pub(in crate::spec) fn check_known(agent: &str, name: &str) -> Result<Option<Note>, Problem> {
     let refuse = |reason, help: String| {
         Err(Problem::Parameter {
@@ -84,19 +83,19 @@ pub(in crate::spec) fn check_known(agent: &str, name: &str) -> Result<Option<Not
         let help = "remove the parameter: neither Pacemaker nor the agent reads it".to_owned();
         return refuse("is not a parameter of a fence device", help);
     }
-    // The agent may be newer than what is known of it; nothing is known of an agent of one's own.
+    // The installed agent may be newer than the built-in metadata. A custom agent has no metadata and gets no note.
     Ok(known.map(|_| Note::ParameterUnknown {
         agent: agent.to_owned(),
         name: name.to_owned(),
     }))
 }
 
-/// Whether a value can be written, and is one.
+/// Rejects a parameter value that is empty, redacted or has control characters.
 pub(in crate::spec) fn check_value(name: &str, value: &str) -> Result<(), Problem> {
     let (reason, help) = if value.is_empty() {
         ("has no value", "write a value, or remove the parameter")
     } else if value.chars().any(char::is_control) {
-        // The fencer hands the agent a line for each parameter.
+        // The fencer passes each parameter to the agent as one line.
         (
             "has a value with a control character",
             "write the value on one line",

@@ -1,4 +1,4 @@
-//! The second level of fencing: a device that fences a whole hypervisor, for when it answers no more.
+//! The second fencing level: a device that fences a whole hypervisor when it no longer responds.
 
 use std::collections::BTreeMap;
 
@@ -10,32 +10,32 @@ use toml::Spanned;
 use super::parameters::{check_known, check_value};
 use crate::diagnostic::error::{Error, Problem};
 use crate::spec::Monitor;
-use crate::spec::file::table::{Override, parameters, span, taken};
+use crate::spec::file::table::{MonitorOverride, parameters, span, validated};
 
-/// How a whole hypervisor is fenced, with all guests on it.
+/// The device that fences a whole hypervisor, with all its guests.
 #[derive(Debug, Clone, Eq)]
 pub struct SecondLevel {
-    /// The agent, one of fence-agents: `fence_ipmilan` and its like.
+    /// The name of an agent from fence-agents, such as `fence_ipmilan`.
     pub agent: String,
-    /// What the agent is told, by name.
+    /// The agent's parameters, as names and values.
     pub parameters: Vec<(String, String)>,
-    /// What the agent calls the hypervisor, where it looks after several machines: an outlet, a blade.
+    /// The hypervisor's outlet or blade, if the device controls several machines.
     pub plug: Option<String>,
-    /// How the device is watched.
+    /// The device's monitor operation.
     pub monitor: Monitor,
-    /// Where it stands in the specification.
+    /// The location in the specification file.
     pub(crate) span: Option<Span>,
 }
 
 impl PartialEq for SecondLevel {
-    /// Where it stands in a specification does not count.
+    /// Compares the settings, and ignores the location in the file.
     fn eq(&self, other: &Self) -> bool {
         self.is_same_as(other) && self.monitor == other.monitor
     }
 }
 
 impl SecondLevel {
-    /// One whose parts stand somewhere else than in a specification.
+    /// Validates and creates a second level that does not come from a specification file.
     pub(crate) fn new(
         agent: &str,
         parameters: Vec<(String, String)>,
@@ -58,14 +58,14 @@ impl SecondLevel {
         })
     }
 
-    /// Whether both would switch one machine in one way.
+    /// Whether both have the same agent, parameters and plug.
     pub(in crate::spec) fn is_same_as(&self, other: &Self) -> bool {
         let switched = |own: &Self| (own.agent.clone(), own.parameters.clone(), own.plug.clone());
         switched(self) == switched(other)
     }
 }
 
-/// `[hypervisor.second-level]`
+/// The `[hypervisor.second-level]` table of a specification file.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub(in crate::spec) struct Table {
@@ -77,8 +77,8 @@ pub(in crate::spec) struct Table {
     monitor_timeout: Option<Spanned<String>>,
 }
 
-/// What cib-gen says itself, or Pacemaker fills in.
-const OWNED: [&str; 10] = [
+/// Parameters that cib-gen or Pacemaker sets.
+const MANAGED_PARAMETERS: [&str; 10] = [
     "action",
     "nodename",
     "pcmk_delay_base",
@@ -91,32 +91,32 @@ const OWNED: [&str; 10] = [
     "port",
 ];
 
-/// Whether a parameter is one that a specification does not name: it follows from the rest.
-pub(crate) fn is_said_elsewhere(name: &str) -> bool {
-    OWNED.contains(&name)
+/// Whether cib-gen or Pacemaker sets this parameter, so that a specification must not.
+pub(crate) fn is_managed_parameter(name: &str) -> bool {
+    MANAGED_PARAMETERS.contains(&name)
 }
 
 pub(in crate::spec) fn read(table: Spanned<Table>, above: &Monitor) -> Result<SecondLevel, Error> {
     let place = span(&table.span());
     let table = table.into_inner();
-    let agent = taken(Some(&table.agent), check_agent)?.unwrap_or_default();
+    let agent = validated(Some(&table.agent), check_agent)?.unwrap_or_default();
     let parameters = parameters(&table.parameters, |name| check_name(name, &agent))?;
     check_required(&agent, &parameters)
         .map_err(|problem| problem.in_spec(Some(span(&table.agent.span()))))?;
-    let monitor = Override {
+    let monitor = MonitorOverride {
         interval: table.monitor_interval,
         timeout: table.monitor_timeout,
     };
     Ok(SecondLevel {
         agent,
         parameters,
-        plug: taken(table.plug.as_ref(), check_plug)?,
-        monitor: monitor.over(above)?,
+        plug: validated(table.plug.as_ref(), check_plug)?,
+        monitor: monitor.apply_to(above)?,
         span: Some(place),
     })
 }
 
-/// Only agents of fence-agents take their targets from Pacemaker, and a second level has to stop the machine.
+/// Accepts only agents that stop a machine and are part of fence-agents: only those get their targets from Pacemaker.
 fn check_agent(name: &str) -> Result<(), Problem> {
     let refuse = |reason, help: String| {
         Err(Problem::SecondLevelAgent {
@@ -158,7 +158,7 @@ fn check_name(name: &str, agent: &str) -> Result<(), Problem> {
             help,
         })
     };
-    if OWNED.contains(&name) {
+    if MANAGED_PARAMETERS.contains(&name) {
         let help = match name {
             "plug" | "port" => "write `plug` beside `agent`",
             "pcmk_delay_base" => "write `delay` at the top, or for the guest that must survive",
@@ -175,7 +175,7 @@ fn check_required(agent: &str, parameters: &[(String, String)]) -> Result<(), Pr
     let names = parameters.iter().map(|(name, _)| name.as_str());
     let missing = known.as_ref().map(|known| known.missing(names));
     let mut missing = missing.unwrap_or_default().into_iter();
-    // A secret may be kept off the specification, for `cibsecret`; of what lacks it in the end the linter speaks.
+    // A secret may be omitted and set with `cibsecret`. cib-lint reports it if it is still missing in the result.
     let is_secret = |group: &Vec<&str>| group.iter().any(|name| facts::is_secret(name));
     match missing.find(|group| !is_secret(group)) {
         None => Ok(()),
@@ -186,7 +186,7 @@ fn check_required(agent: &str, parameters: &[(String, String)]) -> Result<(), Pr
     }
 }
 
-/// A plug stands in `pcmk_host_map`, where these end it.
+/// Rejects a plug with characters that are separators in `pcmk_host_map`.
 fn check_plug(plug: &str) -> Result<(), Problem> {
     let ends = |c: char| c.is_whitespace() || c.is_control() || ";:=\\".contains(c);
     if plug.is_empty() || plug.chars().any(ends) {

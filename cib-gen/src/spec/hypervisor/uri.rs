@@ -1,33 +1,33 @@
-//! Which URIs lead to a hypervisor on another machine, safely.
+//! Validates that a libvirt URI leads securely to a remote hypervisor.
 
 use cib_model::connection::{Defect, DefectKind, uri_defects};
 use cib_model::facts;
 use cib_model::libvirt::{LibvirtUri, UriParameter};
 
-use super::direct::{self, Refusal};
+use super::direct::{self, UriRejection};
 use crate::agent::Agent;
 use crate::diagnostic::error::Problem;
 use crate::diagnostic::note::Note;
-use crate::diagnostic::text::{listed, without_secrets};
+use crate::diagnostic::text::{quoted_list, redact_uri};
 
 /// Whether the connection to the hypervisor must be encrypted.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum Encryption {
-    /// A URI whose transport is not encrypted is refused.
+    /// Unencrypted transports are rejected.
     #[default]
     Required,
-    /// Such a URI is used, and said to be insecure.
+    /// Unencrypted transports are accepted with a warning.
     Optional,
 }
 
-/// Judges a URI for an agent; what is worth knowing about a good one is returned.
+/// Validates a URI for an agent, and returns any warnings.
 pub(in crate::spec) fn check(
     text: &str,
     agent: Agent,
     encryption: Encryption,
 ) -> Result<Vec<Note>, Problem> {
     let refuse = |reason: String, help: String| Problem::Uri {
-        uri: without_secrets(text),
+        uri: redact_uri(text),
         reason,
         help,
     };
@@ -46,22 +46,22 @@ pub(in crate::spec) fn check(
         Some(driver) if agent.talks_to_libvirt() => {
             direct::check_transport(&uri, text, driver).map_err(refused)?;
         }
-        // The URI only says which host it is.
+        // For the fence-virt agents, the URI only names the host.
         Some(_) => {}
-        None => notes.extend(check_way(&uri, text, agent).map_err(refused)?),
+        None => notes.extend(check_transport(&uri, text, agent).map_err(refused)?),
     }
     notes.extend(direct::notes(&uri, text, agent));
-    // The daemon that other agents ask has a URI of its own, and version 0.1.0 took any path of these drivers.
-    if agent.talks_to_libvirt() || !TAKEN_WITHOUT_TRANSPORT.contains(&uri.driver.text) {
+    // `fence_virtd` has its own URI, and cib-gen 0.1.0 accepted any path for these drivers, so keep accepting it.
+    if agent.talks_to_libvirt() || !LEGACY_DRIVERS_WITHOUT_TRANSPORT.contains(&uri.driver.text) {
         notes.extend(check_path(&uri, text).map_err(refused)?);
     }
     if agent == Agent::Virsh {
         notes.extend(check_ssh(&uri).map_err(refused)?);
     }
-    // Other agents take only some parts of the URI. `plan::connection` checks those.
+    // Other agents use only parts of the URI, which `plan::devices::connection` checks.
     if let Some(defect) = fatal_defect(&uri).filter(|_| agent.talks_to_libvirt()) {
         let help = match defect.kind {
-            DefectKind::File => format!("{}, or {}", defect.help, right(&uri, agent)),
+            DefectKind::File => format!("{}, or {}", defect.help, suggest_uri(&uri, agent)),
             _ => defect.help,
         };
         return Err(refuse(defect.problem, help));
@@ -81,7 +81,7 @@ pub(in crate::spec) fn check(
     Ok(notes)
 }
 
-/// Whether two URIs lead to the same machines, by whatever way.
+/// Whether two URIs lead to the same domains, regardless of user and transport.
 pub(crate) fn same_hypervisor(one: &str, other: &str) -> bool {
     let read = |text| {
         let uri = LibvirtUri::parse(text).ok()?;
@@ -93,14 +93,14 @@ pub(crate) fn same_hypervisor(one: &str, other: &str) -> bool {
     one == other || read(one).is_some_and(|one| Some(one) == read(other))
 }
 
-fn check_driver(uri: &LibvirtUri<'_>) -> Result<(), Refusal> {
+fn check_driver(uri: &LibvirtUri<'_>) -> Result<(), UriRejection> {
     let name = uri.driver.text;
     let known = || {
         let drivers = facts::libvirt_drivers().iter();
         let drivers =
             drivers.filter(|driver| driver.supported && driver.hypervisor && !driver.pseudo);
         let names: Vec<_> = drivers.map(|driver| driver.name).collect();
-        format!("use one of the drivers of libvirt: {}", listed(&names))
+        format!("use one of the drivers of libvirt: {}", quoted_list(&names))
     };
     let Some(driver) = uri.known_driver() else {
         return Err((
@@ -131,8 +131,8 @@ fn check_driver(uri: &LibvirtUri<'_>) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// What to write instead, with the host still to be named.
-fn right(uri: &LibvirtUri<'_>, agent: Agent) -> String {
+/// Returns help that suggests a working URI, with a placeholder for the host.
+fn suggest_uri(uri: &LibvirtUri<'_>, agent: Agent) -> String {
     let (driver, path) = (uri.driver.text, uri.expected_path());
     let transport = if uri.direct().is_some() { "" } else { "+ssh" };
     let (host, key, more) = match agent {
@@ -143,9 +143,9 @@ fn right(uri: &LibvirtUri<'_>, agent: Agent) -> String {
     format!("use `{driver}{transport}://root@{host}{path}{key}`{more}")
 }
 
-/// What `fence_virsh` can take from a URI: the host, the user, the port and the key, each as a word of a command.
-fn check_ssh(uri: &LibvirtUri<'_>) -> Result<Vec<Note>, Refusal> {
-    let refuse = |reason: &str| Err((reason.to_owned(), right(uri, Agent::Virsh)));
+/// Checks that `fence_virsh` can use the URI. Host, user, port and key each become a word of a shell command.
+fn check_ssh(uri: &LibvirtUri<'_>) -> Result<Vec<Note>, UriRejection> {
+    let refuse = |reason: &str| Err((reason.to_owned(), suggest_uri(uri, Agent::Virsh)));
     if !uri.transport_name().contains("ssh") {
         return refuse("does not use ssh, the only transport of `fence_virsh`");
     }
@@ -163,7 +163,7 @@ fn check_ssh(uri: &LibvirtUri<'_>) -> Result<Vec<Note>, Refusal> {
     if !uri.path.text.chars().all(plain) {
         return refuse("has a path that cannot be part of a command");
     }
-    // The agent has a terminal, and is not asked whether it wants one.
+    // `no_tty` needs no note: the agent always has a terminal.
     let lost = uri.parameters.iter().map(|parameter| parameter.name.text);
     let lost = lost.filter(|name| !["keyfile", "no_tty"].contains(name));
     let note = |name: &str| Note::UriParameterLost {
@@ -173,9 +173,9 @@ fn check_ssh(uri: &LibvirtUri<'_>) -> Result<Vec<Note>, Refusal> {
     Ok(lost.map(note).collect())
 }
 
-/// The host, and that there is no password beside it.
-fn check_host(uri: &LibvirtUri<'_>, agent: Agent) -> Result<(), Refusal> {
-    let refuse = |reason: &str| Err((reason.to_owned(), right(uri, agent)));
+/// Checks that the URI has a valid remote host and no password.
+fn check_host(uri: &LibvirtUri<'_>, agent: Agent) -> Result<(), UriRejection> {
+    let refuse = |reason: &str| Err((reason.to_owned(), suggest_uri(uri, agent)));
     let parameters = uri.parameters.iter();
     let mut names = parameters.map(|parameter| parameter.name.text);
     if uri.password().is_some() || names.any(facts::is_secret) {
@@ -185,7 +185,7 @@ fn check_host(uri: &LibvirtUri<'_>, agent: Agent) -> Result<(), Refusal> {
                 "remove it from the URI, and write it into `/etc/libvirt/auth.conf` on every node"
                     .to_owned()
             }
-            None => right(uri, Agent::Virsh),
+            None => suggest_uri(uri, Agent::Virsh),
         };
         return Err((reason.to_owned(), help));
     }
@@ -212,11 +212,16 @@ fn fatal_defect(uri: &LibvirtUri<'_>) -> Option<Defect> {
     uri_defects(uri).into_iter().find(|defect| defect.is_fatal)
 }
 
-/// The drivers of which cib-gen 0.1.0 took a URI without a transport: specifications may have one.
-const TAKEN_WITHOUT_TRANSPORT: [&str; 4] = ["ch", "vmwarefusion", "vmwareplayer", "vmwarews"];
+/// The drivers for which cib-gen 0.1.0 accepted a URI without a transport. Existing specifications may rely on that.
+const LEGACY_DRIVERS_WITHOUT_TRANSPORT: [&str; 4] =
+    ["ch", "vmwarefusion", "vmwareplayer", "vmwarews"];
 
-/// The transport.
-fn check_way(uri: &LibvirtUri<'_>, text: &str, agent: Agent) -> Result<Option<Note>, Refusal> {
+/// Checks that the URI has a known network transport.
+fn check_transport(
+    uri: &LibvirtUri<'_>,
+    text: &str,
+    agent: Agent,
+) -> Result<Option<Note>, UriRejection> {
     let Some(transport) = uri.transport() else {
         let all = facts::libvirt_transports().iter();
         let names: Vec<_> = all
@@ -229,11 +234,14 @@ fn check_way(uri: &LibvirtUri<'_>, text: &str, agent: Agent) -> Result<Option<No
         );
         return Err((
             reason,
-            format!("use one of the transports of libvirt: {}", listed(&names)),
+            format!(
+                "use one of the transports of libvirt: {}",
+                quoted_list(&names)
+            ),
         ));
     };
     if agent == Agent::Libvirt && uri.written_transport.is_none() {
-        if TAKEN_WITHOUT_TRANSPORT.contains(&uri.driver.text) {
+        if LEGACY_DRIVERS_WITHOUT_TRANSPORT.contains(&uri.driver.text) {
             let uri = text.to_owned();
             return Ok(Some(Note::ImplicitTls { uri }));
         }
@@ -249,19 +257,19 @@ fn check_way(uri: &LibvirtUri<'_>, text: &str, agent: Agent) -> Result<Option<No
             "has the transport `{}`: cib-gen cannot tell whether it leaves the node",
             transport.name
         );
-        return Err((reason, right(uri, agent)));
+        return Err((reason, suggest_uri(uri, agent)));
     }
     Ok(None)
 }
 
-/// Whether a text is a host to every program that it is handed to: none may take it for an option, or a shell for more
-/// than a word. A `%` stands before the zone of an IPv6 address.
+/// Whether the host is safe to pass to programs: it cannot be mistaken for an option or for shell syntax. `%` is
+/// allowed for an IPv6 zone.
 fn is_host(text: &str) -> bool {
     let plain = |c: char| c.is_ascii_alphanumeric() || "._-:%".contains(c);
     !text.starts_with('-') && text.chars().all(plain)
 }
 
-fn check_path(uri: &LibvirtUri<'_>, text: &str) -> Result<Option<Note>, Refusal> {
+fn check_path(uri: &LibvirtUri<'_>, text: &str) -> Result<Option<Note>, UriRejection> {
     let Some(driver) = uri.known_driver() else {
         return Ok(None);
     };

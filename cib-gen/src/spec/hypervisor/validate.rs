@@ -1,4 +1,4 @@
-//! What the agent of a hypervisor is told, as a whole: whether it goes together, and what follows from it.
+//! Validates a hypervisor's agent parameters as a whole, and derives settings from them.
 
 use cib_model::secrets::has_secret;
 
@@ -9,12 +9,11 @@ use crate::agent::Agent;
 use crate::diagnostic::error::Problem;
 use crate::diagnostic::note::Note;
 
-/// The ways of `fence_virt` to a daemon that is the host of whoever asks: a line, a channel or a socket of the machine
-/// itself. Without any it is told the hypervisor's address, and goes over TCP.
-pub(crate) const OWN_HOST: [&str; 3] = ["channel_address", "serial_device", "vsock"];
+/// The `fence_virt` parameters that select a transport to the node's own host: channel, serial line or vsock. Without
+/// them, it uses TCP.
+pub(crate) const LOCAL_TRANSPORTS: [&str; 3] = ["channel_address", "serial_device", "vsock"];
 
-/// Whether all parameters of a hypervisor are good ones, and go together, and with its URI; what is worth knowing about good ones is
-/// returned.
+/// Checks that a hypervisor's parameters are valid and consistent with its URI. Returns any warnings.
 pub(in crate::spec) fn check(hypervisor: &Hypervisor) -> Result<Vec<Note>, Problem> {
     let mut notes = Vec::new();
     for (name, value) in &hypervisor.parameters {
@@ -25,7 +24,7 @@ pub(in crate::spec) fn check(hypervisor: &Hypervisor) -> Result<Vec<Note>, Probl
         Agent::Libvirt => {}
         Agent::Virsh => check_login(hypervisor)?,
         Agent::Xvm | Agent::Virt => {
-            check_way(hypervisor)?;
+            check_transport(hypervisor)?;
             address::check(hypervisor)?;
         }
     }
@@ -34,13 +33,13 @@ pub(in crate::spec) fn check(hypervisor: &Hypervisor) -> Result<Vec<Note>, Probl
             notes.extend(check_known(&second.agent, name)?);
         }
     }
-    notes.extend(secrets(hypervisor));
+    notes.extend(note_secrets(hypervisor));
     notes.extend(note_driver(hypervisor));
     Ok(notes)
 }
 
-/// The parameters of its devices that everybody can read who may read the configuration.
-fn secrets(hypervisor: &Hypervisor) -> Vec<Note> {
+/// Returns a warning for each secret parameter that would be readable in the CIB.
+fn note_secrets(hypervisor: &Hypervisor) -> Vec<Note> {
     let own = (hypervisor.agent.name(), &hypervisor.parameters);
     let second = hypervisor.second_level.iter();
     let second = second.map(|second| (second.agent.as_str(), &second.parameters));
@@ -57,8 +56,8 @@ fn secrets(hypervisor: &Hypervisor) -> Vec<Note> {
     notes
 }
 
-/// `fence_virsh` dies without a way to log in: it asks neither an agent of ssh nor for the usual keys
-/// (fence-agents' `lib/fencing.py.py`, `check_input`; tried with 4.12.1).
+/// Checks that `fence_virsh` has credentials. It tries neither `ssh-agent` nor the default keys (fence-agents'
+/// `lib/fencing.py.py`, `check_input`; tested with 4.12.1).
 fn check_login(hypervisor: &Hypervisor) -> Result<(), Problem> {
     const WAYS: [&str; 5] = [
         "identity_file",
@@ -92,10 +91,10 @@ fn check_login(hypervisor: &Hypervisor) -> Result<(), Problem> {
     }
 }
 
-/// What the agents that ask `fence_virtd` go by.
-fn check_way(hypervisor: &Hypervisor) -> Result<(), Problem> {
-    match hypervisor.own_host_way() {
-        Some(name) if hypervisor.is_of_containers() => Err(Problem::Parameter {
+/// Rejects a `fence_virt` transport that needs a virtual device if the guests are containers.
+fn check_transport(hypervisor: &Hypervisor) -> Result<(), Problem> {
+    match hypervisor.local_transport() {
+        Some(name) if hypervisor.runs_containers() => Err(Problem::Parameter {
             name: name.to_owned(),
             reason: "requires a device that containers do not have",
             help: format!(
@@ -107,8 +106,8 @@ fn check_way(hypervisor: &Hypervisor) -> Result<(), Problem> {
     }
 }
 
-/// `fence_virsh` cannot tell a `virsh` which driver to ask that is run by sudo, which clears the environment, or by
-/// options of the user's own.
+/// Returns a note if `fence_virsh` cannot select the driver: sudo clears the environment, or custom `ssh_options` omit
+/// the URI.
 fn note_driver(hypervisor: &Hypervisor) -> Option<Note> {
     let own_options = hypervisor.parameter("ssh_options");
     let says = own_options.is_some_and(|options| options.contains(DEFAULT_URI));
@@ -121,22 +120,22 @@ fn note_driver(hypervisor: &Hypervisor) -> Option<Note> {
 }
 
 impl Hypervisor {
-    /// The value of a parameter that the specification sets.
+    /// Returns the value of a parameter that the specification sets.
     pub(crate) fn parameter(&self, name: &str) -> Option<&str> {
         let mut parameters = self.parameters.iter();
         let found = parameters.find(|(own, _)| own == name);
         found.map(|(_, value)| value.as_str())
     }
 
-    /// The parameter by which `fence_virt` reaches the host of whoever asks, and no other.
-    pub(crate) fn own_host_way(&self) -> Option<&'static str> {
-        let mut ways = OWN_HOST.into_iter();
+    /// Returns the name of the parameter, if any, that restricts `fence_virt` to each node's own host.
+    pub(crate) fn local_transport(&self) -> Option<&'static str> {
+        let mut ways = LOCAL_TRANSPORTS.into_iter();
         ways.find(|way| self.agent == Agent::Virt && self.parameter(way).is_some())
     }
 
-    /// Whether both of one agent would be answered by the same `fence_virtd`, or by two that cannot be told apart: the
-    /// first answer counts, also that of a daemon which does not know the guest (tried with `fence_virtd` 4.12.1).
-    pub(in crate::spec) fn asks_same_daemon_as(&self, other: &Self) -> bool {
+    /// Whether requests for both hypervisors would reach the same `fence_virtd`, or two indistinguishable ones. The
+    /// first answer wins, even from a daemon that does not know the guest (tested with 4.12.1).
+    pub(in crate::spec) fn shares_daemon_with(&self, other: &Self) -> bool {
         let same = |names: &[&str]| {
             let mut names = names.iter();
             names.all(|name| self.parameter(name) == other.parameter(name))
@@ -145,7 +144,9 @@ impl Hypervisor {
             Agent::Libvirt | Agent::Virsh => false,
             Agent::Xvm => same(&["key_file", "multicast_address", "ipport"]),
             Agent::Virt => {
-                let by_address = [self, other].iter().all(|own| own.own_host_way().is_none());
+                let by_address = [self, other]
+                    .iter()
+                    .all(|own| own.local_transport().is_none());
                 let address = |own: &Self| {
                     own.parameter(address::ADDRESS)
                         .unwrap_or(own.host())
@@ -156,21 +157,21 @@ impl Hypervisor {
         }
     }
 
-    /// Whether `fence_virsh` runs `virsh` by sudo.
+    /// Whether `fence_virsh` runs `virsh` with sudo.
     pub(crate) fn uses_sudo(&self) -> bool {
         let flags = ["use_sudo", "sudo"];
         let mut flags = flags.iter().filter_map(|flag| self.parameter(flag));
         flags.any(|flag| ["1", "yes", "on", "true"].contains(&&*flag.to_ascii_lowercase()))
     }
 
-    /// Whether a bare `virsh` on the hypervisor may ask another driver than the guests': it asks qemu first, and for
-    /// others than root that user's own domains.
+    /// Whether `virsh` without a URI might use the wrong driver. It tries QEMU first, and the session domains for users
+    /// other than root.
     pub(crate) fn needs_default_uri(&self) -> bool {
-        !self.is_of("qemu") || self.user() != "root" && !self.uses_sudo()
+        !self.has_driver("qemu") || self.user() != "root" && !self.uses_sudo()
     }
 
-    /// Whether the agent itself tells `virsh` on the hypervisor which driver to ask.
-    pub(crate) fn tells_driver(&self) -> bool {
+    /// Whether cib-gen generates `ssh_options` that select the driver on the hypervisor.
+    pub(crate) fn sets_default_uri(&self) -> bool {
         let is_free = self.parameter("ssh_options").is_none() && !self.uses_sudo();
         is_free && self.needs_default_uri()
     }

@@ -1,4 +1,4 @@
-//! Every problem that cib-gen has words for, from inputs that have it.
+//! Inputs that trigger every `Problem` variant.
 
 use cib_gen::{
     Agent, ClusterContext, Encryption, Error, Format, FoundDomain, Hypervisor, HypervisorDomains,
@@ -9,18 +9,18 @@ use cib_model::{SourceFile, Version, facts};
 use crate::advice::refused_bases;
 use crate::bases::{MONITOR, ON, URI, cib, device, nodes};
 
-/// What was asked for, and what came of it.
-pub(crate) struct Tried {
+/// The inputs and outcome of one run of cib-gen.
+pub(crate) struct Attempt {
     pub(crate) spec: String,
     pub(crate) base: Option<String>,
     pub(crate) pacemaker: Option<Version>,
     pub(crate) outcome: Result<Vec<Note>, Error>,
 }
 
-impl Tried {
+impl Attempt {
     pub(crate) fn new(spec: &str, base: Option<&str>, pacemaker: Option<Version>) -> Self {
         let source = base.map(|base| SourceFile::new("base", base));
-        let surroundings = ClusterContext {
+        let context = ClusterContext {
             base: source.as_ref(),
             pacemaker,
             ..ClusterContext::default()
@@ -29,11 +29,11 @@ impl Tried {
             spec: spec.to_owned(),
             base: base.map(str::to_owned),
             pacemaker,
-            outcome: outcome(spec, &surroundings),
+            outcome: outcome(spec, &context),
         }
     }
 
-    /// An error of something else than a specification.
+    /// Wraps an error that was not caused by a specification.
     fn without_spec(error: Error) -> Self {
         Self {
             spec: String::new(),
@@ -44,30 +44,36 @@ impl Tried {
     }
 }
 
-fn outcome(spec: &str, surroundings: &ClusterContext<'_>) -> Result<Vec<Note>, Error> {
+fn outcome(spec: &str, context: &ClusterContext<'_>) -> Result<Vec<Note>, Error> {
     let spec = Spec::from_toml(spec, Encryption::Required)?;
-    Ok(generate(&spec, surroundings)?.plan.notes)
+    Ok(generate(&spec, context)?.plan.notes)
 }
 
-pub(crate) fn all() -> Vec<Tried> {
-    let errors = domains().into_iter().chain(found()).chain(formats());
-    let errors = errors.chain(pruned()).chain(corosync());
-    let uris = uris().into_iter().map(|(uri, agent)| of_uri(&uri, agent));
-    let tried = uris.chain(specifications()).chain(refused_bases::all());
-    let tried = tried.chain(releases());
-    tried.chain(errors.map(Tried::without_spec)).collect()
+pub(crate) fn all() -> Vec<Attempt> {
+    let errors = domain_errors()
+        .into_iter()
+        .chain(recovery_errors())
+        .chain(format_error());
+    let errors = errors.chain(prune_error()).chain(corosync_errors());
+    let uris = uris()
+        .into_iter()
+        .map(|(uri, agent)| run_with_uri(&uri, agent));
+    let tried = uris.chain(invalid_specs()).chain(refused_bases::all());
+    let tried = tried.chain(unsupported_by_release());
+    tried.chain(errors.map(Attempt::without_spec)).collect()
 }
 
-pub(crate) fn of_uri(uri: &str, agent: Agent) -> Tried {
+pub(crate) fn run_with_uri(uri: &str, agent: Agent) -> Attempt {
     let text = hypervisor(uri, &format!("agent = \"{}\"", agent.name()));
-    Tried::new(&text, None, None)
+    Attempt::new(&text, None, None)
 }
 
 pub(crate) fn hypervisor(uri: &str, more: &str) -> String {
     format!("[[hypervisor]]\nuri = \"{uri}\"\nguests = [\"a\", \"b\"]\n{more}\n")
 }
 
-/// Every driver by every transport, to hosts and paths good and bad, for every agent.
+/// Returns combinations of every driver and transport with valid and invalid hosts and paths, for both URI-based
+/// agents.
 pub(crate) fn uris() -> Vec<(String, Agent)> {
     let mut uris = vec![("h1".to_owned(), Agent::Libvirt)];
     let drivers = facts::libvirt_drivers().iter().map(|driver| driver.name);
@@ -100,8 +106,8 @@ pub(crate) fn uris() -> Vec<(String, Agent)> {
     uris
 }
 
-/// What is wrong with a specification, whatever the cluster.
-fn specifications() -> Vec<Tried> {
+/// Returns runs with specifications that are invalid for any cluster.
+fn invalid_specs() -> Vec<Attempt> {
     let one = hypervisor("qemu+ssh://root@h1/system", "");
     let lxc = hypervisor(URI, "");
     let with = |more: &str| hypervisor("qemu+ssh://root@h1/system", more);
@@ -157,12 +163,12 @@ fn specifications() -> Vec<Tried> {
         ),
         format!("fencing-timeout = \"5s\"\n{one}"),
     ];
-    let tried = texts.iter().map(|text| Tried::new(text, None, None));
+    let tried = texts.iter().map(|text| Attempt::new(text, None, None));
     tried.collect()
 }
 
-/// What is removed, and named by something else.
-fn pruned() -> Option<Error> {
+/// Returns the error for pruning a device that is still referenced.
+fn prune_error() -> Option<Error> {
     let named = r#"<rsc_colocation id="u" rsc="fence-c" with-rsc="x" score="1"/>"#;
     let dummy = r#"<primitive id="x" class="ocf" provider="pacemaker" type="Dummy"/>"#;
     let own = device(
@@ -176,14 +182,14 @@ fn pruned() -> Option<Error> {
     generate(&spec, &ClusterContext::of(&base)).err()
 }
 
-fn corosync() -> Vec<Error> {
+fn corosync_errors() -> Vec<Error> {
     let of = |text: &str| {
         let file = SourceFile::new("corosync.conf", text);
-        let surroundings = ClusterContext {
+        let context = ClusterContext {
             corosync: Some(&file),
             ..ClusterContext::default()
         };
-        outcome(&hypervisor(URI, ""), &surroundings).err()
+        outcome(&hypervisor(URI, ""), &context).err()
     };
     let list = "totem {\n version: 2\n}\nnodelist {\n node {\n  ring0_addr: 10.0.0.1\n  name: c\n  nodeid: 1\n }\n}\n";
     [of("hello"), of("totem {\n version\n}\n"), of(list)]
@@ -192,8 +198,8 @@ fn corosync() -> Vec<Error> {
         .collect()
 }
 
-/// What a release does not know.
-fn releases() -> Vec<Tried> {
+/// Returns runs with settings that the target release does not support.
+fn unsupported_by_release() -> Vec<Attempt> {
     let one = hypervisor("qemu+ssh://root@h1/system", "");
     let texts = [
         (format!("no-quorum-policy = \"demote\"\n{one}"), [2, 0, 3]),
@@ -211,13 +217,13 @@ fn releases() -> Vec<Tried> {
         ),
     ];
     let tried = texts.iter().map(|(text, [major, minor, patch])| {
-        Tried::new(text, None, Some(Version::new(*major, *minor, *patch)))
+        Attempt::new(text, None, Some(Version::new(*major, *minor, *patch)))
     });
     tried.collect()
 }
 
-/// What is no domain, or no guest.
-fn domains() -> Vec<Error> {
+/// Returns the errors for invalid domain files and mappings.
+fn domain_errors() -> Vec<Error> {
     let read = |text: &str| {
         let file = SourceFile::new("d.xml", text);
         let on = Hypervisor::new(URI, Agent::Libvirt, None);
@@ -288,8 +294,8 @@ fn domains() -> Vec<Error> {
         .collect()
 }
 
-/// What no specification can say.
-fn found() -> Vec<Error> {
+/// Returns the errors for configurations from which no specification can be recovered.
+fn recovery_errors() -> Vec<Error> {
     let local = device(
         "st-a",
         &[("hostlist", "a"), ("hypervisor_uri", "lxc:///")],
@@ -302,8 +308,8 @@ fn found() -> Vec<Error> {
     recovered.filter_map(Result::err).collect()
 }
 
-/// What a format cannot say.
-fn formats() -> Option<Error> {
+/// Returns the error for a change that an output format cannot express.
+fn format_error() -> Option<Error> {
     let own = device(
         "fence-c",
         &[("hostlist", "c"), ("hypervisor_uri", URI)],

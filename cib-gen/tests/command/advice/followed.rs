@@ -1,39 +1,39 @@
-//! What becomes of an input when its author does what the help says.
+//! Tests that applying the help text of an error fixes the input.
 
 use cib_gen::{Agent, Input, Problem};
 use cib_model::facts;
 use cib_model::libvirt::LibvirtUri;
 use cib_model::secrets::password_in_uri;
 
-use crate::advice::errors::{Tried, of_uri, uris};
-use crate::advice::pieces;
+use crate::advice::code_spans;
+use crate::advice::errors::{Attempt, run_with_uri, uris};
 
-/// How often somebody follows before giving up.
-const PATIENCE: usize = 6;
+/// The maximum number of corrections before the test gives up.
+const MAX_CORRECTIONS: usize = 6;
 
 #[test]
-fn whoever_follows_what_is_said_of_a_uri_arrives() {
+fn following_uri_help_leads_to_valid_uri() {
     for (first, agent) in uris() {
         let mut uri = first.clone();
         let mut way = Vec::new();
-        while let Some(help) = refused(&uri, agent) {
+        while let Some(help) = uri_help(&uri, agent) {
             way.push(format!("{uri}: {help}"));
-            assert!(way.len() < PATIENCE, "{way:#?}");
-            uri = corrected(&uri, &help);
+            assert!(way.len() < MAX_CORRECTIONS, "{way:#?}");
+            uri = apply_help(&uri, &help);
         }
     }
 }
 
-/// What to do about a URI, or about the login that it should have.
-fn refused(uri: &str, agent: Agent) -> Option<String> {
-    let problem = of_uri(uri, agent).outcome.err()?.problem;
+/// Returns the help text if the URI is rejected or lacks a login.
+fn uri_help(uri: &str, agent: Agent) -> Option<String> {
+    let problem = run_with_uri(uri, agent).outcome.err()?.problem;
     let is_of_uri = matches!(problem, Problem::Uri { .. } | Problem::NoLogin { .. });
     is_of_uri.then(|| problem.help().unwrap())
 }
 
-/// The URI with the first thing that the help names in its place.
-fn corrected(uri: &str, help: &str) -> String {
-    let said = pieces(help).next();
+/// Applies the help text's first suggestion to the URI.
+fn apply_help(uri: &str, help: &str) -> String {
+    let said = code_spans(help).next();
     let said = said.ok_or((uri, help)).unwrap();
     if said.contains("://") {
         return said.replace("HOST", "h1");
@@ -63,7 +63,7 @@ fn corrected(uri: &str, help: &str) -> String {
 }
 
 #[test]
-fn a_value_that_is_named_instead_of_a_wrong_one_is_right() {
+fn suggested_values_are_accepted() {
     let mut followed = 0;
     for tried in crate::advice::errors::all() {
         let Err(error) = &tried.outcome else { continue };
@@ -73,7 +73,7 @@ fn a_value_that_is_named_instead_of_a_wrong_one_is_right() {
         if !help.starts_with("did you mean") && !help.starts_with("write one of") {
             continue;
         }
-        for said in pieces(&help) {
+        for said in code_spans(&help) {
             let (mut spec, mut base) = (tried.spec.clone(), tried.base.clone());
             let text = match place.input {
                 Input::Spec => &mut spec,
@@ -87,7 +87,7 @@ fn a_value_that_is_named_instead_of_a_wrong_one_is_right() {
                 ""
             };
             text.replace_range(range, &format!("{quote}{said}{quote}"));
-            let again = Tried::new(&spec, base.as_deref(), tried.pacemaker);
+            let again = Attempt::new(&spec, base.as_deref(), tried.pacemaker);
             let problem = again.outcome.err().map(|error| error.problem);
             let is_same = problem.is_some_and(|problem| {
                 crate::advice::name(&problem) == crate::advice::name(&error.problem)

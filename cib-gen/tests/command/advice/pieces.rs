@@ -1,4 +1,4 @@
-//! Whether what stands in backticks exists: a URI, a command, a flag, a key with its value, an element.
+//! Validates the code snippets in advice: URIs, commands, flags, settings and XML elements.
 
 use cib_gen::{Encryption, Problem, Spec};
 use cib_model::{SourceFile, facts, parse, schema};
@@ -10,8 +10,8 @@ use crate::bases::{ON, cib, device, nodes};
 
 const CIB_GEN: &str = env!("CARGO_BIN_EXE_cib-gen");
 
-/// What is wrong with it; nothing where it is right, or only a name.
-pub(crate) fn complaint(piece: &str) -> Option<String> {
+/// Returns the problem with a snippet, or `None` if it is valid or just a name.
+pub(crate) fn validation_error(piece: &str) -> Option<String> {
     let words: Vec<_> = piece.split_whitespace().collect();
     let first = *words.first()?;
     if piece.starts_with('<') {
@@ -21,7 +21,7 @@ pub(crate) fn complaint(piece: &str) -> Option<String> {
         return uri(piece);
     }
     if first.starts_with("--") || first == "cib-gen" {
-        return own_command(&words);
+        return check_flags(&words);
     }
     if let Some((key, _)) = piece.split_once(" = ") {
         return key_and_value(key, piece);
@@ -29,15 +29,15 @@ pub(crate) fn complaint(piece: &str) -> Option<String> {
     commands::complaints(piece).unwrap().pop()
 }
 
-/// With the placeholders filled in, for whatever agent it fits.
+/// Validates a suggested URI, after filling in its placeholders.
 pub(crate) fn uri(uri: &str) -> Option<String> {
     let filled = uri.replace("HOST", "h1").replace("PORT", "16514");
     let error = Spec::new(&filled, ["a"], Encryption::Optional).err()?;
     matches!(error.problem, Problem::Uri { .. }).then(|| error.to_string())
 }
 
-/// Flags, perhaps behind our command; alone they may be `cibadmin`'s, too, which is warned of.
-fn own_command(words: &[&str]) -> Option<String> {
+/// Validates the flags of a `cib-gen` command. Flags may also belong to `cibadmin`, which some warnings mention.
+fn check_flags(words: &[&str]) -> Option<String> {
     let command = words
         .get(1)
         .filter(|word| words[0] == "cib-gen" && !word.starts_with('-'));
@@ -53,9 +53,9 @@ fn own_command(words: &[&str]) -> Option<String> {
     complaints.into_iter().next()
 }
 
-/// A line of a specification, somewhere in one.
+/// Checks that a `key = value` line is valid in at least one part of a specification.
 fn key_and_value(key: &str, line: &str) -> Option<String> {
-    // That of libvirt.conf on a hypervisor.
+    // This key belongs to `libvirt.conf` on the hypervisor.
     if key == "uri_default" {
         return None;
     }
@@ -75,7 +75,7 @@ fn key_and_value(key: &str, line: &str) -> Option<String> {
         .then(|| format!("`{line}` is refused everywhere"))
 }
 
-/// An element that a configuration may have among its constraints.
+/// Checks that an XML element is valid in the constraints section.
 fn element(text: &str) -> Option<String> {
     let text = text.replace("NODE", "a");
     let own = device("fence-a", &[("hostlist", "a")], "");

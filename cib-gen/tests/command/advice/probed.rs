@@ -1,11 +1,11 @@
-//! What `cib-gen probe` advises when programs complain.
+//! Collects the advice that `cib-gen probe` gives for failing programs.
 
 use cib_gen::probe::{Question, Reply, Subject, connections, details, verdicts};
 use cib_gen::{Agent, ClusterContext, Encryption, Spec, plan};
 
 use crate::advice::errors::hypervisor;
 
-/// The advice to all complaints that have a meaning, for each agent.
+/// Returns the advice for every known error message and every agent.
 pub(crate) fn helps() -> Vec<String> {
     let source = include_str!("../../../src/probe/diagnose.rs");
     let complaints = source.split("words: \"").skip(1);
@@ -17,14 +17,14 @@ pub(crate) fn helps() -> Vec<String> {
         let text = hypervisor(uri, &format!("agent = \"{}\"", agent.name()));
         let spec = Spec::from_toml(&text, Encryption::Required).unwrap();
         for complaint in &complaints {
-            helps.extend(answered(&spec, complaint));
+            helps.extend(advice_for(&spec, complaint));
         }
     }
     helps
 }
 
-/// Each program fails with this complaint; or only those that are asked after libvirt has answered.
-fn answered(spec: &Spec, complaint: &str) -> Vec<String> {
+/// Returns the advice if all checks fail with this message, and if only the second round does.
+fn advice_for(spec: &Spec, complaint: &str) -> Vec<String> {
     let plan = plan(spec, &ClusterContext::default()).unwrap();
     let reply = |code: i32, (stdout, stderr): (&str, &str)| Reply::Ended {
         code: Some(code),

@@ -1,19 +1,19 @@
-//! Configurations that nothing can be merged into, or not what is asked for.
+//! Base configurations that cib-gen rejects, in general or for a given specification.
 
-use crate::advice::errors::{Tried, hypervisor};
+use crate::advice::errors::{Attempt, hypervisor};
 use crate::bases::{MONITOR, ON, TWO_HOSTS, URI, ban, cib, device, nodes, option};
 
 const ALL_STOPPED: &str = r#"<rsc_defaults><meta_attributes id="d"><nvpair id="r" name="target-role" value="Stopped"/></meta_attributes></rsc_defaults></configuration>"#;
 const TIME_WITH_UNIT: &str = "agent = 'fence_xvm'\n[[hypervisor]]\nuri = 'qemu+ssh://h/system'\nguests = ['a']\nparameters = { timeout = '30s' }\n";
 
-pub(crate) fn all() -> Vec<Tried> {
-    let mut all = unreadable();
-    all.extend(against());
+pub(crate) fn all() -> Vec<Attempt> {
+    let mut all = malformed_bases();
+    all.extend(conflicting_bases());
     all
 }
 
-/// Texts that are not what they should be.
-fn unreadable() -> Vec<Tried> {
+/// Returns runs with malformed or invalid bases.
+fn malformed_bases() -> Vec<Attempt> {
     let plain = cib([ON, &nodes(&["a", "b"]), "", ""]);
     let texts = [
         "<cib>".to_owned(),
@@ -32,13 +32,15 @@ fn unreadable() -> Vec<Tried> {
         plain.replace("num_updates=\"7\"", "num_updates=\"2000000001\""),
     ];
     let spec = hypervisor(URI, "");
-    let tried = texts.iter().map(|base| Tried::new(&spec, Some(base), None));
+    let tried = texts
+        .iter()
+        .map(|base| Attempt::new(&spec, Some(base), None));
     tried.collect()
 }
 
-/// Clusters in which the specification cannot be had.
+/// Returns runs with bases that conflict with the specification.
 #[expect(clippy::too_many_lines, reason = "a list of cases")]
-fn against() -> Vec<Tried> {
+fn conflicting_bases() -> Vec<Attempt> {
     let one = hypervisor(URI, "");
     let names = nodes(&["a", "b"]);
     let plain = cib([ON, &names, "", ""]);
@@ -139,6 +141,6 @@ fn against() -> Vec<Tried> {
     ];
     let tried = texts
         .iter()
-        .map(|(spec, base)| Tried::new(spec, Some(base), None));
+        .map(|(spec, base)| Attempt::new(spec, Some(base), None));
     tried.collect()
 }

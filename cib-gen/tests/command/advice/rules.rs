@@ -1,4 +1,4 @@
-//! What the rules of cib-lint advise: on their pages, and to whoever has what their examples have.
+//! Validates the advice of cib-lint's rules, both on their pages and in the findings for their examples.
 
 use std::collections::BTreeSet;
 
@@ -6,13 +6,13 @@ use cib_lint::{Config, Linter, Report, Rule, Severity};
 use cib_model::{SourceFile, facts};
 use cib_tests::{cases, commands};
 
-use crate::advice::pieces;
+use crate::advice::code_spans;
 use crate::advice::pieces::uri;
 
-/// The texts of an example with their names.
+/// The files of an example, as names and contents.
 type Texts = Vec<(&'static str, String)>;
 
-/// An example, as its rule wants it judged.
+/// An example of a rule, with the lint settings that it needs.
 struct Case {
     rule: &'static Rule,
     config: Config,
@@ -28,14 +28,14 @@ impl Case {
         Linter::new(config).lint_cluster(&sources.collect::<Vec<_>>())
     }
 
-    /// What the rule says to do.
+    /// Returns the help texts of the rule's findings.
     fn helps(&self) -> Vec<String> {
         let report = self.lint(&[self.rule], &self.texts);
         let helps = report.findings().filter_map(|finding| finding.help.clone());
         helps.collect()
     }
 
-    /// How many errors all rules find.
+    /// Counts the errors that all rules together report.
     fn errors(&self, texts: &Texts) -> usize {
         let report = self.lint(&self.config.rules, texts);
         let findings = report.findings();
@@ -67,39 +67,39 @@ fn cases(rule: &'static Rule) -> Vec<Case> {
 }
 
 #[test]
-fn what_rules_advise_exists_and_is_accepted() {
+fn snippets_in_rule_advice_are_valid() {
     let rules = Config::default().rules;
     let cases: Vec<_> = rules.iter().flat_map(|rule| cases(rule)).collect();
     let mut said: BTreeSet<_> = rules.iter().map(|rule| rule.remedy.to_owned()).collect();
     said.extend(cases.iter().flat_map(Case::helps));
-    let named: BTreeSet<_> = said.iter().flat_map(|text| pieces(text)).collect();
+    let named: BTreeSet<_> = said.iter().flat_map(|text| code_spans(text)).collect();
     let wrong = named
         .iter()
-        .filter_map(|piece| Some((*piece, complaint(piece, &cases)?)));
+        .filter_map(|piece| Some((*piece, validation_error(piece, &cases)?)));
     let wrong: Vec<_> = wrong.collect();
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-fn complaint(piece: &str, cases: &[Case]) -> Option<String> {
+fn validation_error(piece: &str, cases: &[Case]) -> Option<String> {
     if piece.contains("://") && !piece.contains([' ', '=']) {
-        // The beginning of one, or the form that all have.
+        // Skip URI prefixes and the generic `driver...` template.
         let is_whole = !piece.ends_with("://") && !piece.starts_with("driver");
         return is_whole.then(|| uri(piece))?;
     }
     if let Some(setting) = Setting::read(piece) {
-        return setting.complaint(cases);
+        return setting.validation_error(cases);
     }
     commands::complaints(piece).unwrap().pop()
 }
 
-/// Forms of settings, a comment for cib-lint, and a setting of a file that cib-lint does not read.
+/// Names to skip: generic placeholders, the `cib-lint` comment, and a setting of a file that cib-lint does not read.
 const NOT_TRIED: [&str; 4] = ["cib-lint", "name", "socket", "uri_default"];
 
-/// A name with its value, as an attribute, a parameter or a line.
+/// A suggested setting: an XML attribute, a parameter or a line of a configuration file.
 struct Setting<'p> {
     name: &'p str,
     value: &'p str,
-    /// What stands before the value and behind it where an example has the name.
+    /// The prefix and terminator that surround the setting's value in an example, in two notations.
     around: [(String, char); 2],
 }
 
@@ -138,12 +138,12 @@ impl<'p> Setting<'p> {
         })
     }
 
-    /// It is right where an example takes it in the place of its own value, and cib-lint finds no more errors.
-    fn complaint(&self, cases: &[Case]) -> Option<String> {
+    /// Returns `None` if substituting the value into some example causes no additional errors.
+    fn validation_error(&self, cases: &[Case]) -> Option<String> {
         let mut errors = None;
         for case in cases {
             for (before, end) in &self.around {
-                let Some(texts) = self.put(&case.texts, before, *end) else {
+                let Some(texts) = self.substitute(&case.texts, before, *end) else {
                     continue;
                 };
                 if case.errors(&texts) <= case.errors(&case.texts) {
@@ -158,7 +158,7 @@ impl<'p> Setting<'p> {
         errors.or_else(|| Some("no example has it".to_owned()))
     }
 
-    fn put(&self, texts: &Texts, before: &str, end: char) -> Option<Texts> {
+    fn substitute(&self, texts: &Texts, before: &str, end: char) -> Option<Texts> {
         let at = texts.iter().position(|(_, text)| text.contains(before))?;
         let mut texts = texts.clone();
         let text = &mut texts[at].1;

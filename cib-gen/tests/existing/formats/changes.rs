@@ -1,4 +1,4 @@
-//! What changes between any two configurations, as the tools do it.
+//! Tests that patch, crmsh and pcs output can turn one arbitrary configuration into another.
 
 use cib_gen::{Format, Problem};
 use cib_tests::cib_file::CibFile;
@@ -7,26 +7,26 @@ use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 use crate::bases::{MONITOR, ON, ban, cib, device, nodes};
-use crate::formats::said::{elements, said, steps};
-use crate::formats::{TICKET, VIP, by_crmsh, by_pcs, crm_diff, patched, way};
+use crate::formats::said::{elements, normalized, patch_operations};
+use crate::formats::{TICKET, VIP, apply_crmsh, apply_patch, apply_pcs, crm_diff, emit_change};
 
 const URI: &str = "lxc+ssh://root@h/?x=a b";
 const CRMSH: Format = Format::Crmsh;
 const PCS: Format = Format::Pcs;
 
-/// Two configurations, and which tools can bring one to the other.
+/// A configuration before and after, and the formats that can express the change.
 type Change = (String, String, Vec<Format>);
 
-fn one(id: &str, node: &str) -> String {
+fn device_for(id: &str, node: &str) -> String {
     let monitor = MONITOR.replace("\"m\"", &format!("\"{id}-m\""));
     device(id, &[("hostlist", node), ("hypervisor_uri", URI)], &monitor)
 }
 
-pub(crate) fn both() -> String {
-    one("fence-a", "a") + &one("fence-b", "b")
+pub(crate) fn two_devices() -> String {
+    device_for("fence-a", "a") + &device_for("fence-b", "b")
 }
 
-pub(crate) fn whole(resources: &str, constraints: &str, rest: &str) -> String {
+pub(crate) fn cib_with(resources: &str, constraints: &str, rest: &str) -> String {
     let whole = cib([ON, &nodes(&["a", "b"]), resources, constraints]);
     whole.replace("</configuration>", &format!("{rest}</configuration>"))
 }
@@ -35,13 +35,13 @@ pub(crate) fn level(id: &str, index: u32, target: &str, devices: &str) -> String
     format!(r#"<fencing-level id="{id}" index="{index}" {target} devices="{devices}"/>"#)
 }
 
-/// Levels, and a device that goes with its ban and its level.
+/// Returns changes to levels, and the removal of a device with its ban and level.
 fn topology_changes() -> Vec<Change> {
     let bans = ban("fence-a", "a", "-INFINITY") + &ban("fence-b", "b", "-INFINITY");
     let with = |levels: &[&String]| {
         let levels: String = levels.iter().map(|level| level.as_str()).collect();
         let topology = format!("<fencing-topology>{levels}</fencing-topology>");
-        whole(&both(), &bans, &topology)
+        cib_with(&two_devices(), &bans, &topology)
     };
     let first = level("l1", 1, r#"target="a""#, "fence-a");
     let second = level("l2", 2, r#"target="a""#, "fence-a,fence-b");
@@ -49,9 +49,13 @@ fn topology_changes() -> Vec<Change> {
     let pattern = level("l3", 1, r#"target-pattern="b.*""#, "fence-b");
     let rack = r#"target-attribute="rack" target-value="r-2""#;
     let rack = level("l4", 1, rack, "fence-b");
-    let without = whole(&both(), &bans, "");
-    let alone = whole(&one("fence-b", "b"), &ban("fence-b", "b", "-INFINITY"), "");
-    let wanted = whole(&both(), &ban("fence-a", "a", "50"), "");
+    let without = cib_with(&two_devices(), &bans, "");
+    let alone = cib_with(
+        &device_for("fence-b", "b"),
+        &ban("fence-b", "b", "-INFINITY"),
+        "",
+    );
+    let wanted = cib_with(&two_devices(), &ban("fence-a", "a", "50"), "");
     vec![
         (without.clone(), with(&[&first, &second]), vec![CRMSH, PCS]),
         (
@@ -65,7 +69,7 @@ fn topology_changes() -> Vec<Change> {
 }
 
 fn device_changes() -> Vec<Change> {
-    let both = both();
+    let both = two_devices();
     let longer = both.replace(r#" timeout="60s""#, r#" timeout="90s" on-fail="restart""#);
     let meta = r#"<meta_attributes id="mm"><nvpair id="mm1" name="priority" value="5"/></meta_attributes>"#;
     let meta = both.replacen("<operations>", &format!("{meta}<operations>"), 1);
@@ -75,21 +79,25 @@ fn device_changes() -> Vec<Change> {
     let start = r#"<op id="s" name="start" interval="0s" timeout="70s"/></operations>"#;
     let started = both.replacen("</operations>", start, 1);
     let nobody = both.replace(r#"hostlist" value="a""#, r#"hostlist" value="""#);
-    let way = |before: &str, after: &str, able: &[Format]| {
-        (whole(before, "", ""), whole(after, "", ""), able.to_vec())
+    let change = |before: &str, after: &str, able: &[Format]| {
+        (
+            cib_with(before, "", ""),
+            cib_with(after, "", ""),
+            able.to_vec(),
+        )
     };
     vec![
-        way(&both, &longer, &[CRMSH, PCS]),
-        way(&both, &meta, &[CRMSH, PCS]),
-        way(&meta, &both, &[CRMSH, PCS]),
-        way(&delayed, &both, &[CRMSH, PCS]),
-        way(&both, &started, &[CRMSH, PCS]),
-        way(&started, &both, &[CRMSH, PCS]),
-        way(&both, &nobody, &[CRMSH]),
+        change(&both, &longer, &[CRMSH, PCS]),
+        change(&both, &meta, &[CRMSH, PCS]),
+        change(&meta, &both, &[CRMSH, PCS]),
+        change(&delayed, &both, &[CRMSH, PCS]),
+        change(&both, &started, &[CRMSH, PCS]),
+        change(&started, &both, &[CRMSH, PCS]),
+        change(&both, &nobody, &[CRMSH]),
     ]
 }
 
-/// An option goes, one changes and one comes.
+/// Returns a change that removes one option, modifies one and adds one.
 fn option_changes() -> Vec<Change> {
     let with = |pairs: &[(&str, &str)]| {
         let pair = |(name, value): &(&str, &str)| {
@@ -99,7 +107,7 @@ fn option_changes() -> Vec<Change> {
         let set = format!(
             r#"<cluster_property_set id="cib-bootstrap-options">{pairs}</cluster_property_set>"#
         );
-        whole(&both(), "", "").replace(ON, &set)
+        cib_with(&two_devices(), "", "").replace(ON, &set)
     };
     let before = with(&[("stonith-enabled", "no"), ("batch-limit", "3")]);
     let after = with(&[("stonith-enabled", "true"), ("migration-limit", "2")]);
@@ -107,7 +115,7 @@ fn option_changes() -> Vec<Change> {
 }
 
 #[test]
-fn what_changes_and_goes_is_said_too_or_refused() {
+fn formats_apply_or_reject_each_change() {
     let tools = [Tool::Cibadmin, Tool::Crm, Tool::Pcs, Tool::CrmDiff];
     if !require("changes and removals by patch, crmsh and pcs", &tools) {
         return;
@@ -115,18 +123,21 @@ fn what_changes_and_goes_is_said_too_or_refused() {
     let changes = [topology_changes(), device_changes(), option_changes()];
     for (before, after, able) in changes.concat() {
         let file = || CibFile::with(before.as_bytes()).unwrap();
-        let patch = way(&before, &after, Format::Patch).unwrap();
+        let patch = emit_change(&before, &after, Format::Patch).unwrap();
         let by_patch = file();
-        let ran = patched(&by_patch, &patch);
+        let ran = apply_patch(&by_patch, &patch);
         assert_eq!(ran.code, 0, "{patch}\n{ran:?}");
         let result = by_patch.text().unwrap();
         assert_eq!(elements(&result), elements(&after), "{patch}");
-        assert_eq!(steps(&patch), steps(&crm_diff(&before, &after)));
+        assert_eq!(
+            patch_operations(&patch),
+            patch_operations(&crm_diff(&before, &after))
+        );
         for (format, run) in [
-            (Format::Crmsh, by_crmsh as fn(&CibFile, &str) -> Ran),
-            (Format::Pcs, by_pcs),
+            (Format::Crmsh, apply_crmsh as fn(&CibFile, &str) -> Ran),
+            (Format::Pcs, apply_pcs),
         ] {
-            let text = way(&before, &after, format);
+            let text = emit_change(&before, &after, format);
             if !able.contains(&format) {
                 assert!(matches!(text, Err(Problem::NoWords { .. })), "{text:?}");
                 continue;
@@ -135,13 +146,17 @@ fn what_changes_and_goes_is_said_too_or_refused() {
             let file = file();
             let ran = run(&file, &text);
             assert_eq!(ran.code, 0, "{text}\n{ran:?}");
-            assert_eq!(said(&file.text().unwrap()), said(&after), "{text}");
+            assert_eq!(
+                normalized(&file.text().unwrap()),
+                normalized(&after),
+                "{text}"
+            );
         }
     }
 }
 
 #[test]
-fn what_a_tool_has_no_words_for_is_named() {
+fn error_names_inexpressible_change() {
     let names = nodes(&["a"]);
     let with = |resources: &str, constraints: &str| cib([ON, &names, resources, constraints]);
     let own = device("d", &[("hostlist", "a")], MONITOR);
@@ -158,7 +173,7 @@ fn what_a_tool_has_no_words_for_is_named() {
         with("", "").replace(ON, &format!("{first}{second}"))
     });
     for (before, after, format, what) in [
-        // pcs would write into the first set, which does not count.
+        // pcs would write to the first set, which has lower precedence.
         (
             second_off,
             second_on,
@@ -220,7 +235,7 @@ fn what_a_tool_has_no_words_for_is_named() {
             "the removal of `primitive` `d`",
         ),
     ] {
-        let problem = way(&before, &after, format).unwrap_err();
+        let problem = emit_change(&before, &after, format).unwrap_err();
         let expected = format!("the format `{}` cannot express {what}", format.name());
         assert_eq!(problem.to_string(), expected);
     }

@@ -1,4 +1,4 @@
-//! Patches: who takes them, and that they make what they should.
+//! Tests when `cibadmin` accepts a patch, and that it gives the right result.
 
 use std::fmt::Write as _;
 
@@ -11,26 +11,26 @@ use proptest::prelude::*;
 
 use crate::bases::{ON, cib, nodes, spec};
 use crate::formats::said::elements;
-use crate::formats::{VIP, patched, way};
+use crate::formats::{VIP, apply_patch, emit_change};
 
-/// "Update was older than existing configuration"
+/// The exit status of `cibadmin` for "Update was older than existing configuration".
 pub(crate) const OLD: i32 = 103;
-/// What `cibadmin` says of a version that the patch is ahead of.
+/// The exit status of `cibadmin` if the patch expects a newer version than the CIB has.
 pub(crate) const AHEAD: i32 = 1;
 
 #[test]
-fn a_patch_is_taken_once_and_by_nobody_who_has_changed_the_configuration() {
+fn patch_applies_once_and_detects_concurrent_change() {
     if !require("patches on a file that moves", &[Tool::Cibadmin]) {
         return;
     }
     let base = cib([ON, &nodes(&["a", "b"]), VIP, ""]);
-    is_taken_once(&base);
-    // The release that it is for is not known.
-    is_taken_once(&base.replace(r#" crm_feature_set="3.16.1""#, ""));
+    assert_applies_once(&base);
+    // Without a feature set, the target release is unknown.
+    assert_applies_once(&base.replace(r#" crm_feature_set="3.16.1""#, ""));
 }
 
-/// With a base of version 0.5.7.
-fn is_taken_once(base: &str) {
+/// Asserts that a patch for this base (version 0.5.7) applies exactly once.
+fn assert_applies_once(base: &str) {
     let source = SourceFile::new("base", base);
     let generated = generate(&spec(&["a", "b"]), &ClusterContext::of(&source)).unwrap();
     let patch = emit(&generated, Some(&source), Format::Patch).unwrap();
@@ -40,44 +40,44 @@ fn is_taken_once(base: &str) {
         CibFile::with(moved.as_bytes()).unwrap()
     };
 
-    // Only the status moved.
+    // Only the status changed in the meantime.
     let moved = file(r#"epoch="5" num_updates="77""#);
-    assert_eq!(patched(&moved, &patch).code, 0);
+    assert_eq!(apply_patch(&moved, &patch).code, 0);
     let once = moved.text().unwrap();
     assert!(once.contains(r#"epoch="6" num_updates="0""#), "{once}");
     assert_eq!(elements(&once), elements(&generated.document));
-    assert_eq!(patched(&moved, &patch).code, OLD);
+    assert_eq!(apply_patch(&moved, &patch).code, OLD);
     assert_eq!(moved.text().unwrap(), once);
 
-    // Somebody changed the configuration.
+    // The configuration changed in the meantime.
     let changed = file(r#"epoch="6" num_updates="0""#);
-    assert_eq!(patched(&changed, &patch).code, OLD);
+    assert_eq!(apply_patch(&changed, &patch).code, OLD);
 
-    // Nothing to do.
+    // A second run gives an empty patch.
     let source = SourceFile::new("base", once.as_str());
     let again = generate(&spec(&["a", "b"]), &ClusterContext::of(&source)).unwrap();
     let nothing = emit(&again, Some(&source), Format::Patch).unwrap();
     assert!(!nothing.contains("<change"), "{nothing}");
-    assert_eq!(patched(&moved, &nothing).code, 0);
+    assert_eq!(apply_patch(&moved, &nothing).code, 0);
     assert_eq!(elements(&moved.text().unwrap()), elements(&once));
 }
 
 #[test]
-fn a_fresh_patch_is_for_an_empty_configuration() {
+fn patch_without_base_applies_to_empty_cib() {
     if !require("a patch of an empty CIB", &[Tool::Cibadmin]) {
         return;
     }
     let generated = generate(&spec(&["a", "b"]), &ClusterContext::default()).unwrap();
     let patch = emit(&generated, None, Format::Patch).unwrap();
     let file = CibFile::empty().unwrap();
-    assert_eq!(patched(&file, &patch).code, 0);
+    assert_eq!(apply_patch(&file, &patch).code, 0);
     let result = file.text().unwrap();
     assert_eq!(elements(&result), elements(&generated.document));
-    assert_eq!(patched(&file, &patch).code, OLD);
+    assert_eq!(apply_patch(&file, &patch).code, OLD);
 }
 
 #[test]
-fn a_base_without_sections_is_patched_too() {
+fn patches_base_with_missing_sections() {
     if !require("patches of bases without sections", &[Tool::Cibadmin]) {
         return;
     }
@@ -94,7 +94,7 @@ fn a_base_without_sections_is_patched_too() {
         let generated = generate(&spec(&["a", "b"]), &ClusterContext::of(&source)).unwrap();
         let patch = emit(&generated, Some(&source), Format::Patch).unwrap();
         let file = CibFile::with(base.as_bytes()).unwrap();
-        let ran = patched(&file, &patch);
+        let ran = apply_patch(&file, &patch);
         assert_eq!(ran.code, 0, "{base}\n{patch}\n{ran:?}");
         let result = file.text().unwrap();
         assert_eq!(
@@ -106,12 +106,12 @@ fn a_base_without_sections_is_patched_too() {
 }
 
 prop_compose! {
-    /// Resources in some order, with some parameters, among comments.
+    /// Generates resources in random order, with random parameters and comments.
     fn resources()(
         ids in Just(["a", "b", "c", "d", "e", "é"]).prop_shuffle(),
         count in 0..6_usize,
         comments in proptest::collection::vec(any::<bool>(), 6),
-        // Pacemaker 2.1.5 writes no `&quot;` and `&lt;` behind a letter that is not ASCII, and cannot read that again.
+        // After a non-ASCII letter, Pacemaker 2.1.5 fails to escape `"` and `<`, and then cannot read its own output.
         values in proptest::collection::vec("[a-c<&'\" ;$]{1,3}|[a-cé]{1,3}", 6),
         parameters in proptest::collection::vec(0..3_usize, 6),
     ) -> String {
@@ -132,15 +132,15 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(100))]
 
     #[test]
-    fn a_patch_makes_any_configuration_of_any_other(before in resources(), after in resources()) {
+    fn patch_transforms_random_configurations(before in resources(), after in resources()) {
         if !require("patches between configurations of chance", &[Tool::Cibadmin]) {
             return Ok(());
         }
         let comment = |text: &str| cib(["", "", &format!("<!-- first -->{text}<!-- last -->"), ""]);
         let (before, after) = (comment(&before), comment(&after));
-        let patch = way(&before, &after, Format::Patch).unwrap();
+        let patch = emit_change(&before, &after, Format::Patch).unwrap();
         let file = CibFile::with(before.as_bytes()).unwrap();
-        let ran = patched(&file, &patch);
+        let ran = apply_patch(&file, &patch);
         prop_assert_eq!(ran.code, 0, "{}\n{:?}", patch, ran);
         prop_assert_eq!(elements(&file.text().unwrap()), elements(&after), "{}", patch);
     }

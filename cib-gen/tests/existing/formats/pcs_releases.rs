@@ -1,4 +1,4 @@
-//! Scripts for pcs of other releases than the installed one, which stands behind a guard with the words of the other.
+//! Tests the script with other pcs releases, simulated by wrappers around the installed one.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
@@ -9,11 +9,11 @@ use cib_tests::run::{Invocation, Ran, SEARCH_PATH};
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
-use crate::formats::changes::{both, level, whole};
-use crate::formats::said::said;
-use crate::formats::way;
+use crate::formats::changes::{cib_with, level, two_devices};
+use crate::formats::emit_change;
+use crate::formats::said::normalized;
 
-/// pcs 0.10 has no `stonith op`, and before 0.10.9 it takes `target` for the name of a node.
+/// Simulates pcs 0.10, which has no `stonith op`, and before 0.10.9 reads `target` as a node name.
 const OLDER: &str = r#"#!/bin/sh
 case "$*" in
     --version) echo 0.10.8; exit ;;
@@ -22,7 +22,7 @@ esac
 PATH=${PATH#*:} exec pcs "$@"
 "#;
 
-/// pcs 0.12 wants a name before a score, and knows fence devices only below `stonith`.
+/// Simulates pcs 0.12, which requires `score=` before a score, and handles fence devices only under `stonith`.
 const NEWER: &str = r#"#!/bin/sh
 case "$*" in
     --version) echo 0.12.3; exit ;;
@@ -54,7 +54,7 @@ fn run_with(pcs: &str, script: &str, file: &CibFile) -> Ran {
 }
 
 #[test]
-fn a_script_is_for_every_release_of_pcs() {
+fn script_works_with_all_pcs_releases() {
     if !require(
         "scripts for other releases of pcs",
         &[Tool::Cibadmin, Tool::Pcs],
@@ -62,7 +62,7 @@ fn a_script_is_for_every_release_of_pcs() {
         return;
     }
     let start = r#"<op id="s" name="start" interval="0s" timeout="70s"/></operations>"#;
-    let started = both().replacen("</operations>", start, 1);
+    let started = two_devices().replacen("</operations>", start, 1);
     let ban = crate::bases::ban("fence-a", "a", "-INFINITY");
     let levels = |devices| {
         format!(
@@ -70,16 +70,16 @@ fn a_script_is_for_every_release_of_pcs() {
             level("l1", 1, r#"target="a""#, devices)
         )
     };
-    let before = whole(&both(), "", &levels("fence-a"));
-    let after = whole(&started, &ban, &levels("fence-b"));
+    let before = cib_with(&two_devices(), "", &levels("fence-a"));
+    let after = cib_with(&started, &ban, &levels("fence-b"));
     for pcs in [OLDER, NEWER] {
         for (before, after) in [(&before, &after), (&after, &before)] {
-            let script = way(before, after, Format::Pcs).unwrap();
+            let script = emit_change(before, after, Format::Pcs).unwrap();
             let file = CibFile::with(before.as_bytes()).unwrap();
             let ran = run_with(pcs, &script, &file);
             assert_eq!(ran.code, 0, "{script}\n{ran:?}");
             let result = file.text().unwrap();
-            assert_eq!(said(&result), said(after), "{script}");
+            assert_eq!(normalized(&result), normalized(after), "{script}");
         }
     }
 }

@@ -1,13 +1,13 @@
-//! What stays out of the formats, the plan as data, and how long it all takes.
+//! Tests what the formats omit, the JSON plan, and the running time for large bases.
 
 use cib_gen::{ClusterContext, Format, emit, generate};
 use cib_model::SourceFile;
 
 use crate::bases::{self, MONITOR, ON, cib, device, nodes, spec};
-use crate::formats::{TICKET, VIP, merges, way};
+use crate::formats::{TICKET, VIP, emit_change, merge_cases};
 
 #[test]
-fn nothing_of_the_status_and_of_others_is_said() {
+fn formats_omit_status_and_unchanged_resources() {
     let base = cib([ON, &nodes(&["a", "b"]), VIP, TICKET]);
     let base = bases::with_status(
         &base,
@@ -29,18 +29,18 @@ fn nothing_of_the_status_and_of_others_is_said() {
 }
 
 #[test]
-fn the_plan_is_as_its_schema_says_and_has_no_secret() {
+fn json_plan_matches_schema_without_secrets() {
     let schema = include_str!("../../../../docs/plan-v1.schema.json");
     let schema = serde_json::from_str(schema).unwrap();
     let validator = jsonschema::validator_for(&schema).unwrap();
-    for (base, spec) in merges() {
+    for (base, spec) in merge_cases() {
         let source = SourceFile::new("base", base.as_str());
         for base in [None, Some(&source)] {
-            let surroundings = ClusterContext {
+            let context = ClusterContext {
                 base,
                 ..ClusterContext::default()
             };
-            let generated = generate(&spec, &surroundings).unwrap();
+            let generated = generate(&spec, &context).unwrap();
             let text = emit(&generated, base, Format::Json).unwrap();
             let value: serde_json::Value = serde_json::from_str(&text).unwrap();
             let errors: Vec<_> = validator.iter_errors(&value).collect();
@@ -55,12 +55,12 @@ fn the_plan_is_as_its_schema_says_and_has_no_secret() {
 }
 
 #[test]
-fn the_time_for_a_large_base_grows_with_its_size_alone() {
-    cib_tests::growth::assert_follows_size(5_000, says_one_device_that_is_new);
+fn emit_time_is_linear_in_base_size() {
+    cib_tests::growth::assert_follows_size(5_000, assert_small_output_for_new_device);
 }
 
-/// In a base of so many resources.
-fn says_one_device_that_is_new(size: usize) {
+/// Asserts that adding one device to a base with `size` resources gives a short output.
+fn assert_small_output_for_new_device(size: usize) {
     let base = cib_tests::large_cib::cib(size);
     assert!(base.len() > 500 * size, "{}", base.len());
     let after = base.replacen(
@@ -72,7 +72,7 @@ fn says_one_device_that_is_new(size: usize) {
         1,
     );
     for format in [Format::Patch, Format::Crmsh, Format::Pcs] {
-        let text = way(&base, &after, format).unwrap();
+        let text = emit_change(&base, &after, format).unwrap();
         assert!(text.len() < 2000, "{text}");
     }
 }

@@ -1,29 +1,29 @@
-//! What configurations say, for comparison.
+//! Normalizes configurations for comparison.
 
 use std::collections::BTreeSet;
 
 use cib_model::cib::{Attr, AttributeSet, Primitive};
 use cib_model::{Cib, SourceFile, parse};
 
-/// What a configuration says, without the ids that the tools give, and without order.
-pub(crate) fn said(text: &str) -> BTreeSet<String> {
+/// Returns the content of a configuration as a set of strings, ignoring order and tool-generated ids.
+pub(crate) fn normalized(text: &str) -> BTreeSet<String> {
     let source = SourceFile::new("t", text);
     let parsed = parse(&source).unwrap();
     let cib = &parsed.cib;
     let mut said = BTreeSet::new();
     for set in cib.property_sets() {
-        let id = shown(set.id.as_ref());
+        let id = attr_text(set.id.as_ref());
         said.extend(words(set).map(|word| format!("option in {id}: {word}")));
     }
     said.extend(cib.primitives().map(primitive));
     let locations = cib.locations();
     said.extend(locations.map(|location| location.to_xml("rsc_location")));
     said.extend(levels(cib));
-    said.extend(others(cib));
+    said.extend(untouched_parts(cib));
     said
 }
 
-fn shown<T>(attr: Option<&Attr<'_, T>>) -> String {
+fn attr_text<T>(attr: Option<&Attr<'_, T>>) -> String {
     attr.map(|attr| attr.as_str().to_owned())
         .unwrap_or_default()
 }
@@ -33,8 +33,8 @@ fn words(set: &AttributeSet<'_>) -> impl Iterator<Item = String> {
     pairs.map(|pair| {
         format!(
             "{}={:?}",
-            shown(pair.name.as_ref()),
-            shown(pair.value.as_ref())
+            attr_text(pair.name.as_ref()),
+            attr_text(pair.value.as_ref())
         )
     })
 }
@@ -52,9 +52,9 @@ fn primitive(own: &Primitive<'_>) -> String {
         operation.to_xml("op")
     });
     let operations: BTreeSet<_> = operations.collect();
-    let [id, class] = [shown(own.id.as_ref()), shown(own.class.as_ref())];
-    let kind = shown(own.kind.as_ref());
-    let description = shown(own.description.as_ref());
+    let [id, class] = [attr_text(own.id.as_ref()), attr_text(own.class.as_ref())];
+    let kind = attr_text(own.kind.as_ref());
+    let description = attr_text(own.description.as_ref());
     format!("{id} {class} {kind} {description} {sets:?} {operations:?}")
 }
 
@@ -70,8 +70,8 @@ fn levels(cib: &Cib<'_>) -> Vec<String> {
     levels.collect()
 }
 
-/// What nobody is asked to change.
-fn others(cib: &Cib<'_>) -> Vec<String> {
+/// Returns the XML of all parts that no test changes.
+fn untouched_parts(cib: &Cib<'_>) -> Vec<String> {
     let mut configuration = cib.configuration.clone().unwrap_or_default();
     configuration.crm_config = None;
     configuration.fencing_topology = None;
@@ -82,10 +82,10 @@ fn others(cib: &Cib<'_>) -> Vec<String> {
     vec![configuration.to_xml("configuration")]
 }
 
-/// Depth, tag and attributes.
+/// An element's depth, tag and attributes.
 type ShownElement = (u32, String, BTreeSet<(String, String)>);
 
-/// Every element of a configuration with its attributes, in order.
+/// Returns all elements of a configuration with their attributes, in document order.
 pub(crate) fn elements(text: &str) -> Vec<ShownElement> {
     let source = SourceFile::new("t", text);
     let parsed = parse(&source).unwrap();
@@ -103,8 +103,8 @@ pub(crate) fn elements(text: &str) -> Vec<ShownElement> {
     nodes.iter().map(element).collect()
 }
 
-/// Every step of a patch below the configuration: what is done, and where.
-pub(crate) fn steps(patch: &str) -> BTreeSet<String> {
+/// Returns the operation and path of each change in a patch, except changes to `/cib` itself.
+pub(crate) fn patch_operations(patch: &str) -> BTreeSet<String> {
     let tags = patch.split('<').filter(|tag| tag.starts_with("change "));
     let tags = tags.map(|tag| {
         tag.replace("&apos;", "'")

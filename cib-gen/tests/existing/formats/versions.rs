@@ -1,8 +1,8 @@
-//! Which patch is for which cluster: what Pacemaker decides by the versions in a patch, before it looks at a change.
+//! Tests the version check that Pacemaker applies to a patch before it reads any change.
 //!
-//! The rule (`lib/common/patchset.c`): each number of `source` has to be the cluster's own, and one number of `target` has
-//! to be higher than that of `source`. Without `source` the cluster's version stands for it. A number that a version lacks
-//! is the cluster's own, too, until 3.0.1; for 3.0.2 such a patch is invalid.
+//! The rule (`lib/common/patchset.c`): `source` must equal the cluster's version, and one number of `target` must be
+//! higher. A missing `source` defaults to the cluster's version. So does a missing number up to 3.0.1; 3.0.2 rejects
+//! it.
 
 use std::cmp::Ordering;
 
@@ -13,7 +13,7 @@ use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 use crate::bases::{ON, cib, nodes, spec};
-use crate::formats::patched;
+use crate::formats::apply_patch;
 
 const NUMBERS: [&str; 3] = ["admin_epoch", "epoch", "num_updates"];
 
@@ -27,8 +27,8 @@ enum Verdict {
     Invalid,
 }
 
-/// Judges as this release does.
-fn judge(patch: &str, cluster: [u32; 3], release: Version) -> Verdict {
+/// Models this release's version check of a patch.
+fn check_version(patch: &str, cluster: [u32; 3], release: Version) -> Verdict {
     let mut source = cluster;
     let mut target = cluster;
     target[2] += 1;
@@ -53,7 +53,7 @@ fn judge(patch: &str, cluster: [u32; 3], release: Version) -> Verdict {
     }
 }
 
-/// A configuration of version 0.5.7 that names the release that wrote it, or does not.
+/// Builds a configuration with version 0.5.7 and an optional `dc-version`.
 fn base(writer: Option<&str>) -> String {
     let base = cib([ON, &nodes(&["a", "b"]), "", ""]).replace(r#" crm_feature_set="3.16.1""#, "");
     let Some(writer) = writer else { return base };
@@ -68,13 +68,13 @@ fn patch_of(base: &str) -> String {
 }
 
 #[test]
-fn every_release_takes_its_patch_until_somebody_changes_the_configuration() {
+fn every_release_accepts_patch_until_configuration_changes() {
     let [before, whole] = [Version::new(2, 1, 5), Version::new(3, 0, 2)];
     for (writer, releases) in [
         (Some("1.1.16-1"), vec![Version::new(1, 1, 16)]),
         (Some("2.1.5-a3f44794f94"), vec![before]),
         (Some("3.0.0-1"), vec![Version::new(3, 0, 0)]),
-        // A snapshot has the rule of one release or of the next.
+        // A snapshot may follow the rule of either release.
         (
             Some("3.0.1+20250807.16e74fc4da-1"),
             vec![Version::new(3, 0, 1), whole],
@@ -84,7 +84,7 @@ fn every_release_takes_its_patch_until_somebody_changes_the_configuration() {
     ] {
         let patch = patch_of(&base(writer));
         for release in releases {
-            let says = |cluster| judge(&patch, cluster, release);
+            let says = |cluster| check_version(&patch, cluster, release);
             assert_eq!(says([0, 5, 7]), Verdict::Applied, "{release}: {patch}");
             assert_eq!(says([0, 5, 0]), Verdict::Applied, "{release}: {patch}");
             assert_eq!(says([0, 5, 70_000]), Verdict::Applied, "{release}: {patch}");
@@ -96,7 +96,7 @@ fn every_release_takes_its_patch_until_somebody_changes_the_configuration() {
 }
 
 #[test]
-fn cibadmin_judges_versions_as_the_rule_says() {
+fn cibadmin_matches_modelled_version_check() {
     if !require("the versions of patches", &[Tool::Cibadmin]) {
         return;
     }
@@ -124,14 +124,14 @@ fn cibadmin_judges_versions_as_the_rule_says() {
                 base(None).replace(r#"epoch="5" num_updates="7" admin_epoch="0""#, &version);
             assert!(moved.contains(&version));
             let file = CibFile::with(moved.as_bytes()).unwrap();
-            let expected = match judge(&patch, cluster, Version::new(2, 1, 5)) {
+            let expected = match check_version(&patch, cluster, Version::new(2, 1, 5)) {
                 Verdict::Applied => 0,
                 Verdict::Old => crate::formats::patch::OLD,
                 Verdict::Behind => crate::formats::patch::AHEAD,
                 Verdict::Invalid => unreachable!("no release of this kind calls a patch invalid"),
             };
             assert_eq!(
-                patched(&file, &patch).code,
+                apply_patch(&file, &patch).code,
                 expected,
                 "{cluster:?}\n{patch}"
             );

@@ -1,4 +1,4 @@
-//! The page with a specification for each layout, and what was seen of it.
+//! Reads the specifications in `docs/layouts.md`, and checks or updates its sample output.
 
 use std::fmt::Write as _;
 use std::path::PathBuf;
@@ -7,27 +7,27 @@ use std::{env, fs};
 
 use cib_gen::{ClusterContext, Encryption, Plan, Spec, generate};
 
-/// Tests that write the page take turns.
+/// Serializes the tests that rewrite the page.
 static TURN: Mutex<()> = Mutex::new(());
 
 fn path() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../docs/layouts.md")
 }
 
-/// A section of the page, by its heading.
+/// A section of the page, identified by its heading.
 pub(crate) struct Section(pub(crate) &'static str);
 
 impl Section {
-    /// Its specification.
+    /// Returns the section's example specification.
     pub(crate) fn spec(&self) -> String {
         let page = fs::read_to_string(path()).unwrap();
         let (start, end) = self.block(&page, "toml", 0);
         page[start..end].to_owned()
     }
 
-    /// Holds what was seen against its `text` block of that number, or writes it there.
+    /// Asserts that the `text` block with this index equals `seen`. With `UPDATE` set, rewrites the block instead.
     #[track_caller]
-    pub(crate) fn shows(&self, number: usize, seen: &str) {
+    pub(crate) fn assert_shows(&self, number: usize, seen: &str) {
         let _turn = TURN.lock();
         let mut page = fs::read_to_string(path()).unwrap();
         let (start, end) = self.block(&page, "text", number);
@@ -39,7 +39,7 @@ impl Section {
         }
     }
 
-    /// Where the content of a block stands in the page.
+    /// Returns the byte range of a code block's content in the page.
     fn block(&self, page: &str, kind: &str, number: usize) -> (usize, usize) {
         let heading = format!("\n## {}\n", self.0);
         let section = page.find(&heading).unwrap() + heading.len();
@@ -52,8 +52,8 @@ impl Section {
     }
 }
 
-/// What cib-gen plans for a specification, without a base: each device with what it is told, then the levels.
-pub(crate) fn planned(spec: &str) -> String {
+/// Describes the plan for a specification without a base: the devices with their parameters, then the levels.
+pub(crate) fn describe_plan(spec: &str) -> String {
     let plan = plan(spec);
     let mut text = String::new();
     for device in &plan.devices {
@@ -80,13 +80,13 @@ pub(crate) fn plan(spec: &str) -> Plan {
 }
 
 #[test]
-fn the_page_says_what_is_planned() {
+fn documented_layouts_match_plan() {
     for heading in [
         "One device for each guest",
         "One device for each hypervisor",
         "A second level for each hypervisor",
     ] {
         let section = Section(heading);
-        section.shows(0, &planned(&section.spec()));
+        section.assert_shows(0, &describe_plan(&section.spec()));
     }
 }

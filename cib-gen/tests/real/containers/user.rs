@@ -1,4 +1,4 @@
-//! What the user of a cluster does, and sees.
+//! Helpers that operate and observe a live cluster as an administrator would.
 
 use std::fmt::Write as _;
 use std::path::Path;
@@ -10,32 +10,33 @@ use cib_tests::skip::announce;
 
 const CIB_GEN: &str = env!("CARGO_BIN_EXE_cib-gen");
 
-/// How long a replace, a transition or a fencing may take; the slowest takes half a minute.
+/// The time limit for a replace, a transition or a fencing. The slowest normally takes half a minute.
 pub(crate) const LIMIT: Duration = Duration::from_secs(1200);
 
-/// A shell in a node.
+/// Runs a shell script on a node.
 pub(crate) fn shell(cluster: &Containers, node: &str, script: &str, stdin: &str) -> Ran {
     let shell = cluster.on(node, "sh").args(["-c", script]).stdin(stdin);
     shell.limit(LIMIT).run().unwrap()
 }
 
-/// Brings the specification into the running cluster, as the handbook says; then nothing is left to change.
-pub(crate) fn bring_in(cluster: &Containers, node: &str, spec: &str) {
+/// Applies the specification to the running cluster as the manual describes, and asserts that nothing is left to
+/// change.
+pub(crate) fn apply_spec(cluster: &Containers, node: &str, spec: &str) {
     let generated = format!("{CIB_GEN} --live --allow-insecure -");
     let pipe = format!("{generated} | cibadmin --replace --xml-pipe");
     let ran = shell(cluster, node, &pipe, spec);
     assert_eq!(ran.code, 0, "{ran:?}");
     let devices = super::page::plan(spec).devices.len();
     wait_for(cluster, "every device is started", |cluster| {
-        started(cluster, node).len() == devices && cluster.is_whole().unwrap()
+        started_devices(cluster, node).len() == devices && cluster.is_whole().unwrap()
     });
-    // A device that the next change registers anew would lose the answer to its monitor.
+    // Wait for pending monitors: their results would be lost if the next change registered the device again.
     cluster.settle().unwrap();
-    unchanged(cluster, node, spec);
+    assert_unchanged(cluster, node, spec);
 }
 
-/// Holds that cib-gen has nothing to change.
-pub(crate) fn unchanged(cluster: &Containers, node: &str, spec: &str) {
+/// Asserts that cib-gen finds nothing to change.
+pub(crate) fn assert_unchanged(cluster: &Containers, node: &str, spec: &str) {
     let diff = format!("{CIB_GEN} --live --diff --allow-insecure -");
     let ran = shell(cluster, node, &diff, spec);
     assert_eq!((ran.code, &*ran.stdout), (0, ""), "{ran:?}");
@@ -43,7 +44,7 @@ pub(crate) fn unchanged(cluster: &Containers, node: &str, spec: &str) {
 }
 
 /// Asserts that `cib-lint --live` and its fencing report pass. The test hypervisor is reached over plain TCP.
-pub(crate) fn lints_clean(cluster: &Containers, node: &str) {
+pub(crate) fn assert_lint_passes(cluster: &Containers, node: &str) {
     let cib_lint = Path::new(CIB_GEN).with_file_name("cib-lint");
     if !cib_lint.exists() {
         return announce("cib-lint on the live cluster", "`cargo build -p cib-lint`");
@@ -62,29 +63,29 @@ pub(crate) fn lints_clean(cluster: &Containers, node: &str) {
     }
 }
 
-/// The devices that are started, each with the node that it is started on.
-pub(crate) fn started(cluster: &Containers, node: &str) -> Vec<[String; 2]> {
+/// Returns each started fence device with the node that runs it.
+pub(crate) fn started_devices(cluster: &Containers, node: &str) -> Vec<[String; 2]> {
     let status = cluster.status(node).unwrap();
     let lines = status.lines().filter(|line| line.contains("(stonith:"));
     let pair = |line: &str| {
         let (id, rest) = line.trim_start_matches(['*', ' ']).split_once('\t')?;
         let (_, on) = rest.split_once("Started ")?;
-        // Behind the name stands what is going on.
+        // A pending action may follow the node name.
         let on = on.split(' ').next()?;
         Some([id.to_owned(), on.to_owned()])
     };
     lines.filter_map(pair).collect()
 }
 
-/// What `crm_mon -1` shows of nodes and resources; before that it has times, the DC and versions.
-pub(crate) fn screen(cluster: &Containers, node: &str) -> String {
+/// Returns the node and resource lists of `crm_mon -1`, without the header, whose times and versions vary.
+pub(crate) fn crm_mon_lists(cluster: &Containers, node: &str) -> String {
     let ran = shell(cluster, node, "crm_mon -1", "");
     let (_, lists) = ran.stdout.split_once("Node List:\n").unwrap();
     format!("Node List:\n{}\n", lists.replace('\t', " ").trim_end())
 }
 
-/// The processes of a node that tell one life from the next: its domain's id, and the first process that has for a child.
-pub(crate) fn life(cluster: &Containers, node: &str) -> Option<[String; 2]> {
+/// Returns the domain id and init process id of a node. Both change when the node restarts.
+pub(crate) fn boot_identity(cluster: &Containers, node: &str) -> Option<[String; 2]> {
     let domain = cluster.life(node).unwrap()?.to_string();
     let host = cluster.hypervisor_of(node);
     let child = cluster.on_host(&host, "pgrep").args(["--parent", &domain]);
@@ -92,43 +93,43 @@ pub(crate) fn life(cluster: &Containers, node: &str) -> Option<[String; 2]> {
     (!init.is_empty()).then_some([domain, init])
 }
 
-/// Kills corosync in a node, and waits until its container has been destroyed and started, and all is as it was.
+/// Kills corosync on a node, and waits until its container has restarted and the cluster has recovered.
 pub(crate) fn crash(cluster: &Containers, node: &str, witness: &str, devices: usize) {
-    let before = life(cluster, node).unwrap();
+    let before = boot_identity(cluster, node).unwrap();
     let killed = cluster
         .on(node, "pkill")
         .args(["-KILL", "--exact", "corosync"]);
     assert_eq!(killed.run().unwrap().code, 0);
     wait_for(cluster, "the container has another life", |cluster| {
-        life(cluster, node).is_some_and(|now| now[0] != before[0] && now[1] != before[1])
+        boot_identity(cluster, node).is_some_and(|now| now[0] != before[0] && now[1] != before[1])
     });
     wait_for(
         cluster,
         "all nodes are back, all devices started",
-        |cluster| cluster.is_whole().unwrap() && started(cluster, witness).len() == devices,
+        |cluster| cluster.is_whole().unwrap() && started_devices(cluster, witness).len() == devices,
     );
 }
 
-/// Has a node fence another, and waits until all is as it was.
+/// Fences `target` from `node`, and waits until the cluster has recovered.
 pub(crate) fn fence(cluster: &Containers, node: &str, target: &str, devices: usize) {
-    let before = life(cluster, target);
+    let before = boot_identity(cluster, target);
     let asked = cluster.on(node, "stonith_admin").args(["--reboot", target]);
     let ran = asked.limit(LIMIT).run().unwrap();
     assert_eq!(ran.code, 0, "{ran:?}");
-    assert_ne!(life(cluster, target), before);
+    assert_ne!(boot_identity(cluster, target), before);
     wait_for_all(cluster, node, devices);
 }
 
-/// Waits until all nodes are online, and so many devices started.
+/// Waits until all nodes are online and this many devices are started.
 pub(crate) fn wait_for_all(cluster: &Containers, witness: &str, devices: usize) {
     wait_for(
         cluster,
         "all nodes are back, all devices started",
-        |cluster| cluster.is_whole().unwrap() && started(cluster, witness).len() == devices,
+        |cluster| cluster.is_whole().unwrap() && started_devices(cluster, witness).len() == devices,
     );
 }
 
-/// Waits until something holds.
+/// Waits until the condition is true. On timeout, panics with the `crm_mon` output of every node.
 #[track_caller]
 pub(crate) fn wait_for(cluster: &Containers, what: &str, holds: impl Fn(&Containers) -> bool) {
     let held = cluster.wait_until(what, LIMIT, |cluster| Ok(holds(cluster)));

@@ -1,4 +1,4 @@
-//! Bases of chance: somebody's configuration, in which everything that is not cib-gen's may stand.
+//! Generates random bases with all kinds of elements that cib-gen does not manage.
 
 use std::fmt::Write as _;
 
@@ -8,9 +8,9 @@ use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 
-use super::specs::{self, Wanted};
+use super::specs::{self, RandomSpec};
 
-/// A section, and what somebody may have in it. Some refer to others, which are in all bases then.
+/// Optional elements of a base, each with its section. Those that they refer to are in every base.
 const PARTS: [(&str, &str); 16] = [
     (
         "resources",
@@ -32,7 +32,7 @@ const PARTS: [(&str, &str); 16] = [
         "resources",
         r#"<primitive id="fence-other" class="stonith" type="fence_ipmilan"><instance_attributes id="fence-other-i"><nvpair id="fence-other-1" name="ip" value="192.0.2.9"/><nvpair id="fence-other-2" name="pcmk_host_list" value="other"/></instance_attributes><operations><op id="fence-other-m" name="monitor" interval="60s"/></operations></primitive>"#,
     ),
-    // Ids that cib-gen would have given.
+    // These ids collide with the ones that cib-gen would choose.
     (
         "resources",
         r#"<primitive id="fence-b" class="ocf" provider="pacemaker" type="Dummy"/>"#,
@@ -73,10 +73,10 @@ const PARTS: [(&str, &str); 16] = [
     ),
 ];
 
-/// Has to be there for the parts that refer to it.
+/// The resources that every base has, because other parts refer to them.
 const ALWAYS: &str = r#"<primitive id="x-always" class="ocf" provider="pacemaker" type="Dummy"/><primitive id="x-board" class="stonith" type="fence_ilo"><instance_attributes id="x-board-i"><nvpair id="x-board-1" name="ip" value="192.0.2.10"/><nvpair id="x-board-2" name="pcmk_host_list" value="other"/></instance_attributes></primitive>"#;
 
-/// Where the lines end.
+/// The line endings of a base.
 #[derive(Debug, Clone, Copy)]
 enum Lines {
     Unix,
@@ -84,22 +84,22 @@ enum Lines {
     One,
 }
 
-/// What a base is made of, whatever the specification.
+/// The random choices from which a base is built, independent of the specification.
 #[derive(Debug, Clone)]
 pub(crate) struct Recipe {
     schema: &'static str,
     parts: Vec<(&'static str, &'static str)>,
     fencing: Option<&'static str>,
     quorum: Option<&'static str>,
-    /// Whether the nodes are listed, and whether there is another one.
+    /// `None` lists no nodes; `Some(true)` lists an extra node besides the guests.
     nodes: Option<bool>,
-    /// Whether the status has them online.
+    /// Whether the status shows the nodes as online.
     online: bool,
     lines: Lines,
     single_quotes: bool,
     version: (u32, u32, u32),
-    /// What cib-gen has made before.
-    earlier: Option<Wanted>,
+    /// A specification that an earlier run of cib-gen merged into the base.
+    earlier: Option<RandomSpec>,
 }
 
 prop_compose! {
@@ -113,21 +113,21 @@ prop_compose! {
         lines in select(vec![Lines::Unix, Lines::Unix, Lines::Windows, Lines::One]),
         single_quotes in any::<bool>(),
         version in (0_u32..3, 1_u32..1000, 0_u32..100_000),
-        earlier in option::weighted(0.4, specs::wanted()),
+        earlier in option::weighted(0.4, specs::random_spec()),
     ) -> Recipe {
         Recipe { schema, parts, fencing, quorum, nodes, online, lines, single_quotes, version, earlier }
     }
 }
 
-/// No base, or one that is not refused as such.
+/// Generates the recipe of a valid base, or `None` for no base.
 pub(crate) fn base() -> impl Strategy<Value = Option<Recipe>> {
     option::weighted(0.9, recipe())
 }
 
 impl Recipe {
-    /// The document for a cluster that has these guests.
+    /// Builds the base for a cluster with the specification's guests.
     pub(crate) fn document(&self, spec: &Spec) -> String {
-        let text = self.by_hand(spec);
+        let text = self.user_written_base(spec);
         let Some(earlier) = &self.earlier else {
             return text;
         };
@@ -136,7 +136,7 @@ impl Recipe {
         made.map_or(text, |made| made.document)
     }
 
-    fn by_hand(&self, spec: &Spec) -> String {
+    fn user_written_base(&self, spec: &Spec) -> String {
         let mut sections = String::new();
         for name in [
             "crm_config",
@@ -210,7 +210,7 @@ impl Recipe {
         )
     }
 
-    /// The guests, and maybe a machine that somebody else's devices fence.
+    /// Returns the guests, and optionally a node that the user's devices fence.
     fn members(&self, spec: &Spec) -> Vec<String> {
         let guests = spec.guests().iter().map(|guest| guest.node.clone());
         let other = self.nodes.unwrap_or_default().then(|| "other".to_owned());

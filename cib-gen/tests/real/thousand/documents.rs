@@ -1,4 +1,4 @@
-//! Results that are validated together: one process for many is far quicker than one for each.
+//! Validates many results in one `xmllint` run, which is much faster than one run each.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -7,7 +7,7 @@ use std::fs;
 use cib_tests::tools;
 use tempfile::TempDir;
 
-/// Documents in a folder, by the schema that they name.
+/// Documents saved in a folder, grouped by their schema.
 pub(crate) struct Documents {
     folder: TempDir,
     by_schema: RefCell<BTreeMap<String, Vec<String>>>,
@@ -31,7 +31,7 @@ impl Documents {
         by_schema.entry(schema.to_owned()).or_default().push(name);
     }
 
-    /// Holds each against its schema; the first that is not valid, with the complaint.
+    /// Validates each document against its schema. The error has the violations and the first invalid document.
     pub(crate) fn check(&self) -> Result<(), String> {
         for (schema, files) in self.by_schema.borrow().iter() {
             let ran = tools::relax_ng_files(self.folder.path(), files, schema).unwrap();

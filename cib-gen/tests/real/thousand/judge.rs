@@ -1,4 +1,4 @@
-//! What has to hold for every result.
+//! The properties that every generated result must have.
 
 use std::collections::BTreeSet;
 
@@ -11,30 +11,34 @@ use proptest::prelude::*;
 
 use super::bases::Recipe;
 use super::documents::Documents;
-use super::specs::Wanted;
+use super::specs::RandomSpec;
 
-/// "Update was older than existing configuration"
+/// The exit status of `cibadmin` for "Update was older than existing configuration".
 const OLD: i32 = 103;
 
-/// What is found where a base has what an earlier specification asked for, and this one asks for something else: another
-/// domain, another host, SBD of another kind. It stays, and cib-gen tells of it.
-const STAYS: [&str; 4] = [
+/// Rules that fire on leftovers of an earlier specification with another domain, host or kind of SBD. cib-gen keeps and
+/// reports those.
+const LEFTOVER_RULES: [&str; 4] = [
     "fence-board-shared",
     "fence-plug-shared",
     "fence-plugs-differ",
     "watchdog-timeout-with-sbd-disk",
 ];
 
-type Judged = Result<(), TestCaseError>;
+type CheckResult = Result<(), TestCaseError>;
 
-/// Judges what is made of a specification and a base; a case in which the two do not fit does not count.
-pub(crate) fn judge(wanted: &Wanted, recipe: Option<&Recipe>, results: &Documents) -> Judged {
+/// Checks all properties of the result. Discards the case if the specification conflicts with the base.
+pub(crate) fn check_case(
+    wanted: &RandomSpec,
+    recipe: Option<&Recipe>,
+    results: &Documents,
+) -> CheckResult {
     let base = recipe.map(|recipe| SourceFile::new("base", recipe.document(&wanted.spec)));
-    let surroundings = ClusterContext {
+    let context = ClusterContext {
         base: base.as_ref(),
         ..ClusterContext::default()
     };
-    let made = generate(&wanted.spec, &surroundings);
+    let made = generate(&wanted.spec, &context);
     let made = made.map_err(|error| TestCaseError::reject(error.to_string()))?;
     let case = Case {
         wanted,
@@ -42,22 +46,22 @@ pub(crate) fn judge(wanted: &Wanted, recipe: Option<&Recipe>, results: &Document
         made: &made,
     };
     results.keep(&made.document);
-    case.is_done_once()?;
-    case.has_no_findings()?;
-    case.keeps_what_is_not_its_own()?;
-    case.is_accepted_unless_somebody_was_quicker()?;
-    case.places_devices_off_their_targets()
+    case.check_idempotent()?;
+    case.check_no_new_findings()?;
+    case.check_preserves_base()?;
+    case.check_version_guard()?;
+    case.check_placement()
 }
 
 struct Case<'c> {
-    wanted: &'c Wanted,
+    wanted: &'c RandomSpec,
     base: Option<&'c SourceFile>,
     made: &'c Generated,
 }
 
 impl Case<'_> {
-    /// What is shown of a failure.
-    fn shown(&self) -> String {
+    /// Formats the specification, base and result for a failure message.
+    fn describe(&self) -> String {
         let base = self.base.map_or("none", SourceFile::text);
         format!(
             "--- specification\n{}\n--- base\n{base}\n--- result\n{}",
@@ -65,25 +69,25 @@ impl Case<'_> {
         )
     }
 
-    fn is_done_once(&self) -> Judged {
+    fn check_idempotent(&self) -> CheckResult {
         for text in [&self.made.document, &self.made.configuration] {
             let source = SourceFile::new("the result", text.as_str());
             let again = generate(&self.wanted.spec, &ClusterContext::of(&source));
             let again = again.map_err(|error| {
-                TestCaseError::fail(format!("refused: {error}\n{}", self.shown()))
+                TestCaseError::fail(format!("refused: {error}\n{}", self.describe()))
             })?;
-            prop_assert_eq!(&again.edits, &[], "{}", self.shown());
+            prop_assert_eq!(&again.edits, &[], "{}", self.describe());
         }
         Ok(())
     }
 
-    /// Nothing worth a warning that cib-lint did not find in the base.
-    fn has_no_findings(&self) -> Judged {
+    /// Checks that the result has no errors or warnings that the base did not have.
+    fn check_no_new_findings(&self) -> CheckResult {
         let before = self.base.map(|base| self.findings(base.text()));
         let before = before.unwrap_or_default();
         let after = self.findings(&self.made.document);
         let new: Vec<_> = after.difference(&before).collect();
-        prop_assert!(new.is_empty(), "{:#?}\n{}", new, self.shown());
+        prop_assert!(new.is_empty(), "{:#?}\n{}", new, self.describe());
         Ok(())
     }
 
@@ -95,23 +99,23 @@ impl Case<'_> {
         let findings = findings.filter(|finding| finding.severity > Severity::Info);
         let is_alone = self.wanted.spec.guests().len() == 1;
         let findings = findings.filter(|finding| match finding.rule.id {
-            // Whoever is alone has nobody to be fenced by.
+            // A single node has no peer that could fence it.
             "fence-device-unusable" | "node-without-fencing" => !is_alone,
             // The random specification gave a domain the name of another node. The command prints this warning.
             "fence-domain-of-another-node" => false,
-            // Asked for, and told.
+            // The specification requested this, and a note reports it.
             "priority-fencing-delay-without-priority" => {
                 !self.made.plan.notes.contains(&Note::NoPriorities)
             }
-            rule => !STAYS.contains(&rule),
+            rule => !LEFTOVER_RULES.contains(&rule),
         });
         findings
             .map(|finding| format!("{}: {}", finding.rule.id, finding.message))
             .collect()
     }
 
-    /// Without what is cib-gen's own, both are the same.
-    fn keeps_what_is_not_its_own(&self) -> Judged {
+    /// Checks that the base and the result are identical apart from cib-gen's own elements.
+    fn check_preserves_base(&self) -> CheckResult {
         let Some(base) = self.base else { return Ok(()) };
         let mut text = self.made.configuration.clone();
         let edits = &self.made.edits;
@@ -127,13 +131,13 @@ impl Case<'_> {
         }
         prop_assert_eq!(&text, base.text());
         let result = SourceFile::new("result", self.made.document.as_str());
-        let [before, after] = [base, &result].map(|source| self.others(source));
-        prop_assert_eq!(before, after, "{}", self.shown());
+        let [before, after] = [base, &result].map(|source| self.unmanaged_elements(source));
+        prop_assert_eq!(before, after, "{}", self.describe());
         Ok(())
     }
 
-    /// Every resource, constraint and level that is not about a planned device, as XML.
-    fn others(&self, source: &SourceFile) -> Vec<String> {
+    /// Returns the XML of all resources, constraints and levels that do not belong to a planned device.
+    fn unmanaged_elements(&self, source: &SourceFile) -> Vec<String> {
         let parsed = parse(source).unwrap();
         let own = |id: &str| self.made.plan.devices.iter().any(|device| device.id == id);
         let mut others = Vec::new();
@@ -158,48 +162,48 @@ impl Case<'_> {
         others
     }
 
-    fn is_accepted_unless_somebody_was_quicker(&self) -> Judged {
+    fn check_version_guard(&self) -> CheckResult {
         let file = match self.base {
             Some(base) => CibFile::with(base.text().as_bytes()).unwrap(),
             None => CibFile::empty().unwrap(),
         };
         let changed = CibFile::with(with_next_epoch(&file.text().unwrap()).as_bytes()).unwrap();
         let ran = file.replace(self.made.document.as_str()).unwrap();
-        prop_assert_eq!(ran.code, 0, "{:?}\n{}", ran, self.shown());
+        prop_assert_eq!(ran.code, 0, "{:?}\n{}", ran, self.describe());
         let ran = changed.replace(self.made.document.as_str()).unwrap();
-        prop_assert_eq!(ran.code, OLD, "{:?}\n{}", ran, self.shown());
-        // This one does not ask who was quicker.
+        prop_assert_eq!(ran.code, OLD, "{:?}\n{}", ran, self.describe());
+        // This format has no version check, so it is accepted despite the concurrent change.
         let section = emit(self.made, self.base, Format::Configuration).unwrap();
         let args = ["--replace", "--scope", "configuration", "--xml-pipe"];
         let ran = changed.cibadmin(&args, section).unwrap();
-        prop_assert_eq!(ran.code, 0, "{:?}\n{}", ran, self.shown());
+        prop_assert_eq!(ran.code, 0, "{:?}\n{}", ran, self.describe());
         Ok(())
     }
 
-    fn places_devices_off_their_targets(&self) -> Judged {
+    fn check_placement(&self) -> CheckResult {
         let guests = self.wanted.spec.guests();
         let mut args = vec!["--quorum", "1"];
         for guest in guests {
             args.extend(["--node-up", &guest.node]);
         }
         let ran = tools::crm_simulate(self.made.document.as_str(), &args).unwrap();
-        prop_assert_eq!(ran.code, 0, "{:?}\n{}", ran, self.shown());
+        prop_assert_eq!(ran.code, 0, "{:?}\n{}", ran, self.describe());
         let after = ran.stdout.rsplit("Revised Cluster Status").next();
         for device in &self.made.plan.devices {
             let start = format!("* {}\t(stonith:", device.id);
             let lines = after.into_iter().flat_map(str::lines);
             let line = { lines }.find(|line| line.trim_start().starts_with(&start));
             let Some(line) = line else {
-                return Err(TestCaseError::fail(format!("{}\n{ran:?}", self.shown())));
+                return Err(TestCaseError::fail(format!("{}\n{ran:?}", self.describe())));
             };
             let node = line.split_once("Started ").map(|(_, node)| node);
             for ban in &device.bans {
-                prop_assert_ne!(node, Some(&**ban), "{}\n{:?}", self.shown(), ran);
+                prop_assert_ne!(node, Some(&**ban), "{}\n{:?}", self.describe(), ran);
             }
             prop_assert!(
                 node.is_some() || guests.len() == 1 || guests.len() <= device.bans.len(),
                 "{}\n{:?}",
-                self.shown(),
+                self.describe(),
                 ran
             );
         }
@@ -207,7 +211,7 @@ impl Case<'_> {
     }
 }
 
-/// The document after somebody's change of the configuration.
+/// Increments the document's `epoch`, as a concurrent configuration change would.
 fn with_next_epoch(cib: &str) -> String {
     let start = cib.find(" epoch=").unwrap() + " epoch=x".len();
     let digits = cib[start..].split(['"', '\'']).next().unwrap_or_default();

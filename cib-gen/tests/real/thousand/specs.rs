@@ -1,4 +1,4 @@
-//! Specifications of chance, as TOML.
+//! Generates random specifications as TOML.
 
 use std::fmt::Write as _;
 
@@ -8,7 +8,7 @@ use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 
-/// Names of nodes: beginning with each other, with letters in both cases, like ids that cib-gen gives.
+/// Tricky node names: prefixes of each other, mixed case, and lookalikes of generated ids.
 pub(crate) const NODES: [&str; 12] = [
     "a",
     "b",
@@ -24,23 +24,23 @@ pub(crate) const NODES: [&str; 12] = [
     "mon-conteneur-2",
 ];
 
-/// A specification, as text and as cib-gen reads it.
+/// A specification, both as TOML and parsed.
 #[derive(Debug, Clone)]
-pub(crate) struct Wanted {
+pub(crate) struct RandomSpec {
     pub(crate) text: String,
     pub(crate) spec: Spec,
 }
 
-/// Specifications that are not refused.
-pub(crate) fn wanted() -> impl Strategy<Value = Wanted> {
+/// Generates valid specifications.
+pub(crate) fn random_spec() -> impl Strategy<Value = RandomSpec> {
     text().prop_filter_map("refused", |text| {
         let spec = Spec::from_toml(&text, Encryption::Required).ok()?;
-        Some(Wanted { text, spec })
+        Some(RandomSpec { text, spec })
     })
 }
 
-/// An agent, with a URI that leads it to a host and with parameters of its own.
-fn way() -> impl Strategy<Value = (&'static str, String, &'static str)> {
+/// Generates an agent with a matching URI and parameters.
+fn connection() -> impl Strategy<Value = (&'static str, String, &'static str)> {
     let form = select(vec![
         ("", "lxc+ssh://root@", "/", ""),
         ("external/libvirt", "qemu+ssh://", "/system", ""),
@@ -84,7 +84,7 @@ fn way() -> impl Strategy<Value = (&'static str, String, &'static str)> {
 
 prop_compose! {
     fn hypervisor()(
-        (agent, uri, own) in way(),
+        (agent, uri, own) in connection(),
         layout in option::weighted(0.3, select(vec!["guest", "hypervisor"])),
         times in option::weighted(0.2, (60_u32..3600, 30_u32..120)),
         second in option::weighted(0.3, (select(vec!["fence_ipmilan", "fence_apc", "fence_idrac"]), "[p-q][0-9]{1,2}", option::of(1_u32..24))),
@@ -110,9 +110,9 @@ prop_compose! {
     }
 }
 
-/// What stands above the hypervisors: delays, quorum, layout, SBD. No `priority-fencing-delay`, which needs resources with
-/// a priority.
-fn head() -> impl Strategy<Value = String> {
+/// Generates the top-level keys: delays, quorum, layout and SBD. Omits `priority-fencing-delay`, which needs resources
+/// with a priority.
+fn top_level_keys() -> impl Strategy<Value = String> {
     let lines = vec![
         "delay = \"7s\"",
         "delay = \"25s\"",
@@ -131,16 +131,16 @@ fn head() -> impl Strategy<Value = String> {
     })
 }
 
-/// One to five guests on one to three hypervisors.
+/// Generates the text of a specification with one to five guests on one to three hypervisors.
 fn text() -> impl Strategy<Value = String> {
     let nodes = subsequence(NODES.to_vec(), 1..6).prop_shuffle();
     let domains = vec(option::weighted(0.3, "[a-z][A-Za-z0-9_.-]{0,6}"), 6);
-    (head(), vec(hypervisor(), 1..4), nodes, domains).prop_map(
+    (top_level_keys(), vec(hypervisor(), 1..4), nodes, domains).prop_map(
         |(head, hypervisors, nodes, domains)| {
             let mut text = head;
             let count = hypervisors.len().min(nodes.len());
             for (at, hypervisor) in hypervisors.into_iter().take(count).enumerate() {
-                // Each has a host of its own.
+                // Give each hypervisor a unique host name.
                 let hypervisor = hypervisor.replace("@HOST@", &format!("{at}"));
                 let own = (at..nodes.len()).step_by(count);
                 let guests = own.map(|own| guest(nodes[own], domains[own].as_deref()));

@@ -1,7 +1,7 @@
-//! What to do about files that cannot be used, and what cannot be expressed in another form.
+//! Help texts for unusable input files, and for changes that a format cannot express.
 
 use crate::diagnostic::error::problem::Problem;
-use crate::diagnostic::text::listed;
+use crate::diagnostic::text::quoted_list;
 
 pub(super) fn help(problem: &Problem) -> Option<String> {
     let help = match problem {
@@ -18,7 +18,7 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
         Problem::Namespace => "remove `xmlns` from `cib`",
         Problem::SectionTwice(_) => "keep one such section, inside `configuration`",
         Problem::Text => "remove the text: `cibadmin` can crash on it, and Pacemaker ignores it",
-        Problem::Version { name, value, .. } => saved_again(name, value),
+        Problem::Version { name, value, .. } => version_help(name, value),
         Problem::NotCorosync => {
             "name the file that corosync reads, usually /etc/corosync/corosync.conf"
         }
@@ -47,7 +47,7 @@ fn help_with_names(problem: &Problem) -> Option<String> {
             )
         }
         Problem::NoSuchNode { known, .. } | Problem::NotInNodelist { known, .. } => {
-            format!("use one of its nodes: {}", listed(known))
+            format!("use one of its nodes: {}", quoted_list(known))
         }
         Problem::NotSaid { id, .. } => format!(
             "correct `{id}` in the configuration, or write the specification by hand: docs/cib-gen.md shows one"
@@ -56,8 +56,8 @@ fn help_with_names(problem: &Problem) -> Option<String> {
     })
 }
 
-/// Only a change of the configuration makes the cluster count its updates from 0 again.
-fn saved_again(name: &str, value: &str) -> &'static str {
+/// Returns help for an invalid CIB version number. Only a configuration change resets `num_updates` to 0.
+fn version_help(name: &str, value: &str) -> &'static str {
     if name == "num_updates" && value.parse::<u64>().is_ok() {
         "change the configuration of the cluster, which resets `num_updates` to 0, and save it again with `cibadmin --query`"
     } else {

@@ -1,6 +1,6 @@
-//! What to do where a specification does not fit the cluster that it meets.
+//! Help texts for conflicts between the specification and the existing cluster.
 
-use super::spec::policies;
+use super::spec::policy_help;
 use crate::diagnostic::error::problem::Problem;
 
 pub(super) fn help(problem: &Problem) -> Option<String> {
@@ -31,7 +31,7 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
 
 fn help_with_names(problem: &Problem) -> Option<String> {
     Some(match problem {
-        Problem::PolicyTooNew { known, .. } => policies(known),
+        Problem::PolicyTooNew { known, .. } => policy_help(known),
         Problem::NoSuchOption { name, .. } => format!("remove `{name}`"),
         Problem::FencingTimeout { needed, .. } => {
             format!("write {needed} or more, or remove `fencing-timeout`")

@@ -1,8 +1,8 @@
-//! What to do about a specification that is wrong whatever it meets.
+//! Help texts for mistakes in the specification itself.
 
 use crate::agent::Agent;
 use crate::diagnostic::error::problem::Problem;
-use crate::diagnostic::text::listed;
+use crate::diagnostic::text::quoted_list;
 
 pub(super) fn help(problem: &Problem) -> Option<String> {
     let help = match problem {
@@ -12,8 +12,8 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
         | Problem::Unfenceable { help, .. }
         | Problem::SecondLevelAgent { help, .. } => return Some(help.clone()),
         Problem::Inventory(problem) => return Some(problem.help()),
-        Problem::SameDaemon { agent, .. } => return Some(same_daemon(*agent)),
-        Problem::Policy { known, .. } => return Some(policies(known)),
+        Problem::SameDaemon { agent, .. } => return Some(same_daemon_help(*agent)),
+        Problem::Policy { known, .. } => return Some(policy_help(known)),
         Problem::MonitorOfGuest { key, .. } => {
             return Some(format!(
                 "set `{key}` for the hypervisor, or write `layout = \"guest\"`"
@@ -55,15 +55,15 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
     Some(help.to_owned())
 }
 
-/// Which values an option may have.
-pub(super) fn policies(known: &[String]) -> String {
+/// Returns help that lists the valid values of `no-quorum-policy`.
+pub(super) fn policy_help(known: &[String]) -> String {
     format!(
         "write one of {}, or remove the option: the default is `stop`",
-        listed(known)
+        quoted_list(known)
     )
 }
 
-fn same_daemon(agent: Agent) -> String {
+fn same_daemon_help(agent: Agent) -> String {
     let apart = match agent {
         Agent::Xvm => "a different `key_file` or `multicast_address`",
         _ => "a different `ipport`",

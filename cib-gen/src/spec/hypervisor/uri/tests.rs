@@ -1,4 +1,4 @@
-//! Which URIs are taken, and what is said of the others.
+//! Tests which URIs are accepted, and the errors for the others.
 
 use super::*;
 
@@ -11,7 +11,7 @@ fn reason(text: &str) -> String {
 }
 
 #[test]
-fn uris_of_other_machines_are_taken() {
+fn accepts_remote_uris() {
     for uri in [
         "lxc+ssh://root@192.168.122.1/",
         "lxc+ssh://h",
@@ -32,7 +32,7 @@ fn uris_of_other_machines_are_taken() {
 }
 
 #[test]
-fn what_leads_nowhere_or_home_is_refused() {
+fn rejects_malformed_and_local_uris() {
     assert!(reason("lxc+ssh//h/").contains("no `:`"));
     assert!(reason("lxc:///").contains("is local"));
     assert!(reason("lxc+ssh://localhost/").contains("is local"));
@@ -46,7 +46,7 @@ fn what_leads_nowhere_or_home_is_refused() {
 }
 
 #[test]
-fn drivers_and_transports_have_to_exist() {
+fn rejects_unsupported_drivers_and_transports() {
     assert!(reason("kvm+ssh://h/system").contains("libvirt does not support"));
     assert!(reason("test+ssh://h/default").contains("only simulates"));
     assert!(reason("uml+ssh://h/system").contains("no longer"));
@@ -56,7 +56,7 @@ fn drivers_and_transports_have_to_exist() {
 }
 
 #[test]
-fn a_host_that_libvirt_reaches_itself_has_no_transport() {
+fn direct_drivers_reject_transport_and_need_login() {
     let said = reason("esx+ssh://root@h/?no_verify=1");
     assert!(said.contains("has the transport `ssh`: the driver `esx` has none"));
     assert!(
@@ -86,9 +86,9 @@ fn a_host_that_libvirt_reaches_itself_has_no_transport() {
     assert!(matches!(notes[..], [Note::DaemonElsewhere { .. }]));
 }
 
-/// Whoever does what the help says is not refused again.
+/// Following the help text must not lead to another error.
 #[test]
-fn every_uri_that_is_advised_is_taken() {
+fn accepts_every_suggested_uri() {
     let drivers = facts::libvirt_drivers().iter();
     let drivers = drivers.filter(|own| own.supported && own.hypervisor && !own.pseudo);
     let rests = [
@@ -124,7 +124,7 @@ fn every_uri_that_is_advised_is_taken() {
 }
 
 #[test]
-fn a_uri_that_an_earlier_release_took_without_a_transport_still_is() {
+fn accepts_legacy_uris_without_transport() {
     for uri in ["ch://h/system", "vmwarews://h/session"] {
         let notes = check(uri, Agent::Libvirt, Encryption::Required).unwrap();
         assert!(matches!(notes[..], [Note::ImplicitTls { .. }]), "{uri}");
@@ -132,7 +132,7 @@ fn a_uri_that_an_earlier_release_took_without_a_transport_still_is() {
 }
 
 #[test]
-fn a_wrong_path_is_answered_with_the_right_one() {
+fn suggests_correct_uri_path() {
     assert!(reason("qemu+ssh://h/").contains("write the path `/system`"));
     assert!(reason("qemu+ssh://h").contains("has no path"));
     assert!(reason("qemu+ssh://h/session").contains("only the domains of one user"));
@@ -143,14 +143,14 @@ fn a_wrong_path_is_answered_with_the_right_one() {
 }
 
 #[test]
-fn no_encryption_has_to_be_asked_for() {
+fn unencrypted_transport_requires_opt_in() {
     assert!(reason("lxc+tcp://h/").contains("--allow-insecure"));
     let notes = check("lxc+tcp://h/", Agent::Libvirt, Encryption::Optional).unwrap();
     assert!(matches!(notes[..], [Note::NotEncrypted { .. }]));
 }
 
 #[test]
-fn a_password_is_refused_and_not_shown() {
+fn rejects_and_redacts_password_in_uri() {
     let problem = check(
         "lxc+ssh://root:hunter2@h/",
         Agent::Libvirt,
@@ -179,7 +179,7 @@ fn a_password_is_refused_and_not_shown() {
 }
 
 #[test]
-fn for_agents_that_ask_fence_virtd_the_uri_only_names_the_host() {
+fn fence_virt_agents_use_only_uri_host() {
     for uri in [
         "esx+ssh://192.0.2.7/",
         "vmwarews+ssh://192.0.2.7/",
