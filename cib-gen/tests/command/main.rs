@@ -10,7 +10,7 @@ mod common;
 mod discover;
 mod findings;
 mod growth;
-mod handbook;
+mod manual;
 #[path = "../../../cib-lint/tests/library/secrets/marked.rs"]
 mod marked;
 mod output;

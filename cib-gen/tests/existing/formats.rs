@@ -11,7 +11,7 @@ mod changes;
 mod patch;
 mod pcs_releases;
 mod plan;
-mod said;
+mod summary;
 mod versions;
 
 use cib_gen::{ClusterContext, Encryption, Format, Generated, Problem, Spec, emit, generate};
@@ -20,7 +20,7 @@ use cib_tests::cib_file::CibFile;
 use cib_tests::run::{Invocation, RunOutput};
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
-use said::{normalized, patch_operations};
+use summary::{normalized, patch_operations};
 
 use crate::bases::{MONITOR, ON, ban, cib, device, nodes, option, spec};
 
@@ -179,7 +179,10 @@ fn patch_and_pcs_apply_pruning() {
     let expected = normalized(&two.document);
     assert!(!two.document.contains("fence-c"), "{}", two.document);
     for (format, run) in [
-        (Format::Patch, apply_patch as fn(&CibFile, &str) -> RunOutput),
+        (
+            Format::Patch,
+            apply_patch as fn(&CibFile, &str) -> RunOutput,
+        ),
         (Format::Pcs, apply_pcs),
     ] {
         let text = emit(&two, Some(&source), format).unwrap();

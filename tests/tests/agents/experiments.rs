@@ -18,8 +18,8 @@ use cib_tests::skip::{announce, require, skip_unless_required};
 use cib_tests::tools::Tool;
 use serde::Deserialize;
 
-const PRELUDE: &str = include_str!("tried/prelude.sh");
-const TRIALS: &str = include_str!("tried/trials.toml");
+const PRELUDE: &str = include_str!("experiments/prelude.sh");
+const TRIALS: &str = include_str!("experiments/trials.toml");
 const CORRECTIONS: &str =
     include_str!("../../../cib-model/facts/agents/corrections/resource-agents-a-l.toml");
 

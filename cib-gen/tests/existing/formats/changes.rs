@@ -7,7 +7,7 @@ use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 use crate::bases::{MONITOR, ON, ban, cib, device, nodes};
-use crate::formats::said::{elements, normalized, patch_operations};
+use crate::formats::summary::{elements, normalized, patch_operations};
 use crate::formats::{TICKET, VIP, apply_crmsh, apply_patch, apply_pcs, crm_diff, emit_change};
 
 const URI: &str = "lxc+ssh://root@h/?x=a b";
@@ -134,7 +134,10 @@ fn formats_apply_or_reject_each_change() {
             patch_operations(&crm_diff(&before, &after))
         );
         for (format, run) in [
-            (Format::Crmsh, apply_crmsh as fn(&CibFile, &str) -> RunOutput),
+            (
+                Format::Crmsh,
+                apply_crmsh as fn(&CibFile, &str) -> RunOutput,
+            ),
             (Format::Pcs, apply_pcs),
         ] {
             let text = emit_change(&before, &after, format);

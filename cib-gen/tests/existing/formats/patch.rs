@@ -10,7 +10,7 @@ use cib_tests::tools::Tool;
 use proptest::prelude::*;
 
 use crate::bases::{ON, cib, nodes, spec};
-use crate::formats::said::elements;
+use crate::formats::summary::elements;
 use crate::formats::{VIP, apply_patch, emit_change};
 
 /// The exit status of `cibadmin` for "Update was older than existing configuration".

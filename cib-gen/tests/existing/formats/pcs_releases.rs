@@ -11,7 +11,7 @@ use cib_tests::tools::Tool;
 
 use crate::formats::changes::{cib_with, level, two_devices};
 use crate::formats::emit_change;
-use crate::formats::said::normalized;
+use crate::formats::summary::normalized;
 
 /// Simulates pcs 0.10, which has no `stonith op`, and before 0.10.9 reads `target` as a node name.
 const OLDER: &str = r#"#!/bin/sh

@@ -166,7 +166,7 @@ impl<'c> Cluster<'c> {
     fn negative_locations(&self, primitive: &ResolvedPrimitive<'c>) -> Vec<&'c Location<'c>> {
         let on = self.constraints_on(primitive);
         let mut reasons: Vec<&'c Location<'c>> = Vec::new();
-        for index in self.representative_nodes(primitive, &on) {
+        for index in self.distinct_candidates(primitive, &on) {
             for reason in self.placement_at(&on, index).reasons {
                 let is_new = !reasons.iter().any(|it| std::ptr::eq(*it, reason.location));
                 if reason.score < Some(Score::ZERO) && reason.score.is_some() && is_new {
@@ -274,7 +274,7 @@ impl<'c> Cluster<'c> {
     }
 
     /// Returns the indexes of the nodes that the constraints name, plus one other candidate that represents the rest.
-    fn representative_nodes(
+    fn distinct_candidates(
         &self,
         primitive: &ResolvedPrimitive<'c>,
         on: &ResourceConstraints<'c>,
